@@ -116,6 +116,7 @@ function(raftarium_messages name proto folder)
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
 endfunction()
 
+include(cmake/embed.cmake)
 add_subdirectory(os)
 include(cmake/core_libraries.cmake)
 add_subdirectory(app)

@@ -3,7 +3,7 @@ set(folders
   simulation/own_core simulation/cluster simulation/checks simulation/scenario simulation/session simulation/bench
   checking/readers checking/interact checking/explore checking/fuzz checking/core_check
   teaching/lesson teaching/progress teaching/puzzle
-  pictures/scene pictures/explain pictures/why
+  pictures/scene pictures/explain pictures/why pictures/step
   presenting export
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/cli)

@@ -62,6 +62,7 @@ class BuiltInCore final : public Core {
   std::uint64_t rules() const override { return node_.rules(); }
   std::uint64_t hidden_state() const override { return node_.rng_state(); }
 
+  void watch(raft::RuleWatcher* watcher) override { node_.watch(watcher); }
   const raft::RawNode* built_in() const override { return &node_; }
 
  private:

@@ -62,6 +62,8 @@ class Core {
   // Returns a hash of the state that status() omits but that affects the future. Digests use it.
   virtual std::uint64_t hidden_state() const = 0;
 
+  // The user's program reports no rules.
+  virtual void watch(raft::RuleWatcher* /*watcher*/) {}
   // Returns null for the user's program.
   virtual const raft::RawNode* built_in() const { return nullptr; }
 

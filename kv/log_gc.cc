@@ -14,14 +14,16 @@ constexpr std::uint64_t kRowsPerPiece = 256;
 }  // namespace
 
 Result<ErrorKind> Server::compact(raft::Index last) {
-  if (node_->role() != raft::Role::kLeader) return ErrorKind::kNotLeader;
+  const bool leads = node_->role() == raft::Role::kLeader;
+  if (asks(Rule::kCompactionAtFollower, !leads)) return ErrorKind::kNotLeader;
   if (last > applied_) {
     return Error{Code::kInvalidArgument, "the log cannot be compacted through entry " +
                                              std::to_string(last.value) + ": only entries up to " +
                                              std::to_string(applied_.value) + " are applied"};
   }
   if (last.value == 0 && applied_.value > 0) last = raft::previous_index(applied_);
-  if (last < store_->first_index()) return ErrorKind::kNone;
+  const bool gone = last < store_->first_index();
+  if (asks(Rule::kCompactedAlready, gone, last.value)) return ErrorKind::kNone;
   Command command;
   command.op = Op::kCompact;
   command.compact_index = last;
@@ -73,6 +75,7 @@ void Server::collect_log() {
   // Each compaction is an entry itself. To compact only those would go on for ever.
   if (raft::rule::kIdleLogIsNotCompacted.in(node_->rules()) && only_compactions(start, through))
     return;
+  does(Rule::kLogTooLong, count, through.value);
   (void)compact(through);
 }
 
@@ -117,6 +120,7 @@ Result<bool> Server::maintain() {
   // Drop the entries that were kept for a snapshot transfer, once it no longer needs them.
   if (const raft::Index through = compactable(compact_goal_, applied_);
       through >= store_->first_index()) {
+    does(Rule::kDropsKeptEntries, through.value);
     ApplyWrite write;
     write.applied = applied_;
     RAFT_TRY_ASSIGN(write.applied_term, node_->term_at(applied_));
@@ -130,6 +134,7 @@ Result<bool> Server::maintain() {
     return wrote;
   }
   if (store_->compacted_rows() > 0 && !staged_is_bad_) {
+    does(Rule::kDeletesRows, store_->compacted_rows());
     return written(store_->delete_compacted(kRowsPerPiece));
   }
   // Drop staged chunks that are damaged or no longer needed.
@@ -139,6 +144,7 @@ Result<bool> Server::maintain() {
   const bool over = staged && arrived_.empty() && !in_use &&
                     staged->id.index <= std::min(applied_, held_commit());
   if (staged && (over || staged_is_bad_)) {
+    does(Rule::kDropsChunks);
     staged_is_bad_ = false;
     return written(store_->discard_staged());
   }

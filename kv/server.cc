@@ -31,11 +31,18 @@ Result<Server> Server::open(Options options, std::unique_ptr<Store> store, raft:
   server.applied_ = server.store_->applied();
   server.compact_goal_ = raft::previous_index(server.store_->first_index());
   server.counted_from_ = server.counted_to_ = server.compact_goal_;
+  server.watch(options.watcher);
+  server.does(Rule::kStarts);
   return server;
 }
 
+void Server::watch(Watcher* watcher) {
+  watcher_ = watcher;
+  node_->watch(watcher);
+}
+
 Server Server::clone(std::unique_ptr<Store> store, raft::Observer* observer) const {
-  static_assert(sizeof(Server) == sizeof(ServerState) + sizeof(node_) + sizeof(store_),
+  static_assert(sizeof(Server) == sizeof(ServerState) + 3 * sizeof(void*),
                 "what is added to a server belongs into ServerState, or its copies lack it");
   std::unique_ptr<Core> node = node_->clone(*store, observer);
   return Server(*this, std::move(node), std::move(store));
@@ -70,12 +77,19 @@ void Server::reconfigure(const Options& options) {
 
 // Checks the store and the leadership first, since only the leader's term and configuration matter.
 ErrorKind Server::check(const Header& header) const {
-  if (header.store && *header.store != node_->id()) return ErrorKind::kStoreNotMatch;
-  if (node_->role() != raft::Role::kLeader) return ErrorKind::kNotLeader;
-  // As in TinyKV, a header is stale if its term is lower by two or more.
-  if (header.term && header.term->value + 2 <= node_->term().value) return ErrorKind::kStaleCommand;
-  if (header.conf_version && *header.conf_version != store_->conf_version()) {
-    return ErrorKind::kEpochNotMatch;
+  if (const auto& store = header.store) {
+    if (asks(Rule::kOtherStore, *store != node_->id(), store->value))
+      return ErrorKind::kStoreNotMatch;
+  }
+  if (asks(Rule::kNotLeader, node_->role() != raft::Role::kLeader)) return ErrorKind::kNotLeader;
+  if (const auto& term = header.term) {
+    // As in TinyKV, a header is stale if its term is lower by two or more.
+    const bool stale = term->value + 2 <= node_->term().value;
+    if (asks(Rule::kStaleHeader, stale, term->value)) return ErrorKind::kStaleCommand;
+  }
+  if (const auto& version = header.conf_version) {
+    const bool other = *version != store_->conf_version();
+    if (asks(Rule::kOtherConfig, other, *version)) return ErrorKind::kEpochNotMatch;
   }
   return ErrorKind::kNone;
 }
@@ -87,7 +101,7 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   if (node_->reads_by_log() && way != ReadWay::kLocal) way = ReadWay::kLog;
   const bool local = is_read(command.op) && (way == ReadWay::kLocal || reads_carelessly());
   answer.error = check(header);
-  if (local && answer.error != ErrorKind::kStoreNotMatch) {
+  if (asks(Rule::kReadsLocally, local && answer.error != ErrorKind::kStoreNotMatch)) {
     answer.error = ErrorKind::kNone;
     answer.output = machine_.read(command);
     answer.index = applied_;
@@ -161,7 +175,9 @@ void Server::answer_unapplied(const Pending& pending) {
   const bool done = raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()) &&
                     !pending.reads && session != sessions().end() &&
                     session->second.sequence == pending.sequence;
-  if (!done) return refuse_stale(pending.ticket);
+  if (asks(Rule::kProposalReplaced, !done, pending.index.value, pending.term.value)) {
+    return refuse_stale(pending.ticket);
+  }
   const Result<Output> output = decode_output(session->second.result);
   answers_.push_back({pending.ticket, ErrorKind::kNone, raft::kNoNode, output ? *output : Output{},
                       session->second.index});
@@ -187,6 +203,7 @@ Result<Round> Server::persist_ready() {
   take_read_states(ready.read_states);
   Round round;
   round.number = next_round_++;
+  if (watcher_ != nullptr) watcher_->took(ready, round.number);
   round.messages = std::move(ready.messages);
   start_transfers(round.messages);
   std::vector<ChunkAnswer> owed;
@@ -225,6 +242,7 @@ Result<Round> Server::persist_ready() {
   // Most rounds only send heartbeats or their replies. They wait for nothing, so they end here.
   if (!unwritten_log_ && outstanding_.empty() && owed.empty() &&
       ready.messages_after_sync.empty()) {
+    if (watcher_ != nullptr) watcher_->finished(round.number);
     node_->persisted(ready.id);
     return round;
   }
@@ -252,15 +270,24 @@ bool Server::ignores(const Error& error) const {
   return error.code == Code::kIo && node_->mistakes().has(raft::Mistake::kSyncErrorIgnored);
 }
 
+bool Server::found_no_room(const Status& written) const {
+  return asks(Rule::kDiskFull, !written && written.error().code == Code::kUnavailable);
+}
+
+bool Server::must_halt(const Status& written) const {
+  return !written && asks(Rule::kDiskFails, !ignores(written.error()));
+}
+
 Status Server::write_waiting(Round& round) {
   if (!unwritten_log_) return ok();
+  does(Rule::kWrites);
   Status written = write_vote_first(*unwritten_log_);
   if (written) written = store_->write_log(*unwritten_log_);
-  if (!written && written.error().code == Code::kUnavailable) {
+  if (found_no_room(written)) {
     note_room();
     return ok();
   }
-  if (!written && !ignores(written.error())) {
+  if (must_halt(written)) {
     halt("its disk did not take a write of the log");
     return written;
   }
@@ -317,6 +344,7 @@ void Server::update_may_lead() {
 }
 
 void Server::log_durable(std::uint64_t number) {
+  does(Rule::kWriteDurable);
   durable_round_ = number;
   ticks_waiting_for_disk_ = 0;
   if (std::exchange(disk_is_stalled_, false)) update_may_lead();
@@ -336,6 +364,7 @@ void Server::finish_rounds() {
     const Outstanding done = std::move(first);
     outstanding_.pop_front();
     if (done.installs) --installing_;
+    if (watcher_ != nullptr) watcher_->finished(done.number);
     if (done.of_raft) node_->persisted(done.id);
     for (const ChunkAnswer& answer : done.chunks) {
       if (answer.snapshot) {
@@ -375,6 +404,7 @@ Result<std::optional<Applied>> Server::apply_committed() {
     halt("a committed entry was never handed to its state machine");
     return Error{Code::kCorruption, "a committed entry was never handed to the state machine"};
   }
+  does(Rule::kApplies, done.first.value, done.last.value);
   // Mistake no-dedupe: apply a retried request again.
   const bool forgets = node_->mistakes().has(raft::Mistake::kNoDedupe);
   // Hold the new answers back until the write has succeeded.
@@ -389,6 +419,9 @@ Result<std::optional<Applied>> Server::apply_committed() {
       if (!command) {
         halt("a committed entry of its log cannot be read");
         return command.error();
+      }
+      if (watcher_ != nullptr && machine_.has_applied(*command)) {
+        does(Rule::kRepeatedRequest, entry->index.value, command->client);
       }
       output = machine_.apply(*command, entry->index, !forgets, write);
       if (command->op == Op::kCompact && command->compact_index < entry->index) {
@@ -414,7 +447,7 @@ Result<std::optional<Applied>> Server::apply_committed() {
 
 Result<std::optional<Applied>> Server::write_apply() {
   const Status written = store_->write_apply(unwritten_apply_->write);
-  if (!written && written.error().code == Code::kUnavailable) {
+  if (found_no_room(written)) {
     // In model 5, rows and sessions stay ahead of the applied index while the disk is full.
     if (raft::rule::kFullDiskUndoesApply.in(node_->rules()) &&
         !std::exchange(unwritten_apply_->undone, true))
@@ -422,7 +455,7 @@ Result<std::optional<Applied>> Server::write_apply() {
     note_room();
     return std::optional<Applied>();
   }
-  if (!written && !ignores(written.error())) {
+  if (must_halt(written)) {
     halt("its disk did not take a write of the state machine");
     return written.error();
   }
@@ -444,7 +477,8 @@ Result<std::optional<Applied>> Server::write_apply() {
 // ---------------------------------------------------------------- members
 
 Result<ErrorKind> Server::change(const raft::ConfChange& change, bool first_version) {
-  if (node_->role() != raft::Role::kLeader) return ErrorKind::kNotLeader;
+  const bool leads = node_->role() == raft::Role::kLeader;
+  if (asks(Rule::kChangeAtFollower, !leads)) return ErrorKind::kNotLeader;
   const Status proposed = node_->propose_conf_change(change, first_version);
   if (proposed) return ErrorKind::kNone;
   if (proposed.error().code == Code::kInvalidArgument) return proposed.error();

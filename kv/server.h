@@ -19,6 +19,7 @@
 #include "kv/snapshot_sender.h"
 #include "kv/state_machine.h"
 #include "kv/store.h"
+#include "kv/watcher.h"
 
 namespace kv {
 
@@ -188,6 +189,7 @@ class Server : private ServerState {
   struct Options {
     raft::Config raft;  // `applied` is taken from the store
     ServerOptions server;
+    Watcher* watcher = nullptr;  // only open() reads it; see watch()
   };
 
   // Creates the core from the content of the store.
@@ -202,6 +204,9 @@ class Server : private ServerState {
   Server& operator=(Server&&) noexcept = default;
   // Copies the server. `store` must have the same content as the original's.
   Server clone(std::unique_ptr<Store> store, raft::Observer* observer) const;
+  // Reports the rules of the server and its core, and each Ready, from now on. Null ends that. A
+  // copy of the server has no watcher.
+  void watch(Watcher* watcher);
 
   // Handles a request. take_answers() returns its answer, perhaps at once. `way` is for reads.
   void request(Ticket ticket, const Header& header, const Command& command,
@@ -293,6 +298,16 @@ class Server : private ServerState {
  private:
   Server(ServerState state, std::unique_ptr<Core> node, std::unique_ptr<Store> store);
 
+  // These two mark a rule, as in the core. asks() returns `answer`.
+  bool asks(Rule rule, bool answer, std::uint64_t first = 0, std::uint64_t second = 0) const {
+    if (watcher_ != nullptr) [[unlikely]]
+      watcher_->checked({rule, answer, first, second, *this});
+    return answer;
+  }
+  void does(Rule rule, std::uint64_t first = 0, std::uint64_t second = 0) const {
+    asks(rule, true, first, second);
+  }
+
   // Mistakes, see server.cc.
   bool reads_carelessly() const;
   Status write_vote_first(const LogWrite& write);
@@ -336,6 +351,8 @@ class Server : private ServerState {
   // Writes `unwritten_log_`. If the disk is full, it keeps waiting, and `round.wrote` stays false.
   Status write_waiting(Round& round);
   void note_room();
+  bool found_no_room(const Status& written) const;
+  bool must_halt(const Status& written) const;
   void watch_disk();
   void update_may_lead();
   // Writes `unwritten_apply_` and answers its requests. If the disk is full, both wait.
@@ -343,6 +360,7 @@ class Server : private ServerState {
 
   std::unique_ptr<Core> node_;
   std::unique_ptr<Store> store_;
+  Watcher* watcher_ = nullptr;  // not owned
 };
 
 }  // namespace kv

@@ -11,7 +11,7 @@ void Server::read_index(Ticket ticket, const Header& header) {
   answer.ticket = ticket;
   if (header.store && *header.store != node_->id()) {
     answer.error = ErrorKind::kStoreNotMatch;
-  } else if (node_->leader() == raft::kNoNode) {
+  } else if (asks(Rule::kNoLeaderToAsk, node_->leader() == raft::kNoNode)) {
     answer.error = ErrorKind::kNotLeader;
   } else {
     return ask_for_index(ticket, {}, std::nullopt);
@@ -43,7 +43,8 @@ void Server::answer_reads() {
     Answer answer;
     answer.ticket = at->first;
     if (read.index) {
-      if (read.command && applied_ < *read.index) {
+      if (read.command &&
+          !asks(Rule::kReadIndexApplied, applied_ >= *read.index, read.index->value)) {
         ++at;
         continue;
       }
@@ -54,6 +55,7 @@ void Server::answer_reads() {
       ++at;
       continue;
     } else {
+      does(Rule::kReadOutdated, read.term.value);
       answer.error = ErrorKind::kNotLeader;
       answer.hint = node_->leader();
     }

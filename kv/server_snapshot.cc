@@ -49,6 +49,7 @@ void Server::start_transfers(std::vector<raft::Message>& messages) {
     if (leads && message.type == raft::MessageType::kSnapshot) sender_.begin(node_->id(), message);
   }
   if (leads && store_->take_snapshot_wanted()) {
+    does(Rule::kMakesSnapshot);
     // Mistake snapshot-unchecked: skip the checksums, so that damaged rows spread to followers.
     const bool checked = !node_->mistakes().has(raft::Mistake::kSnapshotUnchecked);
     sender_.make(*store_, options_.snapshot, [&]() -> Result<std::unique_ptr<StateView>> {
@@ -80,7 +81,9 @@ void Server::pump_transfers() {
 }
 
 void Server::receive(const ChunkReply& reply) {
-  if (!halted_.empty() || node_->role() != raft::Role::kLeader) return;
+  if (!halted_.empty()) return;
+  if (asks(Rule::kChunkReplyAtFollower, node_->role() != raft::Role::kLeader)) return;
+  does(Rule::kSendsMoreChunks);
   sender_.received(reply);
   report_transfers();
 }
@@ -98,15 +101,18 @@ std::vector<Note> Server::take_notes() {
 
 void Server::receive(const SnapshotChunk& chunk) {
   if (!halted_.empty()) return;
-  if (chunk.checksum != checksum_of(chunk)) return answer_chunk(chunk, ChunkVerdict::kDamaged);
-  const bool stale = chunk.term < node_->term();
+  if (asks(Rule::kChunkDamaged, chunk.checksum != checksum_of(chunk))) {
+    return answer_chunk(chunk, ChunkVerdict::kDamaged);
+  }
+  const bool stale = asks(Rule::kChunkStale, chunk.term < node_->term(), chunk.term.value);
   if (stale || !makes_sense(chunk)) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
   // During an install, ignore chunks. The reply is sent when the install is durable.
-  if (installing_ > 0 || verified_by_) return;
+  if (asks(Rule::kChunkDuringInstall, installing_ > 0 || verified_by_)) return;
   // Mistake snapshot-replaces-log: a late copy of what was installed is received once more.
   const bool again = node_->mistakes().has(raft::Mistake::kSnapshotReplacesLog) &&
                      chunk.snapshot->index >= applied_;
-  if (chunk.snapshot->index <= held_commit() && !again) {
+  const raft::Index covered = chunk.snapshot->index;
+  if (asks(Rule::kSnapshotNotNeeded, covered <= held_commit() && !again, covered.value)) {
     // A program of the user's own answers for itself. If it takes no calls now, it will be asked
     // again.
     if (node_->built_in() == nullptr && chunk.number == 1 && node_->takes_calls()) {
@@ -119,11 +125,12 @@ void Server::receive(const SnapshotChunk& chunk) {
   // of a later term may replace any snapshot, even with an older one.
   const bool late = chunk.term < staged_term_ || (chunk.term == staged_term_ && staged &&
                                                   staged->id.index > chunk.snapshot->index);
-  if (late) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
-  if (staged_is_bad_) return;
-  if (staged && staged->id == id_of(chunk) && has(*staged, chunk.number)) {
+  if (asks(Rule::kChunkOvertaken, late)) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
+  if (asks(Rule::kChunksBeingDropped, staged_is_bad_)) return;
+  const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
+  if (asks(Rule::kChunkKnown, known, chunk.number))
     return answer_chunk(chunk, ChunkVerdict::kStaged);
-  }
+  does(Rule::kStoresChunk, chunk.number, chunk.count);
   arrived_.push_back(std::make_shared<const SnapshotChunk>(chunk));
 }
 
@@ -151,8 +158,8 @@ Result<Round> Server::stage_chunk() {
   // The install reads the staged chunks, so a chunk of another snapshot must not replace them.
   if (verified_ && verified_->id() != id_of(*chunk)) return round;
   const Status staged = store_->stage_chunk(id_of(*chunk), chunk->number, chunk->data);
-  if (!staged && staged.error().code == Code::kUnavailable) {
-    // The disk is full. The sender will resend the chunk.
+  if (found_no_room(staged)) {
+    // The sender will resend the chunk.
     notes_.push_back({.kind = NoteKind::kNoRoomForChunk, .chunk = chunk->number});
     return round;
   }
@@ -207,8 +214,9 @@ void Server::chunk_staged(const ChunkAnswer& answer) {
   const bool current =
       staged && staged->id.index == snapshot.index && staged->id.term == snapshot.term;
   send_chunk_answer(reply);
-  const bool whole = current && reply.through == staged->id.chunks;
-  if (!whole || verified_by_ || installing_ > 0 || reply.term < node_->term()) return;
+  if (!current || verified_by_ || installing_ > 0 || reply.term < node_->term()) return;
+  const std::uint64_t chunks = staged->id.chunks;
+  if (!asks(Rule::kSnapshotWhole, reply.through == chunks, reply.through, chunks)) return;
   if (node_->takes_calls()) return hand_over_snapshot(answer);
   late_snapshot_ = answer;
 }
@@ -235,7 +243,7 @@ bool Server::verify_staged(const raft::Snapshot& snapshot) {
     RAFT_TRY(store_->read_staged([&](std::string_view chunk) { return reader.feed(chunk); }));
     return reader.finish(write->stream);
   };
-  if (const Status good = read(); !good) {
+  if (const Status good = read(); asks(Rule::kSnapshotDamaged, !good)) {
     // The state is unchanged. The next maintain() drops the chunks, and the sender later sends them
     // again.
     staged_is_bad_ = true;

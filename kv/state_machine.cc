@@ -21,14 +21,18 @@ void StateMachine::share_if_equal(const StateMachine& peer) {
   if (equal) tables_ = peer.tables_;
 }
 
+bool StateMachine::has_applied(const Command& command) const {
+  if (command.client == 0 || is_read(command.op)) return false;
+  const auto found = sessions().find(command.client);
+  return found != sessions().end() && command.sequence <= found->second.sequence;
+}
+
 Output StateMachine::apply(const Command& command, raft::Index index, bool dedupe,
                            ApplyWrite& write) {
   if (command.client == 0 || is_read(command.op)) return execute(command, index, write);
-  const auto found = sessions().find(command.client);
-  const bool again = found != sessions().end() && command.sequence <= found->second.sequence;
-  if (again && dedupe) {
+  if (dedupe && has_applied(command)) {
     // The session has only the last result. That is enough: no client waits for an older request.
-    Result<Output> before = decode_output(found->second.result);
+    Result<Output> before = decode_output(sessions().at(command.client).result);
     return before ? *before : Output{};
   }
   Output output = execute(command, index, write);

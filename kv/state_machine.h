@@ -24,6 +24,8 @@ class StateMachine {
   // client's last request changes nothing and gives the first answer again (thesis 6.3), unless
   // `dedupe` is false.
   Output apply(const Command& command, raft::Index index, bool dedupe, ApplyWrite& write);
+  // True if the client's session shows that this write has taken effect already.
+  bool has_applied(const Command& command) const;
   // Makes the changes of apply() final. Call it once their write is stored.
   void keep() { before_.clear(); }
   // Rolls rows and sessions back to the last keep(), so that they match the applied index while the

@@ -24,6 +24,7 @@ Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState
 Raft::Raft(const Raft& other, const Storage& storage, Observer* observer) : Raft(other) {
   log_.rebind(storage);
   observer_ = observer;
+  watcher_ = nullptr;
 }
 
 void Raft::reconfigure(const Config& config) {
@@ -121,6 +122,7 @@ void Raft::set_may_lead(bool may_lead, Reason reason) {
   may_lead_ = may_lead;
   may_not_lead_because_ = reason;
   if (halted_ != nullptr || may_lead || role_ == Role::kFollower) return;
+  does(Rule::kDiskEndsOffice);
   become_follower(term_, kNoNode, reason, kNoNode);
 }
 
@@ -129,27 +131,31 @@ void Raft::tick() {
   log_.follow_compaction();
   ++ticks_;
   ++timer_.elapsed;
-  if (role_ != Role::kLeader) {
-    // A node that may not lead, such as a learner, ignores its timer. hup() checks the rest.
-    if (timer_.elapsed >= timer_.limit && promotable()) {
-      timer_.elapsed = 0;
-      (void)hup(Reason::kElectionTimeout, usual_campaign());
-    }
-    return;
-  }
+  if (role_ == Role::kLeader) return tick_as_leader();
+  if (!asks(Rule::kElectionTimeout, timer_.elapsed >= timer_.limit)) return;
+  // A node that may not lead, such as a learner, ignores its timer. hup() checks the rest.
+  if (asks(Rule::kTimeoutWithoutRight, !promotable())) return;
+  timer_.elapsed = 0;
+  (void)hup(Reason::kElectionTimeout, usual_campaign());
+}
+
+void Raft::tick_as_leader() {
   ++heartbeat_elapsed_;
   if (timer_.elapsed >= config_.election_tick) {
     timer_.elapsed = 0;
     if (config_.check_quorum) check_quorum();
+    if (role_ != Role::kLeader) return;
     // Abort a transfer that has taken a whole election timeout, so that proposals are accepted
     // again (thesis section 3.10).
-    if (role_ == Role::kLeader) abort_transfer(Reason::kElectionTimeout);
+    if (asks(Rule::kTransferTimeout, transferee_ != kNoNode)) {
+      abort_transfer(Reason::kElectionTimeout);
+    }
   }
-  if (role_ == Role::kLeader && heartbeat_elapsed_ >= config_.heartbeat_tick) {
+  if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
     broadcast_heartbeat(reads_.newest());
   }
-  if (role_ == Role::kLeader && ticks_ == may_commit_at_ && maybe_commit()) {
+  if (ticks_ == may_commit_at_ && maybe_commit()) {
     release_held_reads();
     broadcast_append();
   }
@@ -163,10 +169,12 @@ Status Raft::campaign() {
 
 Status Raft::step(const Message& message) {
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
-  RAFT_TRY(check_message(message));
+  Status possible = check_message(message);
+  if (asks(Rule::kImpossibleMessage, !possible, message)) return possible;
   log_.follow_compaction();
   // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
-  if (wrong(Mistake::kAnyMessageResetsTimer)) timer_.elapsed = 0;
+  if (asks(Rule::kAnyMessageResetsTimer, wrong(Mistake::kAnyMessageResetsTimer)))
+    timer_.elapsed = 0;
   if (check_term(message)) RAFT_TRY(step_in_role(message));
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   return ok();
@@ -184,28 +192,35 @@ bool Raft::leader_lease_holds() const {
 
 bool Raft::check_term(const Message& message) {
   // Forwarded client requests have no term.
-  if (message.term == term_ || message.term.value == 0) return true;
-  if (message.term < term_) {
-    handle_older_term(message);
-    return false;
-  }
-  const bool asks_for_vote =
-      message.type == MessageType::kVote || message.type == MessageType::kPreVote;
-  if (asks_for_vote && message.context != kCampaignTransfer && leader_lease_holds()) {
-    report().lease_blocks(message);
-    return false;
-  }
+  if (message.term.value == 0) return true;
+  if (message.term > term_ && !check_higher_term(message)) return false;
   // A pre-vote request, or a granted pre-vote, carries a future term that has not started yet.
   const bool of_no_term = message.type == MessageType::kPreVote ||
                           (message.type == MessageType::kPreVoteReply && !message.reject);
-  if (of_no_term) return true;
+  if (of_no_term && asks(Rule::kTermNotStarted, message.term > term_, message)) return true;
+  if (asks(Rule::kHigherTerm, message.term > term_, message)) take_term(message);
+  if (!asks(Rule::kOlderTerm, message.term < term_, message)) return true;
+  handle_older_term(message);
+  return false;
+}
+
+// Returns false for a vote request that must not disturb a working leader.
+bool Raft::check_higher_term(const Message& message) {
+  const bool asks_for_vote =
+      message.type == MessageType::kVote || message.type == MessageType::kPreVote;
+  if (!asks_for_vote || !config_.check_quorum || message.context == kCampaignTransfer) return true;
+  if (!asks(Rule::kLeaderRecentlyHeard, leader_lease_holds(), message)) return true;
+  report().lease_blocks(message);
+  return false;
+}
+
+void Raft::take_term(const Message& message) {
   const bool from_leader = message.type == MessageType::kAppend ||
                            message.type == MessageType::kHeartbeat ||
                            message.type == MessageType::kSnapshot;
   report().higher_term(message);
   become_follower(message.term, from_leader ? message.from : kNoNode, Reason::kHigherTermSeen,
                   message.from);
-  return true;
 }
 
 void Raft::handle_older_term(const Message& message) {
@@ -225,6 +240,7 @@ void Raft::handle_older_term(const Message& message) {
       (request && config_.answer_old_terms)) {
     return reject_older_term(message);
   }
+  does(Rule::kIgnoresOlderTerm, message);
   report().older_term_ignored(message, request);
 }
 
@@ -234,6 +250,7 @@ void Raft::handle_older_term(const Message& message) {
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;
+  does(Rule::kAnswersOlderTerm, request);
   report().older_term_refused(request);
   const MessageType reply = pre_vote ? MessageType::kPreVoteReply
                             : vote   ? MessageType::kVoteReply
@@ -273,7 +290,7 @@ Status Raft::step_in_role(const Message& message) {
       return ok();
     case MessageType::kTimeoutNow:
       // Only a follower acts on TimeoutNow. A candidate has already started an election.
-      if (role_ != Role::kFollower) return ok();
+      if (!asks(Rule::kTimeoutNow, role_ == Role::kFollower)) return ok();
       report().timeout_now_received(message);
       // Skip the pre-vote, since the leader itself wants to be replaced.
       (void)hup(Reason::kAskedToCampaign, Campaign::kTransfer);

@@ -29,6 +29,7 @@
 #include "raft/raft_log.h"
 #include "raft/raw_node.h"
 #include "raft/read_index.h"
+#include "raft/rule_check.h"
 #include "raft/rules.h"
 
 namespace raft {
@@ -76,6 +77,7 @@ class Raft {
   void set_timer_limit(std::uint64_t ticks) { timer_.limit = ticks; }
   void set_may_lead(bool may_lead, Reason reason);
   void reconfigure(const Config& config);
+  void watch(RuleWatcher* watcher) { watcher_ = watcher; }
 
   const Config& config() const { return config_; }
   Role role() const { return role_; }
@@ -108,6 +110,14 @@ class Raft {
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
   Reports report() const;  // reports.h
+  // These two mark a rule, so that Step can show it (rule_check.h). asks() returns `answer`.
+  bool asks(Rule rule, bool answer, Subject subject = {}) const {
+    if (watcher_ != nullptr) [[unlikely]]
+      tell_watcher(rule, answer, subject);
+    return answer;
+  }
+  void does(Rule rule, Subject subject = {}) const { asks(rule, true, subject); }
+  [[gnu::cold, gnu::noinline]] void tell_watcher(Rule rule, bool answer, Subject subject) const;
 
   // --- raft.cc
   void halt(const char* reason);
@@ -116,10 +126,13 @@ class Raft {
   std::vector<Message>& outbox_of(MessageType type, NodeId to);
   bool waits_for_sync(MessageType type) const;
   void reset_timer();
+  void tick_as_leader();
   bool promotable() const;
   // Compares the message's term with this node's term (paper section 5.1). Returns true if the
   // message should still be handled.
   bool check_term(const Message& message);
+  bool check_higher_term(const Message& message);
+  void take_term(const Message& message);
   void handle_older_term(const Message& message);
   void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
@@ -166,7 +179,7 @@ class Raft {
   Status drop_proposal(Reason reason, const char* text);
   // If this leader takes no proposals now, reports that to the observer and returns kUnavailable.
   Status may_propose();
-  bool fits_uncommitted(std::uint64_t bytes) const;
+  bool exceeds_uncommitted(std::uint64_t bytes) const;
   void append_own(EntryType type, std::string data);
   void count_own_copy(Index index);
   void broadcast_heartbeat(std::uint64_t read);
@@ -226,7 +239,8 @@ class Raft {
   bool append_due() const;
 
   Config config_;
-  Observer* observer_;  // may be null; not owned
+  Observer* observer_;              // may be null; not owned
+  RuleWatcher* watcher_ = nullptr;  // likewise
   RaftLog log_;
   ConfState members_;
   Term term_;

@@ -96,14 +96,15 @@ void Raft::become_leader() {
   if (!wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = log_.last_index();
   // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
   // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
+  does(Rule::kTakesOffice);
   append_own(EntryType::kNormal, {});
   report().became_leader();
   broadcast_append();
 }
 
 Status Raft::hup(Reason reason, Campaign kind) {
-  if (role_ == Role::kLeader) return ok();
-  if (!promotable()) {
+  if (asks(Rule::kLeadsAlready, role_ == Role::kLeader)) return ok();
+  if (asks(Rule::kMayNotLead, !promotable())) {
     report().may_not_lead();
     const bool stalled = !may_lead_ && may_not_lead_because_ == Reason::kDiskStalled;
     return Error{Code::kUnavailable,
@@ -112,7 +113,7 @@ Status Raft::hup(Reason reason, Campaign kind) {
                  : !may_lead_   ? "this node may not lead: its disk is full"
                                 : "this node may not lead: it is no voter, or installs a snapshot"};
   }
-  if (log_.has_unapplied_config_change()) {
+  if (asks(Rule::kChangeUnapplied, log_.has_unapplied_config_change())) {
     report().must_apply_change_first();
     return Error{Code::kUnavailable, "this node must apply a membership change first"};
   }
@@ -124,8 +125,10 @@ Status Raft::hup(Reason reason, Campaign kind) {
 void Raft::start_campaign(Campaign kind, Reason reason) {
   const bool pre = kind == Campaign::kPreElection;
   if (pre) {
+    does(Rule::kStartsPreVote);
     become_pre_candidate(reason);
   } else {
+    does(Rule::kStartsElection);
     become_candidate(reason);
   }
   // A pre-vote request carries the term that the real election would have.
@@ -173,11 +176,12 @@ void Raft::handle_vote_request(const Message& request) {
   bool free = is_free_to_vote(request);
   if (wrong(Mistake::kVoteTwice)) free = true;
   const Reason bound_by = vote_ != kNoNode ? Reason::kAlreadyVoted : Reason::kLeaderHeard;
-  if (!free) return refuse_vote(request, bound_by);
+  if (asks(Rule::kVoteTaken, !free, request)) return refuse_vote(request, bound_by);
   // and if the candidate's log is at least as up-to-date as this one (section 5.4.1).
   bool up_to_date = log_.is_up_to_date(request.index, request.log_term);
   if (wrong(Mistake::kVoteWithoutLogCheck)) up_to_date = true;
-  if (!up_to_date) return refuse_vote(request, Reason::kLogOlder);
+  if (asks(Rule::kLogOlder, !up_to_date, request)) return refuse_vote(request, Reason::kLogOlder);
+  does(Rule::kGrantsVote, request);
   grant_vote(request);
 }
 
@@ -217,7 +221,7 @@ void Raft::handle_vote_reply(const Message& message) {
   // Mistake: a candidate counts a late pre-vote as a vote.
   const bool taken_for_vote = wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate;
   const bool pre = message.type == MessageType::kPreVoteReply && !taken_for_vote;
-  if (role_ != (pre ? Role::kPreCandidate : Role::kCandidate)) {
+  if (asks(Rule::kNoLongerCandidate, role_ != (pre ? Role::kPreCandidate : Role::kCandidate))) {
     report().vote_reply_ignored(message);
     return;
   }
@@ -234,20 +238,13 @@ void Raft::handle_vote_reply(const Message& message) {
     may_commit_at_ = std::max(may_commit_at_, ticks_ + std::min(owed, config_.election_tick) + 1);
   }
   report().vote_counted(message, pre);
-  switch (vote_result(members_, votes_)) {
-    case VoteResult::kWon:
-      if (pre) {
-        start_campaign(Campaign::kElection, Reason::kWonElection);
-      } else {
-        become_leader();
-      }
-      return;
-    case VoteResult::kLost:
-      // Stay in this term and wait for a leader or for the next election timeout.
-      become_follower(term_, kNoNode, Reason::kLostElection, kNoNode);
-      return;
-    case VoteResult::kPending:
-      return;
+  const VoteResult result = vote_result(members_, votes_);
+  if (asks(Rule::kMajorityGranted, result == VoteResult::kWon, message)) {
+    return pre ? start_campaign(Campaign::kElection, Reason::kWonElection) : become_leader();
+  }
+  if (asks(Rule::kMajorityRefused, result == VoteResult::kLost, message)) {
+    // Stay in this term and wait for a leader or for the next election timeout.
+    become_follower(term_, kNoNode, Reason::kLostElection, kNoNode);
   }
 }
 

@@ -23,7 +23,7 @@ SnapshotPtr with_term_of(const RaftLog& log, Snapshot snapshot) {
 
 // Handles an append, a heartbeat or a snapshot of the current term.
 void Raft::handle_leaders_request(const Message& request) {
-  if (role_ == Role::kLeader) {
+  if (asks(Rule::kLeadsItself, role_ == Role::kLeader, request)) {
     // A follower may send its snapshot to the leader, which never needs one.
     if (request.type == MessageType::kSnapshot && rule::kLeaderIgnoresSnapshot.in(config_.rules)) {
       return report().snapshot_ignored(request, Reason::kAlreadyCommitted);
@@ -39,7 +39,7 @@ void Raft::handle_leaders_request(const Message& request) {
 
 // A candidate steps down, a follower records the leader, and the election timer is reset.
 void Raft::follow(const Message& message) {
-  if (role_ != Role::kFollower) {
+  if (asks(Rule::kCandidateYields, role_ != Role::kFollower, message)) {
     become_follower(term_, message.from, Reason::kLeaderHeard, message.from);
   } else if (leader_ != message.from) {
     leader_ = message.from;
@@ -57,23 +57,28 @@ void Raft::follow(const Message& message) {
 void Raft::handle_append(const Message& append) {
   // 1. check_term() has turned away an append of an older term.
   // As in etcd: committed entries always match, and the log may have compacted them.
-  if (append.index < log_.held_commit()) return accept_committed(append);
+  const bool below_commit = append.index < log_.held_commit();
+  if (asks(Rule::kBelowCommit, below_commit, append)) return accept_committed(append);
   // 2. Refuse if the log has no entry at prevLogIndex whose term is prevLogTerm.
-  if (!log_.matches(append.index, append.log_term)) return refuse_append(append);
+  const bool differs = !log_.matches(append.index, append.log_term);
+  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);
   // 3. If an entry conflicts with a new one, remove it and all that follow. Remove no others.
   const std::span<const EntryPtr> fresh = new_entries(append);
   const bool conflict = !fresh.empty() && fresh.front()->index <= log_.last_index();
-  if (wrong(Mistake::kRollbackToCommit) && conflict) return roll_back_and_retry(append);
+  if (asks(Rule::kConflict, conflict, append)) {
+    if (wrong(Mistake::kRollbackToCommit)) return roll_back_and_retry(append);
+    remove_conflict(*fresh.front(), append.from);
+  }
   if (wrong(Mistake::kAppendAlwaysTruncates) && fresh.empty()) cut_after(last_index_of(append));
-  if (conflict) remove_conflict(*fresh.front(), append.from);
   if (halted_ != nullptr) return;
   // 4. Append the entries that are not in the log yet.
-  append_from_leader(fresh, append.from);
+  if (asks(Rule::kNewEntries, !fresh.empty(), append)) append_from_leader(fresh, append.from);
   // 5. Raise commitIndex to min(leaderCommit, index of the last new entry).
   Index commit = std::min(append.commit, last_index_of(append));
   if (wrong(Mistake::kCommitByOwnLast)) commit = std::min(append.commit, log_.last_index());
   if (wrong(Mistake::kApplyOnAppend)) commit = last_index_of(append);
   commit_from_leader(commit, append.from);
+  does(Rule::kAcknowledges, append);
   acknowledge(append.from, last_index_of(append));
 }
 
@@ -96,16 +101,16 @@ void Raft::remove_conflict(const Entry& theirs, NodeId leader) {
 }
 
 void Raft::append_from_leader(std::span<const EntryPtr> entries, NodeId leader) {
-  if (entries.empty()) return;
   for (const EntryPtr& entry : entries) log_.push_back(entry);
   report().appended_from(leader, entries.front()->index);
 }
 
 void Raft::commit_from_leader(Index commit, NodeId leader) {
   const Index before = log_.committed();
+  const bool higher = asks(Rule::kLeaderCommit, commit > before, commit);
   // Mistake: let the commit index fall when a new leader sends a lower one.
   if (wrong(Mistake::kCommitWithoutFloor) && commit < before) return log_.lower_commit(commit);
-  if (commit <= before) return;
+  if (!higher) return;
   log_.commit_to(commit);
   report().committed_by_leader(leader, before);
 }
@@ -160,13 +165,14 @@ void Raft::cut_after(Index kept) {
 }
 
 void Raft::handle_heartbeat(const Message& heartbeat) {
-  if (heartbeat.commit > log_.last_index()) {
+  if (asks(Rule::kCommitBeyondLog, heartbeat.commit > log_.last_index(), heartbeat)) {
     if (!log_.damaged()) return halt("the leader has counted entries that this node does not hold");
     Message lost = heartbeat;
     lost.index = heartbeat.commit;
     refuse_append(lost);
   }
   commit_from_leader(std::min(heartbeat.commit, log_.last_index()), heartbeat.from);
+  does(Rule::kAnswersHeartbeat, heartbeat);
   answered_at_ = ticks_;
   send({.type = MessageType::kHeartbeatReply, .to = heartbeat.from, .context = heartbeat.context});
 }
@@ -192,16 +198,18 @@ bool Raft::restore(const Message& message) {
   // snapshot that is older than the state machine.
   const Index needed =
       log_.damaged() ? previous_index(std::max(log_.applied(), Index{1})) : Index{};
-  if (snapshot.index <= std::max(log_.held_commit(), needed) && !replaces) {
-    return ignore(Reason::kAlreadyCommitted);
-  }
-  if (!is_member(snapshot.config, config_.id)) return ignore(Reason::kNotMember);
-  if (log_.matches(snapshot.index, snapshot.term) && !replaces) {
+  const bool old = snapshot.index <= std::max(log_.held_commit(), needed);
+  if (asks(Rule::kSnapshotOld, old && !replaces, message)) return ignore(Reason::kAlreadyCommitted);
+  const bool member = is_member(snapshot.config, config_.id);
+  if (asks(Rule::kSnapshotForOthers, !member)) return ignore(Reason::kNotMember);
+  const bool in_log = log_.matches(snapshot.index, snapshot.term);
+  if (asks(Rule::kSnapshotInLog, in_log && !replaces, message)) {
     // The log already has the snapshot's last entry, so keep it and only raise the commit index
     // (paper section 7, figure 13, step 6: "retain log entries following it").
     commit_from_leader(snapshot.index, message.from);
     return ignore(Reason::kAlreadyCommitted);
   }
+  does(Rule::kInstallsSnapshot, message);
   report().about_to_restore(message);
   SnapshotPtr taken = message.snapshot;
   // Mistake: keep the term of an entry that conflicts with the snapshot's last entry.

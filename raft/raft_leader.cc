@@ -19,7 +19,7 @@ Status Raft::propose(EntryType type, std::string data) {
                             .entries = {std::make_shared<const Entry>(std::move(entry))}});
   }
   RAFT_TRY(may_propose());
-  if (!fits_uncommitted(data.size())) {
+  if (exceeds_uncommitted(data.size())) {
     return drop_proposal(Reason::kTooMuchUncommitted,
                          "the proposal was dropped: too much waits to be applied");
   }
@@ -34,11 +34,11 @@ Status Raft::drop_proposal(Reason reason, const char* text) {
 }
 
 Status Raft::may_propose() {
-  if (find_progress(progress_, config_.id) == nullptr) {
+  if (asks(Rule::kNoLongerMember, find_progress(progress_, config_.id) == nullptr)) {
     return drop_proposal(Reason::kNotMember,
                          "the proposal was dropped: this leader is no longer a member");
   }
-  if (transferee_ != kNoNode) {
+  if (asks(Rule::kTransferRuns, transferee_ != kNoNode)) {
     // A new entry could keep the transfer's target from catching up (thesis section 3.10).
     return drop_proposal(Reason::kTransferring,
                          "the proposal was dropped: leadership is being handed over");
@@ -46,12 +46,13 @@ Status Raft::may_propose() {
   return ok();
 }
 
-// True if a command of this size fits within Config::max_uncommitted_size. An empty command always
+// True if a command of this size exceeds Config::max_uncommitted_size. An empty command always
 // fits. So does any command while no other is waiting; otherwise a large one could never be
 // proposed.
-bool Raft::fits_uncommitted(std::uint64_t bytes) const {
-  return config_.max_uncommitted_size == 0 || uncommitted_bytes_ == 0 || bytes == 0 ||
-         uncommitted_bytes_ + bytes <= config_.max_uncommitted_size;
+bool Raft::exceeds_uncommitted(std::uint64_t bytes) const {
+  if (config_.max_uncommitted_size == 0 || uncommitted_bytes_ == 0 || bytes == 0) return false;
+  const std::uint64_t waiting = uncommitted_bytes_ + bytes;
+  return asks(Rule::kTooMuchUncommitted, waiting > config_.max_uncommitted_size, waiting);
 }
 
 // Handles a proposal from this node, or one that a follower has forwarded.
@@ -74,7 +75,7 @@ Status Raft::handle_proposal(const Message& message) {
       }
       bytes += entries[i]->data.size();
     }
-    if (!fits_uncommitted(bytes)) {
+    if (exceeds_uncommitted(bytes)) {
       return drop_proposal(Reason::kTooMuchUncommitted,
                            "the proposal was dropped: too much waits to be applied");
     }
@@ -82,14 +83,15 @@ Status Raft::handle_proposal(const Message& message) {
     broadcast_append();
     return ok();
   }
-  if (leader_ == kNoNode || role_ != Role::kFollower) {
+  if (asks(Rule::kNoLeaderToForwardTo, leader_ == kNoNode || role_ != Role::kFollower)) {
     report().no_leader_for_proposal();
     return drop_proposal(Reason::kNoLeader, "the proposal was dropped: no leader is known");
   }
-  if (config_.disable_proposal_forwarding || message.from == leader_) {
+  if (asks(Rule::kForwardingOff, config_.disable_proposal_forwarding || message.from == leader_)) {
     return drop_proposal(Reason::kForwardingDisabled,
                          "the proposal was dropped: this node does not lead");
   }
+  does(Rule::kForwardsProposal);
   Message forwarded = message;
   forwarded.to = leader_;
   send(std::move(forwarded));
@@ -99,6 +101,7 @@ Status Raft::handle_proposal(const Message& message) {
 // Appends to the leader's own log. It counts its own copy only once that is durable (persisted()).
 void Raft::append_own(EntryType type, std::string data) {
   const Index index = next_index(log_.last_index());
+  does(Rule::kAppendsOwn, index);
   uncommitted_bytes_ += data.size();
   log_.push_back(std::make_shared<const Entry>(Entry{term_, index, type, std::move(data)}));
   report().appended_own();
@@ -140,7 +143,7 @@ void Raft::broadcast_heartbeat(std::uint64_t read) {
 // timeout, since it may have been replaced.
 void Raft::check_quorum() {
   const bool active = quorum_active(members_, progress_, config_.id);
-  if (!active) report().quorum_inactive();
+  if (asks(Rule::kQuorumLost, !active)) report().quorum_inactive();
   for (auto& [id, peer] : progress_) {
     if (id != config_.id) peer.recently_active = false;
   }
@@ -149,7 +152,7 @@ void Raft::check_quorum() {
 
 // Handles a reply of the current term to an append or a heartbeat.
 void Raft::handle_reply(const Message& reply) {
-  if (role_ != Role::kLeader) return report().reply_ignored(reply);
+  if (asks(Rule::kNoLongerLeader, role_ != Role::kLeader)) return report().reply_ignored(reply);
   Progress* peer = find_progress(progress_, reply.from);
   if (peer == nullptr) return;  // the leader has removed itself
   peer->recently_active = true;
@@ -165,7 +168,8 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
   const Index acked = by_own_last ? log_.last_index() : message.index;
   // Mistake: let a late reply lower the match index.
   if (wrong(Mistake::kMatchMayFall)) peer.match = std::min(peer.match, acked);
-  const bool news = peer.maybe_update(acked);
+  const bool news =
+      asks(Rule::kMatchRises, acked > peer.match, message) && peer.maybe_update(acked);
   // Ignore a reply that does not raise the match index, unless it answers a probe.
   if (!news && !(peer.state == ProgressState::kProbe && peer.match == message.index)) {
     if (message.from != config_.id) report().reply_ignored(message);
@@ -201,14 +205,16 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
   } else {
     send_all(message.from, peer);
   }
-  if (message.from == transferee_ && peer.match == log_.last_index()) {
+  if (message.from != transferee_) return;
+  if (asks(Rule::kTargetHasCaughtUp, peer.match == log_.last_index(), message.from)) {
     send_timeout_now(message.from);
   }
 }
 
 void Raft::handle_append_refusal(const Message& message, Progress& peer) {
   report().refusal_received(message);
-  if (message.context == kLostEntries && message.reject_hint < peer.match) {
+  const bool lost = message.context == kLostEntries && message.reject_hint < peer.match;
+  if (asks(Rule::kEntriesLost, lost, message)) {
     // The follower's disk has lost entries that it had acknowledged. Stop counting them and send
     // them again. This is the only case in which match falls within a term.
     peer.match = message.reject_hint;
@@ -223,7 +229,7 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
     // Skip back over the leader's entries whose term is higher than the term in the hint.
     probe_at = log_.find_conflict_by_term(message.reject_hint, message.log_term).first;
   }
-  if (!peer.maybe_decrease_to(message.index, probe_at)) {
+  if (asks(Rule::kRefusalOutdated, !peer.maybe_decrease_to(message.index, probe_at), message)) {
     report().refusal_ignored(message);
     return;
   }
@@ -232,15 +238,15 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
     peer.become_probe();
     if (config_.narrow_on_refusal) peer.window = 1;
   }
+  does(Rule::kLowersNext, message);
   report().progress_lowered(message, peer, Reason::kNone);
   owe_append(message.from, peer, true);
 }
 
 void Raft::handle_heartbeat_reply(const Message& message, Progress& peer) {
   peer.paused = false;
-  if (peer.match < log_.last_index() || peer.state == ProgressState::kProbe) {
-    owe_append(message.from, peer, true);
-  }
+  const bool lags = peer.match < log_.last_index() || peer.state == ProgressState::kProbe;
+  if (asks(Rule::kFollowerLags, lags, message.from)) owe_append(message.from, peer, true);
   confirm_reads(message.from, read_number(message.context));
 }
 
@@ -249,13 +255,18 @@ bool Raft::maybe_commit() {
   // If there is an N > commitIndex, and a majority of matchIndex[i] >= N,
   const Index majority = committed_index(members_, progress_);
   const Index before = log_.committed();
-  if (majority <= before || !log_.knows_term(majority)) return false;
+  if (!asks(Rule::kOnMajority, majority > before && log_.knows_term(majority), majority))
+    return false;
   // (beyond figure 2: and the previous leader's lease has run out,)
-  if (ticks_ < may_commit_at_) return hold_commit(majority, Reason::kFormerLease);
+  if (asks(Rule::kFormerLease, ticks_ < may_commit_at_, may_commit_at_ - ticks_)) {
+    return hold_commit(majority, Reason::kFormerLease);
+  }
   // and log[N].term == currentTerm, because an older entry can still be replaced (figure 8),
   bool own_term = log_.term_or_zero(majority) == term_;
   if (wrong(Mistake::kCommitOldTermByCount)) own_term = true;
-  if (!own_term) return hold_commit(majority, Reason::kOldTermNotCounted);
+  if (!asks(Rule::kOwnTerm, own_term, majority)) {
+    return hold_commit(majority, Reason::kOldTermNotCounted);
+  }
   // then set commitIndex = N. That commits all earlier entries, too.
   log_.commit_to(majority);
   report().committed_by_majority(before);

@@ -31,21 +31,23 @@ Status Raft::propose_conf_change(const ConfChange& change, bool first_version) {
 }
 
 bool Raft::refuse_change(const ConfChange& change, EntryType type) const {
+  if (!config_.conf_change_validation) return false;
   const bool joint = !members_.outgoing.empty();
   const char* why = nullptr;  // the reason, worded as in etcd's log line
   Reason reason = Reason::kPendingConfChange;
   // Mistake: do not wait for the previous change.
-  if (pending_change_ > log_.applied() && !wrong(Mistake::kSeveralChangesPending)) {
+  const bool pending = pending_change_ > log_.applied() && !wrong(Mistake::kSeveralChangesPending);
+  if (asks(Rule::kChangePending, pending, pending_change_)) {
     // With two changes pending, the old and the new majority might not overlap.
     why = "possible unapplied conf change at index";
-  } else if (joint && !change.changes.empty()) {
+  } else if (asks(Rule::kStillJoint, joint && !change.changes.empty())) {
     why = "must transition out of joint config first";
     reason = Reason::kStillJoint;
-  } else if (!joint && change.changes.empty()) {
+  } else if (asks(Rule::kNotJoint, !joint && change.changes.empty())) {
     why = "not in joint state; refusing empty conf change";
     reason = Reason::kNotJoint;
   }
-  if (why == nullptr || !config_.conf_change_validation) return false;
+  if (why == nullptr) return false;
   report().change_refused(change, type, reason, why);
   return true;
 }
@@ -61,10 +63,11 @@ Result<ConfState> Raft::apply_conf_change(const ConfChange& change) {
 ConfState Raft::switch_to(Membership membership) {
   members_ = std::move(membership.config);
   progress_ = std::move(membership.progress);
+  does(Rule::kSwitchesMembers);
   report().members_changed();
   if (role_ != Role::kLeader) return members_;
   const Progress* own = find_progress(progress_, config_.id);
-  if (own == nullptr || own->is_learner) {
+  if (asks(Rule::kLeaderRemoved, own == nullptr || own->is_learner)) {
     // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
@@ -92,6 +95,7 @@ ConfState Raft::switch_to(Membership membership) {
 // entries.
 void Raft::leave_joint_if_due() {
   if (role_ != Role::kLeader || !members_.auto_leave || log_.applied() < pending_change_) return;
+  does(Rule::kLeavesJoint);
   if (handle_proposal({.type = MessageType::kPropose,
                        .from = config_.id,
                        .entries = {std::make_shared<const Entry>(

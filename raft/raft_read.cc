@@ -18,23 +18,24 @@ Status Raft::read_index(std::string context, std::optional<ReadMode> mode) {
 
 void Raft::handle_read_index(const Message& message, ReadMode mode) {
   if (message.type == MessageType::kReadIndexReply) {
-    if (role_ != Role::kFollower) return;
+    if (!asks(Rule::kReadIndexArrives, role_ == Role::kFollower, message)) return;
     read_states_.push_back({message.index, message.entries.front()->data});
     return;
   }
-  if (role_ == Role::kFollower && leader_ != kNoNode) {
+  if (asks(Rule::kForwardsRead, role_ == Role::kFollower && leader_ != kNoNode)) {
     Message forwarded = message;
     forwarded.to = leader_;
     send(std::move(forwarded));
     return;
   }
   // Without a leader the request is lost: the reader must time out.
-  if (role_ != Role::kLeader) return;
+  if (asks(Rule::kReadWithoutLeader, role_ != Role::kLeader)) return;
   const bool alone = members_.outgoing.empty() && members_.voters.size() == 1 &&
                      members_.voters.front() == config_.id;
-  if (alone) return answer_read(message, log_.committed());
+  if (asks(Rule::kOnlyVoter, alone)) return answer_read(message, log_.committed());
   // Mistake: answer before this leader has committed an entry of its own term.
-  if (!committed_in_own_term() && !wrong(Mistake::kReadBeforeOwnCommit)) {
+  const bool early = !committed_in_own_term() && !wrong(Mistake::kReadBeforeOwnCommit);
+  if (asks(Rule::kNoCommitInTerm, early)) {
     // Hold the read: entries of older terms may be committed without this leader knowing it yet.
     held_reads_.emplace_back(message, mode);
     return;
@@ -53,9 +54,10 @@ void Raft::start_read(Message request, ReadMode mode) {
     const bool trusted =
         !config_.lease_from_answers ||
         (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
-    if (trusted) return answer_read(request, log_.committed());
+    if (asks(Rule::kLeaseHolds, trusted)) return answer_read(request, log_.committed());
   }
   // Record the commit index now, since the replies prove leadership only up to this moment.
+  does(Rule::kAsksForConfirmation);
   broadcast_heartbeat(reads_.add(std::move(request), log_.committed(), config_.id));
 }
 
@@ -77,6 +79,7 @@ void Raft::confirm_reads(NodeId from, std::uint64_t number) {
 }
 
 void Raft::answer_read(const Message& request, Index index) {
+  does(Rule::kConfirmsRead, index);
   report().read_confirmed(index);
   if (request.from == kNoNode || request.from == config_.id) {
     read_states_.push_back({index, request.entries.front()->data});

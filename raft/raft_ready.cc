@@ -61,7 +61,7 @@ void Raft::ready(Ready& out) {
   if (log_.has_next_committed(config_.max_committed_size_per_ready)) {
     log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
     // Mistake: mark the committed entries that did not fit as handed out, too.
-    if (wrong(Mistake::kPageLimitSkips)) log_.skip_committed();
+    if (asks(Rule::kSkipsCommitted, wrong(Mistake::kPageLimitSkips))) log_.skip_committed();
   }
   out.messages.swap(messages_);
   out.messages_after_sync.swap(messages_after_sync_);
@@ -89,11 +89,12 @@ void Raft::stable(const ReadyId& id) {
   if (id.last_index.value > 0) {
     const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: ignore the terms
     const Term last_term = any_term ? log_.term_or_zero(id.last_index) : id.last_term;
-    if (id.term != term_ && !any_term) {
+    if (asks(Rule::kWriteOfOlderTerm, id.term != term_ && !any_term, id.term.value)) {
       report().write_of_older_term(id);
     } else {
       switch (log_.stable_to(id.last_index, last_term)) {
         case RaftLog::Stable::kAdvanced:
+          does(Rule::kStable, id.last_index);
           report().durable();
           break;
         case RaftLog::Stable::kMissing:

@@ -55,7 +55,7 @@ bool Raft::append_sendable(const Progress& peer, bool even_if_empty) const {
 bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
   if (!append_sendable(peer, even_if_empty)) return false;
   const Index previous = previous_index(peer.next);
-  if (!log_.knows_term(previous)) return send_snapshot(to, peer);
+  if (asks(Rule::kNeedsSnapshot, !log_.knows_term(previous), to)) return send_snapshot(to, peer);
   Message append{.type = MessageType::kAppend,
                  .to = to,
                  .log_term = log_.term_or_zero(previous),

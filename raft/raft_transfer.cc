@@ -13,31 +13,31 @@ Status Raft::transfer_leader(NodeId to) {
 
 // Starts a transfer to `to`. A follower forwards the request to its leader.
 void Raft::handle_transfer(NodeId to) {
-  if (role_ == Role::kFollower && leader_ != kNoNode) {
+  if (asks(Rule::kForwardsTransfer, role_ == Role::kFollower && leader_ != kNoNode)) {
     send({.type = MessageType::kTransferLeader, .to = leader_, .from = to});
     return;
   }
-  if (role_ != Role::kLeader) return;
+  if (asks(Rule::kTransferWithoutLeader, role_ != Role::kLeader)) return;
   Progress* peer = find_progress(progress_, to);
-  if (peer == nullptr || peer->is_learner) {
+  if (asks(Rule::kTargetNoVoter, peer == nullptr || peer->is_learner, to)) {
     report().transfer_refused(to, Reason::kNotPromotable);
     return;
   }
-  if (ticks_ < may_commit_at_) {
+  if (asks(Rule::kTransferDuringLease, ticks_ < may_commit_at_, may_commit_at_ - ticks_)) {
     // Refuse while the previous leader's lease may still be valid. As leader, `to` would commit
     // without waiting for that lease to expire.
     report().transfer_refused(to, Reason::kFormerLease);
     return;
   }
-  if (transferee_ == to) return;
+  if (asks(Rule::kTargetUnchanged, transferee_ == to, to)) return;
   abort_transfer(Reason::kTransferring);
-  if (to == config_.id) return;
+  if (asks(Rule::kTargetIsLeader, to == config_.id)) return;
   // The transfer must finish within one election timeout.
   timer_.elapsed = 0;
   transferee_ = to;
   lease_.clear();
   report().transfer_started();
-  if (peer->match == log_.last_index()) {
+  if (asks(Rule::kTargetCaughtUp, peer->match == log_.last_index(), to)) {
     send_timeout_now(to);
     report().timeout_now_at_once();
   } else {
@@ -63,12 +63,12 @@ void Raft::abort_transfer(Reason reason) {
 Status Raft::forget_leader() {
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   if (role_ != Role::kFollower) return ok();
-  if (config_.read_mode == ReadMode::kLease) {
+  if (asks(Rule::kLeaseReadsForbidForgetting, config_.read_mode == ReadMode::kLease)) {
     // Refuse, since the leader may be answering reads from a lease that relies on this node.
     report().forget_refused();
     return Error{Code::kUnavailable, "a leader is not forgotten while it may answer lease reads"};
   }
-  if (leader_ == kNoNode) return ok();
+  if (!asks(Rule::kForgetsLeader, leader_ != kNoNode)) return ok();
   report().forgets_leader();
   leader_ = kNoNode;
   set_role(Role::kFollower, Reason::kNone, kNoNode);

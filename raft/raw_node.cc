@@ -78,6 +78,7 @@ void RawNode::set_timer(std::uint64_t ticks) { raft_->set_timer(ticks); }
 void RawNode::set_timer_limit(std::uint64_t ticks) { raft_->set_timer_limit(ticks); }
 void RawNode::set_may_lead(bool may_lead, Reason reason) { raft_->set_may_lead(may_lead, reason); }
 void RawNode::reconfigure(const Config& config) { raft_->reconfigure(config); }
+void RawNode::watch(RuleWatcher* watcher) { raft_->watch(watcher); }
 
 NodeId RawNode::id() const { return raft_->config().id; }
 Role RawNode::role() const { return raft_->role(); }

@@ -27,6 +27,7 @@
 namespace raft {
 
 class Raft;
+class RuleWatcher;
 
 struct SoftState {
   NodeId leader;
@@ -166,6 +167,9 @@ class RawNode {
   // Changes the settings of a running core. A new election_tick applies from the next timer reset.
   // The fields id, applied and rng are ignored.
   void reconfigure(const Config& config);
+  // Reports each rule that the core checks from now on (rule_check.h). Null ends that. A copy of
+  // the core has no watcher.
+  void watch(RuleWatcher* watcher);
 
   NodeId id() const;
   Role role() const;

@@ -20,6 +20,10 @@ Event vote_event(EventKind kind, Reason reason, const Message& request, const Ra
 
 }  // namespace
 
+void Raft::tell_watcher(Rule rule, bool answer, Subject subject) const {
+  watcher_->checked({rule, answer, subject, *this});
+}
+
 void Reports::event(const Event& event) const {
   if (core_.observer_ != nullptr) core_.observer_->observe(event);
 }

@@ -2,6 +2,7 @@ raftarium_core_library(storage
   cow_file.cc
   crc32c.cc
   database_check.cc
+  database_tables.cc
   folder_lock.cc
   frozen_state.cc
   node_store.cc

@@ -109,6 +109,18 @@ struct NodeStore::Database {
   }
 };
 
+template <class Run>
+Status NodeStore::watched(Database& database, const Run& transaction) const {
+  Transaction seen;
+  if (options_.watcher != nullptr) database.connection.list_statements(&seen.statements);
+  Status done = transaction();
+  if (options_.watcher == nullptr) return done;
+  database.connection.list_statements(nullptr);
+  seen.committed = done.has_value();
+  options_.watcher->ran(std::move(seen));
+  return done;
+}
+
 template <class Body>
 Status NodeStore::transact(const std::string& what, const Body& body) {
   DiskGuard guard(disk_);
@@ -128,7 +140,7 @@ Status NodeStore::transact(const std::string& what, const Body& body) {
     RAFT_TRY(body(*database));
     return holding_ ? ok() : database->commit.run();
   };
-  Status done = run();
+  Status done = watched(*database, run);
   if (done) return done;
   Error error = with_context(what, done.error());
   // Earlier writes of a shared transaction are lost too, although they were reported as done.

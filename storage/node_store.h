@@ -23,6 +23,7 @@
 #include "raft/entry_list.h"
 #include "raft/node_name.h"
 #include "storage/sim_disk.h"
+#include "storage/sql_watcher.h"
 
 namespace storage {
 
@@ -70,6 +71,7 @@ class NodeStore : public kv::Store, private StoreState {
     JournalMode journal_mode = JournalMode::kTruncate;
     // Mistake rot-truncates: a damaged entry is taken for the end of the log.
     bool rot_truncates = false;
+    SqlWatcher* watcher = nullptr;  // see watch()
   };
 
   // Formats the disk for a new node with this configuration, an empty log and term 0. Everything is
@@ -96,6 +98,9 @@ class NodeStore : public kv::Store, private StoreState {
 
   // The same store on a copy of the disk. Reads nothing: the connection is opened at the first use.
   std::unique_ptr<NodeStore> clone(SimDisk& copy) const;
+
+  // Reports each transaction from now on. Null ends that. A clone has no watcher.
+  void watch(SqlWatcher* watcher) { options_.watcher = watcher; }
 
   // The database's name, for messages and files.
   static std::string file_name(raft::NodeId node) { return raft::node_name(node) + ".sqlite"; }
@@ -194,6 +199,9 @@ class NodeStore : public kv::Store, private StoreState {
   // Runs `body` in a transaction; after an error makes memory equal to the database again.
   template <class Body>
   Status transact(const std::string& what, const Body& body);
+  // Runs `transaction`, and reports its statements to the watcher, if there is one.
+  template <class Run>
+  Status watched(Database& database, const Run& transaction) const;
   void after_failure(const Error& error);
   raft::Term last_term() const;
   Result<std::uint32_t> chain_at(Database& database, raft::Index index) const;

@@ -227,7 +227,7 @@ Result<std::unique_ptr<NodeStore>> NodeStore::created(std::unique_ptr<NodeStore>
     RAFT_TRY(store->database_->commit.run());
     return connection.execute("PRAGMA synchronous=FULL");
   };
-  if (Status formatted = format(); !formatted) {
+  if (Status formatted = store->watched(*store->database_, format); !formatted) {
     store->failure_ = formatted.error().message;
     if (disk != nullptr) {
       (void)disk->remove(kJournalName, false);
@@ -270,6 +270,7 @@ Result<std::unique_ptr<NodeStore>> NodeStore::opened(std::unique_ptr<NodeStore> 
 
 std::unique_ptr<NodeStore> NodeStore::clone(SimDisk& copy) const {
   std::unique_ptr<NodeStore> store(new NodeStore(&copy, "", options_));
+  store->watch(nullptr);
   static_cast<StoreState&>(*store) = *this;
   *store->meta_ = *meta_;
   if (lost_power()) {

@@ -126,6 +126,19 @@ Status Statement::run() {
 
 void Statement::reset() { sqlite3_reset(statement_.get()); }
 
+Statement::Type Statement::type(int column) const {
+  const int type = sqlite3_column_type(statement_.get(), column);
+  if (type == SQLITE_INTEGER) return Type::kNumber;
+  return type == SQLITE_TEXT ? Type::kText : Type::kOther;
+}
+
+std::vector<std::string> Statement::column_names() const {
+  std::vector<std::string> names;
+  for (int i = 0; i < sqlite3_column_count(statement_.get()); ++i)
+    names.emplace_back(sqlite3_column_name(statement_.get(), i));
+  return names;
+}
+
 std::uint64_t Statement::number(int column) const {
   return static_cast<std::uint64_t>(sqlite3_column_int64(statement_.get(), column));
 }
@@ -240,6 +253,27 @@ Result<std::uint64_t> Connection::query_number(const char* sql) {
   RAFT_TRY_ASSIGN(Statement statement, prepare_kept(sql));
   RAFT_TRY_ASSIGN(const bool row, statement.step());
   return row ? statement.number(0) : 0;
+}
+
+namespace {
+
+int list_statement(unsigned /*event*/, void* into, void* statement, void* /*its_template*/) {
+  const std::unique_ptr<char, void (*)(void*)> expanded(
+      sqlite3_expanded_sql(static_cast<sqlite3_stmt*>(statement)), sqlite3_free);
+  std::string_view sql = expanded ? expanded.get() : "-- a statement that is too long to show";
+  // A text with several statements is cut after each semicolon.
+  sql.remove_prefix(std::min(sql.size(), sql.find_first_not_of(' ')));
+  if (sql.ends_with(';')) sql.remove_suffix(1);
+  const bool changes_nothing = sql.starts_with("SELECT") || sql.starts_with("PRAGMA synchronous");
+  if (!changes_nothing) static_cast<std::vector<std::string>*>(into)->emplace_back(sql);
+  return 0;
+}
+
+}  // namespace
+
+void Connection::list_statements(std::vector<std::string>* into) {
+  sqlite3_trace_v2(connection_.get(), into != nullptr ? SQLITE_TRACE_STMT : 0, list_statement,
+                   into);
 }
 
 bool Connection::in_transaction() const { return sqlite3_get_autocommit(connection_.get()) == 0; }

@@ -34,6 +34,9 @@ class Statement {
   Status run();
   void reset();
 
+  enum class Type : std::uint8_t { kNumber, kText, kOther };
+  Type type(int column) const;
+  std::vector<std::string> column_names() const;
   std::uint64_t number(int column) const;
   std::string bytes(int column) const;      // of a blob or text
   std::string_view view(int column) const;  // the same, until the next step or reset
@@ -78,6 +81,9 @@ class Connection {
   Result<Statement> prepare_kept(const char* sql);
   // The first column of the first row, 0 if there is none. REQUIRES: `sql` is a literal.
   Result<std::uint64_t> query_number(const char* sql);
+  // Appends each statement that runs to `into`, with its values, unless it only reads. Null ends
+  // that.
+  void list_statements(std::vector<std::string>* into);
   bool in_transaction() const;
   // True if no statement is under way, so that SQLite holds no lock and no page.
   bool is_idle() const;

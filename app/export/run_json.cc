@@ -71,6 +71,10 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kOverwrite:
     case MilestoneKind::kFirstCommit:
     case MilestoneKind::kDifference:
+    case MilestoneKind::kCompaction:
+    case MilestoneKind::kSnapshotSent:
+    case MilestoneKind::kSnapshotInstalled:
+    case MilestoneKind::kRetry:
       break;  // these kinds are not exported
   }
   return "";

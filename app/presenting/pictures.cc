@@ -91,6 +91,7 @@ scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view
   input.panel = look.box;
   input.small = look.small;
   input.upright = look.upright;
+  input.compact = look.compact;
   input.legend = look.legend;
   input.selected = look.selected;
   input.foretells = marks.foretells;

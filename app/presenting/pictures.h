@@ -62,6 +62,7 @@ struct LogsLook {
   scene::Box box;
   bool small = true;
   bool upright = false;  // see scene::StoryLogsInput
+  bool compact = false;  // likewise
   bool legend = false;
   bool notes = true;  // a few words for each row, unless they would give an answer away
   raft::NodeId selected{};

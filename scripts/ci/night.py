@@ -29,6 +29,8 @@ PARTS = [
     random_tests("random asan", "asan", 15),
     Part("why", 600, shell("build dev why_tests; build/dev/why_tests --gtest_filter='WhyInCampaigns.*'"),
          environment={"RAFTARIUM_SEEDS": "100"}),
+    Part("step", 1500, shell("build dev step_tests; build/dev/step_tests --gtest_filter='StepInCampaigns.*'"),
+         environment={"RAFTARIUM_SEEDS": "200"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

@@ -1,5 +1,6 @@
 # Programs that measure; no tests, since no figure is asserted.
 raftarium_tool(snapshot_bench EXCLUDE_FROM_ALL snapshot_bench.cc LIBS sim)
+raftarium_tool(step_bench EXCLUDE_FROM_ALL step_bench.cc LIBS step)
 raftarium_tool(why_bench EXCLUDE_FROM_ALL why_bench.cc LIBS why)
 
 if(TARGET ui)

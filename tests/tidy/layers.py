@@ -10,7 +10,7 @@ GROUPS = {
     "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check"),
     "teaching": ("lesson", "progress", "puzzle"),
-    "pictures": ("scene", "explain", "why"),
+    "pictures": ("scene", "explain", "why", "step"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
@@ -21,7 +21,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
-PRESENTING = (*SESSION, "lesson", "scene", "explain", "why", "presenting")
+PRESENTING = (*SESSION, "lesson", "scene", "explain", "why", "step", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
@@ -50,6 +50,7 @@ SEES = {
     "scene": (*CLUSTER, "words"),
     "explain": (*SESSION, "scene"),
     "why": (*SESSION, "scene", "explain"),
+    "step": (*SESSION, "scene", "explain"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),
@@ -89,7 +90,7 @@ LIBRARIES = [
      ("app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
-    (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/bench")),
+    (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/step", "tests/bench")),
     (re.compile(r"^(gtest|gmock|rapidcheck)(/|\.h$)"), "a test library", ("tests",)),
 ]
 

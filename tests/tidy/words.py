@@ -9,7 +9,7 @@ import re
 from sources import Problem, code_only, files, read
 
 TABLE = "app/support/words/zh.txt"
-FOLDERS = ("app/pictures/explain", "app/pictures/scene", "app/front_ends/window", "app/front_ends/web", "app/front_ends/pages",
+FOLDERS = ("app/pictures/explain", "app/pictures/scene", "app/pictures/step", "app/front_ends/window", "app/front_ends/web", "app/front_ends/pages",
            "app/teaching/puzzle", "app/teaching/lesson/contents.h", "app/classroom", "app/front_ends/desk")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
@@ -98,7 +98,7 @@ def used(root):
 
 
 # What pictures and panels write past tr(): keys, the program's name, commands.
-BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Raftarium", "links only",
+BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Raftarium", "CommittedEntries", "links only",
         "leader any    applied n3 >= 5    halted n2"}
 BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/panels/")
 SENTENCE = re.compile(r"^[A-Z][a-z]+|[a-z]{2,} [a-z]{2,}")

@@ -274,6 +274,8 @@ TEST(Window, NewRunWithAnotherSeed) {
 TEST(Window, MenusListWhatTheTableHas) {
   Harness h(with_leader());
   ASSERT_TRUE(h.click("menu:Session"));
+  ASSERT_TRUE(h.click("session.go_to"));
+  h.frame(2);
   EXPECT_TRUE(h.has("session.tick"));
   const auto at = h.session().position().at;
   ASSERT_TRUE(h.click("session.tick"));
@@ -543,7 +545,7 @@ TEST(Window, TabReachesWhatCanBePressedAndEnterPressesIt) {
     reached.insert(h.app().gui().focus);
   }
   for (const char* name : {"menu:File", "play", "event", "tick", "speed", "view:Sequence",
-                           "verdict", "tab:Checks", "rail.faults", "console"})
+                           "verdict", "tab:Checks", "mode:Step", "console"})
     EXPECT_EQ(reached.count(name), 1u) << name;
   EXPECT_EQ(reached.count("stage"), 0u);
   // Enter does what a click does.

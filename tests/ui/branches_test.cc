@@ -99,6 +99,8 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
   Harness h(with_leader());
   h.frame();
   h.key('U');
+  ASSERT_TRUE(h.click("stops.more"));
+  h.frame(2);
   ASSERT_EQ(h.state().dialog.open, Dialog::kStops);
   h.type("leder any");
   ASSERT_TRUE(h.click("dialog.yes"));
@@ -110,6 +112,7 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
   h.state().speed = 7;
   ASSERT_TRUE(h.click("dialog.yes"));
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
+  h.key(key::kSpace);
   EXPECT_TRUE(h.state().playing);
   EXPECT_EQ(h.view().leader, raft::kNoNode);
   ASSERT_TRUE(h.frames_until(1000, [&] { return !h.state().playing; }));
@@ -118,7 +121,7 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
   EXPECT_NE(h.state().notice.find("stopped: leader any"), std::string::npos) << h.state().notice;
   ASSERT_TRUE(h.session().back().has_value());
   EXPECT_EQ(h.view().leader, raft::kNoNode);
-  h.key('U');
+  h.app().perform(Action::kStops);
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.forget0"));
   EXPECT_TRUE(h.session().breakpoints().empty());

@@ -29,7 +29,12 @@ TEST(DialogFits, Export) { expect_dialog_fits(Dialog::kExport); }
 TEST(DialogFits, Keys) { expect_dialog_fits(Dialog::kKeys); }
 TEST(DialogFits, Palette) { expect_dialog_fits(Dialog::kPalette); }
 TEST(DialogFits, Settings) { expect_dialog_fits(Dialog::kSettings); }
-TEST(DialogFits, Stops) { expect_dialog_fits(Dialog::kStops); }
+TEST(DialogFits, Stops) {
+  expect_dialog_fits(Dialog::kStops, [](Harness& h) { h.state().mode = Mode::kStep; });
+}
+TEST(DialogFits, Examples) { expect_dialog_fits(Dialog::kExamples); }
+TEST(DialogFits, Options) { expect_dialog_fits(Dialog::kOptions); }
+TEST(DialogFits, Manual) { expect_dialog_fits(Dialog::kManual); }
 TEST(DialogFits, Branches) { expect_dialog_fits(Dialog::kBranches); }
 TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }

@@ -65,11 +65,13 @@ TEST(Lecturing, LinksLeadToTheAddressInTheSettings) {
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.com/raft/#r="));
 }
 
-TEST(Lecturing, ACountOnTheTimeAxisIsNoBareNumber) {
+TEST(Lecturing, MarksAtOneMomentAreNamedAndNotCounted) {
   Harness h(with_leader());
   h.app().commands().run({"tick 5", "crash n1", "crash n3", "restart n1", "tick 5"});
   h.frame(2);
-  EXPECT_TRUE(h.draws("3×"));
+  EXPECT_TRUE(h.draws("n1 crashes"));
+  EXPECT_TRUE(h.draws("n1 restarts"));
+  EXPECT_FALSE(h.draws("3×"));
 }
 
 TEST(Lecturing, EachStepByOneEventIsNamed) {
@@ -82,7 +84,9 @@ TEST(Lecturing, EachStepByOneEventIsNamed) {
     EXPECT_EQ(h.state().told.event, h.view().position.events);
     said.insert(h.state().told.what.text());
   }
-  EXPECT_TRUE(said.contains("Only time passes"));
+  EXPECT_TRUE(std::any_of(said.begin(), said.end(), [](const std::string& text) {
+    return text.ends_with("'s clock ticks");
+  }));
   EXPECT_TRUE(std::any_of(said.begin(), said.end(), [](const std::string& text) {
     return text.find("receives heartbeat") != std::string::npos;
   }));

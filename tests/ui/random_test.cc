@@ -32,7 +32,7 @@ class RandomUser {
       settle(h_);
       for (const auto check :
            {&RandomUser::script_error, &RandomUser::stray_text, &RandomUser::stale_answer,
-            &RandomUser::difference_after_reopening}) {
+            &RandomUser::stale_account, &RandomUser::difference_after_reopening}) {
         if (const std::string wrong = (this->*check)(); !wrong.empty())
           return wrong + "\nafter: " + done_;
       }
@@ -89,7 +89,8 @@ class RandomUser {
         Action::kNextBookmark, Action::kNextBookmark,     Action::kNextBookmark,
         Action::kOneTick,      Action::kPreviousBookmark, Action::kOneEvent,
         Action::kEventBack,    Action::kToStart,          Action::kToTip,
-        Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart};
+        Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart,
+        Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
@@ -155,6 +156,19 @@ class RandomUser {
     const bool same =
         fresh ? open->answer && why::text_of(*fresh) == why::text_of(*open->answer) : !open->answer;
     return same ? "" : "the answer is about another moment";
+  }
+
+  // The account must be the one that is made afresh for this event.
+  std::string stale_account() {
+    const step::Account* shown = h_.app().stepping().account();
+    Run& run = h_.app().playback().run();
+    if (!h_.state().step.on) return "";
+    if (run.covers().any()) return "Step is shown beside hidden parts";
+    if (shown == nullptr || run.session() == nullptr) return "";
+    const Result<step::Account> fresh = step::Accountant().latest(h_.session());
+    const bool same =
+        fresh && fresh->at == shown->at && fresh->what == shown->what && fresh->why == shown->why;
+    return same ? "" : "the account is about another event";
   }
 
   // A lesson's script may only fail where the user has solved a task in another way.

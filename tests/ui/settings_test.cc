@@ -287,7 +287,8 @@ TEST(SettingsOfTheWindow, BordersAreDraggedAndADoubleClickGivesTheSizeBack) {
   ASSERT_TRUE(logs);
   const ImVec2 low{(logs->min.x + logs->max.x) / 2, (logs->min.y + logs->max.y) / 2};
   h.drag(low, {low.x, low.y - 60});
-  EXPECT_GT(h.state().logs_height, 276);
+  EXPECT_GT(h.state().logs_height, 0);
+  EXPECT_NEAR(h.app().gui().widgets.find("split.logs")->min.y, logs->min.y - 60, 4);
   // As far as it likes: the stage keeps what it needs.
   h.drag({moved->min.x + 3, from.y}, {10, from.y});
   const Layout l = layout_window(1920, 1080, {.pane_width = h.state().pane_width});

@@ -82,7 +82,7 @@ def has(window: Window, key: str, value: str) -> None:
 def first_start(window: Window) -> None:
     window.wait_for("a leader", lambda dump: any(n["role"] == "leader" for n in dump["state"]["nodes"]))
     # As a window manager does: an input method serves the window that has the keyboard.
-    window.xdotool("search", "--name", "^Raftarium$", "windowfocus", "--sync")
+    window.xdotool("search", "--name", "Raftarium$", "windowfocus", "--sync")
     window.key("Escape")
 
 

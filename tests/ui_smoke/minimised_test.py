@@ -20,7 +20,7 @@ def output(environment, *command):
 
 
 def windows(window):
-    return output(window.environment, "xdotool", "search", "--onlyvisible", "--name", "^Raftarium$").decode().split()
+    return output(window.environment, "xdotool", "search", "--onlyvisible", "--name", "Raftarium$").decode().split()
 
 
 def the_room_and_the_wall_go_on(window, room):

@@ -297,7 +297,7 @@
     const theme = data.themes[variant];
     const x = tapeX(now.at);
     c.fillStyle = theme.accent;
-    c.fillRect(x - 1, 2, 2, tape.h / 10 - 22);
+    c.fillRect(x - 1, 16, 2, tape.h / 10 - 32);
     c.beginPath();
     c.moveTo(x - 6, 0);
     c.lineTo(x + 6, 0);

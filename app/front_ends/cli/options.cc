@@ -59,6 +59,19 @@ constexpr std::array kBranchesOptions = {
                "print a list of {\"name\",\"parent\",\"tick\",\"event\",\"end\",\"end_event\"}"},
 };
 
+constexpr std::string_view kStopNames =
+    "stops\n"
+    "  append-refused  entries-removed  election  leader  snapshot  vote-refused  refusal-sent\n"
+    "  term  commit  commit-held  message-lost  node-stops, or a predicate such as \"commit n1 > "
+    "3\"\n";
+
+constexpr std::array kExplainOptions = {
+    OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--json", "", "print the result as JSON (docs/step.md)"},
+    OptionSpec{"--hits", "STOP", "instead, list all events that this stop hits"},
+    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
+};
+
 constexpr std::string_view kQuestions =
     "questions\n"
     "  not committed 4        why is this entry not committed? 4:2 also names its term\n"
@@ -99,7 +112,7 @@ constexpr std::array kShotOptions = {
     OptionSpec{"--size", "WxH", "the picture's size in pixels (default 1920x1080)"},
     OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},
-    OptionSpec{"--view", "V", "ring (default), sequence, both, history, demo or notes"},
+    OptionSpec{"--view", "V", "ring (default), sequence, both, history, step, demo or notes"},
     OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
     OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
 };
@@ -266,6 +279,10 @@ constexpr std::array kCommands = {
     CommandSpec{"replay", "FILE.raftrec",
                 "play a recording again, and check that it ends in the same state",
                 "raftarium replay crash.raftrec --verify", kReplayOptions, 1, 1, replay_command},
+    CommandSpec{"explain", "FILE",
+                "show one event: its input, the rules checked, the changes, the Ready and the SQL",
+                "raftarium explain crash.raftrec --at event:200", kExplainOptions, 1, 1,
+                explain_command, false, kStopNames},
     CommandSpec{"why", "FILE QUESTION",
                 "ask why something has not happened, or where a value comes from",
                 "raftarium why crash.raftrec \"no leader\" --at tick:30", kWhyOptions, 2, 6,

@@ -58,6 +58,7 @@ Result<Exit> check_command(const Arguments& arguments);
 Result<Exit> interact_command(const Arguments& arguments);
 Result<Exit> view_command(const Arguments& arguments);
 Result<Exit> branches_command(const Arguments& arguments);
+Result<Exit> explain_command(const Arguments& arguments);
 Result<Exit> why_command(const Arguments& arguments);
 Result<Exit> link_command(const Arguments& arguments);
 Result<Exit> diff_command(const Arguments& arguments);

@@ -20,6 +20,7 @@ raftarium_library(ui
   actions/node_actions.cc
   actions/own_cores.cc
   actions/searching.cc
+  actions/stepping.cc
   learning/classroom.cc
   learning/guide.cc
   learning/learning.cc
@@ -96,14 +97,21 @@ set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
 list(FILTER sources INCLUDE REGEX "(^|/)panels/")
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
+file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examples ${PROJECT_SOURCE_DIR}/assets/examples/*.scenario)
+set(texts app/front_ends/window/state/built_in_texts.h)
+raftarium_embed(example_files.cc HEADER ${texts} FUNCTION ui::example_files FOLDER ${PROJECT_SOURCE_DIR}/assets/examples FILES ${examples})
+raftarium_embed(manual_files.cc HEADER ${texts} FUNCTION ui::manual_files FOLDER ${PROJECT_SOURCE_DIR}/docs
+  FILES guide.md step.md why.md scenario.md glossary.md)
+# They have a library of their own, so that a change to the manual compiles little.
+raftarium_library(ui_texts ${CMAKE_CURRENT_BINARY_DIR}/example_files.cc ${CMAKE_CURRENT_BINARY_DIR}/manual_files.cc)
 # These files write tens of thousands of vertices in each frame.
 # g++ 12 crashes if they get a header that was precompiled with -Og, as in the preset daily.
 if(CMAKE_UNITY_BUILD)
   set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC explore exporter explain why host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
-  PRIVATE os raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
+  PUBLIC explore exporter explain why step host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PRIVATE os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
   # GLFW 3.3 does not pass on all that X reports about keys.

@@ -85,7 +85,20 @@ void ask_for_lesson_file(App& app) {
   ask_where_to_write(app.state(), Writing::kRun, "lesson.md");
 }
 
-void ask_when_to_stop(App& app) { open_dialog(app, Dialog::kStops, ""); }
+void begin_stepping(App& app) {
+  UiState& state = app.state();
+  state.mode = Mode::kStep;
+  state.playing = state.welcome_open = false;
+  app.asking().close();
+}
+
+// Step has the list of stops. In Step itself, and where Step is not allowed, a dialog opens.
+void ask_when_to_stop(App& app) {
+  if (app.state().step.on || !app.stepping().why_not().empty())
+    return open_dialog(app, Dialog::kStops, "");
+  begin_stepping(app);
+  app.state().step.tab = StepTab::kStops;
+}
 
 void ask_what_to_search(App& app) {
   app.state().search.told.clear();
@@ -263,7 +276,8 @@ void escape(App& app) {
   } else if (state.dialog.open != Dialog::kNone) {
     give_up_choosing(state);
     app.files().stay();
-  } else if (app.playback().cancel_seek() || app.classroom().cancel_home()) {
+  } else if (app.playback().cancel_seek() || app.stepping().cancel() ||
+             app.classroom().cancel_home()) {
     return;
   } else if (state.console.active) {
     state.console.text.clear();
@@ -305,6 +319,21 @@ std::string why_not_again(App& app) {
 
 std::string why_no_quit(App& /*app*/) {
   return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
+}
+
+std::string why_not_in_step(App& app) {
+  return app.state().step.on ? "" : tr("Switch to Step first");
+}
+
+std::string why_no_node_to_follow(App& app) {
+  if (!app.state().step.on) return why_not_in_step(app);
+  return app.stepping().node() == raft::kNoNode
+             ? tr("Choose a node first: click it, or press 1 to 9")
+             : "";
+}
+
+std::string why_not_in_puzzle(App& app) {
+  return app.puzzling().puzzle() == nullptr ? "" : tr("A puzzle allows only its moves");
 }
 
 std::string why_no_undo(App& app) { return app.session().can_undo() ? "" : tr("Nothing to undo"); }
@@ -369,6 +398,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_for_run}},
     {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a recording or a scenario", "The run is replayed to its end.",
      OnWindow{.act = ask_for_file}, kAfterLine},
+    {Action::kExamples, Menu::kFile, "file.examples", "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kExamples); }}},
     {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
      OnWindow{.act = [](App& app) { if (!app.files().save_again()) ask_where_to_save(app); }, .needs = Needs::kSaving}},
     {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
@@ -387,67 +418,81 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = quit, .why_off = why_no_quit}, kAfterLine},
     {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
      OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }}},
-    {Action::kOneEvent, Menu::kSession, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "Stops time if it is running.",
-     OnWindow{.act = [](App& app) { app.playback().one_event(); }}},
-    {Action::kOneTick, Menu::kSession, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",
+    {Action::kGoTo, Menu::kSession, "session.go_to", "Go to", "", 0, false, "Move in time", "",
+     OnWindow{.act = [](App& app) { app.state().go_to_asked = true; }}},
+    {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
+     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing}},
+    {Action::kNextStop, Menu::kNone, "session.next_stop", "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "After the end of the run, it looks up to 500 ticks ahead.",
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(true); }, .why_off = why_not_in_step, .needs = Needs::kActing}, false, KeyScope::kStepping},
+    {Action::kPreviousStop, Menu::kNone, "session.previous_stop", "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .why_off = why_not_in_step, .needs = Needs::kActing}},
+    {Action::kNextAtNode, Menu::kNone, "session.next_at_node", "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
+     OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .needs = Needs::kActing}},
+    {Action::kOneEvent, Menu::kGoTo, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
+     OnWindow{.act = [](App& app) { if (app.state().step.on) return app.stepping().forward(); app.playback().one_event(); }}},
+    {Action::kOneTick, Menu::kGoTo, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",
      OnWindow{.act = [](App& app) { app.playback().one_tick(); }}},
-    {Action::kEventBack, Menu::kSession, "session.event_back", "One event back", "Left", key::kLeft, false, "One event back", "The future is kept. Acting here makes a new branch.",
-     OnWindow{.act = [](App& app) { app.playback().event_back(); }}},
-    {Action::kTickBack, Menu::kSession, "session.tick_back", "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
+    {Action::kEventBack, Menu::kGoTo, "session.event_back", "One event back", "Left", key::kLeft, false, "One event back", "The future is kept. Acting here makes a new branch.",
+     OnWindow{.act = [](App& app) { if (app.state().step.on) return app.stepping().back(); app.playback().event_back(); }}},
+    {Action::kTickBack, Menu::kGoTo, "session.tick_back", "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
      OnWindow{.act = [](App& app) { app.playback().tick_back(); }}},
-    {Action::kToStart, Menu::kSession, "session.start", "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
-     OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }}},
-    {Action::kToTip, Menu::kSession, "session.tip", "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",
+    {Action::kToStart, Menu::kGoTo, "session.start", "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
+     OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }}, kAfterLine},
+    {Action::kToTip, Menu::kGoTo, "session.tip", "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",
      OnWindow{.act = [](App& app) { app.state().sequence.follow = true; app.playback().go_to(session::AtEnd{}); }}},
-    {Action::kPreviousBookmark, Menu::kSession, "session.bookmark_before", "Previous moment", "Page Up", key::kPageUp, false, "To the previous moment: a leader, a cut, a crash, a bookmark", "",
-     OnWindow{.act = previous_bookmark}},
-    {Action::kNextBookmark, Menu::kSession, "session.bookmark_behind", "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
+    {Action::kPreviousBookmark, Menu::kGoTo, "session.bookmark_before", "Previous moment", "Page Up", key::kPageUp, false, "To the previous moment: a leader, a cut, a crash, a bookmark", "",
+     OnWindow{.act = previous_bookmark}, kAfterLine},
+    {Action::kNextBookmark, Menu::kGoTo, "session.bookmark_behind", "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
      OnWindow{.act = next_bookmark}},
-    {Action::kPreviousElection, Menu::kSession, "session.election_before", "Previous election", "", 0, false, "To the previous election", "",
+    {Action::kPreviousElection, Menu::kGoTo, "session.election_before", "Previous election", "", 0, false, "To the previous election", "",
      OnWindow{.act = [](App& app) { app.playback().go_to_previous(session::Landmark::kElection, tr_later("No earlier election")); }}},
-    {Action::kNextElection, Menu::kSession, "session.election_behind", "Next election", "", 0, false, "To the next election, as far as the tip", "",
+    {Action::kNextElection, Menu::kGoTo, "session.election_behind", "Next election", "", 0, false, "To the next election, as far as the tip", "",
      OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }}},
     {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
-     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}, kAfterLine},
+    {Action::kCaption, Menu::kSession, "session.caption", "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
     {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
-     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}},
+     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
      OnWindow{.act = [](App& app) { app.playback().redo(); }, .why_off = why_no_redo, .needs = Needs::kActing}},
-    {Action::kNextBranch, Menu::kSession, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
+    {Action::kNextBranch, Menu::kNone, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
      OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing}},
     {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
      OnWindow{.act = ask_for_branch, .needs = Needs::kActing}},
-    {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Run until a condition is true", "Breakpoints: predicates of the scenario language.",
-     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing}},
+    {Action::kFaults, Menu::kSession, "view.faults", "Faults…", "F3", key::kF3, false, "Faults: links, network, nodes", "",
+     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kAfterLine},
+    {Action::kOptions, Menu::kSession, "session.options", "Raft's options…", "", 0, false, "Pre-vote, check-quorum, timeouts and log compaction", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kOptions); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
     {Action::kSearch, Menu::kSession, "session.search", "Search…", "", 0, false, "Try everything that can happen to a small cluster", "The result opens as a run.",
      OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing}},
     {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
-     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}, kAfterLine},
-    {Action::kBuildAgain, Menu::kSession, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
+     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}},
+    {Action::kBuildAgain, Menu::kNone, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
      OnWindow{.act = build_again, .why_off = why_not_again}},
-    {Action::kCompare, Menu::kSession, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
+    {Action::kCompare, Menu::kNone, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
      OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing}, kAfterLine},
     {Action::kFirstDifference, Menu::kNone, "compare.first", "Go to the first difference", "N", 'N', false, "While comparing two branches: go to where they first differ", "",
      OnWindow{.act = [](App& app) { app.playback().go_to_first_difference(); }, .why_off = why_not_compared}, false, KeyScope::kCompare},
-    {Action::kSlower, Menu::kSession, "session.slower", "Slower", "−", key::kMinus, false, "Half the speed", "",
+    {Action::kSlower, Menu::kNone, "session.slower", "Slower", "−", key::kMinus, false, "Half the speed", "",
      OnWindow{.act = [](App& app) { --app.state().speed; }, .why_off = why_not_slower}},
-    {Action::kFaster, Menu::kSession, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
+    {Action::kFaster, Menu::kNone, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
      OnWindow{.act = [](App& app) { ++app.state().speed; }, .why_off = why_not_faster}},
-    {Action::kPropose, Menu::kSession, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
+    {Action::kPropose, Menu::kNone, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
      OnWindow{.act = write_a_key, .needs = Needs::kActing}, kAfterLine},
-    {Action::kHeal, Menu::kSession, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
+    {Action::kHeal, Menu::kNone, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
      OnCluster{heal, why_no_heal}},
-    {Action::kCrashOrRestart, Menu::kSession, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
+    {Action::kCrashOrRestart, Menu::kNone, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = offered<&Offers::crash_or_restart>, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kAfterLine},
-    {Action::kPauseOrResume, Menu::kSession, "session.pause", "Pause or resume the chosen node", "P", 'P', false, "Pause the chosen node, or resume it. It keeps its memory", "",
+    {Action::kPauseOrResume, Menu::kNone, "session.pause", "Pause or resume the chosen node", "P", 'P', false, "Pause the chosen node, or resume it. It keeps its memory", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = offered<&Offers::pause_or_resume>, .why_off = why_not_offered<&Offers::pause_or_resume>, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
-    {Action::kCampaign, Menu::kSession, "session.campaign", "Start an election at the chosen node", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
+    {Action::kCampaign, Menu::kNone, "session.campaign", "Start an election at the chosen node", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = offered<&Offers::campaign>, .why_off = why_not_offered<&Offers::campaign>}},
-    {Action::kTransfer, Menu::kSession, "session.transfer", "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
+    {Action::kTransfer, Menu::kNone, "session.transfer", "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
-    {Action::kCompactLog, Menu::kSession, "session.compact", "Compact the chosen node's log", "G", 'G', false, "A snapshot replaces the entries that it has applied", "A follower that is behind gets the snapshot then.",
+    {Action::kCompactLog, Menu::kNone, "session.compact", "Compact the chosen node's log", "G", 'G', false, "A snapshot replaces the entries that it has applied", "A follower that is behind gets the snapshot then.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Compact its log"), tr_later("Compact {1}'s log")}, .command = to_node<sim::Compact>, .why_off = why_idle}},
-    {Action::kCutOff, Menu::kSession, "session.cut_off", "Cut off the chosen node", "X", 'X', false, "Cut the chosen node off from all others", "",
+    {Action::kCutOff, Menu::kNone, "session.cut_off", "Cut off the chosen node", "X", 'X', false, "Cut the chosen node off from all others", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Cut it off"), tr_later("Cut {1} off")}, .command = cut_off}},
     {Action::kTimer, Menu::kNone, "node.timer", "Let the timer of the chosen node fire", "F", 'F', false, "The election timer of the chosen node fires at its next tick", "It then starts an election, if it is allowed to.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Let its timer fire"), tr_later("Let {1}'s timer fire")}, .command = fire_timer, .why_off = why_no_timer}},
@@ -491,8 +536,12 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Remove it from the cluster"), tr_later("Remove {1} from the cluster")}, .command = change<raft::ConfChangeType::kRemoveNode>, .why_off = why_no_removal}},
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
+    {Action::kWatchMode, Menu::kView, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
+     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on; }}},
+    {Action::kStepMode, Menu::kView, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
+     OnWindow{.act = begin_stepping, .why_off = [](App& app) { return app.stepping().why_not(); }, .on = [](const UiState& state) { return state.step.on; }}},
     {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
-     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}},
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}, kAfterLine},
     {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }}},
     {Action::kBoth, Menu::kView, "view.both", "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
@@ -531,10 +580,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.lecture().lesson_from_start(); }}, false, KeyScope::kLecture},
     {Action::kHealthy, Menu::kNone, "lecture.healthy", "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
      OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }}},
-    {Action::kFaults, Menu::kView, "view.faults", "Faults", "F3", key::kF3, false, "Faults: links, network, nodes", "",
-     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kAfterLine},
     {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
-     OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }}},
+     OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }}, kAfterLine},
     {Action::kHeartbeatReplies, Menu::kView, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},
     {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Every mark and figure of logs and nodes, or the story alone", "Commit, applied, durable, match and next.",
@@ -611,6 +658,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.puzzling().close(); }, .why_off = why_no_puzzle}},
     {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
      OnWindow{.act = open_palette}},
+    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions and the scenario language", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kManual); }}},
     {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Show the welcome card again", "",
      OnWindow{.act = toggle_welcome}},
     {Action::kTour, Menu::kHelp, "help.tour", "Tour of the window", "", 0, false, "What is where, in seven steps", "",
@@ -683,7 +732,8 @@ void name_key(int code, std::string keys) { key_names()[code] = std::move(keys);
 
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes) {
   const auto active = [&](KeyScope scope) {
-    return scope == KeyScope::kAlways || (scope == KeyScope::kMessage && scopes.message) ||
+    return scope == KeyScope::kAlways || (scope == KeyScope::kStepping && scopes.stepping) ||
+           (scope == KeyScope::kMessage && scopes.message) ||
            (scope == KeyScope::kInbox && scopes.inbox) ||
            (scope == KeyScope::kCompare && scopes.compare) ||
            (scope == KeyScope::kLecture && scopes.lecture);

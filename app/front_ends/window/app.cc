@@ -42,6 +42,20 @@ scene::Box room_above_lesson(Layout& layout) {
   return room;
 }
 
+void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& marks,
+                        LayoutWishes& wishes) {
+  const std::size_t islands = std::max<std::size_t>(scene::islands_of(view).size(), 1);
+  const float more =
+      scene::room_for_replaced(marks.gone) + scene::island_gap() * static_cast<float>(islands - 1);
+  // A trace may have many more nodes. Their rows get lower.
+  const std::size_t rows = std::min<std::size_t>(view.nodes.size(), sim::kMaxNodes);
+  wishes.story_logs = scene::compact_logs_height(rows, false) + more;
+  // In a small window the ring needs the room more.
+  constexpr float kMostMore = 40;
+  wishes.small_story_logs =
+      scene::compact_logs_height(std::min<std::size_t>(rows, 6), true) + std::min(more, kMostMore);
+}
+
 // Time waits behind our dialogs, which hide the run. The desktop's file dialog leaves it in sight.
 bool dialog_stops_time(const DialogState& dialog) {
   return dialog.open != Dialog::kNone && !dialog.on_desktop;
@@ -58,6 +72,7 @@ App::App(session::Session& session)
       look_(state_, gui_),
       playback_(session, state_),
       asking_(session, state_, playback_, [this](const Waiting& waiting) { return wait(waiting); }),
+      stepping_(session, state_, playback_),
       commands_(state_, playback_, asking_),
       files_(session, state_, playback_),
       guide_(session, state_, playback_, files_, look_),
@@ -86,9 +101,16 @@ Status App::prepare(float width, float height) {
 bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
-  return plays || unshown_ || playback_.busy() || guide_.busy() || classroom_.busy() ||
-         console_fades || state_.alarm > 0 || state_.console.focus || state_.dialog.fresh ||
-         look_.waits();
+  return plays || unshown_ || playback_.busy() || stepping_.busy() || guide_.busy() ||
+         classroom_.busy() || console_fades || state_.alarm > 0 || state_.console.focus ||
+         state_.dialog.fresh || look_.waits();
+}
+
+std::string App::title() {
+  const std::string file = state_.file.empty() ? state_.opened : split_path(state_.file).rest;
+  std::string text = file.empty() ? "" : scene::printable(file) + " · ";
+  if (playback_.run().session() != nullptr) text += tr("seed {1}", view().config.seed) + " · ";
+  return text + "Raftarium";
 }
 
 void App::begin_first_start() {
@@ -202,6 +224,7 @@ Status App::complete_frame(float width, float height, const std::function<void()
 }
 
 void App::draw_panels() {
+  stepping_.follow();
   asking_.follow();
   Run& run = playback_.run();
   const words::ServerNumbers numbers(run.first_server());
@@ -215,6 +238,7 @@ void App::draw_panels() {
   unshown_ = checks.checking;
   const presenting::Stage& stage = playback_.stage();
   playback_.lay_tape();
+  playback_.readings().tape.input.stops = stepping_.marks();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
   LessonRun* const lesson = guide_.lesson();
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
@@ -226,7 +250,11 @@ void App::draw_panels() {
   wishes.logs = state_.logs_open;
   wishes.page = state_.page != Page::kInspector ||
                 state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
-  wishes.story = !state_.details;
+  if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
+  wishes.step = state_.step.on;
+  wishes.script = wishes.step && run.session() != nullptr;
+  wishes.page = wishes.page || wishes.step;
+  wishes.footnote = run.session() != nullptr && session::rules_of(session_) != sim::kModelVersion;
   wishes.faults = state_.faults_open;
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
@@ -276,7 +304,8 @@ void App::draw_panels() {
                         out_,
                         puzzling_.puzzle(),
                         &puzzling_.puzzles(),
-                        &asking_};
+                        &asking_,
+                        &stepping_};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

@@ -14,6 +14,7 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/actions/searching.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/learning.h"
@@ -73,6 +74,9 @@ class App {
   // Like open_file(), but first asks the user whether to save the current run.
   void open_by_hand(const std::string& path);
 
+  // Returns the text for the title bar: the file, the seed and the program's name.
+  std::string title();
+
   session::Session& session() { return session_; }
   // Returns the view of the shown run, which is either the session's run or a trace.
   const sim::ClusterView& view() { return playback_.run().view(); }
@@ -83,6 +87,7 @@ class App {
   Look& look() { return look_; }
   Playback& playback() { return playback_; }
   Asking& asking() { return asking_; }
+  Stepping& stepping() { return stepping_; }
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
   Files& files() { return files_; }
@@ -113,6 +118,7 @@ class App {
   Look look_;
   Playback playback_;
   Asking asking_;
+  Stepping stepping_;
   Commands commands_;
   Files files_;
   Choosing choosing_{state_};

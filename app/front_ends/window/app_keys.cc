@@ -55,7 +55,9 @@ void App::handle_focus() {
   const bool enter = key_pressed(key::kEnter, false);
   if (enter && !typing && !gui_.focus.empty()) gui_.press = true;
   const auto& order = gui_.order_before;
-  const bool completes = state_.console.active && !state_.console.text.empty();
+  const bool completes =
+      (state_.console.active && !state_.console.text.empty()) ||
+      (typing && state_.dialog.open == Dialog::kStops && !state_.dialog.path.empty());
   if (!key_pressed(key::kTab) || completes || order.empty()) return;
   // A dialog or a click puts the caret into a field without giving it our focus.
   const auto found = std::find(order.begin(), order.end(), typing ? gui_.edited : gui_.focus);
@@ -95,7 +97,7 @@ void App::handle_keys() {
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
                          row.scope == KeyScope::kInbox;
     if (!key_pressed(row.code, repeats)) continue;
-    const KeyScopes scopes{state_.selected.kind == scene::Target::Kind::kMessage,
+    const KeyScopes scopes{state_.step.on, state_.selected.kind == scene::Target::Kind::kMessage,
                            state_.inbox && !state_.playing, playback_.comparison() != nullptr,
                            state_.presenter.notes};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;

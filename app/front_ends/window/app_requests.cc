@@ -69,6 +69,9 @@ struct Handler {
       remember_folder_of(app.state(), ask.path);
     app.open_by_hand(ask.path);
   }
+  void operator()(const OpenExample& ask) {
+    app.files().leave([this_app = &app, ask] { return this_app->files().open_example(ask.name); });
+  }
   void operator()(const SaveFile& ask) {
     DialogState& dialog = app.state().dialog;
     dialog.path = ask.path;
@@ -91,6 +94,9 @@ struct Handler {
         return (*this)(HandIn{ask.path, dialog.name});
       case Writing::kTallies:
         return save_tallies(ask.path);
+      case Writing::kDatabase:
+        dialog.open = Dialog::kSave;
+        return close_dialog_if(app.state(), app.files().save_database(dialog.database, ask.path));
     }
   }
   void operator()(const BrowseFor& ask) {

@@ -176,7 +176,7 @@ std::optional<raft::MemoryStorage> told_log(const sim::NodeView& node) {
 // Builds a follower from `storage` and `rest`, delivers the message to it, and returns what it did.
 std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& node,
                              raft::MemoryStorage storage, const Unsaid& rest,
-                             const raft::Message& message) {
+                             const raft::Message& message, raft::RuleWatcher* watcher) {
   raft::ConfState members;
   for (const sim::NodeView& member : told.nodes) members.voters.push_back(member.id);
   storage.set_config(std::move(members));
@@ -187,7 +187,7 @@ std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& 
   config.answer_old_terms = true;  // as the paper says; the trace may be from any Raft
   auto core = raft::RawNode::create(config, storage, &decisions);
   if (!core) return std::nullopt;
-  if (rest.leader != raft::kNoNode) {
+  if (rest.leader != raft::kNoNode && rest.leader != node.id) {
     raft::Message heard;
     heard.type = raft::MessageType::kHeartbeat;
     heard.from = rest.leader;
@@ -198,6 +198,7 @@ std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& 
   }
   Forecast out;
   decisions.write_to(out);
+  core->watch(watcher);
   if (!core->step(message)) return std::nullopt;
   const raft::Ready ready = core->ready();
   for (const auto* messages : {&ready.messages, &ready.messages_after_sync}) {
@@ -248,7 +249,8 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
 
 // Tries all values for the state that the trace omits. Returns a definite forecast only if all of
 // them lead to the same outcome.
-Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message) {
+Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message,
+                  raft::RuleWatcher* watcher) {
   const sim::NodeView* node = told.node(message.to.node);
   if (message.message == nullptr || node == nullptr) {
     return unknown(phrase("This is not known"),
@@ -257,15 +259,19 @@ Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message)
   const Forecast missing =
       unknown(phrase("This is not known"),
               phrase("the trace does not tell enough of {1}", scene::endpoint_name(message.to)));
+  // For a request of another term, every role checks the same rules. The steps would differ.
+  const bool role_is_moot =
+      watcher != nullptr && message.term != node->term && !raft::is_reply(message.message->type);
   if (node->state != sim::NodeState::kUp || node->unknown.term || node->unknown.last ||
-      node->role != sim::RoleName::kFollower) {
+      (node->role != sim::RoleName::kFollower && !role_is_moot)) {
     return missing;
   }
   const std::optional<raft::MemoryStorage> storage = told_log(*node);
   if (!storage) return missing;
   std::optional<Forecast> out;
   for (const Unsaid& rest : possible(*node, message.from.node)) {
-    std::optional<Forecast> one = step(told, *node, *storage, rest, *message.message);
+    std::optional<Forecast> one =
+        step(told, *node, *storage, rest, *message.message, std::exchange(watcher, nullptr));
     if (!one || (out && !same_outcome(*out, *one))) return missing;
     if (!out) out = std::move(one);
   }

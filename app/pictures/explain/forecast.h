@@ -22,8 +22,11 @@ struct Forecast {
 };
 
 Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message);
-// For a trace: predicts by Raft's rules, if the trace has all the data that they need.
-Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message);
+// For a trace: predicts by Raft's rules, if the trace has all the data that they need. `watcher`
+// sees these rules. If the trace omits vote, leader or commit index, it sees them for one possible
+// value.
+Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message,
+                  raft::RuleWatcher* watcher = nullptr);
 
 // Caches the last forecast, because a panel asks for it in every frame.
 class Forecasts {

@@ -38,6 +38,17 @@ MomentWords moment_words(const session::Milestone& moment) {
     case MilestoneKind::kFirstCommit:
       return {tr("Term {1} commits for the first time", moment.term.value),
               tr("a majority of disks has the entry")};
+    case MilestoneKind::kCompaction:
+      return {tr("{1} compacts its log", name),
+              tr("a snapshot replaces the entries up to {1}", moment.index.value)};
+    case MilestoneKind::kSnapshotSent:
+      return {tr("{1} sends {2} a snapshot", name, scene::node_label(moment.peer)),
+              tr("{1} needs entries that {2} has compacted", scene::node_label(moment.peer), name)};
+    case MilestoneKind::kSnapshotInstalled:
+      return {tr("{1} installs a snapshot", name),
+              tr("a snapshot replaces the entries up to {1}", moment.index.value)};
+    case MilestoneKind::kRetry:
+      return {tr("{1} tries again", moment.text), tr("{1} did not answer in time", name)};
     case MilestoneKind::kBookmark:
       return {moment.text, ""};
     case MilestoneKind::kViolation:

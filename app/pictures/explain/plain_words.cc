@@ -103,7 +103,18 @@ words::Narration plain_words(const sim::Fact& fact) {
             "",
             {}};
   }
-  return words::narrate(fact);
+  if (const auto* again = std::get_if<sim::TriesAgain>(&fact.detail)) {
+    return {phrase("{1} sends its request r{2} again, to {3}", scene::endpoint_name(fact.from),
+                   again->request, fact.to.node),
+            phrase("{1} did not answer in time", again->silent),
+            "",
+            {}};
+  }
+  words::Narration told = words::narrate(fact);
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot)
+    told.reason = phrase("{1} needs entries that {2} has compacted", note->peer, fact.node);
+  return told;
 }
 
 std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,

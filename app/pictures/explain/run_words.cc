@@ -4,9 +4,21 @@
 #include <utility>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/support/words/narrate.h"
 
 namespace explain {
+
+namespace {
+
+int weight_of(const kv::Note& note) {
+  if (note.difference) return 9;
+  const bool moment =
+      note.kind == kv::NoteKind::kCompacted || note.kind == kv::NoteKind::kSendsSnapshot;
+  return moment ? 6 : 0;
+}
+
+}  // namespace
 
 int weight(const sim::Fact& fact) {
   using sim::FactKind;
@@ -42,7 +54,7 @@ int weight(const sim::Fact& fact) {
     case FactKind::kNote:
       // A refused request is important, unless the refusal is a repeat.
       if (words::is_refusal(fact)) return words::is_repeated(fact) ? 0 : 8;
-      if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return note->difference ? 9 : 0;
+      if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return weight_of(*note);
       if (!fact.has_core) return 0;
       switch (fact.core.kind) {
         case raft::EventKind::kTransferStarted:
@@ -59,9 +71,11 @@ int weight(const sim::Fact& fact) {
       return 3;
     case FactKind::kReceive:
       return std::holds_alternative<sim::AsksAgain>(fact.detail) ? 7 : 0;
+    case FactKind::kSend:
+      if (!std::holds_alternative<sim::TriesAgain>(fact.detail)) return 0;
+      return fact.client < sim::kFirstWorkloadClient ? 7 : 3;
     case FactKind::kStart:
     case FactKind::kDurable:
-    case FactKind::kSend:
     case FactKind::kDuplicate:
       return 0;
   }
@@ -139,7 +153,31 @@ constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
     {session::MilestoneKind::kHeal, scene::TapeMark::kHeal},
     {session::MilestoneKind::kWrite, scene::TapeMark::kWrite},
     {session::MilestoneKind::kBookmark, scene::TapeMark::kBookmark},
-    {session::MilestoneKind::kViolation, scene::TapeMark::kViolation}};
+    {session::MilestoneKind::kViolation, scene::TapeMark::kViolation},
+    {session::MilestoneKind::kCompaction, scene::TapeMark::kCompaction},
+    {session::MilestoneKind::kSnapshotSent, scene::TapeMark::kSnapshotSent},
+    {session::MilestoneKind::kSnapshotInstalled, scene::TapeMark::kSnapshotInstalled},
+    {session::MilestoneKind::kRetry, scene::TapeMark::kRetry}};
+
+// Returns the node that the command separates from all others, if it does only that.
+raft::NodeId node_cut_off(const std::string& line) {
+  const auto command = scenario::parse_command(line);
+  const auto* const partition = command ? std::get_if<sim::Partition>(&*command) : nullptr;
+  if (partition == nullptr || partition->groups.size() > 2) return raft::kNoNode;
+  for (const std::vector<raft::NodeId>& group : partition->groups) {
+    if (group.size() == 1) return group.front();
+  }
+  return raft::kNoNode;
+}
+
+scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark mark) {
+  using scene::TapeMark;
+  const sim::Instant at = milestone.at.at;
+  if (mark == TapeMark::kWrite) return {at, mark};
+  if (mark == TapeMark::kCut) return {at, mark, node_cut_off(milestone.text)};
+  return {at, mark, mark == TapeMark::kSnapshotSent ? milestone.peer : milestone.node,
+          milestone.text};
+}
 
 // Returns true if a violation was found late and inserted among the milestones already processed.
 bool lacks_violation(const std::vector<session::Milestone>& milestones, std::size_t seen,
@@ -179,7 +217,7 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
       open_ = true;
     }
     for (const auto& [kind, mark] : kTapeMarks) {
-      if (kind == milestone.kind) input.events.push_back({at, mark});
+      if (kind == milestone.kind) input.events.push_back(tape_event(milestone, mark));
     }
   }
   input.now = now;

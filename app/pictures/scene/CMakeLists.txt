@@ -30,6 +30,7 @@ raftarium_library(scene
   story_columns.cc
   story_logs.cc
   tape.cc
+  tape_marks.cc
   term_mark.cc
   theme.cc
   tick_shares.cc

@@ -192,11 +192,18 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   const Style plain{.size = size, .color = pen.t.ink2};
   const Style mono{.size = size, .color = pen.t.ink, .face = Face::kMono, .weight = 700};
   const std::string number = std::to_string(index.value), of = term_text(term);
-  const std::string to = tr(tight ? "to" : "snapshot to") + " ", behind = " · " + tr("term") + " ";
-  const std::vector<Run> runs = {{to, plain}, {number, mono}, {behind, plain}, {of, mono}};
-  float wide = 46;
-  for (const Run& run : runs) wide += list.width(run.text, run.style);
-  if (wide > box.w) return;
+  const std::string brief = tr("to") + " ", to = tight ? brief : tr("snapshot to") + " ";
+  const std::string behind = " · " + tr("term") + " ";
+  std::vector<Run> runs = {{to, plain}, {number, mono}, {behind, plain}, {of, mono}};
+  const auto fits = [&] {
+    float wide = 44;
+    for (const Run& run : runs) wide += list.width(run.text, run.style);
+    return wide <= box.w;
+  };
+  // If room is short, leave out the term, and then the word "snapshot".
+  if (!fits()) runs.resize(2);
+  if (!fits()) runs.front().text = brief;
+  if (!fits()) return;
   list.line({box.x + 30, box.y + 5}, {box.x + 30, box.bottom() - 5},
             {.stroke = c.faded(0.6f), .width = 1.4f});
   list.runs(box.x + 39, box.y + box.h / 2 + 5, runs);

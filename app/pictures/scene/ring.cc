@@ -92,9 +92,8 @@ void draw_members(const RingContext& c) {
 void draw_vote(const RingContext& c, const sim::NodeView& node) {
   const auto to = c.layout.places.find(node.vote);
   if (to == c.layout.places.end() || node.vote == node.id || node.state != NodeState::kUp) return;
-  // A bare ring shows votes only while the election is open, or in a puzzle.
-  if (c.layout.bare && !c.input.all_held && c.view.node(node.vote)->role != RoleName::kCandidate)
-    return;
+  // Votes are shown only while the election is open, or in a puzzle.
+  if (!c.input.all_held && c.view.node(node.vote)->role != RoleName::kCandidate) return;
   const Point p = c.layout.places.at(node.id);
   const float dx = to->second.x - p.x, dy = to->second.y - p.y;
   const float length = std::max(1.0f, std::hypot(dx, dy)), rim = c.layout.r + 0.3f * c.layout.rim;
@@ -338,6 +337,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.figures = false;
     room = reach(4);
   }
+  // The story's labels are narrower than cards with log entries.
+  if (story && !small && g.figures) room += 30;
   g.below =
       small && view.nodes.size() <= kFew && stage.w < kNarrowStage && stage.h > 0.9f * stage.w;
   if (g.below) {

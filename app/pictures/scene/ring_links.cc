@@ -396,6 +396,8 @@ class Traffic {
             7.8f * static_cast<float>(std::min<std::size_t>(glyph.label.size(), 14)) + 20;
         taken.push_back({p.x - w / 2, p.y - 12, w, 24});
       }
+      if (const float w = snapshot_width(c_.list.measure(), glyph); w > 0)
+        taken.push_back({p.x - w / 2, p.y - glyph.r, w, 2 * glyph.r});
       const bool newest = &message == newest_ && c_.input.labels && !c_.input.small && !asks;
       if (chosen || newest || (message.refusal && !crowded))
         labels.push_back({p, message_words(message), false, chosen});

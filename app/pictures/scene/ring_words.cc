@@ -41,6 +41,7 @@ std::string message_words(const sim::MessageView& message) {
   if (type == "snapshot" && core != nullptr && core->snapshot != nullptr) {
     return tr("snapshot to {1}", core->snapshot->index.value);
   }
+  if (message.snapshot != nullptr) return tr("snapshot to {1}", message.snapshot->index.value);
   if (type == "request" || type == "reply") return message.text;
   return std::string(type);
 }

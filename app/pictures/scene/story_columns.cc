@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
+#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/logs.h"
 
 namespace scene {
@@ -62,6 +64,72 @@ float block_width(const StoryColumn& block) {
   return std::clamp(20 * std::sqrt(count), kLeastBlock, 200.0f);
 }
 
+// Returns the width for the longest text at this index. Cards are set in a font of fixed width.
+float fitted_width(const sim::ClusterView& view, std::uint64_t index) {
+  constexpr float kLetter = 8.4F, kFrame = 36, kNarrowest = 76, kWidestFitted = 136;
+  std::size_t letters = 0;
+  const raft::Entry* measured = nullptr;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr || index > node.last.value || index < node.first.value) continue;
+    const raft::EntryPtr entry = node.log->entry({index});
+    if (entry == nullptr || std::exchange(measured, entry.get()) == entry.get()) continue;
+    letters = std::max(letters, entry_label(*entry).size() + term_text(entry->term).size() - 1);
+  }
+  return std::clamp(kFrame + kLetter * static_cast<float>(letters), kNarrowest, kWidestFitted);
+}
+
+// Returns the blocks for the entries up to `folded`, in at most this much room.
+std::vector<StoryColumn> fitted_blocks(const sim::NodeView& longest, std::uint64_t folded,
+                                       float most) {
+  constexpr float kLabelledSnapshot = 220;
+  std::vector<StoryColumn> columns = blocks(longest, std::min(folded, longest.last.value));
+  float taken = 0;
+  for (StoryColumn& block : columns)
+    taken += block.w = block.last < longest.first.value ? kLabelledSnapshot : block_width(block);
+  for (StoryColumn& block : columns) block.w *= std::min(1.0F, most / taken);
+  return columns;
+}
+
+// `may_fold` says whether an entry is old and undisputed.
+template <class MayFold>
+std::vector<StoryColumn> fitted_columns(const sim::ClusterView& view, std::uint64_t last,
+                                        float room, const MayFold& may_fold) {
+  // Further cards of such entries would only cost time to draw.
+  constexpr std::size_t kEnoughCards = 10;
+  const sim::NodeView& longest = *longest_log(view);
+  // An entry that some log still has keeps its card, if there is room.
+  std::uint64_t oldest = longest.first.value;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log != nullptr && node.first <= node.last) oldest = std::min(oldest, node.first.value);
+  }
+  std::vector<StoryColumn> cards;
+  float taken = 0;
+  for (std::uint64_t i = last; i >= oldest && !(cards.size() >= kEnoughCards && may_fold(i)); --i) {
+    cards.push_back({i, i, {}, false, 0, fitted_width(view, i)});
+    taken += cards.back().w;
+    if (taken > room) break;
+  }
+  for (;; cards.pop_back()) {
+    taken = 0;
+    for (const StoryColumn& card : cards) taken += card.w;
+    const float for_blocks = std::clamp(room - taken - 1, 0.2F * room, 0.4F * room);
+    std::vector<StoryColumn> columns = fitted_blocks(longest, last - cards.size(), for_blocks);
+    columns.insert(columns.end(), cards.rbegin(), cards.rend());
+    float all = 0;
+    for (const StoryColumn& column : columns) all += column.w;
+    if (all <= room || cards.size() <= 1) return columns;
+  }
+}
+
+std::vector<StoryColumn> side_by_side(std::vector<StoryColumn> columns) {
+  float x = 0;
+  for (StoryColumn& column : columns) {
+    column.x = x;
+    x += column.w;
+  }
+  return columns;
+}
+
 }  // namespace
 
 // Log Matching (§5.3): logs with the same term at an index are equal up to that index.
@@ -116,6 +184,8 @@ std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
     return index + kNewest <= last && index < oldest_gone && index <= view.commit.value &&
            same_term(view, index);
   };
+  if (room.fitted)
+    return side_by_side(fitted_columns(view, last, std::max(room.width, 1.0F), may_fold));
   std::vector<StoryColumn> columns;
   for (;; ++folded) {
     columns = blocks(*longest, std::min(folded, longest->last.value));
@@ -133,14 +203,8 @@ std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
     if (!words_fit && may_fold(folded + 1)) continue;
     for (std::uint64_t i = folded + 1; i <= last; ++i)
       columns.push_back({i, i, {}, false, 0, unit * (agreed(view, i) ? kAgreed : 1)});
-    break;
+    return side_by_side(std::move(columns));
   }
-  float x = 0;
-  for (StoryColumn& column : columns) {
-    column.x = x;
-    x += column.w;
-  }
-  return columns;
 }
 
 }  // namespace scene

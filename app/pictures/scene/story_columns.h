@@ -12,6 +12,8 @@ namespace scene {
 struct ColumnRoom {
   float width = 0;   // the total width of all columns
   float least = 84;  // the smallest width at which a card holds text
+  bool fitted =
+      false;  // each card is as wide as its text needs, and the rest of the room stays free
 };
 // Returns the columns from left to right, starting at x = 0.
 std::vector<StoryColumn> story_columns(const sim::ClusterView& view,

@@ -25,6 +25,10 @@ constexpr float kWater = 20;  // the gap between the rows of two islands
 constexpr float kNotes = 160;
 constexpr float kNoteBelow = 20;  // the height of a note below a row
 
+constexpr float kCompactNotes = 190;
+
+float compact_row(bool small) { return small ? 26 : 30; }
+
 // How safe an entry is on a node. kHeld means that it is unknown whether the disk has it.
 enum class Safety : std::uint8_t { kLost, kHeld, kStored, kCommitted };
 
@@ -114,6 +118,7 @@ struct StoryDrawing {
   void block(const sim::NodeView& node, const StoryColumn& column, Box box);
   void piece(const StoryPiece& piece, Box box);
   std::uint64_t snapshot(const sim::NodeView& node, const StoryRow& row);
+  void coming_snapshot(const sim::NodeView& node, const StoryRow& row);
   void row(const StoryRow& row);
   void gone(const GoneEntry& entry, const StoryRow& row);
   void legend();
@@ -214,7 +219,7 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
             {.stroke = filled ? ink.faded(0.35f) : c.faded(0.7f), .width = 1.2f});
   if (label.size == 0)
     fit(label, box.w - edge - 8,
-        std::min(input.small ? 14.0F : 17.0F, std::max(least, box.h * 0.55F)));
+        std::min(input.small || input.compact ? 14.0F : 17.0F, std::max(least, box.h * 0.55F)));
   list.text(box.x + edge + (box.w - edge) / 2, base + label.size * 0.35f, label.text,
             {.size = label.size, .color = ink, .face = Face::kMono, .anchor = Anchor::kMiddle});
 }
@@ -328,14 +333,36 @@ std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& 
   const raft::Term term = node.snapshot_term.value == 0 ? end->term : node.snapshot_term;
   draw_snapshot_block(pen, {x, row.y, end->x + end->w - 2 - x, layout.cell_h},
                       raft::Index{node.first.value - 1}, term, input.small ? 12.0f : 14.0f,
-                      input.small);
+                      input.small && !input.compact);
   return end->last;
+}
+
+// Draws a dashed block over the entries that a snapshot on its way will bring.
+void StoryDrawing::coming_snapshot(const sim::NodeView& node, const StoryRow& row) {
+  const sim::NodeView* const leader = view.node(view.leader);
+  if (leader == nullptr || !input.foretells) return;
+  const auto transfer = std::find_if(
+      leader->transfers.begin(), leader->transfers.end(),
+      [&](const kv::TransferStatus& one) { return one.to == node.id && one.sent > 0; });
+  if (transfer == leader->transfers.end()) return;
+  Box box{0, row.y, 0, layout.cell_h};
+  for (const StoryColumn& column : layout.columns) {
+    if (column.first <= node.last.value || column.last > transfer->index.value) continue;
+    if (box.w == 0) box.x = column.x + 2;
+    box.w = column.x + column.w - 2 - box.x;
+  }
+  if (box.w == 0) return;
+  list.rect(box.inset(1), 4, pen.dashed(t.term(leader->term), 1.6F, 5, 3.5F).with_fill(t.panel));
+  const std::string words = tr("a snapshot up to {1} is being sent", transfer->index.value);
+  const Style style{.size = 13, .color = t.ink2};
+  if (list.width(words, style) + 20 <= box.w && box.h >= 15)
+    list.text(box.x + 10, box.y + box.h / 2 + 4.5F, words, style);
 }
 
 void StoryDrawing::row(const StoryRow& row) {
   const sim::NodeView& node = *view.node(row.node);
   if (node.id == input.selected)
-    list.rect({layout.left - 12, row.y - 5, layout.right - layout.left + 24, layout.cell_h + 10}, 6,
+    list.rect({layout.left - 12, row.y - 3, layout.right - layout.left + 24, layout.cell_h + 6}, 6,
               {.fill = t.select.faded(0.5f)});
   const float mid = row.y + layout.cell_h / 2;
   draw_row_name(pen, {layout.left, mid}, node, input.small, layout.cell_h,
@@ -380,9 +407,13 @@ void StoryDrawing::row(const StoryRow& row) {
     }
   }
   if (faded) list.pop_alpha();
+  coming_snapshot(node, row);
   if (layout.notes == 0) return;
   for (const auto& [whose, note] : input.notes) {
-    if (whose == node.id)
+    // On a desk, the row's tooltip has a note that does not fit.
+    const bool too_long =
+        input.compact && list.width(note, {.size = 13}) > layout.right - layout.notes;
+    if (whose == node.id && !too_long)
       list.text_within(
           layout.notes,
           input.upright ? row.y + layout.cell_h + room_below(input, node.id) - 4 : mid + 4.5f, note,
@@ -394,7 +425,9 @@ void StoryDrawing::row(const StoryRow& row) {
 void StoryDrawing::legend() {
   const Box& box = layout.legend;
   if (box.h <= 0) return;
-  list.line({box.x, box.y + 0.5f}, {box.right(), box.y + 0.5f}, {.stroke = t.divider, .width = 1});
+  if (!input.compact)
+    list.line({box.x, box.y + 0.5f}, {box.right(), box.y + 0.5f},
+              {.stroke = t.divider, .width = 1});
   const Style style{.size = 13, .color = t.ink2};
   const float mid = box.y + box.h / 2;
   const bool covered =
@@ -436,8 +469,8 @@ void StoryDrawing::legend() {
          for (const float d : {-3.0f, 3.0f})
            list.line({x + 10, mid - d}, {x + 16, mid + d}, pen.stroked(t.danger, 1.8f));
        }}};
-  float first = layout.left;
-  if (!input.upright)
+  float first = input.compact ? box.x : layout.left;
+  if (!input.upright && !input.compact)
     first = list.text(first, mid + 4.5f, tr("Marks"), {.size = 13, .color = t.ink3}) + 22;
   const auto end_of = [&](std::string Mark::*words) {
     float x = first;
@@ -445,7 +478,7 @@ void StoryDrawing::legend() {
     return x - 24;
   };
   const auto words = end_of(&Mark::words) < box.right() - 12 ? &Mark::words : &Mark::brief;
-  float x = first;
+  float x = input.compact ? first + std::max(0.0F, box.right() - 12.5F - end_of(words)) : first;
   for (const Mark& mark : all) {
     const float w = list.width(mark.*words, style);
     if (!mark.shown || x + 34 + w > box.right() - 12) continue;
@@ -483,45 +516,59 @@ float room_for_replaced(const std::vector<GoneEntry>& gone) {
   return kPeek * static_cast<float>(rows.size());
 }
 
+float compact_logs_height(std::size_t rows, bool small) {
+  return 34 + compact_row(small) * static_cast<float>(rows);
+}
+
+float island_gap() { return kWater; }
+
 StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input) {
   StoryLayout g;
   const Box& panel = input.panel;
   const float pad = input.small ? 16 : 24, names = input.small ? 66 : 72;
   g.left = panel.x + pad;
-  g.head = panel.y + (input.small ? 19.0f : 26.0f);
+  g.head = panel.y + (input.small || input.compact ? 20.0f : 26.0f);
   g.right = panel.right() - pad;
-  const bool notes = panel.w >= 900 && !input.small;
+  const bool notes = input.compact ? panel.w >= 720 : panel.w >= 900 && !input.small;
   const float figure = input.upright ? 0 : figure_width(view, input);
   g.commit = g.left + names + figure;
   g.applied = g.commit + figure;
   const float x0 = g.cards = g.applied + (is_slim(input) ? 6.0f : 14.0f);
-  const float end = notes ? g.right - kNotes : g.right;
+  const float end = notes ? g.right - (input.compact ? kCompactNotes : kNotes) : g.right;
   if (notes) g.notes = end + 16;
   g.columns = story_columns(view, input.gone,
-                            {end - x0, input.upright ? 70.0f
-                                       : input.small ? 56.0f
-                                                     : 84.0f});
+                            {end - x0,
+                             input.upright ? 70.0f
+                             : input.small ? 56.0f
+                                           : 84.0f,
+                             input.compact});
   for (StoryColumn& column : g.columns) column.x += x0;
   if (notes && !g.columns.empty())
     g.notes = std::min(g.notes, g.columns.back().x + g.columns.back().w + 16);
+  // A note may also use the room that the cards leave.
+  if (input.compact && !g.columns.empty()) g.notes = g.columns.back().x + g.columns.back().w + 16;
   if (input.upright) g.notes = x0 + 2;
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
   // If the panel is short, omit the legend and narrow the gaps to make room for the rows.
-  const bool crowded = panel.h < 26 * rows + 70;
+  const bool crowded = panel.h < 26 * rows + (input.compact ? 34.0F : 70.0F);
   const float water = crowded ? 8 : kWater;
-  if (input.legend && !crowded) {
+  if (input.legend && input.compact) {
+    const float free = g.columns.empty() ? x0 : g.notes;
+    g.legend = {free, g.head - 14, g.right + 12 - free, 20};
+  } else if (input.legend && !crowded) {
     const float h = input.small ? 26 : 34;
     g.legend = {panel.x, panel.bottom() - h, panel.w, h};
   }
   float extra = water * static_cast<float>(groups.size() - 1);
   for (const sim::NodeView& node : view.nodes) extra += room_below(input, node.id);
-  const float top = g.head + (input.small ? 8.0f : 12.0f);
-  const float room = panel.bottom() - g.legend.h - top - extra - 4;
+  const float top = g.head + (input.small || input.compact ? 10.0f : 12.0f);
+  const float room = panel.bottom() - (input.compact ? 0 : g.legend.h) - top - extra - 4;
   const float step = std::clamp(room / rows, 14.0f, input.upright ? 52.0f : 44.0f);
-  g.cell_h = std::clamp(step - std::min(input.small ? 7.0f : 10.0f, 0.24f * step), 10.0f,
-                        input.upright ? 44.0f : 34.0f);
+  const float between = input.compact ? 4.0F : input.small ? 7.0F : 10.0F;
+  g.cell_h =
+      std::clamp(step - std::min(between, 0.24f * step), 10.0f, input.upright ? 44.0f : 34.0f);
   float y = top;
   for (const auto& group : groups) {
     if (&group != &groups.front()) {

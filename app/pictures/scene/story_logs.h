@@ -30,6 +30,8 @@ struct StoryLogsInput {
   // For a phone's whole screen: taller cards, notes below their rows, and no commit or applied
   // index.
   bool upright = false;
+  // For a desk's screen: low rows, cards as wide as their text, and the legend beside the indexes.
+  bool compact = false;
   raft::NodeId selected;
   std::optional<std::uint64_t> hovered_index;
   std::vector<GoneEntry> gone;
@@ -70,6 +72,11 @@ struct StoryLayout {
 StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input);
 // Returns the height that the rows need in addition, to show their replaced entries.
 float room_for_replaced(const std::vector<GoneEntry>& gone);
+
+// Returns the height of compact logs with this many rows, in one island.
+float compact_logs_height(std::size_t rows, bool small);
+// Returns the height that each further island needs.
+float island_gap();
 
 struct StoryHit {
   std::optional<raft::NodeId> node;

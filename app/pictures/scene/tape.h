@@ -26,12 +26,19 @@ enum class TapeMark : std::uint8_t {
   kHeal,
   kWrite,
   kBookmark,
-  kViolation
+  kViolation,
+  kCompaction,
+  kSnapshotSent,
+  kSnapshotInstalled,
+  kRetry,
+  kStop
 };
 
 struct TapeEvent {
   sim::Instant at;
   TapeMark mark = TapeMark::kWrite;
+  raft::NodeId node{};  // the node that its words name, if any
+  std::string text{};   // a bookmark's name, a broken property, a client, or the words of a stop
 };
 
 // A branch other than the current one. It is drawn as a thin lane from its fork to its end.
@@ -41,13 +48,16 @@ struct KeptBranch {
   sim::Instant fork, tip;
 };
 inline constexpr std::size_t kMostKeptLanes = 3;
-inline constexpr float kKeptLane = 18;  // the height of a lane, with the gap to the next
+inline constexpr float kTapeHeight = 62;  // without those lanes
+inline constexpr float kKeptLane = 18;    // the height of a lane, with the gap to the next
 
 struct TapeInput {
-  Box box;                      // includes the axis, and the label at the left
+  Box box;                      // includes the marks, the axis, and the label at the left
   std::string name;             // the branch's name; empty if there is only one branch
   std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
+  std::vector<TapeEvent> stops;  // the hits of the chosen stops, in the mode Step
+  sim::Duration least_span = sim::ticks(40);
   sim::Instant now;
   std::vector<KeptBranch> kept;         // the first kMostKeptLanes are drawn
   sim::Instant known;                   // how far the run has been played since it was opened

@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
+#include "storage/database_tables.h"
 #include "storage/plain_database.h"
 
 namespace sim {
@@ -73,6 +74,17 @@ Result<std::string> Cluster::database(NodeId node) const {
   return copy.contents(storage::NodeStore::kFileName).value_or("");
 }
 
+Result<std::vector<storage::TableRows>> Cluster::small_tables(NodeId node,
+                                                              std::size_t most_rows) const {
+  const NodeSlot& slot = std::as_const(*state_).node(node);
+  storage::SimDisk copy = slot.disk;
+  if (!slot.file.empty()) {
+    RAFT_TRY_ASSIGN(const std::string bytes, storage::NodeStore::file_bytes(slot.file));
+    copy.put_file(storage::NodeStore::kFileName, bytes);
+  }
+  return storage::small_tables(std::move(copy), most_rows);
+}
+
 raft::RawNode Cluster::core(NodeId node, const raft::Storage& storage) const {
   const raft::RawNode* core = std::as_const(*state_).node(node).server->raft().built_in();
   RAFT_ASSERT(core != nullptr);
@@ -82,6 +94,16 @@ raft::RawNode Cluster::core(NodeId node, const raft::Storage& storage) const {
 Cluster Cluster::clone() const { return Cluster(state_->clone()); }
 
 void Cluster::set_fact_sink(FactSink* sink) { state_->sink = sink; }
+
+void Cluster::watch(Watchers& watchers) {
+  state_->watchers = &watchers;
+  for (const auto& slot : state_->nodes) {
+    if (!slot->server) continue;
+    NodeWatcher& watcher = watchers.of(slot->id);
+    slot->server->watch(&watcher);
+    static_cast<storage::NodeStore&>(slot->server->store()).watch(&watcher);
+  }
+}
 
 Status Cluster::execute(const Command& command) {
   state_->begin_event();
@@ -121,6 +143,21 @@ void Cluster::step() {
 bool Cluster::has_next() const { return !state_->queue.empty(); }
 
 Instant Cluster::next_instant() const { return state_->queue.first().at; }
+
+Due Cluster::due() const {
+  const State& state = *state_;
+  const QueueItem& item = state.queue.first();
+  Due next{item.phase, item.subject};
+  if (item.phase == Phase::kSync) {
+    next.round = state.node({item.subject}).syncs.front().round;
+  } else if (item.phase == Phase::kClient) {
+    if (const auto& open = state.clients.at(item.subject).open) {
+      next.request = open->request;
+      next.backs_off = open->backing_off;
+    }
+  }
+  return next;
+}
 
 void Cluster::advance_clock(Instant at) {
   RAFT_ASSERT(!has_next() || next_instant() >= at);

@@ -15,6 +15,10 @@
 #include "app/simulation/cluster/view.h"
 #include "raft/result.h"
 
+namespace storage {
+struct TableRows;
+}
+
 namespace sim {
 
 // A 128-bit hash of the logical state. It never depends on the bytes of database files.
@@ -48,6 +52,9 @@ struct ArmedTrap {
   Instant deadline;
 };
 
+class Watchers;  // watchers.h
+struct Due;
+
 class Cluster {
  public:
   // Boots the nodes; their first writes are durable at tick 0. Node i starts from databases[i - 1],
@@ -62,6 +69,8 @@ class Cluster {
 
   // Sets the receiver of facts, or null for none. The cluster does not own it. Copies have no sink.
   void set_fact_sink(FactSink* sink);
+  // Lets the watchers look inside the nodes. They must outlive the cluster. Copies have none.
+  void watch(Watchers& watchers);
 
   // Runs one command at the current instant, as one event. Errors: kInvalidArgument or kNotFound if
   // that is impossible (no such node, node already down, message not in flight). After an error the
@@ -77,6 +86,7 @@ class Cluster {
   // Whether the queue has an item. It always has one while a node is up or a client waits.
   bool has_next() const;
   Instant next_instant() const;  // REQUIRES: has_next()
+  Due due() const;               // likewise
   // Moves time to `at` without handling anything. REQUIRES: no item is due before `at`.
   void advance_clock(Instant at);
   // Handles all items that are due before `at`, then moves time to `at`.
@@ -85,6 +95,8 @@ class Cluster {
   // Returns the bytes of the node's database, after recovery from any crash. Errors: kNotFound if
   // there is no such node or its disk is lost.
   Result<std::string> database(NodeId node) const;
+  // Returns storage::small_tables() of that database. REQUIRES: the node exists.
+  Result<std::vector<storage::TableRows>> small_tables(NodeId node, std::size_t most_rows) const;
 
   // Returns a copy of the node's core, without its server. The copy uses `storage` only for
   // snapshots, and `storage` must outlive it. REQUIRES: the node runs the built-in core.

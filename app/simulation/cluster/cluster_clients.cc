@@ -135,7 +135,7 @@ std::string ending_text(const Ending& ending) {
 }
 
 // Sends the open request to its target and starts the time-out.
-void Cluster::State::ask(Client& client) {
+void Cluster::State::ask(Client& client, NodeId silent) {
   OpenRequest& open = *client.open;
   edit_request(open.request).asked = open.target;
   const Request& request = this->request(open.request).request;
@@ -144,6 +144,7 @@ void Cluster::State::ask(Client& client) {
   auto traffic = std::make_shared<ClientTraffic>();
   traffic->request = open.request;
   traffic->attempt = open.attempt;
+  traffic->silent = silent;
   traffic->way = way_of(request.read);
   traffic->command = kv::Command{op_of(request.operation), request.key, request.value,
                                  request.expect,           client.id,   open.sequence};
@@ -189,9 +190,10 @@ void Cluster::State::client_timer(Client& client) {
   client.silent = open.target;
   client.silent_until = now + config.client_timeout;
   client.known_leader = raft::kNoNode;
+  const NodeId silent = open.target;
   advance_turn(client);
   open.target = client.turn;
-  ask(client);
+  ask(client, silent);
 }
 
 // Passes a request that has arrived to the node's server.

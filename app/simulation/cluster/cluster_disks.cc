@@ -14,10 +14,12 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   const bool on_file = !slot.file.empty();
   NodeStore::Options options;
   options.rot_truncates = slot.mistakes.has(raft::Mistake::kRotTruncates);
+  if (watchers != nullptr) options.watcher = &watchers->of(slot.id);
   auto store = on_file ? NodeStore::open(slot.file, options) : NodeStore::open(slot.disk, options);
   if (!store && store.error().code == Code::kNotFound) {
-    store = on_file ? NodeStore::create(slot.file, boot_configuration(), {})
-                    : NodeStore::create(slot.disk, boot_configuration(), {});
+    options.rot_truncates = false;
+    store = on_file ? NodeStore::create(slot.file, boot_configuration(), options)
+                    : NodeStore::create(slot.disk, boot_configuration(), options);
   }
   if (store && on_file) (*store)->hold_commits();
   return store;

@@ -36,7 +36,11 @@ void Cluster::State::send(InFlight&& message) {
   const Link& on = link(message.from, message.to);
   if (message.id == 0) message.id = ++sent_messages;
   message.sent = now;
-  message.cause = tell_message(FactKind::kSend, message);
+  const ClientTraffic* const asked = message.traffic.get();
+  message.cause =
+      asked != nullptr && asked->silent != raft::kNoNode
+          ? tell_message(FactKind::kSend, message, TriesAgain{asked->request, asked->silent})
+          : tell_message(FactKind::kSend, message);
   if (on.cut) return lose(message, Loss::kCut);
   const LinkQuality quality = on.quality;
   const bool held = on.held;

@@ -116,7 +116,7 @@ kv::Server::Options Cluster::State::server_options(const NodeSlot& slot) const {
   server.session_limit = options.session_limit;
   server.snapshot = {options.snapshot_chunk, options.snapshot_window, options.snapshot_streams,
                      options.snapshot_rate};
-  return {core_config(slot), server};
+  return {core_config(slot), server, watchers != nullptr ? &watchers->of(slot.id) : nullptr};
 }
 
 // Starts the node on a new or an existing database. If the disk is unreadable, the node halts.

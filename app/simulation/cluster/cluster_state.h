@@ -20,6 +20,7 @@
 #include "app/simulation/cluster/cluster.h"
 #include "app/simulation/cluster/event_queue.h"
 #include "app/simulation/cluster/quick_map.h"
+#include "app/simulation/cluster/watchers.h"
 #include "app/simulation/own_core/program.h"
 #include "kv/server.h"
 #include "raft/rng.h"
@@ -44,6 +45,7 @@ struct ClientTraffic {
   std::optional<kv::Command> command;
   kv::ReadWay way = kv::ReadWay::kUsual;
   kv::Header header;
+  NodeId silent;  // the node that did not answer the previous attempt in time; 0: none
   // Only in replies.
   kv::Answer answer;
 };
@@ -301,6 +303,7 @@ struct Cluster::State : ClusterData {
   std::optional<storage::FolderLock> folder;
   std::vector<std::unique_ptr<NodeSlot>> nodes;  // ordered by id; the ids may have gaps
   FactSink* sink = nullptr;                      // not owned
+  Watchers* watchers = nullptr;                  // not owned
   // The cache of nodes_view(). The non-const node() sets the node's bit in `touched`, and
   // `outdated` marks the nodes whose view needs an update.
   std::uint16_t touched = 0;  // the nodes that the current event may have changed
@@ -444,7 +447,7 @@ struct Cluster::State : ClusterData {
   Status call(const Request& request);
   // Returns an error if `mode` is kLease and any node has check-quorum off.
   Status check_read_mode(ReadMode mode) const;
-  void ask(Client& client);
+  void ask(Client& client, NodeId silent = raft::kNoNode);
   void client_timer(Client& client);
   void start_client_timer(Client& client, Duration wait);
   void serve(NodeSlot& node, const InFlight& message);

@@ -7,7 +7,6 @@
 namespace sim {
 namespace {
 
-constexpr std::uint64_t kFirstWorkloadClient = 101;
 constexpr std::uint64_t kMaxWorkloadClients = 100;
 
 }  // namespace

@@ -98,6 +98,7 @@ enum class DiskFaultKind : std::uint8_t {
   kOk,
 };
 
+inline constexpr std::uint64_t kFirstWorkloadClient = 101;
 // A workload client repeats three steps: pause ("think"), send a request, wait for the outcome.
 struct WorkloadOptions {
   Ratio reads{1, 2};  // the share of requests that are gets or scans

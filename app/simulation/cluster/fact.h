@@ -77,12 +77,19 @@ struct DiskLost {
 struct AsksAgain {
   bool operator==(const AsksAgain&) const = default;
 };
+struct TriesAgain {
+  std::uint64_t request = 0;
+  NodeId silent;  // the node that did not answer in time
+  bool operator==(const TriesAgain&) const = default;
+};
 
 // A fact's extra data that does not come from the core. A kDrop fact has a Loss, and the kRequest
 // fact that ends a request has an Ending. A kCommand at a node has a DiskFault. A kCrash may have
 // DiskLost. A kHalt has either one if it explains the halt. A kNote without `core` has a kv::Note.
 // A client's kReceive has AsksAgain if its entry was replaced, and it will repeat the request.
-using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note, AsksAgain>;
+// A client's kSend has TriesAgain if it repeats a request after a timeout.
+using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note, AsksAgain,
+                            TriesAgain>;
 
 struct Fact {
   std::uint64_t id = 0;     // from 1

@@ -6,7 +6,8 @@ bool is_moment(MilestoneKind kind) {
   using enum MilestoneKind;
   return kind == kLeader || kind == kCut || kind == kHeal || kind == kCrash || kind == kRestart ||
          kind == kOverwrite || kind == kFirstCommit || kind == kBookmark || kind == kViolation ||
-         kind == kDifference;
+         kind == kDifference || kind == kCompaction || kind == kSnapshotSent ||
+         kind == kSnapshotInstalled;
 }
 
 namespace {
@@ -85,14 +86,16 @@ void MilestoneFinder::see(const sim::Fact& fact) {
       }
       return;
     case sim::FactKind::kNote:
+      see_snapshot(fact);
       return see_difference(fact);
+    case sim::FactKind::kSend:
+      return see_retry(fact);
     case sim::FactKind::kStart:
     case sim::FactKind::kVote:
     case sim::FactKind::kAppend:
     case sim::FactKind::kApply:
     case sim::FactKind::kDurable:
     case sim::FactKind::kSnapshot:
-    case sim::FactKind::kSend:
     case sim::FactKind::kReceive:
     case sim::FactKind::kDrop:
     case sim::FactKind::kDuplicate:
@@ -101,6 +104,32 @@ void MilestoneFinder::see(const sim::Fact& fact) {
     case sim::FactKind::kRequest:
       return;
   }
+}
+
+void MilestoneFinder::see_snapshot(const sim::Fact& fact) {
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  if (note == nullptr) return;
+  const auto add_note = [&](MilestoneKind kind) {
+    insert({kind, {fact.at, fact.event}, fact.node, fact.term, {}, {}, note->peer, note->entry});
+  };
+  if (note->kind == kv::NoteKind::kSendsSnapshot) add_note(MilestoneKind::kSnapshotSent);
+  if (note->kind == kv::NoteKind::kPlacedSnapshot) add_note(MilestoneKind::kSnapshotInstalled);
+  // Every node applies the same compaction, and one milestone stands for all.
+  if (note->kind == kv::NoteKind::kCompacted && note->entry > compacted_) {
+    compacted_ = note->entry;
+    add_note(MilestoneKind::kCompaction);
+  }
+}
+
+// A workload's clients retry all the time, so only the user's own requests count.
+void MilestoneFinder::see_retry(const sim::Fact& fact) {
+  const auto* again = std::get_if<sim::TriesAgain>(&fact.detail);
+  if (again == nullptr || fact.client >= sim::kFirstWorkloadClient) return;
+  insert({MilestoneKind::kRetry,
+          {fact.at, fact.event},
+          again->silent,
+          highest_term_,
+          "c" + std::to_string(fact.client)});
 }
 
 // Adds a milestone only for the first broken rule, because later ones mostly follow from it.
@@ -150,6 +179,7 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
     out.highest_term_ = std::max(out.highest_term_, milestone.term);
     if (milestone.kind == MilestoneKind::kFirstCommit) out.committed_term_ = milestone.term;
     if (milestone.kind == MilestoneKind::kDifference) out.differs_ = true;
+    if (milestone.kind == MilestoneKind::kCompaction) out.compacted_ = milestone.index;
   }
   return out;
 }

@@ -35,11 +35,14 @@ class MilestoneFinder {
  private:
   void add(MilestoneKind kind, const sim::Fact& fact);
   void see_difference(const sim::Fact& fact);
+  void see_snapshot(const sim::Fact& fact);
+  void see_retry(const sim::Fact& fact);
   void note_leader(const Milestone& milestone);
   void insert(Milestone milestone);
 
   std::vector<Milestone> list_;  // in the order of time
   PrintedFinder printed_;
+  raft::Index compacted_;
   bool differs_ = false;  // the list already has a kDifference
   raft::Term highest_term_;
   raft::Term committed_term_;       // the latest term in which a leader committed an entry

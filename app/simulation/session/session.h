@@ -37,10 +37,14 @@ enum class MilestoneKind : std::uint8_t {
   kHeal,   // the commands `heal` and `mend`
   kWrite,  // put, delete, cas or append; `text` is the command
   kBookmark,
-  kViolation,    // `text` names the violated property
-  kDifference,   // the user's program on `node` broke a Raft rule for the first time
-  kOverwrite,    // `node` overwrote entries; `text` is the index of the first one
-  kFirstCommit,  // a leader's first commit in `term`
+  kViolation,          // `text` names the violated property
+  kDifference,         // the user's program on `node` broke a Raft rule for the first time
+  kOverwrite,          // `node` overwrote entries; `text` is the index of the first one
+  kFirstCommit,        // a leader's first commit in `term`
+  kCompaction,         // `node` was the first to compact its log through `index`
+  kSnapshotSent,       // `node` began to send `peer` a snapshot through `index`
+  kSnapshotInstalled,  // `node` replaced its log with a snapshot through `index`
+  kRetry,  // a client repeated a request that `node` had not answered; `text` names the client
 };
 
 // True for the turning points of a run. previous() and next() look for these when they are given
@@ -55,6 +59,8 @@ struct Milestone {
   raft::Term term;
   std::string text;
   std::shared_ptr<const kv::Difference> difference{};
+  sim::NodeId peer{};
+  raft::Index index{};
 };
 
 // Observes a run, for narration and progress. It must not call back into the session.
@@ -261,6 +267,11 @@ class Session {
   // Returns all commands up to the current position, oldest first.
   std::vector<RecordedCommand> commands() const;
   std::vector<Mark> marks() const;
+  // Returns the command that is this event of the active branch. Null if it is no command.
+  const RecordedCommand* command_at(std::uint64_t event) const;
+  // Returns the latest copy of the cluster that has run at most so many events of the active
+  // branch. It is valid until the next non-const call. Null if the databases are plain files.
+  const sim::Cluster* checkpoint(std::uint64_t events) const;
 
   // Sets the listener, or null for none. The session does not own it.
   void set_listener(Listener* listener);

@@ -285,6 +285,23 @@ sim::Position Session::tip() const {
   return is_before(end, position()) ? position() : end;
 }
 
+const RecordedCommand* Session::command_at(std::uint64_t event) const {
+  const Line& line = state_->walk->line();
+  const std::size_t number = event == 0 ? line.commands() : line.commands_before(event - 1);
+  if (number == line.commands()) return nullptr;
+  const RecordedCommand& next = line.command(number);
+  return next.at.events + 1 == event ? &next : nullptr;
+}
+
+const sim::Cluster* Session::checkpoint(std::uint64_t events) const {
+  const Line& line = state_->walk->line();
+  const sim::Position last{{UINT64_MAX}, events};
+  const auto any = [](const sim::Position&) { return true; };
+  const World* found =
+      later_of(state_->timeline.latest(line, last, any), state_->trail.latest(line, last, any));
+  return found == nullptr ? nullptr : &found->cluster();
+}
+
 bool Session::in_past() const { return !state_->walk->at_tip(); }
 
 Status Session::begin_seek(const Target& target) {

@@ -28,6 +28,7 @@ struct UiState;
 enum class Action : std::uint8_t {
   kNewRun,
   kOpen,
+  kExamples,
   kSave,
   kSaveAs,
   kSaveLesson,
@@ -37,6 +38,7 @@ enum class Action : std::uint8_t {
   kCopyLinkSaying,
   kQuit,
   kPlayPause,
+  kGoTo,
   kOneEvent,
   kOneTick,
   kEventBack,
@@ -48,11 +50,16 @@ enum class Action : std::uint8_t {
   kPreviousElection,
   kNextElection,
   kBookmark,
+  kCaption,
   kUndo,
   kRedo,
   kNextBranch,
   kBranches,
   kStops,
+  kNextStop,
+  kPreviousStop,
+  kNextAtNode,
+  kOptions,
   kSearch,
   kOwnCore,
   kBuildAgain,
@@ -122,6 +129,8 @@ enum class Action : std::uint8_t {
   kDuplicate,
   kDelay,
   kHoldLink,
+  kWatchMode,
+  kStepMode,
   kRing,
   kSequence,
   kBoth,
@@ -152,15 +161,16 @@ enum class Action : std::uint8_t {
   kPalette,
   kWelcome,
   kKeys,
+  kManual,
   kEscape,
 };
 
-enum class Menu : std::uint8_t { kFile, kSession, kView, kLesson, kHelp, kNone };
+enum class Menu : std::uint8_t { kFile, kSession, kGoTo, kView, kLesson, kHelp, kNone };
 
-// The situation in which a shortcut applies. A key can have another meaning in four situations: a
-// message is selected, the inbox is shown, two branches are compared, or the lecturer's notes are
-// shown.
-enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
+// The situation in which a shortcut applies. A key can have another meaning in five situations: the
+// mode is Step, a message is selected, the inbox is shown, two branches are compared, or the
+// lecturer's notes are shown.
+enum class KeyScope : std::uint8_t { kAlways, kStepping, kMessage, kInbox, kCompare, kLecture };
 
 // In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
 // is enabled. A null `why_off` means that it is always enabled.
@@ -225,7 +235,7 @@ std::string& control_name();
 void copy_link_with(App& app, const std::string& sentence);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
-  bool message = false, inbox = false, compare = false, lecture = false;
+  bool stepping = false, message = false, inbox = false, compare = false, lecture = false;
 };
 // Returns the action that the key triggers, if any. If several match, the one whose scope comes
 // last in KeyScope wins.

@@ -39,6 +39,13 @@ void add_words(std::string_view usage, std::size_t nodes, std::vector<std::strin
   }
 }
 
+// The words of predicates (docs/scenario.md).
+constexpr std::string_view kPredicateStarts =
+    "leader no role up halted term commit applied first last durable length vote log value result "
+    "in-flight snapshots progress match disks committed voters converged not";
+constexpr std::string_view kPredicateWords =
+    "nX any leader follower pre-candidate candidate learner none probe replicate snapshot and or";
+
 // Returns the words that can follow the text `before`: the names of mistakes for `mistake`, or the
 // keys of options for `set`. Returns an empty list in all other cases.
 std::vector<std::string> names_for(std::string_view command, std::string_view before) {
@@ -60,6 +67,28 @@ std::vector<std::string> names_for(std::string_view command, std::string_view be
 }
 
 }  // namespace
+
+std::string Completion::rest_of(std::string_view text) const {
+  const std::string word = common_prefix(candidates);
+  const bool whole = candidates.size() == 1 && word.back() != '=';
+  return word.substr(std::min(word.size(), text.size() - start)) + (whole ? " " : "");
+}
+
+Completion complete_predicate(std::string_view text, std::size_t nodes) {
+  Completion out;
+  out.start = text.find_last_of(" \t{(") + 1;
+  const std::string_view before = text.substr(0, out.start), typed = text.substr(out.start);
+  const bool starts = before.empty() || before.ends_with("(") || before.ends_with("not ") ||
+                      before.ends_with("and ") || before.ends_with(" or ");
+  const bool after_no = before == "no " || before.ends_with(" no ") || before.ends_with("(no ");
+  add_words(after_no ? "leader"
+            : starts ? kPredicateStarts
+                     : kPredicateWords,
+            nodes, out.candidates);
+  std::erase_if(out.candidates,
+                [typed](const std::string& word) { return !word.starts_with(typed); });
+  return out;
+}
 
 Completion complete(std::string_view text, std::size_t nodes) {
   Completion out;

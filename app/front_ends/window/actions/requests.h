@@ -67,6 +67,9 @@ struct StartRun {
 struct OpenFile {
   std::string path;
 };
+struct OpenExample {
+  std::string name;  // in example_files()
+};
 // Writes the run, the export or the answers, depending on DialogState::writing.
 struct SaveFile {
   std::string path;
@@ -118,9 +121,9 @@ using Request =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
                  CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, SwitchOffLeader,
-                 CopyLink, StartRun, OpenFile, SaveFile, LeaveRun, StartExport, BrowseFor,
-                 OpenExported, StartSearch, StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt,
-                 GoToScene, OpenRoom, GiveHome>;
+                 CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveRun, StartExport,
+                 BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson, GoToStep, HandIn,
+                 ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -28,13 +28,7 @@ int edit(ImGuiInputTextCallbackData* data) {
   }
   if (data->EventFlag == ImGuiInputTextFlags_CallbackCompletion) {
     const std::string before = text_before_caret(*data);
-    const Completion found = complete(before, console.nodes);
-    const std::string word = common_prefix(found.candidates);
-    const std::size_t typed = before.size() - found.start;
-    if (word.size() > typed) insert_text(*data, word.substr(typed));
-    // Add a blank after a completed word.
-    const bool whole = found.candidates.size() == 1 && word.back() != '=';
-    if (whole) insert_text(*data, " ");
+    insert_text(*data, complete(before, console.nodes).rest_of(before));
     return 0;
   }
   if (data->EventFlag != ImGuiInputTextFlags_CallbackHistory) return 0;

@@ -101,6 +101,10 @@ void DialogBox::scroll_with_arrows() {
   if (key_pressed(key::kUp)) c_.state.dialog.scroll -= kListRow;
 }
 
+void DialogBox::reveal(const scene::Box& part) {
+  c_.state.dialog.scroll = std::max(0.0F, part.y - used().y - room_.h / 2);
+}
+
 void DialogBox::end_content() {
   DialogState& dialog = c_.state.dialog;
   ended_ = true;

@@ -10,7 +10,13 @@
 
 namespace ui {
 
-enum class DialogWidth : std::uint16_t { kNarrow = 480, kUsual = 560, kWide = 640, kSheet = 1160 };
+enum class DialogWidth : std::uint16_t {
+  kNarrow = 480,
+  kUsual = 560,
+  kWide = 640,
+  kCode = 900,
+  kSheet = 1160
+};
 
 struct Foot {
   std::string yes{};  // empty: the dialog can only be closed
@@ -44,6 +50,8 @@ class DialogBox : public Column {
   void error();
   // Up and Down scroll the dialog, as Page Up and Page Down always do.
   void scroll_with_arrows();
+  // Scrolls so that this part of the content is in the middle.
+  void reveal(const scene::Box& part);
   // Ends the content and adds the row of buttons.
   void foot(const Foot& foot);
   void foot(const Pieces& pieces);

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
@@ -23,7 +24,7 @@ constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
                                 {Menu::kLesson, tr_later("Lesson"), "menu.lesson"},
                                 {Menu::kHelp, tr_later("Help"), "menu.help"}};
 
-// One figure in the middle of the header: term, leader or commit.
+// One figure in the header: term, leader or commit.
 struct Headline {
   std::string label, value;
   bool term = false;
@@ -84,6 +85,7 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
     item.why_off = c.why_off(row.action);
     item.enabled = item.why_off.empty();
     const auto* window = std::get_if<OnWindow>(&row.does);
+    if (row.action == Action::kGoTo) item.key = "›";
     item.checked = window != nullptr && window->on != nullptr && window->on(c.state);
     item.line = item.enabled ? c.line_of(row.action) : "";
     items.push_back(item);
@@ -91,6 +93,19 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
   }
   const int chosen = menu(c.gui, id, at, "", items, MenuPlace::kBelow);
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
+}
+
+// Draws the switch between the modes, centred if there is room. Returns its right edge, or `left`
+// if it is hidden.
+float draw_modes(PanelContext& c, Surface& s, float left) {
+  if (c.layout.narrow || !c.stepping->why_not().empty()) return left;
+  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step")};
+  const float wide = segmented_width(s, names);
+  const float x = c.layout.tabbed ? left : std::max(left, (s.w() - wide) / 2);
+  const int before = c.state.mode == Mode::kStep ? 1 : 0;
+  if (segmented(s, "mode", x, 7, names, before, 30) != before)
+    c.out.emplace_back(before == 0 ? Action::kStepMode : Action::kWatchMode);
+  return x + wide + 12;
 }
 
 // Draws the menu bar. While a menu is open, hovering over another title opens that menu.
@@ -113,6 +128,9 @@ float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
     if (open == which) c.state.menu_at = s.at(box.x, 42);
     x += w + gap;
   }
+  constexpr const char* kGoToId = "menu.go_to";
+  if (std::exchange(c.state.go_to_asked, false)) ImGui::OpenPopup(kGoToId);
+  draw_menu(c, Menu::kGoTo, kGoToId, c.state.menu_at);
   if (wanted) {
     c.state.menu_at = s.at(wanted->second, 42);
     ImGui::OpenPopup(wanted->first);
@@ -130,22 +148,32 @@ void draw_header(PanelContext& c) {
   s.list().line({0, 43.5f}, {s.w(), 43.5f}, {.stroke = t.divider, .width = 1});
   scene::draw_icon(s.pen(), scene::Icon::kRing, 25, 22, t.accent);
   float x = 46;
-  if (!c.layout.narrow)
+  // In a small window the name gives its room to the switch.
+  const bool switch_shown = c.stepping->why_not().empty();
+  if (!c.layout.narrow && !(dense && switch_shown))
     x = s.list().text(46, 27.5f, "Raftarium", {.size = 16, .color = t.ink, .weight = 600});
   const float gap_between = c.layout.narrow ? 11 : dense ? 15 : 24;
-  x = draw_menus(c, s, x + (c.layout.narrow ? 6.0f : dense ? 20.0f : 28.0f), gap_between);
+  x = draw_menus(c, s,
+                 x + (c.layout.narrow || (dense && switch_shown) ? 6.0F
+                      : dense                                    ? 20.0F
+                                                                 : 28.0F),
+                 gap_between);
+  x = draw_modes(c, s, x);
 
-  // Draw the tick and the seed (or the file's name), aligned to the right edge.
+  // The figures stand at the right edge. A browser has no title bar for the seed or the file's
+  // name.
+  constexpr float kRoomForName = 1600;
+  const bool named = s.w() >= kRoomForName;
   const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
   float right = s.w() - (dense ? 16.0f : 24.0f);
   const std::string seed = std::to_string(c.view.config.seed);
   const Style seed_style{.size = 14, .color = t.ink, .face = Face::kMono, .anchor = Anchor::kEnd};
-  if (!c.layout.narrow && !c.run.file().empty()) {
+  if (named && !c.run.file().empty()) {
     const std::string shown =
         scene::shortened(s.list().measure(), split_path(c.run.file()).rest, 200, word);
     s.list().text(right, 28, shown, word);
     right -= s.list().width(shown, word) + (dense ? 18.0f : 30.0f);
-  } else if (!c.layout.narrow) {
+  } else if (named) {
     const std::string shown = scene::shortened(s.list().measure(), seed, 90, seed_style);
     s.list().text(right, 28, shown, seed_style);
     right -= s.list().width(shown, seed_style) + 8;
@@ -156,7 +184,9 @@ void draw_header(PanelContext& c) {
       .size = 18, .color = t.ink, .face = Face::kMono, .weight = 600, .anchor = Anchor::kEnd};
   const std::string now = sim::screen_text(c.view.position.at);
   s.list().text(right, 28.4f, now, tick);
-  right -= s.list().width(now, tick) + 8;
+  // Leave room for a few digits, so that the other figures stay put.
+  right -=
+      std::max(s.list().width(now, tick), c.layout.narrow ? 0 : s.list().width("00.000", tick)) + 8;
   // On a phone, leave out the word "tick" to make room for the menus.
   const float tick_w = s.list().width(tr("tick"), word);
   if (right - tick_w > x) {
@@ -167,7 +197,7 @@ void draw_header(PanelContext& c) {
   std::vector<Headline> facts = status_of(c);
   const Style label{.size = 14, .color = t.ink2},
       value{.size = 18, .color = t.ink, .face = Face::kMono, .weight = 600};
-  const float gap = dense ? 22 : 36;
+  const float gap = dense ? 18 : 24;
   const auto total = [&] {
     float w = -gap;
     for (const Headline& fact : facts)
@@ -176,9 +206,8 @@ void draw_header(PanelContext& c) {
     return w;
   };
   // Drop what does not fit: first the commit index, then the older leaders.
-  while (!facts.empty() && total() > right - x - 8) facts.pop_back();
-  float at = std::max(x + 8, s.w() / 2 - total() / 2 + (dense ? 0.0f : 40.0f));
-  at = std::min(at, std::max(x + 8, right - total() - 8));
+  while (!facts.empty() && total() > right - x - 12) facts.pop_back();
+  float at = right - total() - (dense ? 4.0F : 12.0F);
   for (const Headline& fact : facts) {
     if (fact.lacks_leader) {
       const float w = s.list().width(fact.label, label) +
@@ -199,21 +228,6 @@ void draw_header(PanelContext& c) {
       at = s.list().text(at, 28.4f, fact.value, with_face(value, fact.value)) + gap;
     }
   }
-}
-
-void draw_rail(PanelContext& c) {
-  Pane s(c.gui, "###rail", c.layout.rail, c.gui.theme->panel);
-  const scene::Theme& t = s.t();
-  s.list().line({s.w() - 0.5f, 0}, {s.w() - 0.5f, s.h()}, {.stroke = t.divider, .width = 1});
-  const ActionInfo& row = info(Action::kFaults);
-  const scene::Box box{6, 12, 40, 54};
-  const Touch touch = s.touch("rail.faults", box);
-  s.tip("rail.faults", touch, {tr(row.what), tr("Cut links, split the cluster, crash nodes."), ""});
-  if (touch.hovered) s.list().rect(box, 6, {.fill = t.select});
-  scene::draw_icon(s.pen(), scene::Icon::kFault, 26, 32, t.ink2);
-  s.list().text(26, 57, key_of(row),
-                {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle});
-  if (touch.clicked) c.out.emplace_back(Action::kFaults);
 }
 
 }  // namespace ui

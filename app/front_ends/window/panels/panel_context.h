@@ -37,6 +37,7 @@ class Lecture;
 class LessonRun;
 class PuzzleRun;
 class ShownRun;
+class Stepping;
 struct Gui;
 struct Layout;
 struct LessonEntry;
@@ -72,6 +73,7 @@ struct PanelContext {
   PuzzleRun* puzzle = nullptr;                        // null: none is open
   const std::vector<PuzzleEntry>* puzzles = nullptr;  // the built-in puzzles
   const Asking* asking = nullptr;                     // never null in the window
+  const Stepping* stepping = nullptr;                 // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const {

@@ -34,7 +34,6 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
                    std::uint64_t index);
 // Selects a node whose log was clicked, and opens the right pane.
 void choose_in_logs(PanelContext& c, raft::NodeId node);
-void draw_rail(PanelContext& c);
 void draw_stage(PanelContext& c);
 // Draws the status line above the picture, from `x` on.
 void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
@@ -56,7 +55,8 @@ void draw_wall_head(PanelContext& c, Surface& s);
 // Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
-// Draws the buttons Write, Crash, Partition and Compact. Returns their right edge.
+// Draws the buttons Write, Crash, Partition and Compact, or those of Step. Returns their right
+// edge.
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 void draw_splitters(PanelContext& c);
 void draw_context_menu(PanelContext& c);

@@ -1,9 +1,10 @@
 // Write, Crash, Partition, Compact: a row of buttons beside or above the time controls. Each
-// works without a selected node.
+// works without a selected node. In Step, the buttons for stops take their place.
 #include <algorithm>
 #include <array>
 
 #include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
@@ -72,6 +73,35 @@ QuickAction quick_compact(const sim::ClusterView& view, raft::NodeId chosen) {
       sim::Compact{node->id}};
 }
 
+float draw_step_buttons(PanelContext& c, Surface& s, const scene::Box& room, float between) {
+  const raft::NodeId node = c.stepping->node();
+  const std::string at_node = node == raft::kNoNode
+                                  ? tr("Next event at a node")
+                                  : tr("Next event at {1}", scene::node_label(node));
+  const std::array<std::pair<Action, std::string>, 3> buttons = {
+      {{Action::kPreviousStop, tr("Previous stop")},
+       {Action::kNextStop, tr("Next stop")},
+       {Action::kNextAtNode, at_node}}};
+  const std::array widths = {button_width(s, buttons[0].second, ""),
+                             button_width(s, buttons[1].second, "U"),
+                             button_width(s, tr("Next event at a node"), "")};
+  const float shrink = std::min(1.0F, (room.w - 2 * between) / (widths[0] + widths[1] + widths[2]));
+  float x = room.x;
+  for (std::size_t i = 0; i < buttons.size(); ++i) {
+    const auto& [action, label] = buttons[i];
+    const ActionInfo& row = info(action);
+    const std::string why_off = c.why_off(action);
+    const ButtonOptions options{.label = label,
+                                .key = shrink < 1 ? "" : key_of(row),
+                                .enabled = why_off.empty(),
+                                .tip = {why_off.empty() ? tr(row.what) : why_off, tr(row.more)}};
+    const scene::Box box{x, room.y, widths[i] * shrink, room.h};
+    if (button(s, "quick." + std::string(row.name), box, options)) c.out.emplace_back(action);
+    x = box.right() + between;
+  }
+  return x - between;
+}
+
 }  // namespace
 
 const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen) {
@@ -83,6 +113,7 @@ const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chose
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   constexpr float kBetween = 6;
   if (c.view.nodes.empty()) return room.x;
+  if (c.state.step.on) return draw_step_buttons(c, s, room, kBetween);
   const raft::NodeId chosen = c.state.selected_node();
   const std::array actions = {quick_write(c.view, chosen), quick_crash(c.view, chosen),
                               quick_partition(c.view, chosen), quick_compact(c.view, chosen)};

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"
@@ -110,6 +111,9 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .hovered = state.hovered,
                             .keyboard_focus = state.keyboard_focus,
                             .motion = &c.motion};
+  if (state.step.on && state.selected.kind == scene::Target::Kind::kNone &&
+      c.stepping->node() != raft::kNoNode)
+    look.selected = scene::Target::of_node(c.stepping->node());
   // The welcome card lies to the right of the ring, never over a node.
   if (state.welcome_open && !c.layout.tabbed) look.box.w = std::max(500.0f, box.w - 596);
   if (state.welcome_open && c.layout.tabbed && !c.layout.narrow && !c.layout.has_logs)
@@ -204,8 +208,11 @@ void draw_stage(PanelContext& c) {
   UiState& state = c.state;
   const bool small = c.layout.small;
   scene::Told told = c.run.told();
-  if (state.stepped == c.view.position && told.event != c.view.position.events)
+  if (std::optional<scene::Told> accounted = c.stepping->told()) {
+    told = *std::move(accounted);
+  } else if (state.stepped == c.view.position && told.event != c.view.position.events) {
     told = c.run.told_of_event(c.view.position.events);
+  }
   // A caption goes when its fact does, because a jump to this moment would not find it either.
   const auto& facts = c.run.facts();
   const bool forgotten = !facts.empty() && state.told.event < facts.front().event;

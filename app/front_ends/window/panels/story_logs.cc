@@ -3,6 +3,7 @@
 #include "app/pictures/scene/story_logs.h"
 
 #include "app/front_ends/window/panels/panels.h"
+#include "app/pictures/explain/row_note.h"
 #include "app/pictures/scene/story_columns.h"
 #include "app/presenting/stage.h"
 
@@ -12,7 +13,8 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   presenting::LogsLook look{
       .box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .selected = c.state.selected_node()};
-  look.legend = c.state.legend && !c.state.demo.on && s.h() > (look.small ? 190 : 250);
+  look.compact = !c.state.demo.on && !c.gui.picture;
+  look.legend = c.state.legend && look.compact;
   const Touch touch = s.touch("logs", look.box, true, false);
   if (touch.hovered) look.mouse = s.mouse();
   const scene::StoryLayout layout = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
@@ -33,7 +35,11 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
     return;
   }
   if (touch.clicked) choose_in_logs(c, *hit.node);
-  if (hit.column != nullptr) explain_entry(c, s, touch, *hit.node, hit.column->first);
+  if (hit.column != nullptr) return explain_entry(c, s, touch, *hit.node, hit.column->first);
+  const presenting::Marks& marks = c.stage.marks();
+  const std::string note =
+      marks.foretells ? explain::row_note(c.view, *c.view.node(*hit.node), marks.gone) : "";
+  if (!note.empty()) s.tip("logs.note:" + std::to_string(hit.node->value), touch, {note, "", ""});
 }
 
 }  // namespace ui

@@ -48,7 +48,7 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
   const std::string words = tr("played by the rules of model {1}", rules);
   const scene::Style style{.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kEnd};
   const float w = s.list().width(words, style), right = s.w() - pad;
-  const float y = s.h() - (c.layout.small ? 6.0f : 11.0f);
+  const float y = s.h() - 6;
   s.list().text(right, y, words, style);
   s.tip("rules", s.touch("rules", {right - w - 4, y - 14, w + 8, 19}, true, false),
         {tr("An earlier version recorded this run, so it keeps that version's rules"),
@@ -118,10 +118,14 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
   const bool past = c.tape.input.now < c.tape.input.tip;
+  const session::Session* const session = c.run.session();
   const std::string event =
-      past ? tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
-                sim::short_text({c.tape.input.tip.millis}))
-           : tr(c.run.speech().place, scene::grouped(c.view.position.events));
+      past && c.state.step.on && session != nullptr
+          ? tr("event {1} of {2}", scene::grouped(c.view.position.events),
+               scene::grouped(session->tip().events))
+      : past ? tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
+                  sim::short_text({c.tape.input.tip.millis}))
+             : tr(c.run.speech().place, scene::grouped(c.view.position.events));
   const float event_w = s.list().width(event, {.size = 14});
   if (!c.layout.narrow)
     s.list().text(s.w() - pad, cy + 5, event,
@@ -183,8 +187,10 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
     const MilestoneKind kind = moment.kind;
     const bool has_text = kind == MilestoneKind::kCut || kind == MilestoneKind::kHeal ||
                           kind == MilestoneKind::kBookmark || kind == MilestoneKind::kWrite;
-    const bool marked =
-        has_text || kind == MilestoneKind::kCrash || kind == MilestoneKind::kRestart;
+    const bool marked = has_text || kind == MilestoneKind::kCrash ||
+                        kind == MilestoneKind::kRestart || kind == MilestoneKind::kCompaction ||
+                        kind == MilestoneKind::kSnapshotSent ||
+                        kind == MilestoneKind::kSnapshotInstalled || kind == MilestoneKind::kRetry;
     if (!marked || std::abs(scale.x_of(moment.at.at) - x) > kMarkRadius) continue;
     moments.push_back(has_text ? moment.text : explain::moment_words(moment).what);
   }
@@ -224,10 +230,10 @@ void draw_time(PanelContext& c) {
   }
 
   scene::TapeInput& input = c.tape.input;
-  input.box = {pad, c.layout.quick_above + (small ? 41.0f : 46.0f), s.w() - 2 * pad, 72};
+  input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad, scene::kTapeHeight};
   scene::build_tape(input, t, s.list());
   const scene::TapeScale scale = scene::tape_scale(input);
-  const Touch tape = s.touch("tape", {scale.x0 - 6, input.box.y + 4, scale.x1 - scale.x0 + 12, 44});
+  const Touch tape = s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, 50});
   if (tape.held) {
     const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});

@@ -1,5 +1,5 @@
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/panels.h"
 
 namespace ui {
@@ -30,7 +30,7 @@ void draw_window(PanelContext& c) {
     draw_dialogs(c);
     return;
   }
-  if (c.layout.has_rail) draw_rail(c);
+  if (c.layout.has_script) draw_step_side(c);
   if (c.layout.has_faults) draw_faults_pane(c);
   if (c.compare != nullptr) {
     draw_comparison(c);

@@ -203,6 +203,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
   });
   frame.heard();
   double before = glfwGetTime(), named = -1;
+  std::string title;
   while (!app.state().quit) {
     // Treat the close button like any other way to quit, so that it asks about unsaved changes.
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
@@ -252,6 +253,10 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
         frame.draw(keyboard, listener.pointer, pixels, std::clamp(now - before, 0.0, 0.25));
     if (!drawn) return fail(drawn.error().message);
     cursors.follow(window);
+    if (std::string wanted = app.title(); wanted != title) {
+      title = std::move(wanted);
+      glfwSetWindowTitle(window, title.c_str());
+    }
     follow_caret(caret, app.gui().k);
     before = now;
     pace.follow(app.state().presenter);
@@ -387,6 +392,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
   if (journal) app.files().keep(journal->get());
   if (file) {
+    app.state().pane_open = false;  // a click on a node opens it
     // Open the file first, so that an error is reported before any window appears.
     const Status opened = options.trace ? app.files().open_trace(*file, options.target)
                                         : app.open_file(*file, options.target, options.core);

@@ -18,10 +18,11 @@ Status check_options(const ShotOptions& options) {
   if (scene::find_theme(options.theme) == nullptr)
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is unknown: use dark, light or projector"};
-  if (!stage_named(options.view) && options.view != "demo" && options.view != "notes")
-    return Error{
-        Code::kInvalidArgument,
-        "view '" + options.view + "' is unknown: use ring, sequence, both, history, demo or notes"};
+  if (!stage_named(options.view) && options.view != "step" && options.view != "demo" &&
+      options.view != "notes")
+    return Error{Code::kInvalidArgument,
+                 "view '" + options.view +
+                     "' is unknown: use ring, sequence, both, history, step, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
     return Error{Code::kInvalidArgument,
@@ -53,14 +54,15 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().language = *words::find_language(options.language);
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
   app.state().demo.on = options.view == "demo";
+  if (options.view == "step") app.state().mode = Mode::kStep;
   // Lay out the notes as if the second window were open.
   app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
   // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
-  if (app.view().leader.value != 0 && !guided)
+  if (app.view().leader.value != 0 && !guided && options.view != "step")
     app.state().selected = scene::Target::of_node(app.view().leader);
   // Draw several frames, because scrolling areas learn their sizes in the first one.
-  for (int i = 0; i < 3; ++i) {
+  for (int i = 0; i < 3 || app.stepping().busy(); ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
     finish_sliders(app.guide().lesson());

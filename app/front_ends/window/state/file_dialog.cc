@@ -27,6 +27,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kExport) return tr("Export");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
   if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
+  if (dialog.writing == Writing::kDatabase) return tr("Save the database");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/explore/interaction_trace.h"
+#include "app/front_ends/window/state/built_in_texts.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/outside.h"
@@ -16,6 +17,7 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/text_file.h"
+#include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/skeleton.h"
 
 namespace ui {
@@ -80,14 +82,24 @@ Status Files::start(std::uint64_t seed, std::uint64_t nodes,
 
 Status Files::open_scenario(const std::string& path, const session::Target& at,
                             const std::string& core) {
+  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
+  return begin_scenario(text, path, at, core);
+}
+
+Status Files::begin_scenario(std::string_view text, const std::string& name,
+                             const session::Target& at, const std::string& core) {
+  step::Script script(text);
   session::RunOptions options;
   options.core = core;
-  session::RunOutcome outcome = session::run_scenario(path, options);
+  options.listener = &script;
+  session::RunOutcome outcome = session::run_scenario_text(text, name, options);
   if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
   if (!std::holds_alternative<session::AtEnd>(at)) {
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }
   begin(*std::move(outcome.session));
+  playback_.readings().script = std::move(script);
+  state_.opened = split_path(name).rest;
   // If an expectation fails, the scenario still opens. It stops at that expectation, and the notice
   // shows why.
   state_.notice = outcome.message;
@@ -96,12 +108,16 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
 }
 
 Status Files::play_scenario(const std::string& text, const std::string& name) {
-  session::RunOutcome outcome = session::run_scenario_text(text, name, {});
-  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
-  begin(*std::move(outcome.session));
-  state_.notice = outcome.message;
-  state_.file.clear();
-  return ok();
+  return begin_scenario(text, name, session::AtEnd{}, "");
+}
+
+Status Files::open_example(const std::string& name) {
+  for (const files::Embedded& example : example_files()) {
+    if (example.name != name) continue;
+    state_.pane_open = false;
+    return begin_scenario(example.text, name, session::AtEnd{}, "");
+  }
+  return Error{Code::kNotFound, tr("there is no example {1}", name)};
 }
 
 Status Files::open_recording(const std::string& path, const session::Target& at) {
@@ -110,6 +126,7 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   auto opened = session::Session::replay_what_agrees(loaded.recording, at);
   if (!opened) return Error{opened.error().code, name + ": " + opened.error().message};
   begin(std::move(opened->session));
+  if (!session::is_link(path)) state_.opened = split_path(path).rest;
   state_.notice = opened->note.empty() ? loaded.note : name + ": " + opened->note;
   if (session::is_link(path)) {
     RAFT_TRY_ASSIGN(const session::LinkedRun linked, session::read_link(path));
@@ -152,6 +169,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
   playback_.begin(std::move(trace));
   settle();
   state_.file = path;
+  state_.opened = split_path(path).rest;
   state_.faults_open = false;
   if (!remark.empty()) state_.notice = remark;
   return ok();
@@ -168,6 +186,14 @@ Status Files::save(const std::string& path) {
   hand_over(path);
   forgive();
   state_.file = path;
+  return ok();
+}
+
+Status Files::save_database(raft::NodeId node, const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string bytes, session_.cluster().database(node));
+  RAFT_TRY(files::write_file(path, bytes));
+  hand_over(path);
+  state_.notice = saved_words(path);
   return ok();
 }
 

@@ -44,6 +44,8 @@ class Files {
                        const std::string& core = {});
   // Like open_scenario(), but takes the text. `name` is used in error messages.
   Status play_scenario(const std::string& text, const std::string& name);
+  // Opens a file of example_files().
+  Status open_example(const std::string& name);
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
   // shown.
   Status open_trace(const std::string& path, const session::Target& at);
@@ -52,6 +54,7 @@ class Files {
   Status open_interaction(const std::string& path, const session::Target& at);
   // Saves a recording, or a lesson if `path` ends in .md.
   Status save(const std::string& path);
+  Status save_database(raft::NodeId node, const std::string& path);
   // Saves to the run's current file. Returns false if the run has no recording file yet.
   bool save_again();
 
@@ -79,6 +82,8 @@ class Files {
 
  private:
   void settle();
+  Status begin_scenario(std::string_view text, const std::string& name, const session::Target& at,
+                        const std::string& core);
   Status show_trace(explain::TraceRun trace, const std::string& path, const session::Target& at);
   void go_on_leaving();
 

@@ -72,7 +72,7 @@ Layout notes_layout(Layout l, const scene::Box& body) {
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
-  constexpr float kHead = 44, kRail = 52, kFaults = 312, kLesson = 448, kEm = 16;
+  constexpr float kHead = 44, kFaults = 312, kLesson = 448, kEm = 16;
   constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
   constexpr float kStacked = 470;     // height for ring and sequence one above the other
@@ -91,10 +91,12 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   // Leave out the row of quick actions when charts, a lesson or the notes need the height.
   if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson && !wishes.notes)
     l.quick_above = kQuickRow;
-  const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
-                       static_cast<float>(wishes.lanes) * scene::kKeptLane;
+  const float time_h = kAboveTape + scene::kTapeHeight + (wishes.footnote ? 20.0F : 4.0F) +
+                       l.quick_above + static_cast<float>(wishes.lanes) * scene::kKeptLane;
   // In a small window, the quick actions take their height from the logs, not from the ring.
-  float logs_h = l.small ? 222 - l.quick_above : wishes.story ? 312 : 276;
+  float logs_h = l.small ? 222 - l.quick_above : 276;
+  if (wishes.story_logs > 0 && !l.narrow && !wishes.compare)
+    logs_h = l.small ? wishes.small_story_logs : wishes.story_logs;
   l.header = {0, 0, w, kHead};
   const float time_y = std::max(kHead, h - time_h);
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
@@ -104,14 +106,15 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (!l.tabbed) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
-    l.has_rail = !wishes.faults && !l.has_lesson;
-    left = wishes.faults ? kFaults : l.has_lesson ? kLesson : kRail;
-    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.rail) = {0, kHead, left, body_h};
+    l.has_script = wishes.script && !wishes.faults;
+    const float script = l.small ? 240 : 268;
+    left = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
+    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, kHead, left, body_h};
   }
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
-  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
+  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || wishes.step || instead);
   if (l.has_pane) {
-    float pane_w = l.tabbed ? 340 : l.small ? 400 : 456;
+    float pane_w = l.tabbed ? 340 : l.small && !wishes.step ? 400 : 456;
     constexpr float kLeast = 300, kStage = 420;  // minimum widths of the pane and the stage
     if (wishes.pane_width > 0)
       pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));

@@ -18,7 +18,7 @@ struct Layout {
   bool logs_aside = false;  // the logs are a tab of the right pane, so the stage is taller
   bool beside = false;      // ring and sequence fit side by side
   bool stacked = false;     // ring and sequence fit only one above the other
-  scene::Box header, rail, faults, lesson, lesson_bar, stage, logs, pane, time;
+  scene::Box header, script, faults, lesson, lesson_bar, stage, logs, pane, time;
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
@@ -28,8 +28,8 @@ struct Layout {
   scene::Box caption;     // the latest event in large type, in demo mode and on an upright phone
   // Demo mode shows a lecture's wall. Its words stand in `caption`, and its seats in `time`.
   bool wall = false;
-  bool has_pane = false, has_rail = false, has_faults = false, has_logs = false, has_lesson = false,
-       has_lesson_bar = false, has_caption = false;
+  bool has_pane = false, has_script = false, has_faults = false, has_logs = false,
+       has_lesson = false, has_lesson_bar = false, has_caption = false;
 };
 
 // In a window at least this wide, a lesson gets its own pane on the left. In a narrower window the
@@ -39,7 +39,11 @@ inline constexpr float kLessonBesideFrom = 1440;
 struct LayoutWishes {
   bool pane = true;
   bool logs = true;
-  bool story = false;  // the logs hide details, and use taller cards
+  float story_logs = 0,
+        small_story_logs = 0;  // the height that the logs' cards need; 0: all details
+  bool step = false;           // the mode Step, whose right pane is always open
+  bool script = false;         // in that mode: the run has commands and stops
+  bool footnote = false;       // a remark stands below the tape
   bool faults = false;
   bool lesson = false;
   bool page = false;      // the user has selected something that the right pane shows
@@ -64,6 +68,9 @@ inline constexpr float kLeastWidth = 800, kLeastHeight = 540;
 // An upright window needs only the width of a phone. It shows a caption below the ring.
 inline constexpr float kLeastUpright = 360;
 inline bool is_upright(float w, float h) { return h > 1.2f * w; }
+
+// The height of the row of buttons above the tape.
+inline constexpr float kAboveTape = 46;
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes);
 

@@ -11,19 +11,14 @@
 #include "app/simulation/scenario/impossible.h"
 
 namespace ui {
-namespace {
-
 using words::tr;
 
-// Returns a function that returns true until this frame's time budget is used up.
 std::function<bool()> frame_share() {
   constexpr std::chrono::milliseconds kSlice{8};
   return [end = std::chrono::steady_clock::now() + kSlice] {
     return std::chrono::steady_clock::now() < end;
   };
 }
-
-}  // namespace
 
 Playback::Playback(session::Session& session, UiState& state)
     : session_(session), state_(state), own_run_(session) {}
@@ -176,7 +171,10 @@ void Playback::lay_tape() {
   } else {
     tape.update(run().milestones(), now, futures.tip, futures.known);
   }
-  tape.input.name = std::move(futures.branch);
+  tape.input.name = futures.kept.empty() ? "" : std::move(futures.branch);
+  // A new run needs room to grow, but an opened one can fill the tape.
+  constexpr sim::Duration kOpenedSpan = sim::ticks(8);
+  if (!state_.opened.empty() && run().session() != nullptr) tape.input.least_span = kOpenedSpan;
   tape.input.kept = std::move(futures.kept);
   tape.input.differs.reset();
   tape.input.compared.reset();
@@ -250,6 +248,14 @@ void Playback::go_to(const session::Target& target) {
   const scene::Target selected = state_.selected;
   arrive();
   state_.selected = selected;
+}
+
+void Playback::run_to_event(std::uint64_t event) {
+  halt();
+  if (session_.in_past()) show_error(state_, session_.seek(session::AtEnd{}));
+  while (session_.position().events < event && session_.step_event()) {
+  }
+  arrive();
 }
 
 void Playback::go_to_next(session::Landmark kind, const char* none) {
@@ -342,7 +348,8 @@ void Playback::bookmark() {
 Status Playback::stop_when(const std::string& predicate) {
   RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_goal(predicate));
   session_.breakpoints().push_back(std::move(wanted));
-  state_.playing = true;
+  // In Step the user goes from stop to stop.
+  state_.playing = !state_.step.on;
   state_.notice.clear();
   return ok();
 }

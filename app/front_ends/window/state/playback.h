@@ -14,6 +14,7 @@
 #include "app/pictures/explain/run_figures.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/pictures/step/script.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
@@ -31,8 +32,12 @@ struct Readings {
   Changes changes;
   presenting::Stage stage;
   explain::PrintedLog printed;
+  step::Script script;                       // the scenario that the run was opened from, if any
   std::array<presenting::Motion, 2> motion;  // for the main window and the second window
 };
+
+// Returns a function that returns true until this frame's time budget is used up.
+std::function<bool()> frame_share();
 
 class Playback {
  public:
@@ -67,6 +72,8 @@ class Playback {
   void event_back();
   void tick_back();
   void go_to(const session::Target& target);
+  // Goes to the end of the branch, and runs on from there up to this event.
+  void run_to_event(std::uint64_t event);
   // If there is no landmark of this kind, shows the translation of `none` as a notice.
   void go_to_next(session::Landmark kind, const char* none);
   // Like go_to_next(), but plays the last few ticks before the landmark instead of skipping them.

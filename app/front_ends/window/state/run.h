@@ -11,6 +11,7 @@
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/tape.h"
+#include "app/pictures/step/stop_kinds.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/session/session.h"
@@ -41,6 +42,8 @@ class Run : public ShownRun {
     std::vector<scene::KeptBranch> kept;
   };
   virtual Futures futures() = 0;
+
+  virtual explain::TraceRun* trace() { return nullptr; }
 
   // On an error nothing changes.
   virtual Status act(const sim::Command& command) = 0;
@@ -76,6 +79,7 @@ class SessionRun final : public Run {
   std::string why_not(Needs) const override { return ""; }
   std::string why_untold(Part) const override { return ""; }
   session::Session* session() const override { return &session_; }
+  const Result<std::vector<storage::TableRows>>* tables(raft::NodeId node) const override;
   const sim::ClusterView& view() override;
   void show_on(presenting::Stage& stage) override;
   scene::Told told() const override;
@@ -93,6 +97,8 @@ class SessionRun final : public Run {
   Status go_to(const session::Target& target) override { return session_.begin_seek(target); }
   std::optional<session::Target> landmark(session::Landmark kind, bool ahead) override;
 
+  // Playing halts at these, and at the session's breakpoints.
+  ::step::Stops stops;
   // The open lesson, or null. A lesson hides parts of the run and waits for goals.
   std::unique_ptr<LessonRun> lesson;
   // The open puzzle, or null. In a puzzle each command is a move, and time stops between moves.
@@ -110,6 +116,12 @@ class SessionRun final : public Run {
     sim::ClusterView view;
   };
   Covered covered_;
+  struct Tables {
+    sim::Cluster::Moment at;
+    raft::NodeId node;
+    Result<std::vector<storage::TableRows>> rows;
+  };
+  mutable std::optional<Tables> tables_;
   mutable std::vector<session::Milestone> milestones_;  // without those that a lesson hides
   mutable lesson::Covers told_;
   mutable std::uint64_t telling_ = 0;

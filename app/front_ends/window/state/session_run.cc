@@ -8,6 +8,7 @@
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/step/stops.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"
 
@@ -36,12 +37,7 @@ scene::Told ShownRun::told_of_event(std::uint64_t event) const {
   const sim::Fact* first = nullptr;
   for (auto one = facts().rbegin(); one != facts().rend() && one->event == event; ++one)
     first = &*one;
-  if (first == nullptr && lines()) return {};  // a trace does not tell all that happened
-  if (first == nullptr) {
-    return {event, words::phrase("Only time passes"),
-            words::phrase("a timer runs, a disk works, or a message waits at a paused node")};
-  }
-  if (covers().hides(*first)) return {};
+  if (first == nullptr || covers().hides(*first)) return {};
   const words::Narration told = words(*first);
   return {event, told.what, told.reason};
 }
@@ -108,6 +104,14 @@ const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) c
   static const explain::Forecast kCovered;
   if (covers().hides(lesson::Coverable::kForecast)) return kCovered;
   return forecasts_.of(session_.cluster(), message);
+}
+
+const Result<std::vector<storage::TableRows>>* SessionRun::tables(raft::NodeId node) const {
+  constexpr std::size_t kMostRows = 20;
+  const sim::Cluster& cluster = session_.cluster();
+  if (!tables_ || tables_->at != cluster.moment() || tables_->node != node)
+    tables_.emplace(Tables{cluster.moment(), node, cluster.small_tables(node, kMostRows)});
+  return &tables_->rows;
 }
 
 RunWords SessionRun::speech() const {
@@ -191,11 +195,9 @@ Run::Passed SessionRun::pass(std::uint64_t millis) {
   if (ends_here(&session_)) return {true, false, tr(kEndsHere)};
   while (millis > 0) {
     const std::uint64_t piece = std::min<std::uint64_t>(millis, 500);
-    if (const auto stop = session_.run({session_.position().at.millis + piece})) {
-      return {
-          true, false,
-          tr("stopped: {1} [U: when time stops]", scenario::print(session_.breakpoints()[*stop]))};
-    }
+    if (const auto stop =
+            ::step::run_to_stop(session_, stops, {session_.position().at.millis + piece}))
+      return {true, false, tr("stopped: {1}", stop->text())};
     millis -= piece;
     if (std::chrono::steady_clock::now() - start > kSlice) break;
   }

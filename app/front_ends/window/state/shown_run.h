@@ -13,6 +13,7 @@
 #include "app/simulation/cluster/view.h"
 #include "app/support/words/narrate.h"
 #include "app/teaching/lesson/cover.h"
+#include "storage/database_tables.h"
 
 namespace check {
 struct Violation;
@@ -57,7 +58,7 @@ class ShownRun {
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
   // Returns the sentence shown below the stage.
   virtual scene::Told told() const = 0;
-  // Describes the latest event, however little happened in it.
+  // Describes the first fact of the latest event. The result is empty if the event has none.
   scene::Told told_of_event(std::uint64_t event) const;
   virtual RunWords speech() const = 0;
   // Returns the parts that a lesson hides until its question is answered. view(), checks() and
@@ -74,6 +75,12 @@ class ShownRun {
   // Returns the session, or null for a trace. Panels only read branches, breakpoints and rules from
   // it. To change it, they send a request (requests.h).
   virtual session::Session* session() const { return nullptr; }
+
+  // Returns the smaller tables of the node's database, or null for a trace. The result is valid
+  // until the next call.
+  virtual const Result<std::vector<storage::TableRows>>* tables(raft::NodeId /*node*/) const {
+    return nullptr;
+  }
 
   // Returns the name of the trace file, or an empty string for a simulated run.
   virtual std::string file() const { return ""; }

@@ -52,6 +52,8 @@ Status show_panels(UiState& state, std::string_view list) {
       shown.stage_view = *stage;
     } else if (name == "logs") {
       shown.logs_open = shown.logs.wanted = true;
+    } else if (name == "step") {
+      shown.mode = Mode::kStep;
     } else if (name == "faults") {
       shown.faults_open = true;
     } else if (const auto page = page_named(name)) {
@@ -60,7 +62,7 @@ Status show_panels(UiState& state, std::string_view list) {
       if (*page != Page::kInspector) shown.lower_page = *page;
     } else {
       return Error{Code::kInvalidArgument,
-                   tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, "
+                   tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, step, "
                       "inspector, store, disk, clients, checks, events",
                       name)};
     }
@@ -70,6 +72,9 @@ Status show_panels(UiState& state, std::string_view list) {
 }
 
 void forget_run(UiState& state) {
+  state.opened.clear();
+  state.step.scrolled_to.reset();
+  state.step.stops.node = {};
   state.sequence = {};
   state.history = {};
   state.selected = {};

@@ -19,6 +19,8 @@
 #include "app/pictures/explain/event_filter.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
+#include "app/pictures/step/source.h"
+#include "app/pictures/step/stop_kinds.h"
 #include "app/support/words/tr.h"
 #include "raft/result.h"
 
@@ -44,7 +46,12 @@ enum class Dialog : std::uint8_t {
   kOwnCore,
   kHandIn,
   kLink,
-  kRoom
+  kRoom,
+  kExamples,
+  kOptions,
+  kCaption,
+  kSource,
+  kManual
 };
 
 // A playback speed. A factor of 1 is ten ticks per second.
@@ -151,8 +158,23 @@ struct CoreState {
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
+enum class Mode : std::uint8_t { kWatch, kStep };
+
+// The tabs of Step's pane in a small window.
+enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs };
+
+struct StepState {
+  bool on = false;  // Step is the mode, and no lesson or the like prevents it
+  // At first the stops are a refused append and removed entries.
+  step::Stops stops{.kinds = 0b11, .node = {}};
+  StepTab tab = StepTab::kStep;
+  bool sql_open = false;
+  step::Source source;                     // the code that the dialog shows
+  std::optional<std::size_t> scrolled_to;  // the scenario's line that was last brought into sight
+};
+
 // What the Save dialog is about to write.
-enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies };
+enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies, kDatabase };
 
 struct DialogState {
   Dialog open = Dialog::kNone;
@@ -176,6 +198,7 @@ struct DialogState {
   bool listed = false;
   std::string folder;
   std::vector<FolderEntry> entries;
+  raft::NodeId database;     // the node whose database is to be saved
   bool select_name = false;  // select the file name when the field gets the focus
 };
 
@@ -187,6 +210,12 @@ struct UiState {
   double scale = 1;             // the scale that the user chose
   double room = kLargestScale;  // the largest scale that fits the window
   words::Language language = words::Language::kEnglish;
+  Mode mode = Mode::kWatch;
+  StepState step;
+  struct Manual {
+    std::size_t page = 0, section = 0;
+  };
+  Manual manual;
   scene::Target selected, hovered;
   std::optional<scene::Point> cut_from;  // the start of a line being dragged across the ring
   scene::Target menu_target;             // the target of the open context menu
@@ -198,6 +227,7 @@ struct UiState {
   std::optional<std::size_t> tour;        // the step of the tour that is shown
   bool slowed = false;                    // the simulation is slower than the chosen speed
   bool faults_open = false;
+  std::string disk_table;      // the table that the disk page shows; empty: the log and the keys
   bool mistakes_open = false;  // the faults page shows its list of deliberate Raft bugs
   bool pane_open = true;
   bool details = false;   // show every mark and number, not only the main ones
@@ -241,6 +271,7 @@ struct UiState {
   std::string link_sentence;  // what the maker of the opened link wants the user to look at
   bool hurried = false;       // time passes faster than the chosen speed, until there is a leader
   bool context_asked = false;
+  bool go_to_asked = false;  // open the menu of moves in time
   ConsoleState console;
   LogsState logs;
   StageView stage_view = StageView::kRing;
@@ -261,6 +292,7 @@ struct UiState {
   std::string page_address;      // what stands before the '#' in a link; empty if not set
   bool desktop_chooses = false;  // the desktop has its own file dialog
   std::string file;              // the file that the run was saved to or opened from, if any
+  std::string opened;            // the name of what was opened, without its folder; may be empty
   scene::Told told;              // the sentence below the stage; it stays until a new one comes
   std::optional<sim::Position> stepped;  // where the last step by one event ended
   std::string notice;                    // a message for the user, shown in the console

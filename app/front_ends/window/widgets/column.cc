@@ -142,8 +142,8 @@ void Column::caption(std::string text, const scene::Style& style, std::string re
         piece::label(std::move(remark), remark_style)});
 }
 
-void Column::flow(PieceList pieces) {
-  gap(Gap::kMedium);
+void Column::flow(PieceList pieces, Gap around) {
+  gap(around);
   for (std::size_t first = 0, end = 0; first < pieces.size(); first = end) {
     std::size_t fill = first;
     for (float sum = 0; end < pieces.size(); ++end) {
@@ -159,7 +159,7 @@ void Column::flow(PieceList pieces) {
     picture(place(pieces.subspan(first, end - first), {x_, begin(), width_, 0}).h);
     gap(Gap::kSmall);
   }
-  gap(Gap::kMedium);
+  gap(around);
 }
 
 void Column::row(const std::string& label, const std::string& hint, PieceList controls) {

@@ -64,7 +64,7 @@ class Column {
   void caption(std::string text, const scene::Style& style, std::string remark,
                const scene::Style& remark_style);
   // A row of buttons or words. It wraps when room is short, preferably at a piece::fill().
-  void flow(PieceList pieces);
+  void flow(PieceList pieces, Gap around = Gap::kMedium);
   // A label with a hint below it, and controls at the right, or below if room is short.
   void row(const std::string& label, const std::string& hint, PieceList controls);
   // A label with a line of controls below it.

@@ -138,6 +138,12 @@ void Surface::content(float height) {
   ImGui::Dummy({1, 1});
 }
 
+void Surface::scroll_into_sight(const scene::Box& box) {
+  const float top = ImGui::GetScrollY() / gui_.k;
+  if (box.y < top || box.bottom() > top + h())
+    ImGui::SetScrollY(std::max(0.0F, box.y - h() / 2) * gui_.k);
+}
+
 Pane::Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color background, bool scrolls,
            bool over_panes)
     : Surface(begun(gui, id, box, scrolls, over_panes)), scrolls_(scrolls) {

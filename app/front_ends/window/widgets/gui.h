@@ -136,6 +136,8 @@ class Surface {
   void image(const scene::Box& box, const Image& image);
   // Sets the height of the content. The window scrolls if the content does not fit.
   void content(float height);
+  // Centres the box in a window that scrolls, unless it is in sight.
+  void scroll_into_sight(const scene::Box& box);
 
  protected:
   Gui& gui_;

@@ -1,14 +1,19 @@
 target_sources(ui PRIVATE
   dialogs.cc
+  examples.cc
   export.cc
   file_dialog.cc
   hand_in.cc
-  keys_dialog.cc link_dialog.cc
+  keys_dialog.cc
+  link_dialog.cc
+  manual.cc
   new_run.cc
+  options.cc
   own_dialog.cc
   palette.cc
   room.cc
   search.cc
   settings.cc
+  source.cc
   time_dialogs.cc
 )

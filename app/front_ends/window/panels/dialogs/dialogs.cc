@@ -21,13 +21,18 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kKeys, tr_later("Keys"), DialogWidth::kSheet, draw_keys},
     {Dialog::kPalette, "", DialogWidth::kWide, draw_palette},
     {Dialog::kSettings, tr_later("Settings"), DialogWidth::kUsual, draw_settings},
-    {Dialog::kStops, tr_later("Stop when…"), DialogWidth::kNarrow, draw_stops},
+    {Dialog::kStops, tr_later("Stop when…"), DialogWidth::kWide, draw_stops},
     {Dialog::kBranches, tr_later("Branches"), DialogWidth::kWide, draw_branches},
     {Dialog::kSearch, tr_later("Search"), DialogWidth::kUsual, draw_search},
     {Dialog::kOwnCore, tr_later("Own core"), DialogWidth::kUsual, draw_own_dialog},
     {Dialog::kHandIn, tr_later("Hand in"), DialogWidth::kNarrow, draw_hand_in},
     {Dialog::kLink, tr_later("Copy link"), DialogWidth::kNarrow, draw_link},
     {Dialog::kRoom, tr_later("A room for phones"), DialogWidth::kUsual, draw_room},
+    {Dialog::kExamples, tr_later("Examples"), DialogWidth::kNarrow, draw_examples},
+    {Dialog::kOptions, tr_later("Raft's options"), DialogWidth::kWide, draw_options},
+    {Dialog::kCaption, tr_later("Add a caption"), DialogWidth::kNarrow, draw_new_caption},
+    {Dialog::kSource, tr_later("The code"), DialogWidth::kCode, draw_source},
+    {Dialog::kManual, tr_later("Manual"), DialogWidth::kCode, draw_manual},
 };
 
 }  // namespace

@@ -20,6 +20,11 @@ void draw_own_dialog(PanelContext& c, DialogBox& box);
 void draw_hand_in(PanelContext& c, DialogBox& box);
 void draw_link(PanelContext& c, DialogBox& box);
 void draw_room(PanelContext& c, DialogBox& box);
+void draw_examples(PanelContext& c, DialogBox& box);
+void draw_options(PanelContext& c, DialogBox& box);
+void draw_new_caption(PanelContext& c, DialogBox& box);
+void draw_source(PanelContext& c, DialogBox& box);
+void draw_manual(PanelContext& c, DialogBox& box);
 
 // A field for the path of a file to write, and a button that opens the file dialog.
 Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,

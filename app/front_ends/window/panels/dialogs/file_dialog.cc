@@ -148,6 +148,10 @@ void draw_waiting_for_desktop(DialogState& dialog, DialogBox& box) {
             })});
 }
 
+Piece examples_button(const PanelContext& c) {
+  return piece::button("dialog.examples", {.label = tr("Examples…")}, c.sends(Action::kExamples));
+}
+
 // The text above the field. A long folder path is shortened from the left.
 std::string hint_of(const DialogState& dialog, const Column& box) {
   if (dialog.open == Dialog::kOpen)
@@ -184,7 +188,10 @@ void draw_file_dialog(PanelContext& c, DialogBox& box) {
   // A browser shows no folders: what is saved becomes a download.
   const std::string row = kInBrowser ? "" : draw_file_list(c, box);
   box.error();
-  box.foot({.yes = dialog.open == Dialog::kOpen ? tr("Open") : tr("Save"), .on_yes = enter});
+  const bool opens = dialog.open == Dialog::kOpen;
+  box.foot({.yes = opens ? tr("Open") : tr("Save"),
+            .on_yes = enter,
+            .left = opens ? examples_button(c) : piece::none()});
   if (entered) take_path(c, row.empty() ? meant_path(dialog.path) : row);
 }
 

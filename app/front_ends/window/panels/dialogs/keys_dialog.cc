@@ -35,7 +35,8 @@ Place place_of(const ActionInfo& row) {
   if (row.scope == KeyScope::kLecture) return kNotes;
   if (row.name.starts_with("room.")) return kRoom;
   if (row.menu == Menu::kFile) return kFile;
-  if (row.menu == Menu::kSession) return kSession;
+  if (row.name.starts_with("view.")) return kView;
+  if (row.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
   if (row.menu == Menu::kLesson) return kLesson;
   return row.menu == Menu::kView ? kView : kHelp;
 }

@@ -1,6 +1,9 @@
-// The dialogs "Stop when…" and "Branches".
+// The dialogs "Stop when…", "Add a caption" and "Branches".
+#include "app/front_ends/window/actions/completion.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
+#include "app/front_ends/window/panels/pages/step.h"
 #include "app/simulation/scenario/predicate.h"
+#include "app/simulation/scenario/text.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
 
@@ -27,17 +30,40 @@ void choose_branch(PanelContext& c, std::size_t number) {
   c.state.dialog.error.clear();
 }
 
+// Tab completes the word before the caret.
+int complete_stop(ImGuiInputTextCallbackData* field) {
+  const std::string before = text_before_caret(*field);
+  insert_text(
+      *field,
+      complete_predicate(before, *static_cast<std::size_t*>(field->UserData)).rest_of(before));
+  return 0;
+}
+
 }  // namespace
 
 void draw_stops(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   if (c.run.session() == nullptr) return;
   const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
-  box.field(
-      tr("Time stops just after the first event that makes this predicate true."),
-      {piece::input("dialog.path", dialog.path,
-                    {.hint = "leader any    applied n3 >= 5    halted n2", .focus = dialog.fresh},
-                    play)});
+  if (c.state.step.on) {
+    box.grid(2, 2, Cell::kText, [&](Column& half, std::size_t i) {
+      constexpr std::size_t kHalf = step::kStopKinds / 2;
+      for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf; ++kind)
+        draw_stop_kind(c, half, "dialog.stop:", kind);
+    });
+  }
+  std::size_t nodes = c.view.nodes.size();
+  const InputOptions options{.hint = "leader any    applied n3 >= 5    halted n2",
+                             .focus = dialog.fresh,
+                             .callback = complete_stop,
+                             .user = &nodes,
+                             .flags = ImGuiInputTextFlags_CallbackCompletion};
+  box.field(tr("Time stops just after the first event that makes this predicate true."),
+            {piece::input("dialog.path", dialog.path, options, play)});
+  std::string words;
+  for (const std::string& word : complete_predicate(dialog.path, nodes).candidates)
+    words += word + "  ";
+  box.line({piece::label("Tab", box.type().small_code), piece::text(words, box.type().small_code)});
   box.error();
   const auto& stops = c.run.session()->breakpoints();
   for (std::size_t i = 0; i < stops.size(); ++i) {
@@ -46,7 +72,23 @@ void draw_stops(PanelContext& c, DialogBox& box) {
                             c.sends(ForgetStop{i}))});
     box.gap(Gap::kSmall);
   }
-  box.foot({.yes = tr("Play until then"), .on_yes = play, .any_enter = false, .no = tr("Close")});
+  box.foot({.yes = c.state.step.on ? tr("Add") : tr("Play until then"),
+            .on_yes = play,
+            .any_enter = false,
+            .no = tr("Close")});
+}
+
+void draw_new_caption(PanelContext& c, DialogBox& box) {
+  DialogState& dialog = c.state.dialog;
+  const Callback add = [&] {
+    if (!dialog.path.empty())
+      c.out.emplace_back(RunLines{{"say " + scenario::in_quotes(dialog.path)}});
+    dialog.open = Dialog::kNone;
+  };
+  box.field(
+      tr("Demo mode and exports show it at this moment."),
+      {piece::input("caption.text", dialog.path, {.focus = dialog.fresh, .mono = false}, add)});
+  box.foot({.yes = tr("Add"), .on_yes = add, .any_enter = false});
 }
 
 void draw_branches(PanelContext& c, DialogBox& box) {
@@ -83,8 +125,15 @@ void draw_branches(PanelContext& c, DialogBox& box) {
       {.yes = tr("Open"),
        .on_yes = open,
        .no = tr("Close"),
-       .left = piece::button("dialog.delete", {.label = tr("Delete"), .kind = ButtonKind::kDanger},
-                             c.sends(DeleteBranch{chosen}))});
+       .left = piece::joined(
+           {piece::button("dialog.delete", {.label = tr("Delete"), .kind = ButtonKind::kDanger},
+                          c.sends(DeleteBranch{chosen})),
+            piece::button("dialog.compare",
+                          {.label = tr("Compare"), .enabled = chosen != session.active_branch()},
+                          [&] {
+                            c.out.emplace_back(CompareWith{chosen});
+                            dialog.open = Dialog::kNone;
+                          })})});
 }
 
 }  // namespace ui

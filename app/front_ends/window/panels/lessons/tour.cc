@@ -19,8 +19,7 @@ scene::Box around_widget(const PanelContext& c, const char* name, const scene::B
 }
 
 scene::Box faults_box(const PanelContext& c) {
-  if (c.layout.has_rail) return c.layout.rail;
-  return c.layout.has_faults ? c.layout.faults : around_widget(c, "tab:Faults", c.layout.pane);
+  return c.layout.has_faults ? c.layout.faults : around_widget(c, "menu:Session", c.layout.header);
 }
 
 struct TourStep {

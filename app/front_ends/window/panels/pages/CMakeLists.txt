@@ -7,6 +7,7 @@ target_sources(ui PRIVATE
   drawings/byte_dump.cc
   drawings/disk_pictures.cc
   drawings/matrices.cc
+  drawings/raft_log.cc
   drawings/signs.cc
   drawings/tab_bar.cc
   events.cc
@@ -21,7 +22,12 @@ target_sources(ui PRIVATE
   moments.cc
   own_core.cc
   right_pane.cc
+  script.cc
   shared.cc
+  step_panes.cc
+  step_ready.cc
+  step_rules.cc
+  stops.cc
   store.cc
   wire_bytes.cc
 )

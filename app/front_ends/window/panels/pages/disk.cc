@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/state/file_dialog.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
@@ -245,7 +246,7 @@ void draw_log_table(Column& page, const sim::NodeView& node) {
 void draw_keys_table(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   draw_table_title(
-      page, "keys",
+      page, "kv",
       tr("applied to {1}", node.applied.value) + ", " +
           count_text(node.sessions, tr_later("{1} session"), tr_later("{1} sessions")));
   if (node.rows->empty()) return page.text(tr("No key yet."), type.small);
@@ -254,6 +255,83 @@ void draw_keys_table(Column& page, const sim::NodeView& node) {
              piece::label(tr("from"), type.faint)});
   page.gap(Gap::kSmall);
   draw_keys(page, node, "");
+}
+
+std::string cell_text(const storage::TableRows::Cell& cell) {
+  if (const auto* number = std::get_if<std::uint64_t>(&cell)) return std::to_string(*number);
+  if (const auto* blob = std::get_if<storage::TableRows::Blob>(&cell))
+    return bytes_text(blob->bytes);
+  return std::get<std::string>(cell);
+}
+
+// The tables with two copies of one row are turned on their side, because they have many columns.
+void draw_stored_table(Column& page, const storage::TableRows& table) {
+  const Type& type = page.type();
+  draw_table_title(page, table.name.c_str(),
+                   count_text(table.count, tr_later("{1} row"), tr_later("{1} rows")));
+  if (table.rows.empty()) return;
+  const bool turned = table.columns.front() == "copy";
+  std::vector<TableColumn> columns;
+  std::vector<Pieces> rows(turned ? table.columns.size() - 1 : table.rows.size());
+  if (turned) {
+    columns.push_back({table.columns.front()});
+    for (const auto& copy : table.rows)
+      columns.push_back({cell_text(copy.front()), scene::Anchor::kEnd});
+    for (std::size_t i = 1; i < table.columns.size(); ++i) {
+      rows[i - 1].push_back(piece::label(table.columns[i], type.small));
+      for (const auto& copy : table.rows)
+        rows[i - 1].push_back(piece::text(cell_text(copy[i]), type.code));
+    }
+  } else {
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+      if (table.columns[i] == "checksum") continue;
+      columns.push_back({table.columns[i], scene::Anchor::kEnd});
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        rows[row].push_back(piece::text(cell_text(table.rows[row][i]), type.code));
+    }
+  }
+  page.table(columns, rows);
+  if (table.count > table.rows.size())
+    page.text(tr("and {1} more", table.count - table.rows.size()), type.faint);
+}
+
+Piece save_button(PanelContext& c, const sim::NodeView& node) {
+  return drawing::chip(
+      "disk.save",
+      {.label = tr("Save the database…"), .tip = {tr("An SQLite file, as this node sees it now")}},
+      [&c, id = node.id] {
+        c.state.dialog.database = id;
+        ask_where_to_write(c.state, Writing::kDatabase, scene::node_label(id) + ".sqlite");
+      });
+}
+
+// Draws a chip for each table. Returns the chosen table, or null for the log and the keys.
+const storage::TableRows* draw_table_chips(PanelContext& c, Column& page,
+                                           const sim::NodeView& node) {
+  const auto* const tables = c.run.tables(node.id);
+  if (tables == nullptr) return nullptr;
+  const storage::TableRows* chosen = nullptr;
+  Pieces chips;
+  const auto offer = [&](const std::string& name, const std::string& label) {
+    const bool on = c.state.disk_table == name;
+    chips.push_back(
+        drawing::chip("disk.table:" + name,
+                      {.label = label, .kind = on ? ButtonKind::kChosen : ButtonKind::kQuiet},
+                      [&c, name] { c.state.disk_table = name; }));
+    return on;
+  };
+  if (*tables) {
+    offer("", "log, kv");
+    for (const storage::TableRows& table : **tables) {
+      if (offer(table.name, table.name)) chosen = &table;
+    }
+  } else {
+    page.paragraph(tr("The other tables cannot be read: {1}", tables->error().message),
+                   page.type().soft);
+  }
+  chips.push_back(save_button(c, node));
+  page.flow(chips, Gap::kTight);
+  return chosen;
 }
 
 }  // namespace
@@ -287,6 +365,8 @@ void draw_disk(PanelContext& c, Column& page) {
   if (node->staged_of > 0)
     page.heading(tr("Snapshot on its way"),
                  tr("{1} of {2} chunks", node->staged_chunks, node->staged_of));
+  if (const auto* const table = draw_table_chips(c, page, *node))
+    return draw_stored_table(page, *table);
   draw_log_table(page, *node);
   draw_keys_table(page, *node);
 }

@@ -5,7 +5,7 @@
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
-#include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/pages/step.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -121,6 +121,8 @@ void draw_right_pane(PanelContext& c) {
   const scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
   if (c.asking->open() != nullptr) {
     draw_scrolling(c, "answer", rest, draw_open_question);
+  } else if (c.state.step.on && !(c.layout.tabbed && c.state.faults_open)) {
+    draw_step_pane(c, rest);
   } else {
     draw_tabbed_pages(c, rest);
   }

@@ -11,6 +11,9 @@
 namespace scene {
 struct VotePips;
 }
+namespace step {
+struct LogState;
+}
 
 namespace ui::drawing {
 
@@ -30,6 +33,7 @@ Piece answer_sign(explain::AnswerVerdict verdict);
 Piece progress_sign(raft::ProgressState state);
 Piece warning(scene::Color color, bool filled);
 Piece undecided();
+Piece tick_box(bool ticked);
 Piece step_number(std::size_t number);
 Piece vote_pips(const scene::VotePips& votes);
 Piece folded_arrow();
@@ -40,6 +44,8 @@ Piece quote_bar();
 
 // --- Marks on other pieces (signs.cc).
 Piece underlined(Piece text);
+// Marks a text that leads somewhere.
+Piece link(Piece text);
 Piece dash_underlined(Piece text);
 // Puts a frame around the piece. The frame takes up room even if it is not `shown`.
 Piece framed(Piece piece, bool shown);
@@ -59,6 +65,9 @@ Piece pending_epochs(const sim::NodeView& node);
 Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader);
 // A dashed outline around rows that a crash could lose.
 void draw_at_risk(Surface& s, const scene::Box& rows);
+
+// --- The end of a node's log, with its markers (raft_log.cc).
+Piece raft_log(const step::LogState& log);
 
 // --- Tables of nodes (matrices.cc).
 // A table of all links, with a row for each sender and a column for each receiver. A click on a

@@ -8,6 +8,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/tape_marks.h"
 #include "app/pictures/scene/term_mark.h"
 
 namespace ui::drawing {
@@ -55,6 +56,10 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
     case MilestoneKind::kOverwrite:
       pen.list.rect({x - 6, y - 1, 16, 10}, 3, pen.stroked(t.ink2, 1.4f));
       return scene::draw_term_rect(pen, {x - 10, y - 8, 17, 11}, 3, moment.term);
+    case MilestoneKind::kCompaction:
+    case MilestoneKind::kSnapshotSent:
+    case MilestoneKind::kSnapshotInstalled:
+      return scene::draw_tape_sign(pen, x, y, scene::TapeMark::kCompaction);
     case MilestoneKind::kFirstCommit:
       return scene::draw_term_rect(pen, {x - 9, y - 7, 18, 14}, 3, moment.term);
     case MilestoneKind::kViolation:
@@ -158,6 +163,15 @@ Piece undecided() {
   });
 }
 
+Piece tick_box(bool ticked) {
+  return centred({16, 16}, [ticked](const Pen& pen, float x, float y) {
+    const scene::Box box{x - 7, y - 7, 14, 14};
+    if (!ticked) return pen.list.rect(box, 3.5F, pen.stroked(pen.t.control, 1.4F));
+    pen.list.rect(box.inset(-0.5F), 3.5F, {.fill = pen.t.accent});
+    scene::draw_icon(pen, scene::Icon::kCheck, x, y, pen.t.on_accent, 0.8F);
+  });
+}
+
 Piece step_number(std::size_t number) {
   return centred({20, 20}, [number](const Pen& pen, float x, float y) {
     pen.list.circle(x, y, 10, pen.stroked(pen.t.control, 1.4f));
@@ -200,6 +214,13 @@ Piece quote_bar() {
 Piece underlined(Piece text) {
   return marked(std::move(text), [](const Pen& pen, const scene::Box& box) {
     pen.list.rect({box.x, box.bottom() - 1, box.w, 2}, 0, {.fill = pen.t.accent});
+  });
+}
+
+Piece link(Piece text) {
+  const scene::Color color = text.style.color;
+  return marked(std::move(text), [color](const Pen& pen, const scene::Box& box) {
+    pen.list.rect({box.x, box.bottom() - 2, box.w, 1}, 0, {.fill = color});
   });
 }
 

@@ -1,0 +1,85 @@
+// The mode Step: the account of the latest event, the scenario's lines, and the stops.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/pictures/scene/tape.h"
+#include "app/pictures/scene/target.h"
+#include "app/pictures/step/account.h"
+#include "app/pictures/step/script.h"
+#include "app/pictures/step/stops.h"
+
+namespace ui {
+
+class Playback;
+struct UiState;
+
+class Stepping {
+ public:
+  // The references must outlive this object.
+  Stepping(session::Session& session, UiState& state, Playback& playback);
+
+  // Returns why the window cannot be in Step now, or an empty string.
+  std::string why_not() const;
+  // Call it each frame, before the panels are drawn.
+  void follow();
+  bool busy() const;
+
+  // Both skip the events that change nothing.
+  void forward();
+  void back();
+  void go_to_stop(bool ahead);
+  // Gives up a jump that waits for the search. Returns false if there is none.
+  bool cancel();
+  // Returns the selected node, or else the node of the latest event. May be kNoNode.
+  raft::NodeId node() const;
+  void go_to_next_event_at_node();
+
+  // Null while there is none; why_no_account() then says why.
+  const step::Account* account() const { return account_ ? &*account_ : nullptr; }
+  const std::string& why_no_account() const { return why_no_account_; }
+  // The sentence for the latest event, if the account has a better one than the run's facts.
+  std::optional<scene::Told> told() const;
+  const std::vector<step::ScriptLine>& lines() const { return lines_; }
+  const step::HitFinder& hits() const { return hits_; }
+  // The hits of the chosen stops, for the tape.
+  std::vector<scene::TapeEvent> marks() const;
+
+ private:
+  bool is_traced() const;
+  void follow_account();
+  void follow_lines();
+  void finish_going_to_stop();
+  // Steps on until `arrived` returns true. Returns false if the run ends first, or after many
+  // events.
+  bool step_until(const std::function<bool()>& arrived);
+
+  // What the account and the lines were made from.
+  struct Basis {
+    std::uint64_t run = 0, work = 0, event = 0;
+    step::BranchId branch;
+    bool operator==(const Basis&) const = default;
+  };
+  Basis basis() const;
+
+  session::Session& session_;
+  UiState& state_;
+  Playback& playback_;
+  std::uint64_t run_ = 0;  // Playback::runs() of the run that the copies below belong to
+  step::Accountant accountant_;
+  std::optional<step::Account> account_;
+  std::string why_no_account_;
+  std::optional<Basis> account_basis_, lines_basis_;
+  std::vector<step::ScriptLine> lines_;
+  step::HitFinder hits_;
+  // A jump to a stop that waits for the search, and the moment at which the user asked for it.
+  struct Jump {
+    bool ahead;
+    sim::Position from;
+  };
+  std::optional<Jump> jump_;
+};
+
+}  // namespace ui

@@ -1,0 +1,38 @@
+// The panes of the mode Step.
+#pragma once
+
+#include "app/front_ends/window/actions/stepping.h"
+#include "app/front_ends/window/panels/pages/pane.h"
+
+namespace ui {
+
+// --- step_panes.cc
+// The right pane. In a small window it has tabs, and also holds the scenario and the stops.
+void draw_step_pane(PanelContext& c, scene::Box rest);
+// The left pane of a wide window: the scenario above the stops.
+void draw_step_side(PanelContext& c);
+// Begins one of the five parts of an account.
+void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
+                       const std::string& aside = "");
+
+// --- step_rules.cc
+void draw_step_input(PanelContext& c, Column& page, const step::Account& account);
+void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
+                     const step::NodeAccount& node);
+void draw_step_changes(const PanelContext& c, Column& page, const step::NodeAccount& node);
+
+// --- step_ready.cc
+void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_step_log(const PanelContext& c, Column& page, const step::NodeAccount& node);
+
+// --- stops.cc
+// The row of step::stop_kinds()[place]. `prefix` begins its widget's name.
+void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, std::size_t place);
+// draw_stop_list() also draws the menu of nodes, so only draw_stop_choices() can be measured.
+void draw_stop_choices(PanelContext& c, Column& page);
+void draw_stop_list(PanelContext& c, Column& page);
+
+// --- script.cc
+void draw_script(PanelContext& c, scene::Box box);
+
+}  // namespace ui

@@ -1,0 +1,169 @@
+// The first three parts of an event's account: the input, the rules and the changes.
+#include <algorithm>
+
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/step.h"
+
+namespace ui {
+namespace {
+
+// Keys and values can be very long.
+std::string short_value(const std::string& text) {
+  constexpr std::size_t kMostBytes = 60;
+  if (text.size() <= kMostBytes) return text;
+  std::size_t end = kMostBytes;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+  return text.substr(0, end) + "…";
+}
+
+Piece named_value(const Column& page, const std::string& name, const std::string& value) {
+  const std::string shown = short_value(value);
+  return piece::stacked(piece::label(short_value(name), page.type().faint),
+                        piece::label(shown, with_face(page.type().code, shown)));
+}
+
+std::string cite_words(std::string_view cite) {
+  const std::size_t blank = cite.find(' ');
+  if (blank == std::string_view::npos) return std::string(cite);
+  const std::string_view number = cite.substr(blank + 1);
+  return cite.starts_with("figure") ? tr("figure {1}", number) : tr("thesis {1}", number);
+}
+
+scene::Style style_of(const Column& page, const step::CheckedRule& rule) {
+  const scene::Style style = rule.decides ? bold(page.type().body) : page.type().body;
+  if (!rule.mistakes.empty()) return colored(style, page.theme().danger);
+  return rule.answer ? style : colored(style, page.theme().ink3);
+}
+
+bool has_remarks(const step::CheckedRule& rule) {
+  return rule.decides || !rule.mistakes.empty() || !rule.differs().empty();
+}
+
+void draw_remarks(Column& below, const step::CheckedRule& rule) {
+  const Type& type = below.type();
+  if (rule.decides || !rule.mistakes.empty()) below.text(rule.values.sentence.text(), type.body);
+  for (const raft::Mistake mistake : rule.mistakes)
+    below.text(step::mistake_words(mistake).text(), type.error);
+  below.text(rule.differs().text(), colored(type.small, below.theme().warn));
+  if (!rule.decides) return;
+  const step::Source source = rule.source();
+  below.line({drawing::link(piece::label(source.text(), colored(type.small_code, type.soft.color))),
+              piece::text(std::string(source.function), type.small_code)});
+}
+
+void draw_rule(PanelContext& c, Column& page, const std::string& name,
+               const step::CheckedRule& rule) {
+  const Type& type = page.type();
+  const std::string answer = rule.answer_words().text();
+  const std::string values = rule.values.sentence.text();
+  const Tip tip{values.empty() ? rule.text().text() : values, tr("Click to see the code"),
+                cite_words(rule.info->cite)};
+  const Piece number = piece::label(std::string(rule.info->number), type.small_code, "0");
+  const scene::Style answer_style = rule.decides  ? bold(type.body)
+                                    : rule.answer ? type.small
+                                                  : type.faint;
+  const auto draw = [&](Column& item) {
+    item.between({number},
+                 [&](Column& middle) { middle.text(rule.text().text(), style_of(page, rule)); },
+                 {piece::label(answer, answer_style)});
+    if (has_remarks(rule))
+      item.between({piece::blank(number)}, [&](Column& below) { draw_remarks(below, rule); });
+  };
+  const Touch touch = page.item(
+      name,
+      {.chosen = rule.decides, .tip = tip, .padding = rule.decides ? Gap::kTight : Gap::kNone},
+      draw);
+  page.gap(Gap::kTight);
+  if (!touch.clicked) return;
+  c.state.step.source = rule.source();
+  show_dialog(c.state, Dialog::kSource);
+}
+
+void draw_rule_list(PanelContext& c, Column& page, const std::string& prefix,
+                    const std::vector<step::CheckedRule>& rules) {
+  // A node that resumes may check thousands.
+  constexpr std::size_t kMost = 40;
+  std::size_t unreached = 0, unlisted = 0;
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    if (!rules[i].answer && c.layout.small) {
+      ++unreached;
+    } else if (i >= kMost && !rules[i].decides) {
+      ++unlisted;
+    } else {
+      draw_rule(c, page, prefix + (rules[i].decides ? "decides" : std::to_string(i)), rules[i]);
+    }
+  }
+  if (unreached + unlisted > 0) page.gap(Gap::kTight);
+  if (unlisted > 0) page.text(tr("and {1} more", unlisted), page.type().faint);
+  if (unreached > 0) page.text(tr("Rules not reached: {1}", unreached), page.type().faint);
+}
+
+void draw_reported(PanelContext& c, Column& page, const step::Account& account) {
+  if (!account.reported.empty()) draw_step_section(c, page, tr("What it reports"));
+  for (const words::Narration& told : account.reported) {
+    page.text(told.what.capitalised().text(), page.type().body);
+    page.text(told.reason.capitalised().text(), page.type().small);
+  }
+  if (!account.reference) return;
+  draw_step_section(c, page, tr("What the reference would check"));
+  page.text(account.reference->unknown.text(), page.type().soft);
+  draw_rule_list(c, page, "step.reference:", account.reference->rules);
+}
+
+}  // namespace
+
+void draw_step_input(PanelContext& c, Column& page, const step::Account& account) {
+  const Type& type = page.type();
+  const std::string title = account.input.title.text();
+  if (c.layout.tabbed) {
+    page.text(account.input.title.capitalised().text(), bold(type.body));
+  } else {
+    page.line({piece::label(tr("This step"), c.layout.small ? type.subtitle : type.title),
+               piece::fill(), piece::text(title, type.body)});
+  }
+  Pieces fields;
+  for (const step::Field& field : account.input.fields) {
+    // The title names the sender.
+    if (field.name == "leaderId" || field.name == "candidateId") continue;
+    fields.push_back(named_value(page, field.name, field.value.shown().text()));
+    fields.push_back(piece::space(Gap::kNone));
+  }
+  if (!fields.empty()) page.flow(fields, Gap::kSmall);
+}
+
+void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
+                     const step::NodeAccount& node) {
+  draw_reported(c, page, account);
+  const step::CheckedRule* const decides = step::deciding(node.rules);
+  if (decides == nullptr && c.view.config.program == nullptr && c.run.session() != nullptr) {
+    draw_step_section(c, page, tr("What {1} checks", words::names({node.node})));
+    return page.text(tr("Nothing. The event does not reach its Raft code."), page.type().soft);
+  }
+  if (decides == nullptr) return;
+  draw_step_section(c, page, tr("What {1} checks", words::names({node.node})),
+                    cite_words(decides->info->cite));
+  draw_rule_list(c, page, "step.rule:", node.rules);
+}
+
+void draw_step_changes(const PanelContext& c, Column& page, const step::NodeAccount& node) {
+  constexpr std::size_t kMost = 12;
+  draw_step_section(c, page, tr("What changed on {1}", words::names({node.node})),
+                    node.changes.empty() ? tr("nothing") : "");
+  Pieces changes;
+  std::size_t listed = 0, all = 0;
+  for (const step::Change& change : node.changes) {
+    // Timers and syncs stand only where nothing else has changed.
+    if (change.minor != node.changes.front().minor) break;
+    if (++all > kMost) continue;
+    ++listed;
+    changes.push_back(named_value(
+        page, change.name,
+        short_value(change.before.shown().text()) + " → " + change.after.shown().text()));
+    changes.push_back(piece::space(Gap::kNone));
+  }
+  if (all > listed)
+    changes.push_back(piece::label(tr("and {1} more", all - listed), page.type().faint));
+  if (!changes.empty()) page.flow(changes, Gap::kTight);
+}
+
+}  // namespace ui

@@ -1,0 +1,152 @@
+#include "app/pictures/scene/tape_marks.h"
+
+#include <algorithm>
+
+#include "app/support/words/server_names.h"
+#include "app/support/words/tr.h"
+
+namespace scene {
+namespace {
+
+constexpr float kSignWidth = 16;
+// A mark that would stand further from its moment is left out. The tape's tooltip still names it.
+constexpr float kMostShift = 3 * kSignWidth;
+
+struct PlacedMark {
+  const TapeEvent* event = nullptr;
+  float moment = 0, x = 0;
+};
+
+std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale) {
+  std::vector<PlacedMark> placed;
+  const auto place = [&](const TapeEvent& event) {
+    if (event.mark == TapeMark::kWrite) return;
+    const float moment = scale.x_of(event.at);
+    const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
+    if (x - moment <= kMostShift && x <= scale.x1) placed.push_back({&event, moment, x});
+  };
+  auto stop = input.stops.begin();
+  for (const TapeEvent& event : input.events) {
+    for (; stop != input.stops.end() && stop->at < event.at; ++stop) place(*stop);
+    place(event);
+  }
+  std::for_each(stop, input.stops.end(), place);
+  return placed;
+}
+
+std::string mark_words(const TapeEvent& event) {
+  using words::tr;
+  const std::string node = words::short_name(event.node);
+  switch (event.mark) {
+    case TapeMark::kCrash:
+      return tr("{1} crashes", node);
+    case TapeMark::kRestart:
+      return tr("{1} restarts", node);
+    case TapeMark::kPause:
+      return tr("{1} pauses", node);
+    case TapeMark::kResume:
+      return tr("{1} resumes", node);
+    case TapeMark::kHalt:
+      return tr("{1} halts", node);
+    case TapeMark::kCut:
+      return event.node == raft::kNoNode ? tr("links cut") : tr("{1} is cut off", node);
+    case TapeMark::kHeal:
+      return tr("healed");
+    case TapeMark::kCompaction:
+      return tr("{1} compacts", node);
+    case TapeMark::kSnapshotSent:
+      return tr("snapshot for {1}", node);
+    case TapeMark::kSnapshotInstalled:
+      return tr("{1} installs", node);
+    case TapeMark::kRetry:
+      return tr("{1} tries again", event.text);
+    case TapeMark::kWrite:
+    case TapeMark::kBookmark:
+    case TapeMark::kViolation:
+    case TapeMark::kStop:
+      break;
+  }
+  return event.text;
+}
+
+// Each mark's words stand at its right if they fit there, or else at its left.
+void draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks, const TapeScale& scale,
+                     float baseline) {
+  constexpr float kBeside = kSignWidth / 2 + 3, kApart = 6, kLeastRoom = 30, kWidest = 200;
+  const Style style{.size = 13, .color = pen.t.ink2};
+  float taken = scale.x0 - kBeside;
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    const float x = marks[i].x;
+    const float end = i + 1 < marks.size() ? marks[i + 1].x - kBeside - kApart : scale.x1;
+    const float right = end - x - kBeside, left = x - kBeside - taken;
+    taken = x + kBeside + kApart;
+    if (std::max(left, right) < kLeastRoom) continue;
+    const std::string text =
+        shortened(pen.list.measure(), mark_words(*marks[i].event), kWidest, style);
+    const float wide = pen.list.width(text, style);
+    if (wide <= right) {
+      taken = pen.list.text(x + kBeside, baseline, text, style) + kApart;
+    } else if (wide <= left) {
+      pen.list.text(x - kBeside - wide, baseline, text, style);
+    }
+  }
+}
+
+}  // namespace
+
+void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
+  DisplayList& list = pen.list;
+  switch (mark) {
+    case TapeMark::kCrash:
+      return draw_icon(pen, Icon::kCross, x, y, pen.t.danger, 0.9F);
+    case TapeMark::kHalt:
+      return list.rect({x - 5, y - 5, 10, 10}, 2, {.fill = pen.t.danger});
+    case TapeMark::kStop:
+      return list.rect({x - 4.5F, y - 4.5F, 9, 9}, 1.5F, {.fill = pen.t.ink});
+    case TapeMark::kRestart:
+      return draw_icon(pen, Icon::kRestart, x, y, pen.t.ink);
+    case TapeMark::kPause:
+      return draw_icon(pen, Icon::kPause, x, y, pen.t.ink, 0.7F);
+    case TapeMark::kResume:
+      return draw_icon(pen, Icon::kPlay, x, y, pen.t.ink, 0.65F);
+    case TapeMark::kHeal:
+      return draw_icon(pen, Icon::kHeal, x, y, pen.t.ink);
+    case TapeMark::kRetry:
+      list.arc(x, y, 4.5F, 60, 350, pen.rounded(pen.t.ink, 1.6F));
+      return list.path({{x - 1.5F, y - 7.5F}, {x + 3, y - 4.5F}, {x - 1.5F, y - 1.5F}}, true,
+                       {.fill = pen.t.ink});
+    case TapeMark::kViolation:
+      return list.path({{x, y - 7}, {x + 7, y + 5}, {x - 7, y + 5}}, true, {.fill = pen.t.danger});
+    case TapeMark::kCut:
+      for (const float side : {-2.6F, 2.6F})
+        list.line({x + side + 1.6F, y - 5}, {x + side - 1.6F, y + 5},
+                  {.stroke = pen.t.danger, .width = 2.2F, .round = true});
+      return;
+    case TapeMark::kCompaction:
+    case TapeMark::kSnapshotSent:
+    case TapeMark::kSnapshotInstalled:
+      for (const float down : {-4.0F, 0.0F, 4.0F})
+        list.line({x - 5.5F, y + down}, {x + 5.5F, y + down}, {.stroke = pen.t.ink, .width = 2});
+      return;
+    case TapeMark::kBookmark:
+      // Draw a ribbon with a notch in two halves, because filled paths must be convex.
+      for (const float side : {-4.5F, 4.5F})
+        list.path({{x, y - 6.5F}, {x + side, y - 6.5F}, {x + side, y + 6.5F}, {x, y + 2.5F}}, true,
+                  {.fill = pen.t.ink});
+      return;
+    case TapeMark::kWrite:
+      return;
+  }
+}
+
+void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float band) {
+  const float y = band - 14;
+  const std::vector<PlacedMark> marks = place_marks(input, scale);
+  for (const PlacedMark& mark : marks) {
+    pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
+    draw_tape_sign(pen, mark.x, y, mark.event->mark);
+  }
+  draw_mark_words(pen, marks, scale, y + 4.5F);
+}
+
+}  // namespace scene

@@ -1,0 +1,31 @@
+// The kinds of events at which the user can stop.
+#pragma once
+
+#include <bitset>
+#include <span>
+#include <string_view>
+
+#include "raft/types.h"
+
+namespace sim {
+struct Fact;
+}
+
+namespace step {
+
+struct StopKind {
+  std::string_view name;  // for the command line
+  const char* text;       // in English: "an append is refused"
+  const char* mark;       // in English, with the node as {1}: "{1} refuses"
+  bool (*matches)(const sim::Fact& fact);
+};
+inline constexpr std::size_t kStopKinds = 12;
+// The most useful ones come first.
+std::span<const StopKind, kStopKinds> stop_kinds();
+
+struct Stops {
+  std::bitset<kStopKinds> kinds;
+  raft::NodeId node;  // the kinds count only at this node; 0: at any
+};
+
+}  // namespace step

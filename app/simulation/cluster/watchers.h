@@ -1,0 +1,31 @@
+// Looks inside the nodes of a cluster: at their rules, their Readies and their SQL. That is slow,
+// so only a copy is watched, for one event (docs/step.md).
+#pragma once
+
+#include <cstdint>
+
+#include "app/simulation/cluster/event_queue.h"
+#include "kv/watcher.h"
+#include "storage/sql_watcher.h"
+
+namespace sim {
+
+class NodeWatcher : public kv::Watcher, public storage::SqlWatcher {};
+
+class Watchers {
+ public:
+  virtual ~Watchers() = default;
+  // The result must stay valid while the cluster runs.
+  virtual NodeWatcher& of(raft::NodeId node) = 0;
+};
+
+// The next item of a cluster's queue.
+struct Due {
+  Phase phase = Phase::kTick;
+  std::uint64_t subject = 0;  // the id of a node, message or client
+  std::uint64_t round = 0;    // kSync: the Ready round whose write it completes; 0: none
+  std::uint64_t request = 0;  // kClient: the client's open request; 0: none
+  bool backs_off = false;     // kClient: the timer is a pause before the next attempt
+};
+
+}  // namespace sim

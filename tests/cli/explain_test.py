@@ -1,0 +1,86 @@
+"""`raftarium explain` with scenarios, recordings, traces and the user's own core."""
+import json
+import os
+import re
+import shlex
+import sqlite3
+import sys
+import unittest
+from contextlib import closing
+
+from cli_case import SCENARIOS, CliCase
+
+ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
+OLD_LEADER = os.path.join(ROOT, "assets", "examples", "old-leader.scenario")
+with open(os.path.join(ROOT, "docs", "step.md"), encoding="utf-8") as page:
+    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL))
+
+
+class Explain(CliCase):
+    def account(self, file, *options):
+        result = self.run_cli("explain", file, "--json", *options)
+        self.assertEqual(result.exit, 0, result.err)
+        return json.loads(result.out)
+
+    def test_the_example_of_the_manual(self):
+        result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[0], comments=True)[1:], cwd=ROOT)
+        self.assertIn(BLOCKS["text"], re.sub(r"\.cc:\d+", ".cc:N", result.out))
+
+    def test_json(self):
+        account = self.account(OLD_LEADER, "--at", "event:513")
+        self.assertEqual((account["event"], account["node"], account["input"]["fields"]["prevLogTerm"]), (513, 1, 2))
+        [deciding] = [rule for rule in account["rules"] if rule["decides"]]
+        file, line = deciding["source"].split(":")
+        with open(os.path.join(ROOT, file), encoding="utf-8") as source:
+            self.assertIn("refuse_append", source.read().splitlines()[int(line) - 1])
+        self.assertIn({"name": "term", "before": 1, "after": 3}, account["changes"])
+        self.assertEqual(account["ready"][0]["hard_state"], {"term": 3, "vote": None, "commit": 3})
+        self.assertEqual([account["log"][name] for name in ("snapshot", "applied", "committed", "stabled", "last")], [2, 3, 3, 5, 5])
+
+    def test_its_sql_turns_the_database_before_into_the_database_after(self):
+        recording = self.path("run.raftrec")
+        self.assertEqual(self.run_cli("run", OLD_LEADER, "--record", recording).exit, 0)
+        [hit] = self.account(recording, "--hits", "entries-removed")["hits"]
+        for name, event in (("before", hit["event"] - 1), ("after", hit["event"])):
+            done = self.run_cli("disk", "extract", recording, self.path(name), "--node", "n1", "--at", f"event:{event}")
+            self.assertEqual(done.exit, 0, done.err)
+        with closing(sqlite3.connect(self.path("before"), isolation_level=None)) as before, closing(sqlite3.connect(self.path("after"))) as after:
+            self.assertNotEqual(list(before.iterdump()), list(after.iterdump()))
+            for statement in self.account(recording, "--at", f"event:{hit['event']}")["sql"]:
+                before.execute(statement)
+            self.assertEqual(list(before.iterdump()), list(after.iterdump()))
+
+    def test_an_own_core_stands_beside_the_reference(self):
+        core = shlex.join([sys.executable, os.path.join(ROOT, "assets", "cores", "raft.py")])
+        scenario = self.write("own.scenario", "nodes 3\nuntil leader any\nuntil converged\nput x 1\nuntil last n1 = 2 and last n2 = 2 and last n3 = 2\n")
+        account = self.account(scenario, "--core", core)
+        self.assertEqual(account["input"]["type"], "append")
+        self.assertTrue(account["reported"])
+        self.assertFalse([rule for rule in account["rules"] if rule["source"].startswith("raft/")])
+        self.assertEqual([rule["text"] for rule in account["reference"] if rule["decides"]], ["Are entries new? Then add them."])
+
+    def test_a_trace_stands_beside_the_reference(self):
+        trace = self.path("run.jsonl")
+        self.assertEqual(self.run_cli("run", OLD_LEADER, "--trace", trace).exit, 0)
+        with open(trace, encoding="utf-8") as file:
+            line = next(number for number, text in enumerate(file, 1) if '"event":513,' in text)
+        account = self.account(trace, "--at", f"event:{line}")
+        self.assertEqual((account["rules"], account["sql"], account["log"]["snapshot"]), ([], [], None))
+        self.assertEqual([rule["outcome"] for rule in account["reference"] if rule["decides"]], ["refuses"])
+
+    def test_bad_input_says_what_to_do(self):
+        for options, words in ((("--at", "event:0"), "nothing has happened yet"), (("--at", "event:9999"), "past the end"),
+                               (("--hits", "refusals"), "explain --help")):
+            result = self.run_cli("explain", OLD_LEADER, *options)
+            self.assertEqual(result.exit, 1, options)
+            self.assertIn(words, result.err)
+
+    def test_the_help_names_stops_that_exist(self):
+        listed = self.run_cli("explain", "--help").out.split("\nstops\n")[1].split(", or a predicate")[0].split()
+        self.assertEqual(len(listed), 12)
+        for name in listed:
+            self.assertIn("hits", self.account(OLD_LEADER, "--hits", name))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

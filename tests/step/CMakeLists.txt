@@ -1,0 +1,5 @@
+raftarium_test(step_tests
+  accounts_test.cc
+  campaigns_test.cc
+  stops_test.cc
+  LIBS step fuzz storage SQLite3::SQLite3)

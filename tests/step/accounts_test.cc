@@ -1,0 +1,217 @@
+#include <algorithm>
+#include <fstream>
+
+#include "app/pictures/explain/trace_run.h"
+#include "app/pictures/step/account.h"
+#include "tests/step/runs.h"
+
+namespace step {
+namespace {
+
+constexpr const char* kLed = "network perfect\ncampaign n1\nuntil leader n1 and converged\n";
+
+Account account_of(const session::Session& session) {
+  Result<Account> account = Accountant().latest(session);
+  EXPECT_TRUE(account) << account.error().message;
+  return account ? *std::move(account) : Account{};
+}
+
+// Returns the first account of the run in which the rule has this answer.
+std::optional<Account> first_with(session::Session session, AnyRule rule, bool answer) {
+  EXPECT_TRUE(session.seek(session::AtEvent{0}));
+  Accountant accountant;
+  while (session.in_past() && session.step_event()) {
+    const Account account = *accountant.latest(session);
+    for (const NodeAccount& node : account.nodes) {
+      for (const CheckedRule& checked : node.rules) {
+        if (checked.info->rule == rule && checked.answer == answer) return account;
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+std::string deciding_words(const std::optional<Account>& account) {
+  if (!account) return "no such event";
+  const CheckedRule* const rule = deciding(account->nodes.front().rules);
+  return rule->text().english() + " " + rule->values.sentence.english();
+}
+
+TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
+  for (const RuleInfo& info : rule_table()) {
+    const Source source = CheckedRule{&info, true}.source();
+    ASSERT_GT(source.line, 0U) << info.name;
+    std::ifstream file(in_source_tree(source.file));
+    std::string line;
+    for (std::size_t i = 0; i < source.line; ++i) std::getline(file, line);
+    const std::string name = "Rule::" + std::string(info.name);
+    EXPECT_TRUE(line.find("asks(" + name + ",") != std::string::npos ||
+                line.find("does(" + name) != std::string::npos)
+        << source.text() << ": " << line;
+    EXPECT_EQ(source.lines().at(source.line - source.first_line), line);
+    EXPECT_EQ(source.lines().back(), "}");
+    EXPECT_TRUE(source.function.starts_with("Raft::") || source.function.starts_with("Server::"))
+        << source.function;
+    EXPECT_EQ(line.find("does(") != std::string::npos,
+              info.listing == Listing::kDeed || info.listing == Listing::kIfMistaken)
+        << name;
+    std::size_t uses = 0;
+    for (const files::Embedded& one : source_files()) {
+      for (const char* end : {",", ")"}) {
+        for (std::size_t at = one.text.find(name + end); at != std::string::npos;
+             at = one.text.find(name + end, at + 1))
+          ++uses;
+      }
+    }
+    EXPECT_EQ(uses, 1U) << name;
+  }
+}
+
+TEST(Accounts, ARefusedAppendHasAllItsParts) {
+  session::Session session = example("old-leader");
+  ASSERT_TRUE(session.seek(session::AtEvent{513}));
+  const sim::Digest before = session.cluster().clone().digest();
+  const Account account = account_of(session);
+  EXPECT_EQ(session.cluster().clone().digest(), before);
+  EXPECT_EQ(account.input.title.english(), "append m207 from n3 to n1");
+  std::string fields;
+  for (const Field& field : account.input.fields)
+    fields += field.name + "=" + field.value.shown().english() + " ";
+  EXPECT_EQ(fields, "term=3 leaderId=n3 prevLogIndex=5 prevLogTerm=2 entries=6·3 leaderCommit=5 ");
+  const NodeAccount& node = account.nodes.at(0);
+  EXPECT_EQ(deciding_words(account),
+            "Previous entry missing or different? Then refuse. n3 expects term 2 at index 5. n1 "
+            "has term 1 there.");
+  EXPECT_EQ(deciding(node.rules)->source().function, "Raft::handle_append");
+  std::string answers;
+  for (const CheckedRule& rule : node.rules) answers += rule.answer_words().english() + "; ";
+  EXPECT_EQ(answers, "3 > 1, yes; 3 = 3, no; yes; not reached; not reached; not reached; ");
+  ASSERT_EQ(node.readies.size(), 1U);
+  EXPECT_EQ(ready_times(node.readies[0]).at(0).english(), "durable at tick 13.227");
+  EXPECT_EQ(stored_sql(node).size(), 4U);
+  std::string markers;
+  for (const Marker& marker : markers_of(node.log))
+    markers += marker.name + std::to_string(marker.index.value) + " ";
+  EXPECT_EQ(markers, "snapshot2 applied3 committed3 stabled5 last5 ");
+  EXPECT_FALSE(node.log.changed);
+}
+
+TEST(Accounts, TheTopicsBeyondFigure2HaveTheirRules) {
+  using raft::Rule;
+  EXPECT_EQ(deciding_words(first_with(example("snapshot"), Rule::kNeedsSnapshot, true)),
+            "Are the needed entries compacted? Then send a snapshot. n4 needs entry 3. The log "
+            "begins at 6.");
+  session::Session installed = example("snapshot");
+  installed.tick(sim::ticks(2));
+  EXPECT_EQ(deciding_words(first_with(std::move(installed), Rule::kInstallsSnapshot, true)),
+            "Replace log and state with the snapshot. The snapshot ends with index 7, term 2. n4's "
+            "log ends at 2.");
+  EXPECT_EQ(
+      deciding_words(first_with(example("old-term"), Rule::kOwnTerm, false)),
+      "Is it of the current term? Then commit it. Entry 2 has term 1. The current term is 2.");
+  EXPECT_TRUE(first_with(example("pre-vote"), Rule::kTermNotStarted, true));
+  EXPECT_TRUE(first_with(example("transfer"), Rule::kTimeoutNow, true));
+  EXPECT_TRUE(first_with(example("new-member"), Rule::kSwitchesMembers, true));
+  EXPECT_EQ(deciding_words(
+                first_with(run_of(std::string(kLed) + "get x\ntick 3"), Rule::kConfirmsRead, true)),
+            "It still leads, so the read index is safe. The read index is 1.");
+}
+
+TEST(Accounts, AMistakeMarksItsRuleBesideTheRealValues) {
+  const Account account = *first_with(example("two-votes"), raft::Rule::kGrantsVote, true);
+  const auto marked = [](const CheckedRule& rule) { return !rule.mistakes.empty(); };
+  const std::vector<CheckedRule>& rules = account.nodes.front().rules;
+  ASSERT_EQ(std::count_if(rules.begin(), rules.end(), marked), 1);
+  EXPECT_EQ(std::find_if(rules.begin(), rules.end(), marked)->info,
+            &info_of(raft::Rule::kVoteTaken));
+}
+
+TEST(Accounts, ADifferenceFromThePaperIsNamedWhereItApplies) {
+  const auto ignored = first_with(example("old-leader"), raft::Rule::kIgnoresOlderTerm, true);
+  ASSERT_TRUE(ignored);
+  EXPECT_NE(deciding(ignored->nodes.front().rules)->differs().english().find("answer-old-terms"),
+            std::string::npos);
+}
+
+TEST(Accounts, AReadySaysWhatBecameOfIt) {
+  const auto times_after = [](const std::string& more) {
+    session::Session session =
+        run_of(std::string(kLed) + "put x 1 via n1\nuntil last n2 = 2\nbookmark \"here\"\n" + more);
+    EXPECT_TRUE(session.seek(session::AtBookmark{"here"}));
+    const Account account = account_of(session);
+    const TakenReady& taken = account.nodes.at(0).readies.at(0);
+    return std::pair(taken.durable.kind, taken.sent_after_sync.kind);
+  };
+  using enum When::Kind;
+  EXPECT_EQ(times_after("tick 1"), std::pair(kAt, kAt));
+  EXPECT_EQ(times_after(""), std::pair(kExpected, kExpected));
+  EXPECT_EQ(times_after("crash n2\ntick 1"), std::pair(kNever, kNever));
+  EXPECT_EQ(times_after("pause n2\ntick 1"), std::pair(kAt, kNotSoon));
+}
+
+TEST(Accounts, AFailedTransactionIsNotAmongTheStoredSql) {
+  const auto account =
+      first_with(run_of(std::string(kLed) + "disk n2 write-error\nput x 1\ntick 3"),
+                 kv::Rule::kDiskFails, true);
+  ASSERT_TRUE(account);
+  const NodeAccount& node = account->nodes.front();
+  EXPECT_EQ(deciding(node.rules)->outcome(), Outcome::kHalts);
+  EXPECT_EQ(node.transactions.size(), 1U);
+  EXPECT_TRUE(stored_sql(node).empty());
+}
+
+TEST(Accounts, ADeliveredMessageIsTheInputOfItsCommand) {
+  const Account account = account_of(
+      run_of(std::string(kLed) + "put x 1 via n1\nuntil last n1 = 2\ndeliver append n1->n3"));
+  EXPECT_EQ(account.input.type, "append");
+  EXPECT_EQ(deciding_words(account), "Are entries new? Then add them. Entry 2 is new.");
+}
+
+TEST(Accounts, QuietEventsSayWhatHappens) {
+  session::Session session = run_of("step 1");
+  EXPECT_TRUE(account_of(session).why.english().ends_with(" ticks."));
+  EXPECT_EQ(account_of(run_of("partition {n1}")).nodes.size(), 0U);
+  EXPECT_EQ(account_of(run_of("hold n1->n2")).what.english(), "the command hold n1->n2");
+  ASSERT_TRUE(session.seek(session::AtEvent{0}));
+  EXPECT_EQ(Accountant().latest(session).error().code, Code::kNotFound);
+}
+
+TEST(Accounts, TheKeptCopyIsNotUsedOnAnotherBranch) {
+  session::Session session = run_of(std::string(kLed) + "bookmark \"fork\"\ntick 1");
+  Accountant accountant;
+  ASSERT_TRUE(accountant.latest(session));
+  ASSERT_TRUE(session.seek(session::AtBookmark{"fork"}));
+  ASSERT_TRUE(session.act(sim::Crash{{1}}));
+  session.tick(sim::ticks(30));
+  ASSERT_TRUE(session.act(sim::Restart{{1}}));
+  const Result<Account> account = accountant.latest(session);
+  ASSERT_TRUE(account) << account.error().message;
+  EXPECT_EQ(deciding(account->nodes.at(0).rules)->info, &info_of(kv::Rule::kStarts));
+}
+
+TEST(Accounts, AnOldRecordingHasThem) {
+  auto session = session::Session::open(in_source_tree("tests/stored/model-5/session.raftrec"));
+  ASSERT_TRUE(session);
+  EXPECT_TRUE(first_with(*std::move(session), raft::Rule::kOwnTerm, true));
+}
+
+TEST(Accounts, ATraceWithoutLogsGetsNoRules) {
+  auto trace = explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"));
+  ASSERT_TRUE(trace);
+  std::size_t asked = 0;
+  for (std::size_t line = 1; line <= trace->lines(); ++line) {
+    trace->seek(line);
+    const Result<Account> account = latest_line(*trace);
+    ASSERT_TRUE(account) << line;
+    EXPECT_EQ(trace->position(), line);
+    for (const NodeAccount& node : account->nodes)
+      EXPECT_TRUE(node.rules.empty() && node.readies.empty());
+    if (!account->reference) continue;
+    ++asked;
+    EXPECT_TRUE(account->reference->rules.empty() && !account->reference->unknown.empty());
+  }
+  EXPECT_GT(asked, 0U);
+}
+
+}  // namespace
+}  // namespace step

@@ -1,0 +1,106 @@
+#include "app/pictures/step/stops.h"
+
+#include "app/pictures/step/script.h"
+#include "app/simulation/scenario/impossible.h"
+#include "tests/step/runs.h"
+
+namespace step {
+namespace {
+
+Stops only(std::string_view name, std::uint64_t node = 0) {
+  Stops stops{.kinds = {}, .node = {node}};
+  for (std::size_t i = 0; i < kStopKinds; ++i) stops.kinds[i] = stop_kinds()[i].name == name;
+  EXPECT_EQ(stops.kinds.count(), 1U);
+  return stops;
+}
+
+HitFinder searched(session::Session& session) {
+  HitFinder finder;
+  finder.follow(session, session.breakpoints(), [] { return true; });
+  EXPECT_TRUE(finder.done());
+  return finder;
+}
+
+TEST(Stops, HitsLieBeforeAndAfterTheMoment) {
+  session::Session session = example("old-leader");
+  ASSERT_TRUE(session.seek(session::AtEvent{300}));
+  const HitFinder finder = searched(session);
+  EXPECT_EQ(finder.next(only("append-refused"), 300)->at.events, 513U);
+  EXPECT_EQ(finder.previous(only("append-refused"), 513)->node, raft::NodeId{4});
+  EXPECT_FALSE(finder.previous(only("append-refused", 1), 513));
+  EXPECT_EQ(finder.words(*finder.next(only("entries-removed"), 0)), "n1 removes entries");
+  EXPECT_EQ(session.position().events, 300U);
+}
+
+TEST(Stops, PlayingHaltsAtEachHitThatTheSearchFinds) {
+  session::Session session = example("old-leader");
+  session.breakpoints().push_back(*scenario::parse_goal("no leader"));
+  session.breakpoints().push_back(*scenario::parse_goal("commit n2 >= 5"));
+  Stops stops;
+  stops.kinds.set();
+  const HitFinder finder = searched(session);
+  const sim::Position end = session.position();
+  ASSERT_TRUE(session.seek(session::AtEvent{0}));
+  std::size_t halts = 0;
+  while (const auto hit = finder.next(stops, session.position().events)) {
+    ASSERT_TRUE(run_to_stop(session, stops, end.at + sim::Duration{1}));
+    ASSERT_EQ(session.position(), hit->at);
+    ++halts;
+  }
+  EXPECT_GT(halts, 20U);
+  EXPECT_EQ(finder.count(kStopKinds + 1, {}), 1U);
+}
+
+TEST(Stops, TheSearchGoesOnInSlicesAndStartsAgainOnAnotherBranch) {
+  session::Session session = example("old-leader");
+  HitFinder finder;
+  finder.follow(session, {}, [] { return false; });
+  EXPECT_FALSE(finder.done());
+  finder.follow(session, {}, [] { return true; });
+  EXPECT_TRUE(finder.next(only("entries-removed"), 0));
+  ASSERT_TRUE(session.seek(session::AtEvent{100}));
+  ASSERT_TRUE(session.act(sim::Crash{{5}}));
+  session.tick(sim::ticks(40));
+  finder.follow(session, {}, [] { return true; });
+  EXPECT_FALSE(finder.next(only("entries-removed"), 0));
+  EXPECT_EQ(finder.next(only("node-stops"), 0)->at.events, 101U);
+}
+
+TEST(Stops, ALookAfterTheEndLeavesTheRunAlone) {
+  session::Session session = run_of("tick 1");
+  const sim::Position end = session.position();
+  const HitFinder finder = searched(session);
+  const auto hit = finder.after_end(session, only("leader"));
+  ASSERT_TRUE(hit);
+  EXPECT_FALSE(finder.after_end(session, only("snapshot")));
+  EXPECT_EQ(session.tip(), end);
+  ASSERT_TRUE(run_to_stop(session, only("leader"), {100'000}));
+  EXPECT_EQ(session.position(), hit->at);
+}
+
+TEST(Scripts, TheCurrentLineIsTheOneThatRanTheEvent) {
+  const std::string text =
+      "# two commands\nseed 2\ncampaign n1\nuntil leader n1\nexpect leader n1\ncrash n2\n";
+  Script script(text);
+  session::Session session = run_of(text, &script);
+  const std::uint64_t end = session.position().events;
+  ASSERT_TRUE(session.act(sim::Restart{{2}}));
+  const std::vector<ScriptLine> lines = script.lines(session);
+  ASSERT_EQ(lines.size(), 7U);
+  EXPECT_EQ(lines.back().text, "restart n2");
+  EXPECT_EQ(current_line(lines, 0), std::nullopt);
+  EXPECT_EQ(current_line(lines, 1), 2U);
+  EXPECT_EQ(current_line(lines, end - 1), 3U);
+  EXPECT_EQ(current_line(lines, end), 5U);
+  EXPECT_EQ(current_line(lines, end + 1), 6U);
+
+  ASSERT_TRUE(session.seek(session::AtEvent{5}));
+  ASSERT_TRUE(session.act(sim::Pause{{3}}));
+  const std::vector<ScriptLine> branched = script.lines(session);
+  EXPECT_EQ(branched.back().text, "pause n3");
+  EXPECT_EQ(branched[3].to->events, 5U);
+  EXPECT_FALSE(branched[5].to) << "this branch has not run the crash";
+}
+
+}  // namespace
+}  // namespace step

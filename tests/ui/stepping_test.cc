@@ -1,0 +1,253 @@
+// The mode Step, and what Watch offers by mouse.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "app/front_ends/window/state/built_in_texts.h"
+#include "storage/node_store.h"
+#include "tests/source_tree.h"
+#include "tests/ui/every_size.h"
+
+namespace ui {
+namespace {
+
+void step_example(Harness& h, const std::string& name) {
+  ASSERT_TRUE(h.app().files().open_example(name + ".scenario"));
+  h.frame();
+  h.key('2', true);
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.app().stepping().busy(); }));
+}
+
+void go_to_event(Harness& h, std::uint64_t event) {
+  h.app().playback().go_to(session::AtEvent{event});
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.session().seeking(); }));
+  h.frame(2);
+}
+
+void choose(Harness& h, std::initializer_list<const char*> widgets) {
+  for (const char* widget : widgets) {
+    h.frame(2);
+    ASSERT_TRUE(h.click(widget)) << widget;
+  }
+  h.frame(3);
+}
+
+TEST(Step, StopsLeadToARefusalAndItsCode) {
+  Harness h(started(), 1440, 900);
+  step_example(h, "old-leader");
+  choose(h, {"quick.session.previous_stop", "quick.session.previous_stop"});
+  EXPECT_EQ(h.session().position().events, 513U);
+  for (const char* text : {"append m207 from n3 to n1", "prevLogTerm",
+                           "n3 expects term 2 at index 5. n1 has term 1 there.",
+                           "leader → follower", "term 3, vote none, commit 3", "BEGIN IMMEDIATE;",
+                           "stabled, last 5", "n1 refuses", "until converged", "event 513 of 591"})
+    EXPECT_TRUE(h.draws(text)) << text;
+  choose(h, {"step.rule:decides"});
+  EXPECT_TRUE(h.draws(
+      "  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);"));
+  h.key(key::kEscape);
+  h.key('U');
+  h.frame(3);
+  EXPECT_TRUE(h.draws("Do entries conflict? Then remove them."));
+  EXPECT_EQ(h.view().node({1})->log->entry({4})->term, raft::Term{2});
+  choose(h, {"script:4"});
+  EXPECT_EQ(h.view().leader, raft::NodeId{1});
+  EXPECT_EQ(h.view().requests.size(), 0U);
+}
+
+TEST(Step, RightAndLeftSkipTheSameQuietEvents) {
+  Harness h(started(), 1440, 900);
+  step_example(h, "first-election");
+  go_to_event(h, 0);
+  std::vector<std::uint64_t> visited;
+  for (int i = 0; i < 12; ++i) {
+    h.key(key::kRight);
+    visited.push_back(h.session().position().events);
+    EXPECT_EQ(h.session().facts().back().event, visited.back());
+  }
+  EXPECT_GT(visited.front(), 20U) << "the timers run first";
+  for (visited.pop_back(); !visited.empty(); visited.pop_back()) {
+    h.key(key::kLeft);
+    EXPECT_EQ(h.session().position().events, visited.back());
+  }
+}
+
+TEST(Step, NextStopRunsOnAfterTheEndButOnlyToAHit) {
+  Harness h(started(), 1440, 900);
+  h.frame();
+  h.key('U');
+  choose(h, {"quick.session.next_stop"});
+  EXPECT_EQ(h.state().notice, "No later stop was found");
+  EXPECT_EQ(h.session().tip().events, 0U);
+  choose(h, {"stop:leader", "quick.session.next_stop"});
+  EXPECT_TRUE(h.draws("Has a majority granted its vote?"));
+  h.key('1');
+  choose(h, {"quick.session.next_at_node"});
+  EXPECT_EQ(h.app().stepping().account()->nodes.front().node, raft::NodeId{1});
+}
+
+TEST(Step, ATypedStopIsCompletedAndCounted) {
+  Harness h(started(), 1440, 900);
+  step_example(h, "old-leader");
+  choose(h, {"stops.more"});
+  h.type("no le");
+  h.key(key::kTab);
+  h.frame(2);
+  EXPECT_EQ(h.state().dialog.path, "no leader ");
+  h.key(key::kEnter);
+  h.frame(3);
+  EXPECT_FALSE(h.state().playing);
+  EXPECT_EQ(h.app().stepping().hits().count(step::kStopKinds, {}), 1U);
+  choose(h, {"stop:0"});
+  EXPECT_TRUE(h.session().breakpoints().empty());
+}
+
+TEST(Step, PlayingHaltsAtAStopOnlyInStep) {
+  for (const Mode mode : {Mode::kStep, Mode::kWatch}) {
+    Harness h(started(), 1440, 900);
+    step_example(h, "old-leader");
+    go_to_event(h, 500);
+    h.state().mode = mode;
+    h.state().speed = 7;
+    h.state().playing = true;
+    h.frames_until(100, [&] { return !h.state().playing || h.session().position().events > 513; });
+    EXPECT_EQ(h.session().position().events == 513 && !h.state().playing, mode == Mode::kStep);
+  }
+}
+
+TEST(Step, LessonsAndPuzzlesHideIt) {
+  for (const char* folder : {"lessons", "puzzles"}) {
+    Harness h(started(), 1440, 900);
+    step_example(h, "old-leader");
+    std::string first;
+    for (const auto& file : std::filesystem::directory_iterator(in_source_tree(folder))) {
+      if (file.path().filename().string().starts_with("01-") &&
+          !file.path().string().ends_with(".zh.md"))
+        first = file.path();
+    }
+    ASSERT_TRUE(h.app().open_file(first)) << first;
+    h.frame(3);
+    EXPECT_FALSE(h.has("mode:Step") || h.has("stops.more") || h.draws("This step"));
+    EXPECT_NE(h.app().why_off(Action::kStepMode), "");
+  }
+}
+
+TEST(Step, ATraceShowsItsLine) {
+  Harness h(started(), 1440, 900);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
+  h.frame();
+  choose(h, {"mode:Step"});
+  EXPECT_TRUE(h.draws("What it reports"));
+  EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
+}
+
+TEST(StepFits, TheAccountOfARefusal) {
+  expect_fits_everywhere([] { return started(); },
+                         [](Harness& h) {
+                           step_example(h, "old-leader");
+                           go_to_event(h, 513);
+                           return std::string("###step");
+                         });
+}
+
+TEST(Watch, TheSessionMenuHasTwelveItemsAndTheMovesInTime) {
+  const auto rows = action_table();
+  EXPECT_EQ(std::count_if(rows.begin(), rows.end(),
+                          [](const ActionInfo& row) { return row.menu == Menu::kSession; }),
+            12);
+  Harness h(started(), 1440, 900);
+  choose(h, {"menu:Session", "session.go_to", "session.tick"});
+  EXPECT_EQ(h.session().position().at, sim::Instant{1000});
+}
+
+TEST(Watch, EveryExampleIsOfferedAndPasses) {
+  Harness h(started(), 1440, 900);
+  EXPECT_EQ(example_files().size(), 12U);
+  for (const files::Embedded& example : example_files()) {
+    const std::string name(example.name);
+    choose(h,
+           {"menu:File", "file.examples", ("example:" + name.substr(0, name.find('.'))).c_str()});
+    EXPECT_TRUE(h.app().title().starts_with(name + " · seed ")) << h.app().title();
+    EXPECT_EQ(h.state().notice, "") << name;
+    EXPECT_EQ(h.words_over_words(), std::vector<std::string>()) << name;
+  }
+}
+
+TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
+  Harness h(started(), 1440, 900);
+  ASSERT_TRUE(h.app().files().open_example("snapshot.scenario"));
+  h.frame(2);
+  for (const char* text : {"first write", "n4 crashes", "n2 compacts", "snapshot for n4",
+                           "a snapshot up to 7 is being sent"})
+    EXPECT_TRUE(h.draws(text)) << text;
+  h.key(key::kPageUp);
+  h.frames_until(100, [&] { return !h.session().seeking(); });
+  h.frame(2);
+  EXPECT_TRUE(h.draws("n4 needs entries that n2 has compacted"));
+
+  ASSERT_TRUE(h.app().files().open_example("client-retries.scenario"));
+  h.frame(2);
+  EXPECT_TRUE(h.draws("c1 tries again"));
+  for (const session::Milestone& milestone : std::vector(h.session().milestones())) {
+    if (milestone.kind == session::MilestoneKind::kRetry) go_to_event(h, milestone.at.events);
+  }
+  EXPECT_TRUE(h.draws("n1 did not answer in time"));
+}
+
+TEST(Watch, OptionsAreSetByMouse) {
+  Harness h(started(), 1440, 900);
+  choose(h, {"menu:Session", "session.options", "option.pre-vote", "option.election-tick:5",
+             "option.heartbeat-tick:5"});
+  EXPECT_TRUE(h.view().node({3})->options.pre_vote);
+  EXPECT_EQ(h.view().node({3})->options.election_tick, 5U);
+  EXPECT_EQ(h.view().node({3})->options.heartbeat_tick, 1U);
+  EXPECT_NE(h.state().console.error, "");
+  EXPECT_EQ(h.session().commands().size(), 2U);
+}
+
+TEST(Watch, ACaptionStaysText) {
+  Harness h(started(), 1440, 900);
+  choose(h, {"menu:Session", "session.caption"});
+  h.type("a \"quote\" # crash n1");
+  h.key(key::kEnter);
+  h.frame(2);
+  ASSERT_EQ(h.session().marks().size(), 1U);
+  EXPECT_EQ(h.session().marks()[0].text, "a \"quote\" # crash n1");
+}
+
+TEST(Watch, TheManualOpensAtEachPage) {
+  Harness h(started(), 1440, 900);
+  choose(h, {"menu:Help", "help.manual"});
+  for (std::size_t page = 0; page < manual_files().size(); ++page) {
+    choose(h, {("manual.page:" + std::to_string(page)).c_str()});
+    for (const Fonts::Drawn& drawn : h.drawn())
+      EXPECT_FALSE(drawn.text.starts_with("|") || drawn.text.starts_with("![")) << drawn.text;
+  }
+  EXPECT_EQ(h.state().manual.page, manual_files().size() - 1);
+}
+
+TEST(Watch, TheDiskShowsItsTablesAndSavesTheDatabase) {
+  Harness h(with_leader(), 1920, 2000);
+  h.state().inspector_folded = true;
+  choose(h, {"tab:Disk"});
+  EXPECT_TRUE(h.draws("noop"));
+  EXPECT_FALSE(h.draws("truncated_index"));
+  choose(h, {"disk.table:sessions", "disk.table:snapshot_chunks", "disk.table:meta"});
+  EXPECT_TRUE(h.draws("truncated_index"));
+  choose(h, {"disk.table:hard_state"});
+  EXPECT_TRUE(h.draws("vote"));
+  EXPECT_FALSE(h.draws("truncated_index"));
+  choose(h, {"disk.save"});
+  const std::string path = testing::TempDir() + "saved-by-window.sqlite";
+  std::filesystem::remove(path);
+  h.replace(path);
+  h.key(key::kEnter);
+  h.frame(2);
+  const auto bytes = storage::NodeStore::file_bytes(path);
+  ASSERT_TRUE(bytes) << h.state().dialog.error;
+  EXPECT_EQ(*bytes, *h.session().cluster().database(h.view().leader));
+}
+
+}  // namespace
+}  // namespace ui
