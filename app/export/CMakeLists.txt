@@ -2,7 +2,7 @@ if(EMSCRIPTEN)
   # Cairo and ffmpeg stay on the desktop, and with them pictures and films.
   set(by_platform no_pictures.cc text_measure_stb.cc)
 else()
-  set(by_platform cairo_back_end.cc encoder.cc film.cc font_set.cc still.cc)
+  set(by_platform cairo_back_end.cc documents.cc encoder.cc film.cc font_set.cc still.cc)
 endif()
 
 set(PLAYER ${CMAKE_CURRENT_BINARY_DIR}/player.cc)
@@ -36,3 +36,6 @@ target_link_libraries(exporter PUBLIC presenting explain scene session scenario 
 if(NOT EMSCRIPTEN)
   target_link_libraries(exporter PUBLIC PkgConfig::CAIRO)
 endif()
+
+raftarium_library(exercise_files COLD exercise_files.cc)
+target_link_libraries(exercise_files PUBLIC exercises PRIVATE exporter files)

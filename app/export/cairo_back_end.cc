@@ -159,4 +159,26 @@ void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, dou
   BackEnd(list, to, fonts, scale, pixels).run();
 }
 
+cairo_status_t append_bytes(void* text, const unsigned char* data, unsigned length) {
+  static_cast<std::string*>(text)->append(reinterpret_cast<const char*>(data), length);
+  return CAIRO_STATUS_SUCCESS;
+}
+
+Status finish(const Canvas& canvas) {
+  cairo_status_t status = cairo_status(canvas.to);
+  cairo_surface_finish(canvas.surface);
+  if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(canvas.surface);
+  if (status == CAIRO_STATUS_SUCCESS) return ok();
+  return Error{Code::kIo,
+               std::string("the picture cannot be drawn: ") + cairo_status_to_string(status)};
+}
+
+Status finish_png(const Canvas& canvas, std::string& bytes) {
+  cairo_surface_flush(canvas.surface);
+  if (cairo_surface_write_to_png_stream(canvas.surface, append_bytes, &bytes) !=
+      CAIRO_STATUS_SUCCESS)
+    return Error{Code::kIo, "the picture cannot be drawn"};
+  return finish(canvas);
+}
+
 }  // namespace exporter

@@ -20,6 +20,15 @@ struct Canvas {
   cairo_t* to;
 };
 
+// A scene unit is a 96th of an inch.
+inline constexpr double kPointsInUnit = 72.0 / 96;
+
+// Lets Cairo write to the std::string that `text` points to.
+cairo_status_t append_bytes(void* text, const unsigned char* data, unsigned length);
+// Both end the drawing. Errors: kIo.
+Status finish(const Canvas& canvas);
+Status finish_png(const Canvas& canvas, std::string& bytes);
+
 // `scale` is the size of a scene unit on the surface. If `pixels` is set, rectangles and straight
 // lines snap to whole pixels, so that they are sharp.
 void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,

@@ -1,4 +1,5 @@
 // WebAssembly has neither Cairo nor ffmpeg.
+#include "app/export/documents.h"
 #include "app/export/film.h"
 #include "app/export/still.h"
 
@@ -8,6 +9,15 @@ Result<std::string> still(session::Session& /*session*/, const Options& /*option
                           const Range& /*range*/) {
   return Error{Code::kUnavailable,
                "only the desktop program can draw this file, from this recording"};
+}
+
+Result<std::string> pdf_of(const std::string& /*title*/, scene::Point /*page*/,
+                           const DrawPages& /*draw*/) {
+  return Error{Code::kUnavailable, "only the desktop program can write a PDF"};
+}
+
+Result<std::vector<std::string>> pngs_of(const DrawPictures& /*draw*/) {
+  return Error{Code::kUnavailable, "only the desktop program can draw the pictures of this file"};
 }
 
 std::uint64_t film_frames(const Options& /*options*/, const Range& /*range*/) { return 0; }

@@ -12,20 +12,6 @@
 namespace exporter {
 namespace {
 
-cairo_status_t append(void* closure, const unsigned char* data, unsigned length) {
-  static_cast<std::string*>(closure)->append(reinterpret_cast<const char*>(data), length);
-  return CAIRO_STATUS_SUCCESS;
-}
-
-Status finish(const Canvas& canvas) {
-  cairo_status_t status = cairo_status(canvas.to);
-  cairo_surface_finish(canvas.surface);
-  if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(canvas.surface);
-  if (status == CAIRO_STATUS_SUCCESS) return ok();
-  return Error{Code::kIo,
-               std::string("the picture cannot be drawn: ") + cairo_status_to_string(status)};
-}
-
 // Describes the picture for screen readers.
 std::string description(session::Session& session, const Options& options) {
   const sim::ClusterView& view = session.view();
@@ -67,16 +53,12 @@ Result<std::string> still(session::Session& session, const Options& options, con
     case Format::kPng: {
       const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, w, h));
       draw(list, canvas.to, *fonts, picture.scale(), true);
-      cairo_surface_flush(canvas.surface);
-      if (cairo_surface_write_to_png_stream(canvas.surface, append, &bytes) != CAIRO_STATUS_SUCCESS)
-        return Error{Code::kIo, "the picture cannot be drawn"};
-      RAFT_TRY(finish(canvas));
+      RAFT_TRY(finish_png(canvas, bytes));
       return bytes;
     }
     case Format::kPdf: {
-      constexpr double kPoints = 72.0 / 96;
-      const Canvas canvas(
-          cairo_pdf_surface_create_for_stream(append, &bytes, w * kPoints, h * kPoints));
+      const Canvas canvas(cairo_pdf_surface_create_for_stream(
+          append_bytes, &bytes, w * kPointsInUnit, h * kPointsInUnit));
       const auto about = [&](cairo_pdf_metadata_t key, const std::string& text) {
         cairo_pdf_surface_set_metadata(canvas.surface, key, scene::printable(text).c_str());
       };
@@ -84,13 +66,13 @@ Result<std::string> still(session::Session& session, const Options& options, con
       if (!recording.author.empty()) about(CAIRO_PDF_METADATA_AUTHOR, recording.author);
       about(CAIRO_PDF_METADATA_SUBJECT, description(session, options));
       about(CAIRO_PDF_METADATA_CREATOR, "Raftarium");
-      draw(list, canvas.to, *fonts, picture.scale() * kPoints, false);
+      draw(list, canvas.to, *fonts, picture.scale() * kPointsInUnit, false);
       cairo_show_page(canvas.to);
       RAFT_TRY(finish(canvas));
       return bytes;
     }
     default: {
-      const Canvas canvas(cairo_svg_surface_create_for_stream(append, &bytes, w, h));
+      const Canvas canvas(cairo_svg_surface_create_for_stream(append_bytes, &bytes, w, h));
       cairo_svg_surface_set_document_unit(canvas.surface, CAIRO_SVG_UNIT_PX);
       draw(list, canvas.to, *fonts, picture.scale(), false);
       RAFT_TRY(finish(canvas));

@@ -1,4 +1,4 @@
-foreach(name class cli core disk explain explore faults files fuzz halts hostile lesson package printed texts view why)
+foreach(name class cli core disk exercises explain explore faults files fuzz halts hostile lesson logs package printed texts view why)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py
             $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios

@@ -8,8 +8,8 @@ from sources import Problem, code_only, files, read
 GROUPS = {
     "support": ("characters", "files", "words"),
     "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
-    "checking": ("readers", "interact", "explore", "fuzz", "core_check"),
-    "teaching": ("lesson", "progress", "puzzle"),
+    "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
+    "teaching": ("lesson", "progress", "puzzle", "exercises"),
     "pictures": ("scene", "explain", "why", "step"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
@@ -21,7 +21,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
-PRESENTING = (*SESSION, "lesson", "scene", "explain", "why", "step", "presenting")
+PRESENTING = (*SESSION, "drawn", "lesson", "scene", "explain", "why", "step", "exercises", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
@@ -44,13 +44,15 @@ SEES = {
     "core_check": SESSION,
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),
+    "drawn": (*CLUSTER, "words", "checks", "scenario"),
     "lesson": SESSION,
     "progress": (*SESSION, "lesson"),
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": (*CLUSTER, "words"),
     "explain": (*SESSION, "scene"),
-    "why": (*SESSION, "scene", "explain"),
+    "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),
+    "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),

@@ -9,7 +9,7 @@ KNOWN_HOSTS = {
     "localhost", "127.0.0.1", "example.com", "example.org", "raft.example.org",
     "192.0.2.1", "192.0.2.2", "192.0.2.5",  # reserved for examples (RFC 5737)
     "www.w3.org", "www.gnu.org", "www.apache.org", "creativecommons.org", "opensource.org", "scripts.sil.org",
-    "openfontlicense.org", "spdx.org",
+    "openfontlicense.org", "spdx.org", "www.imsglobal.org",
     "raft.github.io", "github.com", "doi.org", "web.stanford.edu", "www.usenix.org", "dl.acm.org", "arxiv.org",
     "jepsen.io", "www.sqlite.org", "sqlite.org", "protobuf.dev", "www.debian.org", "packages.debian.org", "deb.debian.org", "www.freedesktop.org",
     "en.wikipedia.org", "keepachangelog.com", "semver.org", "www.mozilla.org", "pdos.csail.mit.edu",

@@ -111,7 +111,7 @@ class Shrinker {
   }
 
   void drop_nodes() {
-    while (best_.config.nodes > 1 && best_.disk_images.empty()) {
+    while (best_.config.nodes > 1 && best_.disk_images.empty() && best_.config.boots.empty()) {
       Candidate smaller = best_;
       --smaller.config.nodes;
       smaller.steps.clear();

@@ -14,12 +14,14 @@ raftarium_library(raftarium_cli COLD
   cmd_core.cc
   cmd_disk.cc
   cmd_examples.cc
+  cmd_exercises.cc
   cmd_explain.cc
   cmd_explore.cc
   cmd_export.cc
   cmd_fuzz.cc
   cmd_interact.cc
   cmd_lesson.cc
+  cmd_logs.cc
   cmd_link.cc
   cmd_picture.cc
   cmd_recover.cc
@@ -37,7 +39,7 @@ raftarium_library(raftarium_cli COLD
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE core_check fuzz explore exporter interact lesson pages progress puzzle step why)
+  PRIVATE core_check drawn exercise_files fuzz explore exporter interact lesson pages progress puzzle step why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)

@@ -104,6 +104,7 @@ Result<Exit> replay_command(const Arguments& arguments) {
     verdict = {Exit::kNoProgress, file + ": the healing failed: " + *why};
   }
   if (!verdict.text.empty()) message(verdict.text);
+  tell_start(*session, file);
   tell_rules(*session, file);
   if (!print_as_json(arguments, *session, verdict.exit, verdict.text)) print_replayed(*session);
   return verdict.exit;

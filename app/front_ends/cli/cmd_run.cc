@@ -17,9 +17,12 @@ Result<Exit> run_command(const Arguments& arguments) {
                 "a run on plain files cannot be recorded: the recording would lack their contents");
   }
 
-  const session::RunOptions options{
-      seed, &report, arguments.value("--disk").value_or(""), arguments.value("--core").value_or(""),
-      [&report](session::Session& session) { return report.follow(session); }};
+  const session::RunOptions options{seed, &report, arguments.value("--disk").value_or(""),
+                                    arguments.value("--core").value_or(""),
+                                    [&](session::Session& session) {
+                                      tell_start(session, file);
+                                      return report.follow(session);
+                                    }};
   const auto onto = arguments.value("--onto");
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (onto && (arguments.has("--seed") || arguments.has("--disk"))) {

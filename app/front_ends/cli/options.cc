@@ -83,6 +83,30 @@ constexpr std::string_view kQuestions =
     "  term n1                where does this value come from? Also vote n1, commit n1, value n1 "
     "x\n";
 
+constexpr std::string_view kLogForms =
+    "the file\n"
+    "  has one log on each line, as terms:  n1: 1 1 4   S2 [1, 1]   1,1,4   (a) 1 1   -\n"
+    "  or a spreadsheet's cells, or a scenario's lines such as  boot n1 log=1,1,4 term=7\n";
+
+constexpr std::array kLogsOptions = {
+    OptionSpec{"--json", "", "print the answers as JSON (docs/logs.md)"},
+    OptionSpec{"--witness", "OUT.scenario", "write a run from empty disks that ends in these logs"},
+    OptionSpec{"--of", "WHAT", "let the witness show \"elect n2\", \"commit 3:2\" or \"lose 3:2\""},
+};
+
+constexpr std::array kExercisesOptions = {
+    OptionSpec{"--count", "N",
+               "the number of problems, up to 2000; four fill a sheet (default 40)"},
+    OptionSpec{"--seed", "N", "the same seed gives the same problems (default 1)"},
+    OptionSpec{"--kind", "K", "occur, elect, entry or node, or several with commas (default: all)"},
+    OptionSpec{"--level", "N", "from 1, with three or four nodes, to 3 (default 2)"},
+    OptionSpec{"--lang", "L", "the problems' language: en (default) or zh"},
+    OptionSpec{"--pdf", "OUT", "write numbered sheets, and the key on pages of its own"},
+    OptionSpec{"--moodle", "OUT.xml", "write questions in Moodle XML"},
+    OptionSpec{"--qti", "OUT.zip", "write a quiz in QTI 1.2, for Canvas"},
+    OptionSpec{"--json", "OUT", "write the problems as JSON (docs/logs.md)"},
+};
+
 constexpr std::array kWhyOptions = {
     OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--json", "", "print the answer as JSON (docs/why.md)"},
@@ -287,6 +311,11 @@ constexpr std::array kCommands = {
                 "ask why something has not happened, or where a value comes from",
                 "raftarium why crash.raftrec \"no leader\" --at tick:30", kWhyOptions, 2, 6,
                 why_command, false, kQuestions},
+    CommandSpec{"logs", "FILE", "say if drawn logs can occur, who can be elected, and what is safe",
+                "raftarium logs figure-7.txt", kLogsOptions, 1, 1, logs_command, false, kLogForms},
+    CommandSpec{"exercises", "", "write problems about drawn logs, each with a proven key",
+                "raftarium exercises --count 40 --seed 7 --pdf sheets.pdf", kExercisesOptions, 0, 0,
+                exercises_command},
     CommandSpec{"branches", "FILE.raftrec", "list the branches of a recording",
                 "raftarium branches crash.raftrec", kBranchesOptions, 1, 1, branches_command},
     CommandSpec{"diff", "FILE.raftrec A B | FILE1.raftrec FILE2.raftrec",

@@ -4,6 +4,7 @@
 
 #include <iostream>
 
+#include "app/checking/drawn/occurrence.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/text.h"
@@ -45,6 +46,11 @@ void tell_rules(const session::Session& session, std::string_view file) {
   if (rules == sim::kModelVersion) return;
   message(std::string(file) + ": played by the rules of model " + std::to_string(rules) +
           "; a new run is played by those of model " + std::to_string(sim::kModelVersion));
+}
+
+void tell_start(const session::Session& session, std::string_view file) {
+  const words::Phrase warning = drawn::warning_about_start(session.cluster().config());
+  if (!warning.empty()) message(std::string(file) + ": " + warning.english());
 }
 
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,

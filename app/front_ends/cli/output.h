@@ -23,6 +23,8 @@ Exit fail(Exit exit, const Error& error);
 Exit fail(Exit exit, std::string_view text);
 // Prints a note if the run uses an older model version than a new run would. `file` names the run.
 void tell_rules(const session::Session& session, std::string_view file);
+// Prints a warning if the run boots from drawn logs that cannot occur.
+void tell_start(const session::Session& session, std::string_view file);
 // Prints the state for --state, or the outcome for --json. Returns false if neither is given.
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
                    std::string_view text);

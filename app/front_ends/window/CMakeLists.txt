@@ -110,7 +110,7 @@ if(CMAKE_UNITY_BUILD)
   set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC explore exporter explain why step host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PUBLIC drawn explore exporter explain why step host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)

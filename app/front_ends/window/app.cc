@@ -254,7 +254,9 @@ void App::draw_panels() {
   wishes.step = state_.step.on;
   wishes.script = wishes.step && run.session() != nullptr;
   wishes.page = wishes.page || wishes.step;
-  wishes.footnote = run.session() != nullptr && session::rules_of(session_) != sim::kModelVersion;
+  wishes.footnote =
+      run.session() != nullptr &&
+      (session::rules_of(session_) != sim::kModelVersion || !state_.impossible_start.empty());
   wishes.faults = state_.faults_open;
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);

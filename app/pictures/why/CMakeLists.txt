@@ -12,4 +12,4 @@ raftarium_library(why COLD
   run_file.cc
   way_on.cc
 )
-target_link_libraries(why PUBLIC explain words session scenario sim)
+target_link_libraries(why PUBLIC drawn explain words session scenario sim)

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "app/checking/drawn/occurrence.h"
 #include "app/pictures/why/elections.h"
 #include "app/pictures/why/entries.h"
 #include "app/pictures/why/origins.h"
@@ -32,6 +33,7 @@ bool keeps_rules(const session::Session& session) {
   const auto commands = session.commands();
   const auto& violations = session.violations();
   return !session::program_of(session) &&
+         drawn::warning_about_start(session.cluster().config()).empty() &&
          std::none_of(commands.begin(), commands.end(),
                       [](const auto& command) { return breaks_rules(command.line); }) &&
          std::all_of(violations.begin(), violations.end(), [](const check::Violation& violation) {

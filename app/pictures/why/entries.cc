@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "app/checking/drawn/fates.h"
 #include "app/pictures/explain/entry_words.h"
 #include "app/pictures/why/copies.h"
 #include "app/pictures/why/elections.h"
@@ -133,6 +134,23 @@ void replaced(const Moment& moment, EntryId entry, EntryId winner, Answer& answe
           ? phrase("a committed entry is never replaced, so entry {1} can never commit",
                    print(entry))
           : phrase("Raft never replaces a committed entry, but this run has broken its rules"));
+}
+
+// True if no log that can still win holds the entry. The rule is about disks, so it needs a moment
+// in which no write is under way.
+bool is_doomed(const Moment& moment, EntryId entry) {
+  const auto& nodes = moment.view.nodes;
+  const auto writes = [](const NodeView& node) { return node.pending_epochs > 0; };
+  const auto has_it = [&](const NodeView& node) { return has_entry(moment, node, entry); };
+  if (!moment.keeps_rules || leader_with(moment, entry) != nullptr ||
+      std::any_of(nodes.begin(), nodes.end(), writes) ||
+      std::none_of(nodes.begin(), nodes.end(), has_it)) {
+    return false;
+  }
+  const auto drawing = drawn::drawing_of(moment.view);
+  if (!drawing) return false;
+  const drawn::Fates fates(*drawing);
+  return fates.assumption().empty() && fates.of({entry.index, entry.term}) == drawn::Fate::kDoomed;
 }
 
 void missing_at_leader(const Moment& moment, const NodeView& leader, EntryId entry,
@@ -285,11 +303,11 @@ Answer not_committed(const Moment& moment, EntryId entry) {
   } else if (!require(answer, phrase("A leader runs."), leader != nullptr && is_up(*leader))) {
     if (leader != nullptr) {
       answer.reason = phrase("the leader {1}", not_running(moment, *leader)->text);
-      return answer;
+    } else {
+      Answer inner = no_leader(moment);
+      answer.reason = phrase("only a leader commits, and there is none: {1}", inner.reason);
+      take_details(answer, std::move(inner));
     }
-    Answer inner = no_leader(moment);
-    answer.reason = phrase("only a leader commits, and there is none: {1}", inner.reason);
-    take_details(answer, std::move(inner));
   } else if (!require(answer, phrase("The leader has the entry."),
                       has_entry(moment, *leader, entry))) {
     missing_at_leader(moment, *leader, entry, answer);
@@ -305,6 +323,13 @@ Answer not_committed(const Moment& moment, EntryId entry) {
     answer.more.push_back(inner.reason);
     if (!inner.nodes.empty()) answer.nodes.clear();
     take_details(answer, std::move(inner));
+  }
+  if (winner.term.value == 0 && is_doomed(moment, entry)) {
+    answer.never = true;
+    answer.more.insert(
+        answer.more.begin(),
+        phrase("entry {1} is in no log that can still win an election, so it can never commit",
+               print(entry)));
   }
   return answer;
 }

@@ -22,6 +22,7 @@ void LogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& fin
   if (is_start(fact.kind)) {
     matcher_.seen(fact, node.disk, true, findings);
     disk_matcher_.seen(fact, node.disk, true, findings);
+    if (fact.kind == FactKind::kStart) booted(fact);
   } else if (fact.kind == FactKind::kDurable) {
     disk_matcher_.seen(fact, node.disk, true, findings);
   } else if (fact.kind == FactKind::kAppend && !fact.entries.empty()) {
@@ -50,6 +51,15 @@ void LogChecks::removed(const sim::Fact& fact, const NodeModel& node, Index firs
                    : phrase("{1}, leader of term {2}, removes {3} of its own log", fact.node,
                             fact.term, what),
                holds_note(fact.node, node.log, first), {fact.node});
+}
+
+// What a node has committed when it boots counts as committed in its current term.
+void LogChecks::booted(const sim::Fact& fact) {
+  for (const raft::EntryPtr& entry : fact.entries) {
+    if (entry->index != fact.commit) continue;
+    Commit& known = commits_[fact.term];
+    if (known.index < entry->index) known = {entry->index, entry->term, source_of(fact)};
+  }
 }
 
 void LogChecks::led(const sim::Fact& fact, const NodeModel& node, Findings& findings) {

@@ -28,6 +28,7 @@ class LogChecks {
   };
 
   void removed(const sim::Fact& fact, const NodeModel& node, Index first, Findings& findings);
+  void booted(const sim::Fact& fact);
   void led(const sim::Fact& fact, const NodeModel& node, Findings& findings);
   void committed(const sim::Fact& fact, const NodeModel& node, Findings& findings);
   static void require(const sim::Fact& now, Term led, const Source& leader, const NodeLog& log,

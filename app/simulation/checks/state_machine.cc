@@ -102,6 +102,8 @@ void Replay::carry_out(const kv::Command& command, Index index) {
 void StateMachineChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
   if (fact.kind == sim::FactKind::kApply) {
     applied(fact, model.node(fact.node), findings);
+  } else if (fact.kind == sim::FactKind::kStart) {
+    booted(fact, findings);
   } else if (fact.kind == sim::FactKind::kRestart) {
     restarted(fact);
   } else if (fact.kind == sim::FactKind::kSnapshot) {
@@ -116,6 +118,33 @@ void StateMachineChecks::remember(const raft::EntryPtr& entry, const Source& sou
   applied_.at(entry->index.value) = {entry, source};
   if (replaying_ && !replay_.lost() && entry->index == raft::next_index(replay_.head())) {
     replay_.apply(*entry);
+  }
+}
+
+// Compares the entry with the first one that any node has applied at its index.
+void StateMachineChecks::match_applied(const sim::Fact& fact, const raft::EntryPtr& entry,
+                                       Findings& findings) {
+  const Applied* first = applied_.find(entry->index.value);
+  if (first == nullptr) {
+    remember(entry, source_of(fact));
+  } else if (first->entry->data == kUnknownContent && entry->data != kUnknownContent &&
+             same_entry(first->entry, entry)) {
+    remember(entry, source_of(fact));  // compare later copies with one whose content is known
+  } else if (!same_entry(first->entry, entry) && !std::exchange(nodes_[fact.node].diverged, true)) {
+    const words::Phrase what = entry_name(entry->index, entry->term);
+    const words::Phrase other = entry_name(first->entry->index, first->entry->term);
+    const NodeId by = first->source.node;
+    findings.add(Property::kStateMachineSafety, fact,
+                 phrase("{1} applies {2} where {3} applied {4}", fact.node, what, by,
+                        other == what ? phrase("another one") : other),
+                 note_of(first->source, phrase("{1} applies {2}", by, other)), {by, fact.node});
+  }
+}
+
+// A node that boots from a drawn log has applied its committed entries before any fact.
+void StateMachineChecks::booted(const sim::Fact& fact, Findings& findings) {
+  for (const raft::EntryPtr& entry : fact.entries) {
+    if (entry->index <= fact.applied) match_applied(fact, entry, findings);
   }
 }
 
@@ -134,22 +163,7 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
           {fact.node});
     }
     last = entry->index;
-    const Applied* first = applied_.find(entry->index.value);
-    if (first == nullptr) {
-      remember(entry, source_of(fact));
-    } else if (first->entry->data == kUnknownContent && entry->data != kUnknownContent &&
-               same_entry(first->entry, entry)) {
-      remember(entry, source_of(fact));  // compare later copies with one whose content is known
-    } else if (!same_entry(first->entry, entry) && !node.diverged) {
-      node.diverged = true;
-      const words::Phrase what = entry_name(entry->index, entry->term);
-      const words::Phrase other = entry_name(first->entry->index, first->entry->term);
-      const NodeId by = first->source.node;
-      findings.add(Property::kStateMachineSafety, fact,
-                   phrase("{1} applies {2} where {3} applied {4}", fact.node, what, by,
-                          other == what ? phrase("another one") : other),
-                   note_of(first->source, phrase("{1} applies {2}", by, other)), {by, fact.node});
-    }
+    match_applied(fact, entry, findings);
     if (!replaying_ || entry->data.empty()) continue;
     const auto command = kv::decode(entry->data);
     if (!command || command->op == kv::Op::kCompact) continue;

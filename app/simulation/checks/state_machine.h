@@ -86,6 +86,8 @@ class StateMachineChecks {
   };
 
   void applied(const sim::Fact& fact, const NodeModel& node, Findings& findings);
+  void match_applied(const sim::Fact& fact, const raft::EntryPtr& entry, Findings& findings);
+  void booted(const sim::Fact& fact, Findings& findings);
   void restarted(const sim::Fact& fact);
   void remember(const raft::EntryPtr& entry, const Source& source);
   void compare(const sim::NodeView& view, Node& node, const Model& model,

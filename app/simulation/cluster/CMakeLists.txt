@@ -1,5 +1,6 @@
 raftarium_library(sim
   PRECOMPILED app/simulation/cluster/cluster_state.h
+  boot.cc
   cluster.cc
   cluster_clients.cc
   cluster_commands.cc

@@ -33,6 +33,11 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
     return Error{Code::kInvalidArgument,
                  "a cluster has 1 to 9 nodes, not " + std::to_string(config.nodes)};
   }
+  for (const Boot& boot : config.boots) RAFT_TRY(check_boot(boot, config.nodes));
+  if (!config.boots.empty() && !(databases.empty() && config.disk_directory.empty())) {
+    return Error{Code::kInvalidArgument,
+                 "boot lines draw new databases, so they go with neither disk-images nor --disk"};
+  }
   config.options.resize(kMaxNodes);
   auto state = std::make_unique<State>();
   state->config = std::move(config);
@@ -46,6 +51,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
     if (i <= databases.size() && !databases[i - 1].empty()) {
       slot.disk.put_file(storage::NodeStore::kFileName, databases[i - 1]);
     }
+    if (!state->config.boots.empty()) RAFT_TRY(state->write_drawn_database(slot));
   }
   for (auto& slot : state->nodes) {
     if (const Status booted = state->boot(*slot); !booted) {

@@ -25,6 +25,26 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   return store;
 }
 
+Status Cluster::State::write_drawn_database(NodeSlot& slot) const {
+  const Boot boot = boot_of(config.boots, slot.id);
+  kv::LogWrite write{raft::HardState{boot.term.value_or(raft::Term{}),
+                                     vote_at_boot(config.boots, slot.id), boot.commit},
+                     {},
+                     {}};
+  for (const raft::Term term : boot.log) {
+    const raft::Index index{write.entries.size() + 1};
+    DrawnPut put = drawn_put(index, term);
+    const kv::Command command{kv::Op::kPut, std::move(put.key), std::move(put.value)};
+    write.entries.push_back(std::make_shared<const raft::Entry>(
+        raft::Entry{term, index, raft::EntryType::kNormal, kv::encode(command)}));
+  }
+  RAFT_TRY_ASSIGN(const auto store,
+                  storage::NodeStore::create(slot.disk, boot_configuration(), {}));
+  RAFT_TRY(store->write_log(write));
+  slot.disk.complete_all();
+  return ok();
+}
+
 void Cluster::State::learn_sequences(const kv::Server& server) {
   const auto learn = [this](std::uint64_t client, std::uint64_t sequence) {
     std::uint64_t& known = stored_sequences[client];

@@ -130,8 +130,10 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.events_of_start.clear();
   const std::uint64_t epochs_before = slot.disk.pending_epochs();
   const auto failed = [&](const Error& error) -> Status {
-    if (fresh) return error;
+    // A drawn log may be one that the core refuses. The run then shows that.
+    if (fresh && (config.boots.empty() || error.code != Code::kCorruption)) return error;
     halt(slot, error.message);
+    if (!config.boots.empty()) look_at_disk(slot);
     return ok();
   };
   auto store = open_store(slot);

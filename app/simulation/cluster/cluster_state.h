@@ -363,6 +363,8 @@ struct Cluster::State : ClusterData {
   }
   // Inserts a new node with an empty disk. REQUIRES: !has_node(id).
   NodeSlot& add_node(NodeId id);
+  // Gives the node's empty disk the state of its `boot` line.
+  Status write_drawn_database(NodeSlot& slot) const;
   // Starts the node for the first time. Its initial writes are durable without any delay.
   Status boot(NodeSlot& node);
   raft::ConfState boot_configuration() const;

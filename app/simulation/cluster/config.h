@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/simulation/cluster/boot.h"
 #include "app/simulation/cluster/time.h"
 #include "raft/config.h"
 #include "raft/result.h"
@@ -69,6 +70,8 @@ struct ClusterConfig {
   std::string disk_directory;
   // The user's own consensus core, which all nodes run. Null selects the built-in core.
   std::shared_ptr<own::Program> program;
+  // The `boot` lines, by node. If there are any, all nodes boot from the drawing.
+  std::vector<Boot> boots;
   bool operator==(const ClusterConfig&) const = default;
 };
 

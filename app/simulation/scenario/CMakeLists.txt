@@ -13,6 +13,7 @@ raftarium_library(scenario
   print.cc
   script.cc
   statement.cc
+  syntax_boot.cc
   syntax_conditions.cc
   syntax_network.cc
   syntax_nodes.cc

@@ -260,6 +260,9 @@ constexpr std::array kCommandTable = {
                syntax_of<read_rules, print_rules>()},
     CommandRow{{"disk-images", "disk-images DIR", "header: the nodes boot from databases"},
                syntax_of<read_disk_images, print_disk_images>()},
+    CommandRow{{"boot", "boot nX log=T,T,… [term=T] [vote=nY] [commit=N]",
+                "header: a node boots from a drawn log"},
+               syntax_of<read_boot, print_boot>()},
     CommandRow{{"set", "set [nX] KEY VALUE", "an option, for all or one node"},
                syntax_of<read_set, print_set>()},
     CommandRow{

@@ -1,9 +1,11 @@
 // Parses a whole file. The header lines become the configuration, and the rest become statements.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/parser.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
@@ -75,6 +77,10 @@ class ScriptParser {
       script_.disk_images_place = statement.place;
       return header_line(statement.place, "disk-images");
     }
+    if (const auto* boot = std::get_if<sim::Boot>(&statement.what)) {
+      boots_.emplace(boot->node, std::pair(*boot, statement.place));
+      return header_line(statement.place, "boot " + raft::node_name(boot->node));
+    }
     const auto* command = std::get_if<sim::Command>(&statement.what);
     const auto* set = std::get_if<sim::SetOption>(command);
     if (set && !header_closed_) {
@@ -106,10 +112,30 @@ class ScriptParser {
   Status close_header() {
     if (header_closed_) return ok();
     header_closed_ = true;
+    RAFT_TRY(take_boots());
     for (const HeaderSet& set : header_sets_) {
       RAFT_TRY(check_option(script_.config, set.option, set.place));
     }
     options_later_ = script_.config;
+    return ok();
+  }
+
+  // Without a `nodes` line, boot lines for n1, n2, n3 and so on give the size of the cluster.
+  Status take_boots() {
+    if (boots_.empty()) return ok();
+    constexpr std::size_t kLeastCounted = 3;
+    const std::uint64_t last = boots_.rbegin()->first.value;
+    if (!script_.nodes_given) {
+      const bool counts = last == boots_.size() && last >= kLeastCounted;
+      script_.config.nodes = counts ? last : std::max(script_.config.nodes, last);
+    }
+    for (const auto& [node, line] : boots_) {
+      const auto& [boot, place] = line;
+      if (script_.disk_images) return error_at(place, "boot does not go with disk-images");
+      if (const Status fits = sim::check_boot(boot, script_.config.nodes); !fits)
+        return error_at(place, fits.error().message);
+      script_.config.boots.push_back(boot);
+    }
     return ok();
   }
 
@@ -125,6 +151,7 @@ class ScriptParser {
   std::string file_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
+  std::map<raft::NodeId, std::pair<sim::Boot, Place>> boots_;
   sim::ClusterConfig options_later_;  // the options after all `set` commands read so far
   std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
   bool header_closed_ = false;

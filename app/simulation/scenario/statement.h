@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "app/simulation/checks/violation.h"
+#include "app/simulation/cluster/boot.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/scenario/predicate.h"
 
@@ -41,7 +42,7 @@ struct DiskImages         { std::string folder; };  // relative to the scenario'
 
 using AnyStatement = std::variant<sim::Command, Tick, Step, Never, Until, Expect,
                                   ExpectNoViolations, ExpectLinearizable, ExpectViolation, Bookmark,
-                                  Say, Seed, Nodes, Rules, DiskImages>;
+                                  Say, Seed, Nodes, Rules, DiskImages, sim::Boot>;
 
 struct Statement {
   // A struct instead of an alias, to save compile time (see sim::Command).

@@ -16,6 +16,10 @@ inline std::string ratio_text(const sim::Ratio& ratio) {
   return std::to_string(ratio.numerator) + "/" + std::to_string(ratio.denominator);
 }
 
+// syntax_boot.cc
+sim::Boot read_boot(Cursor& c);
+std::string print_boot(const sim::Boot& boot);
+
 // syntax_requests.cc
 sim::Request read_request(Cursor& c, sim::Operation operation);
 std::string print_request(const sim::Request& request);

@@ -107,6 +107,7 @@ struct Executor {
   Status operator()(const scenario::Nodes&) const { return not_in_header("nodes"); }
   Status operator()(const scenario::Rules&) const { return not_in_header("rules"); }
   Status operator()(const scenario::DiskImages&) const { return not_in_header("disk-images"); }
+  Status operator()(const sim::Boot&) const { return not_in_header("boot"); }
 
  private:
   static Error failure(std::string message) { return {Code::kUnavailable, std::move(message)}; }

@@ -109,6 +109,18 @@ class Reader {
     return message;
   }
 
+  Status read_boot(const std::string& line) {
+    sim::ClusterConfig& config = out_.recording.config;
+    const auto statement = scenario::parse_statement(line, "boot");
+    const auto* const boot = statement ? std::get_if<sim::Boot>(&statement->what) : nullptr;
+    if (boot == nullptr || !sim::check_boot(*boot, config.nodes) ||
+        (!config.boots.empty() && boot->node <= config.boots.back().node)) {
+      return bad_record("a boot line that does not fit the cluster");
+    }
+    config.boots.push_back(*boot);
+    return ok();
+  }
+
   Status read_header() {
     if (record_.type != RecordType::kHeader) return bad_record("the header is missing");
     RAFT_TRY_ASSIGN(const recording::Header header, parse<recording::Header>());
@@ -129,6 +141,10 @@ class Reader {
     out.config.nodes = header.nodes();
     out.config.options.assign(sim::kMaxNodes, sim::NodeOptions{});
     for (const recording::Option& option : header.options()) {
+      if (option.key() == kBootOption) {
+        RAFT_TRY(read_boot(option.value()));
+        continue;
+      }
       const Status status = sim::set_option(out.config, {option.node()}, option.key(),
                                             option.value(), sim::kMaxNodes);
       if (!status) return bad_record(status.error().message);

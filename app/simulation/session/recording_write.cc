@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/scenario/statement.h"
 #include "app/simulation/session/answers.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/records.h"
@@ -63,6 +65,9 @@ recording::Header make_header(const Recording& recording) {
       if (values[i].value != usual[i].value) add(node, values[i]);
     }
   }
+  for (const sim::Boot& boot : recording.config.boots)
+    add(boot.node.value,
+        {std::string(kBootOption), scenario::print(scenario::Statement{boot, {}})});
   return header;
 }
 

@@ -93,6 +93,7 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
   head += line_of(scenario::Nodes{recording.config.nodes});
   head += line_of(scenario::Rules{std::max(recording.config.rules, raft::kOldestRules)});
   if (!recording.disk_images.empty()) head += line_of(scenario::DiskImages{images_folder});
+  for (const sim::Boot& boot : recording.config.boots) head += line_of(boot);
   head += settings(recording.config);
 
   RAFT_TRY_ASSIGN(Session booted, Session::start(recording.config, recording.disk_images));

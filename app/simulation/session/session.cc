@@ -23,7 +23,8 @@ const check::Violation* linearizability_violation(const std::vector<check::Viola
 // ---------------------------------------------------------------- the state
 
 Session::State::State(DiskImages images, sim::Cluster booted) {
-  if (!images.empty() || !booted.config().disk_directory.empty()) {
+  if (!images.empty() || !booted.config().disk_directory.empty() ||
+      !booted.config().boots.empty()) {
     held_at_boot = earlier_writes(booted.view());
   }
   log.edit().config = booted.config();

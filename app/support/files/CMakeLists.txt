@@ -4,7 +4,8 @@ raftarium_library(files
   new_file.cc
   program_files.cc
   text_file.cc
-  whole_file.cc)
+  whole_file.cc
+  zip.cc)
 include(GNUInstallDirs)
 target_compile_definitions(files PRIVATE RAFTARIUM_SHARE="${CMAKE_INSTALL_FULL_DATADIR}/raftarium")
 target_link_libraries(files PUBLIC raft PRIVATE characters os ZLIB::ZLIB)

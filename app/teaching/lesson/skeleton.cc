@@ -70,6 +70,7 @@ class SkeletonWriter {
         std::holds_alternative<scenario::Nodes>(statement.what) ||
         std::holds_alternative<scenario::Rules>(statement.what) ||
         std::holds_alternative<scenario::DiskImages>(statement.what) ||
+        std::holds_alternative<sim::Boot>(statement.what) ||
         (command && in_header_ &&
          std::holds_alternative<sim::SetOption>(std::get<sim::Command>(statement.what)));
     if (header) {

@@ -40,6 +40,17 @@ void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const
     s.list().text_within(end, box.y + 20, note, box.right() - end, {.size = 13, .color = t.ink3});
 }
 
+// Warns at the bottom if the run boots from logs that cannot occur. A lesson may ask just that.
+void draw_impossible_start(PanelContext& c, Surface& s, float pad) {
+  if (c.run.session() == nullptr || c.state.impossible_start.empty() || c.run.covers().any())
+    return;
+  const std::string words = c.state.impossible_start.text();
+  const bool shared = session::rules_of(*c.run.session()) != sim::kModelVersion;
+  const scene::Box box{pad, s.h() - 20, (s.w() - 2 * pad) / (shared ? 2.0F : 1.0F), 19};
+  s.list().text_within(box.x, s.h() - 6, words, box.w, {.size = 13, .color = s.t().danger});
+  s.tip("start", s.touch("start", box, true, false), {words});
+}
+
 // Shows a note at the bottom if the run uses an older version of the simulation's rules.
 void draw_rules(PanelContext& c, Surface& s, float pad) {
   if (c.run.session() == nullptr) return;
@@ -239,6 +250,7 @@ void draw_time(PanelContext& c) {
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
   }
   draw_kept(c, s);
+  draw_impossible_start(c, s, pad);
   draw_rules(c, s, pad);
   if (tape.hovered || tape.focused) s.tip("tape", tape, tape_tip(c, scale, s.mouse().x));
 }

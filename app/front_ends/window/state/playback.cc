@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include <limits>
+#include "app/checking/drawn/occurrence.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
@@ -21,7 +22,9 @@ std::function<bool()> frame_share() {
 }
 
 Playback::Playback(session::Session& session, UiState& state)
-    : session_(session), state_(state), own_run_(session) {}
+    : session_(session), state_(state), own_run_(session) {
+  state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
+}
 
 void Playback::begin() {
   ++runs_;
@@ -30,6 +33,7 @@ void Playback::begin() {
   readings_ = {};
   stand();
   state_.stepped.reset();
+  state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
   flow_ = {};
 }
 

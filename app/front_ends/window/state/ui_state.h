@@ -21,6 +21,7 @@
 #include "app/pictures/scene/theme.h"
 #include "app/pictures/step/source.h"
 #include "app/pictures/step/stop_kinds.h"
+#include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"
 #include "raft/result.h"
 
@@ -226,6 +227,7 @@ struct UiState {
   float pane_width = 0, logs_height = 0;  // set by dragging; in 1/16 em; 0: the default
   std::optional<std::size_t> tour;        // the step of the tour that is shown
   bool slowed = false;                    // the simulation is slower than the chosen speed
+  words::Phrase impossible_start;  // why the run's `boot` lines cannot occur; empty if they can
   bool faults_open = false;
   std::string disk_table;      // the table that the disk page shows; empty: the log and the keys
   bool mistakes_open = false;  // the faults page shows its list of deliberate Raft bugs

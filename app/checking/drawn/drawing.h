@@ -1,0 +1,75 @@
+// A drawing of logs, as on a blackboard: the terms of each node's entries. All nodes are voters.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/support/words/phrase.h"
+#include "raft/types.h"
+
+namespace sim {
+struct ClusterConfig;
+struct ClusterView;
+}  // namespace sim
+
+namespace drawn {
+
+using Log = std::vector<raft::Term>;
+
+struct Node {
+  Log log;
+  raft::Term term;
+  std::optional<raft::NodeId> vote{};  // nullopt: not drawn
+  raft::Index commit{};                // 0: not drawn
+  bool operator==(const Node&) const = default;
+};
+// A node's place in it is its id minus 1.
+using Drawing = std::vector<Node>;
+using Places = std::vector<std::size_t>;
+
+constexpr raft::NodeId id_of(std::size_t place) { return {place + 1}; }
+inline std::size_t majority(const Drawing& drawing) { return drawing.size() / 2 + 1; }
+raft::Term highest_term(const Drawing& drawing);
+// Returns "n1", "n1 and n2" or "n1, n2 and n3". REQUIRES: there is at least one.
+words::Phrase listed(const Places& places);
+
+struct Entry {
+  raft::Index index;
+  raft::Term term;
+  auto operator<=>(const Entry&) const = default;
+};
+std::string print(Entry entry);  // "3:2", as in predicates
+// REQUIRES: 1 <= index <= log.size().
+inline Entry entry_at(const Log& log, std::size_t index) { return {{index}, log[index - 1]}; }
+bool holds(const Log& log, Entry entry);
+// All different entries, by index and then by term.
+std::vector<Entry> entries_of(const Drawing& drawing);
+
+// Orders logs as voters do (§5.4.1): by last term, then by length.
+struct Rank {
+  raft::Term term;
+  std::size_t length = 0;
+  auto operator<=>(const Rank&) const = default;
+};
+// The rank of the first `length` entries.
+inline Rank rank_of(const Log& log, std::size_t length) {
+  return {length == 0 ? raft::Term{} : log[length - 1], length};
+}
+inline Rank rank_of(const Log& log) { return rank_of(log, log.size()); }
+// The number of entries with which both logs begin.
+std::size_t common_length(const Log& a, const Log& b);
+
+// Puts each node in the highest term of any log.
+Drawing with_logs(const std::vector<Log>& logs);
+// The state that the `boot` lines describe.
+Drawing drawing_of(const sim::ClusterConfig& config);
+// The logs of a running cluster, with the entries that snapshots have replaced. Returns nullopt if
+// a log is unknown or damaged, or the members are not simply all nodes.
+std::optional<Drawing> drawing_of(const sim::ClusterView& view);
+// Returns the header lines `nodes` and `boot`.
+std::string boot_lines(const Drawing& drawing);
+
+}  // namespace drawn

@@ -1,0 +1,190 @@
+#include "app/checking/drawn/witness.h"
+
+#include <algorithm>
+
+#include "app/checking/drawn/fates.h"
+#include "app/checking/drawn/futures.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/scenario/statement.h"
+#include "raft/node_name.h"
+
+namespace drawn {
+namespace {
+
+using words::phrase;
+
+std::string name_of(std::size_t place) { return raft::node_name(id_of(place)); }
+
+std::string log_is(std::size_t place, const Log& log, std::size_t length) {
+  std::string text = "log " + name_of(place) + (length == 0 ? " = empty" : " =");
+  for (std::size_t index = 1; index <= length; ++index) text += " " + print(entry_at(log, index));
+  return text;
+}
+
+// Between the steps of a witness all links are cut, and no timer fires.
+class WitnessWriter {
+ public:
+  WitnessWriter(const std::string& header, Drawing start)
+      : text_(header), state_(std::move(start)) {
+    text_ +=
+        "set election-tick 100000   # only campaign starts an election\n"
+        "set max-size-per-msg 0     # entries travel one at a time\n"
+        "set max-inflight 1\n"
+        "network perfect\n";
+    cut_all();
+  }
+
+  void line(const std::string& command) { text_ += command + "\n"; }
+  void say(const words::Phrase& caption) {
+    line("\n" + scenario::print(scenario::Statement{scenario::Say{caption.text()}, {}}));
+  }
+  const Drawing& state() const { return state_; }
+  std::string finish() { return std::move(text_); }
+
+  // The node campaigns alone until it is in `term`.
+  void raise(std::size_t place, raft::Term term) {
+    if (state_[place].term >= term) return;
+    for (; state_[place].term < term; ++state_[place].term.value)
+      line("campaign " + name_of(place));
+    // A single node would win as soon as its vote is on the disk.
+    if (state_.size() > 1) line("tick 1");
+  }
+
+  void ask(std::size_t candidate, raft::Term term, const Places& others) {
+    raise(candidate, {term.value - 1});
+    std::string links = "links only";
+    for (const std::size_t other : others) links += " " + name_of(candidate) + "-" + name_of(other);
+    if (!others.empty()) line(links);
+    line("campaign " + name_of(candidate));
+    for (const std::size_t other : others)
+      line("until term " + name_of(other) + " = " + std::to_string(term.value) + kPatience);
+  }
+
+  void elect(const Reign& reign) {
+    const std::string leader = name_of(reign.leader);
+    say(reign.voters.empty() ? phrase("{1} wins term {2} alone", id_of(reign.leader), reign.term)
+                             : phrase("{1} wins term {2} with the votes of {3}",
+                                      id_of(reign.leader), reign.term, listed(reign.voters)));
+    ask(reign.leader, reign.term, reign.voters);
+    // The votes still arrive, but the voters get no entries.
+    for (const std::size_t voter : reign.voters) line("cut " + leader + "->" + name_of(voter));
+    if (reign.appends == 0) line("set " + leader + " sync-latency 10000");
+    line("until leader " + leader + kPatience);
+  }
+
+  void reign(const Reign& reign) {
+    const std::string leader = name_of(reign.leader);
+    elect(reign);
+    cut_all();
+    play(reign, state_);
+    const Log& log = state_[reign.leader].log;
+    // Its first entry is the empty one of a new leader.
+    for (std::size_t index = log.size() - reign.appends + 2; index <= log.size(); ++index) {
+      const sim::DrawnPut put = sim::drawn_put({index}, reign.term);
+      line("put " + put.key + " " + put.value + " via " + leader);
+    }
+    if (reign.appends > 0) wait_for_disk(reign.leader);
+    for (const Copy& copy : reign.copies) {
+      say(phrase("{1} gets the log of {2} up to index {3}", id_of(copy.follower),
+                 id_of(reign.leader), copy.length));
+      line("links only " + leader + "-" + name_of(copy.follower));
+      line("until " + log_is(copy.follower, log, copy.length) + kPatience);
+      cut_all();
+      wait_for_disk(copy.follower);
+    }
+    say(reign.appends == 0
+            ? phrase("{1} crashes before its empty entry is on the disk", id_of(reign.leader))
+            : phrase("{1} crashes and restarts", id_of(reign.leader)));
+    line("crash " + leader);
+    if (reign.appends == 0) line("set " + leader + " sync-latency 0.1");
+    line("restart " + leader);
+    line("tick 1");
+  }
+
+  // Plays the reigns, and lets the last leader bring all nodes up to date.
+  void settle(const Reigns& reigns) {
+    std::for_each(reigns.begin(), reigns.end() - 1, [this](const Reign& one) { reign(one); });
+    elect(reigns.back());
+    say(phrase("all nodes get the log of {1}", id_of(reigns.back().leader)));
+    line("heal");
+    const std::size_t last = state_[reigns.back().leader].log.size() + 1;
+    line("until committed " + print({{last}, reigns.back().term}) + " and converged" + kPatience);
+  }
+
+ private:
+  static constexpr const char* kPatience = " within 2000";
+
+  void cut_all() {
+    if (state_.size() == 1) return;
+    std::string groups = "partition";
+    for (std::size_t place = 0; place < state_.size(); ++place)
+      groups += " {" + name_of(place) + "}";
+    line(groups);
+  }
+
+  void wait_for_disk(std::size_t place) {
+    line("until durable " + name_of(place) + " = " + std::to_string(state_[place].log.size()) +
+         kPatience);
+  }
+
+  std::string text_;
+  Drawing state_;
+};
+
+}  // namespace
+
+std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
+  WitnessWriter out("nodes " + std::to_string(drawing.size()) + "\n", Drawing(drawing.size()));
+  for (const Reign& reign : reigns) out.reign(reign);
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    const raft::Term term = drawing[place].term;
+    if (out.state()[place].term == term) continue;
+    if (drawing.size() == 1) {
+      out.reign({term, place});
+    } else {
+      out.say(phrase("{1} reaches term {2} as a candidate", id_of(place), term));
+      out.raise(place, term);
+    }
+  }
+  out.say(phrase("these are the drawn logs"));
+  for (std::size_t place = 0; place < drawing.size(); ++place)
+    out.line("expect term " + name_of(place) + " = " + std::to_string(drawing[place].term.value));
+  for (std::size_t place = 0; place < drawing.size(); ++place)
+    out.line("expect " + log_is(place, drawing[place].log, drawing[place].log.size()));
+  return out.finish();
+}
+
+std::string election_witness(const Drawing& drawing, std::size_t candidate) {
+  WitnessWriter out(boot_lines(drawing), drawing);
+  Places others;
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    if (place != candidate) others.push_back(place);
+  }
+  out.say(ballot_words(drawing, candidate));
+  out.ask(candidate, {highest_term(drawing).value + 1}, others);
+  const std::string leads = "leader " + name_of(candidate);
+  const Ballot ballot = ballot_of(drawing, candidate);
+  out.line(ballot.wins ? "until " + leads : "never " + leads + " for 2");
+  for (const std::size_t place : ballot.refusers)
+    out.line("expect vote " + name_of(place) + " = none");
+  out.line(ballot.wins ? "expect " + leads : "expect not " + leads);
+  return out.finish();
+}
+
+std::optional<std::string> entry_witness(const Drawing& drawing, Entry entry, bool commits) {
+  const Fates fates(drawing);
+  const Places winners = fates.contenders(entry, commits);
+  if (winners.empty()) return std::nullopt;
+  // If the entry's fate is certain, show the leader that comes nearest to changing it.
+  Places now = winners;
+  std::erase_if(now, [&](std::size_t place) { return !ballot_of(drawing, place).wins; });
+  const bool weakest = fates.of(entry) == Fate::kSafe && !now.empty();
+  WitnessWriter out(boot_lines(drawing), drawing);
+  out.settle(way_to_win(drawing, weakest ? now.back() : winners.front()));
+  out.say(commits ? phrase("entry {1} is committed", print(entry))
+                  : phrase("entry {1} is gone from all logs", print(entry)));
+  out.line(commits ? "expect committed " + print(entry) : "expect disks " + print(entry) + " = 0");
+  return out.finish();
+}
+
+}  // namespace drawn

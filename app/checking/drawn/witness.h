@@ -1,0 +1,19 @@
+// Scenarios that prove the answers on the real cluster. Each ends with `expect` lines for its
+// claim.
+#pragma once
+
+#include "app/checking/drawn/reign.h"
+
+namespace drawn {
+
+// Leads from empty disks to the drawing. `reigns` are those of can_occur().
+std::string past_witness(const Drawing& drawing, const Reigns& reigns);
+
+// The rest boot from the drawing. REQUIRES: can_occur() does not say no.
+
+// The node asks for votes, and wins or is refused.
+std::string election_witness(const Drawing& drawing, std::size_t candidate);
+// A run that commits the entry, or one that loses it. Returns nullopt if its fate allows none.
+std::optional<std::string> entry_witness(const Drawing& drawing, Entry entry, bool commits);
+
+}  // namespace drawn

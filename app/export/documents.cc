@@ -1,0 +1,42 @@
+#include "app/export/documents.h"
+
+#include <cairo-pdf.h>
+
+#include "app/export/cairo_back_end.h"
+
+namespace exporter {
+
+Result<std::string> pdf_of(const std::string& title, scene::Point page, const DrawPages& draw) {
+  RAFT_TRY_ASSIGN(const std::unique_ptr<FontSet> fonts, FontSet::load());
+  std::string bytes;
+  const Canvas canvas(cairo_pdf_surface_create_for_stream(
+      append_bytes, &bytes, page.x * kPointsInUnit, page.y * kPointsInUnit));
+  cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_TITLE,
+                                 scene::printable(title).c_str());
+  cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_CREATOR, "Raftarium");
+  draw(*fonts, [&](const scene::DisplayList& list) {
+    exporter::draw(list, canvas.to, *fonts, kPointsInUnit, false);
+    cairo_show_page(canvas.to);
+  });
+  RAFT_TRY(finish(canvas));
+  return bytes;
+}
+
+Result<std::vector<std::string>> pngs_of(const DrawPictures& draw) {
+  constexpr float kScale = 2;
+  RAFT_TRY_ASSIGN(const std::unique_ptr<FontSet> fonts, FontSet::load());
+  std::vector<std::string> files;
+  Status drawn = ok();
+  draw(*fonts, [&](const scene::DisplayList& list, scene::Point size) {
+    const Canvas canvas(cairo_image_surface_create(
+        CAIRO_FORMAT_RGB24, static_cast<int>(size.x * kScale), static_cast<int>(size.y * kScale)));
+    cairo_set_source_rgb(canvas.to, 1, 1, 1);
+    cairo_paint(canvas.to);
+    exporter::draw(list, canvas.to, *fonts, kScale, true);
+    if (drawn) drawn = finish_png(canvas, files.emplace_back());
+  });
+  RAFT_TRY(drawn);
+  return files;
+}
+
+}  // namespace exporter

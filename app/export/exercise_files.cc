@@ -1,0 +1,247 @@
+#include "app/export/exercise_files.h"
+
+#include "app/checking/drawn/fates.h"
+#include "app/export/documents.h"
+#include "app/export/markup.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/support/characters/json_writer.h"
+#include "app/support/files/zip.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/exercises/sheets.h"
+
+namespace exporter {
+namespace {
+
+using exercises::Problem;
+
+constexpr const char* kXmlHead = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+
+std::string kind_of(const Problem& problem) {
+  return std::string(exercises::kKindNames[static_cast<std::size_t>(problem.kind)]);
+}
+
+std::string feedback_of(const Problem& problem, std::size_t option) {
+  return option == problem.right ? words::tr("Right. {1}", problem.why.text())
+                                 : words::tr("No. {1} {2}", problem.options[option].feedback.text(),
+                                             problem.why.text());
+}
+
+// --- What both platforms share
+
+struct LogPictures {
+  std::vector<std::string> files;
+  std::vector<int> widths;
+};
+
+Result<LogPictures> pictures_of(const ExerciseSet& set) {
+  constexpr float kRim = 6;
+  LogPictures pictures;
+  const auto draw = [&](const scene::TextMeasure& measure, const TakePicture& take) {
+    for (const Problem& problem : set.problems) {
+      scene::DisplayList list(measure);
+      const scene::Point size = exercises::draw_logs(list, {kRim, kRim}, problem);
+      take(list, {size.x + 2 * kRim, size.y + 2 * kRim});
+      pictures.widths.push_back(static_cast<int>(size.x + 2 * kRim));
+    }
+  };
+  RAFT_TRY_ASSIGN(pictures.files, pngs_of(draw));
+  return pictures;
+}
+
+std::string paragraph_html(const std::string& text) { return element("p", "", escaped(text)); }
+
+std::string question_html(const Problem& problem, const std::string& picture, int width) {
+  return paragraph_html(problem.question.text()) + "<p><img" + attribute("src", picture) +
+         attribute("width", std::to_string(width)) +
+         attribute("alt", exercises::logs_in_words(problem).text()) + "></p>" +
+         paragraph_html(exercises::legend().text());
+}
+
+// An element on a line of its own. `xml` is not escaped.
+std::string tag(std::string_view name, const std::string& xml, const std::string& attributes = "") {
+  return element(name, attributes, xml) + "\n";
+}
+
+// --- Moodle XML
+
+std::string moodle_text(std::string_view name, const std::string& html,
+                        const std::string& more = "", const std::string& attributes = "") {
+  return tag(name, element("text", "", escaped(html)) + more,
+             attributes + attribute("format", "html"));
+}
+
+std::string moodle_question(const Problem& problem, std::size_t place,
+                            const LogPictures& pictures) {
+  const std::string file = element("file", R"( name="logs.png" path="/" encoding="base64")",
+                                   own::base64(pictures.files[place]));
+  std::string xml =
+      tag("name", element("text", "", kind_of(problem) + " " + exercises::number_of(place)));
+  xml +=
+      moodle_text("questiontext",
+                  question_html(problem, "@@PLUGINFILE@@/logs.png", pictures.widths[place]), file);
+  xml += tag("defaultgrade", "1") + tag("single", "true") + tag("shuffleanswers", "0") +
+         tag("answernumbering", "ABCD");
+  for (std::size_t i = 0; i < problem.options.size(); ++i) {
+    xml += moodle_text("answer", paragraph_html(problem.options[i].text.text()),
+                       moodle_text("feedback", paragraph_html(feedback_of(problem, i))),
+                       attribute("fraction", i == problem.right ? "100" : "0"));
+  }
+  return tag("question", xml, attribute("type", "multichoice"));
+}
+
+// --- QTI 1.2
+
+std::string qti_material(const std::string& html) {
+  return tag("material", element("mattext", attribute("texttype", "text/html"), escaped(html)));
+}
+
+std::string qti_field(const std::string& label, const std::string& entry) {
+  return tag("qtimetadatafield",
+             element("fieldlabel", "", label) + element("fieldentry", "", entry));
+}
+
+std::string qti_picture(const std::string& set, std::size_t place) {
+  return "pictures/" + set + "_" + std::to_string(place + 1) + ".png";
+}
+
+std::string qti_item(const Problem& problem, const std::string& id, const std::string& title,
+                     const std::string& question) {
+  const auto option_id = [&](std::size_t i) { return id + "_" + exercises::letter(i); };
+  const auto chosen = [&](std::size_t i) {
+    return tag("conditionvar",
+               element("varequal", attribute("respident", "response1"), option_id(i)));
+  };
+  std::string labels, conditions, feedback;
+  for (std::size_t i = 0; i < problem.options.size(); ++i) {
+    const std::string note = option_id(i) + "_fb";
+    labels += tag("response_label", qti_material(paragraph_html(problem.options[i].text.text())),
+                  attribute("ident", option_id(i)));
+    conditions +=
+        tag("respcondition",
+            chosen(i) + tag("displayfeedback", "",
+                            attribute("feedbacktype", "Response") + attribute("linkrefid", note)),
+            attribute("continue", "Yes"));
+    feedback +=
+        tag("itemfeedback", tag("flow_mat", qti_material(paragraph_html(feedback_of(problem, i)))),
+            attribute("ident", note));
+  }
+  conditions +=
+      tag("respcondition",
+          chosen(problem.right) + tag("setvar", "100", R"( action="Set" varname="SCORE")"),
+          attribute("continue", "No"));
+  const std::string about =
+      qti_field("question_type", "multiple_choice_question") + qti_field("points_possible", "1");
+  const std::string choice = tag("response_lid", tag("render_choice", labels),
+                                 R"( ident="response1" rcardinality="Single")");
+  const std::string score =
+      tag("decvar", "", R"( maxvalue="100" minvalue="0" varname="SCORE" vartype="Decimal")");
+  return tag("item",
+             tag("itemmetadata", tag("qtimetadata", about)) +
+                 tag("presentation", qti_material(question) + choice) +
+                 tag("resprocessing", tag("outcomes", score) + conditions) + feedback,
+             attribute("ident", id) + attribute("title", title));
+}
+
+std::string qti_resource(const std::string& id, const std::string& type, const std::string& path) {
+  return tag("resource", tag("file", "", attribute("href", path)),
+             attribute("identifier", id) + attribute("type", type) + attribute("href", path));
+}
+
+// --- JSON
+
+// The answers of the first three kinds are those of `raftarium logs --json`.
+json::Value answer_json(const Problem& problem) {
+  if (problem.reply)
+    return json::Object{{"accepts", problem.reply->accepts},
+                        {"log", json::ids(problem.reply->log)}};
+  if (problem.entry) return drawn::fate_name(static_cast<drawn::Fate>(problem.right));
+  if (problem.kind == exercises::Kind::kOccur) return problem.right == 0;
+  return json::list_of(drawn::electable(problem.drawing),
+                       [](std::size_t place) { return drawn::id_of(place).value; });
+}
+
+}  // namespace
+
+Result<std::string> exercises_pdf(const ExerciseSet& set) {
+  return pdf_of(words::tr("Raft exercises"), exercises::kPage,
+                [&](const scene::TextMeasure& measure, const TakePage& take) {
+                  exercises::draw_pages(measure, set.problems, set.origin, take);
+                });
+}
+
+Result<std::string> exercises_moodle(const ExerciseSet& set) {
+  RAFT_TRY_ASSIGN(const LogPictures pictures, pictures_of(set));
+  std::string xml = "\n";
+  // A category for each kind lets a quiz draw a random problem of each.
+  for (const std::string_view kind : exercises::kKindNames) {
+    std::string questions;
+    for (std::size_t i = 0; i < set.problems.size(); ++i) {
+      if (kind_of(set.problems[i]) == kind)
+        questions += moodle_question(set.problems[i], i, pictures);
+    }
+    if (questions.empty()) continue;
+    xml += tag("question",
+               tag("category", element("text", "", "$course$/top/Raft/" + std::string(kind))),
+               attribute("type", "category")) +
+           questions;
+  }
+  return kXmlHead + tag("quiz", xml);
+}
+
+Result<std::string> exercises_qti(const ExerciseSet& set) {
+  RAFT_TRY_ASSIGN(const LogPictures pictures, pictures_of(set));
+  // Canvas replaces what it has imported under the same identifier, so each set gets its own.
+  const std::string name = "raft" + std::to_string(files::zip_checksum(set.origin));
+  std::vector<files::ZipMember> members;
+  std::string items, resources = qti_resource(name, "imsqti_xmlv1p2", name + ".xml");
+  for (std::size_t i = 0; i < set.problems.size(); ++i) {
+    const Problem& problem = set.problems[i];
+    const std::string id = name + "_" + std::to_string(i + 1), path = qti_picture(name, i);
+    items += qti_item(problem, id, kind_of(problem) + " " + exercises::number_of(i),
+                      question_html(problem, "%24IMS-CC-FILEBASE%24/" + path, pictures.widths[i]));
+    resources += qti_resource(id + "_picture", "webcontent", path);
+    members.push_back({path, pictures.files[i]});
+  }
+  const std::string quiz =
+      tag("assessment", tag("section", items, attribute("ident", "root_section")),
+          attribute("ident", name) + attribute("title", words::tr("Raft exercises")));
+  members.push_back(
+      {name + ".xml",
+       kXmlHead + tag("questestinterop", quiz,
+                      attribute("xmlns", "http://www.imsglobal.org/xsd/ims_qtiasiv1p2"))});
+  const std::string about =
+      tag("metadata", tag("schema", "IMS Content") + tag("schemaversion", "1.1.3"));
+  members.push_back(
+      {"imsmanifest.xml",
+       kXmlHead +
+           tag("manifest", about + tag("organizations", "") + tag("resources", resources),
+               attribute("identifier", name + "_manifest") +
+                   attribute("xmlns", "http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1"))});
+  return files::zipped(members);
+}
+
+Result<std::string> exercises_json(const ExerciseSet& set) {
+  json::List list;
+  for (std::size_t place = 0; place < set.problems.size(); ++place) {
+    const Problem& problem = set.problems[place];
+    json::List options;
+    for (std::size_t i = 0; i < problem.options.size(); ++i) {
+      options.add(json::Object{{"text", problem.options[i].text.text()},
+                               {"right", i == problem.right},
+                               {"feedback", feedback_of(problem, i)}});
+    }
+    list.add_line(json::Object{
+        {"number", exercises::number_of(place)},
+        {"kind", kind_of(problem)},
+        {"logs", json::list_of(problem.drawing,
+                               [](const drawn::Node& node) { return json::ids(node.log); })},
+        {"entry", json::text_or_null(problem.entry ? drawn::print(*problem.entry) : "")},
+        {"question", problem.question.text()},
+        {"options", options},
+        {"answer", answer_json(problem)},
+        {"why", problem.why.text()}});
+  }
+  return list.text() + "\n";
+}
+
+}  // namespace exporter

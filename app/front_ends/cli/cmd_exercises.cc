@@ -1,0 +1,96 @@
+// raftarium exercises: writes problems about drawn logs, each with its key.
+#include <algorithm>
+
+#include "app/export/exercise_files.h"
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/opened.h"
+#include "app/front_ends/cli/output.h"
+#include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/exercises/generator.h"
+
+namespace cli {
+namespace {
+
+struct ExerciseFile {
+  const char* option;
+  Result<std::string> (*make)(const exporter::ExerciseSet& set);
+  std::string path{};
+};
+
+Result<std::vector<ExerciseFile>> wanted_files(const Arguments& arguments) {
+  std::vector<ExerciseFile> files;
+  for (ExerciseFile file : {ExerciseFile{"--pdf", exporter::exercises_pdf},
+                            {"--moodle", exporter::exercises_moodle},
+                            {"--qti", exporter::exercises_qti},
+                            {"--json", exporter::exercises_json}}) {
+    RAFT_TRY_ASSIGN(file.path, arguments.path(file.option, "file"));
+    if (file.path.empty()) continue;
+    for (const ExerciseFile& other : files) {
+      if (same_file(other.path, file.path))
+        return usage_error(std::string(other.option) + " and " + file.option + " name one file, " +
+                           file.path);
+    }
+    RAFT_TRY(check_writable(file.path));
+    files.push_back(std::move(file));
+  }
+  if (files.empty())
+    return usage_error("say where to write them: --pdf, --moodle, --qti or --json");
+  return files;
+}
+
+Result<std::vector<exercises::Kind>> kinds_in(const std::string& list) {
+  const auto& names = exercises::kKindNames;
+  std::vector<exercises::Kind> kinds;
+  for (std::size_t at = 0; at <= list.size();) {
+    const std::size_t end = std::min(list.find(',', at), list.size());
+    const auto* const found = std::find(names.begin(), names.end(), list.substr(at, end - at));
+    if (found == names.end())
+      return bad_value("--kind", "occur, elect, entry or node, or several with commas", list);
+    kinds.push_back(static_cast<exercises::Kind>(found - names.begin()));
+    at = end + 1;
+  }
+  return kinds;
+}
+
+}  // namespace
+
+Result<Exit> exercises_command(const Arguments& arguments) {
+  constexpr std::uint64_t kMostProblems = 2000, kUsualCount = 40, kUsualLevel = 2;
+  RAFT_TRY_ASSIGN(const auto given_count, arguments.number("--count", 1, kMostProblems, ""));
+  RAFT_TRY_ASSIGN(const auto given_level, arguments.number("--level", 1, exercises::kLevels, ""));
+  RAFT_TRY_ASSIGN(const auto given_seed, arguments.number("--seed"));
+  const std::uint64_t count = given_count.value_or(kUsualCount), seed = given_seed.value_or(1),
+                      level = given_level.value_or(kUsualLevel);
+  const std::string kind_list = arguments.value("--kind").value_or("occur,elect,entry,node");
+  RAFT_TRY_ASSIGN(const auto kinds, kinds_in(kind_list));
+  RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
+  RAFT_TRY_ASSIGN(const auto outputs, wanted_files(arguments));
+
+  StatusLine status;
+  exercises::Generator generator(seed, level);
+  std::vector<exercises::Problem> problems;
+  while (problems.size() < count) {
+    if (problems.size() % 50 == 0) status.show("problem " + std::to_string(problems.size() + 1));
+    auto problem = generator.next(kinds[problems.size() % kinds.size()]);
+    if (!problem) {
+      return usage_error(
+          "level " + std::to_string(level) + " gave only " + std::to_string(problems.size()) +
+          " different problems; ask for fewer, for more kinds, or for a higher level");
+    }
+    problems.push_back(*std::move(problem));
+  }
+  const words::LanguageScope scope(
+      words::find_language(language).value_or(words::Language::kEnglish));
+  const exporter::ExerciseSet set{problems, "raftarium exercises --count " + std::to_string(count) +
+                                                " --seed " + std::to_string(seed) + " --kind " +
+                                                kind_list + " --level " + std::to_string(level)};
+  for (const ExerciseFile& file : outputs) {
+    status.show("writing " + file.path);
+    RAFT_TRY_ASSIGN(const std::string bytes, or_file_error(file.make(set)));
+    RAFT_TRY(or_file_error(files::write_file(file.path, bytes)));
+  }
+  return Exit::kOk;
+}
+
+}  // namespace cli

@@ -1,0 +1,175 @@
+// raftarium logs: answers three questions about drawn logs, and writes the runs that prove them.
+#include "app/checking/drawn/fates.h"
+#include "app/checking/drawn/occurrence.h"
+#include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/witness.h"
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/opened.h"
+#include "app/front_ends/cli/output.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/json_writer.h"
+#include "app/support/files/text_file.h"
+#include "app/support/files/whole_file.h"
+
+namespace cli {
+namespace {
+
+json::List node_numbers(const drawn::Places& places) {
+  return json::list_of(places, [](std::size_t place) { return drawn::id_of(place).value; });
+}
+
+json::Object drawn_cell_json(const drawn::Cell& cell) {
+  constexpr std::array kKinds = {"entry", "term", "vote", "commit"};
+  json::Object out{{"node", drawn::id_of(cell.place).value},
+                   {"kind", kKinds[static_cast<std::size_t>(cell.kind)]}};
+  if (cell.kind == drawn::Cell::Kind::kEntry) out.add("index", cell.index);
+  return out;
+}
+
+void add_futures(json::Object& out, const drawn::Drawing& drawing) {
+  const drawn::Fates fates(drawing);
+  json::List elections;
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    const drawn::Ballot ballot = drawn::ballot_of(drawing, place);
+    elections.add(json::Object{{"node", drawn::id_of(place).value},
+                               {"wins", ballot.wins},
+                               {"voters", node_numbers(ballot.voters)},
+                               {"refusers", node_numbers(ballot.refusers)}});
+  }
+  json::Object entries;
+  for (const drawn::Entry entry : drawn::entries_of(drawing))
+    entries.add(drawn::print(entry), drawn::fate_name(fates.of(entry)));
+  out.add("can_be_elected", node_numbers(drawn::electable(drawing)))
+      .add("elections", elections)
+      .add("entries", entries)
+      .add("assumes", json::text_or_null(fates.assumption().english()));
+}
+
+void print_drawing_json(const drawn::Drawing& drawing, const drawn::Occurrence& found) {
+  const auto terms = [](const drawn::Node& node) {
+    return json::list_of(node.log, [](raft::Term term) { return term.value; });
+  };
+  const auto if_yes = [&](bool value) { return found.can == true ? json::Value(value) : nullptr; };
+  json::Object out{
+      {"logs", json::list_of(drawing, terms)},
+      {"terms", json::list_of(drawing, [](const drawn::Node& node) { return node.term.value; })},
+      {"can_occur", found.can},
+      {"why", found.reason.english()},
+      {"rule", json::text_or_null(found.rule.english())},
+      {"cells", json::list_of(found.cells, drawn_cell_json)},
+      {"covers_votes", if_yes(found.covers_votes)},
+      {"covers_commits", if_yes(found.covers_commits)}};
+  if (found.can == false) {
+    for (const char* name : {"can_be_elected", "elections", "entries", "assumes"})
+      out.add(name, nullptr);
+  } else {
+    add_futures(out, drawing);
+  }
+  print_line(out.text());
+}
+
+// Entries that follow each other in one log, with the same fate and reason, share a line.
+void print_fates(const drawn::Drawing& drawing) {
+  struct Line {
+    drawn::Entry first, last;
+    std::string text;
+  };
+  const drawn::Fates fates(drawing);
+  std::vector<Line> lines;
+  for (const drawn::Entry entry : drawn::entries_of(drawing)) {
+    const std::string text =
+        std::string(drawn::fate_name(fates.of(entry))) + ". " + fates.reason(entry).english();
+    const auto continues = [&](const Line& line) {
+      return line.text == text && raft::next_index(line.last.index) == entry.index &&
+             std::any_of(drawing.begin(), drawing.end(), [&](const drawn::Node& node) {
+               return drawn::holds(node.log, line.last) && drawn::holds(node.log, entry);
+             });
+    };
+    const auto found = std::find_if(lines.begin(), lines.end(), continues);
+    if (found == lines.end()) {
+      lines.push_back({entry, entry, text});
+    } else {
+      found->last = entry;
+    }
+  }
+  print_line("\nWhat becomes of each entry? (index:term)");
+  if (lines.empty()) print_line("  There is none.");
+  for (const Line& line : lines) {
+    const std::string first = drawn::print(line.first);
+    const std::string which = line.first == line.last
+                                  ? "Entry " + first
+                                  : "Each from " + first + " to " + drawn::print(line.last);
+    print_line("  " + which + " is " + line.text);
+  }
+  if (!fates.assumption().empty()) print_line("  " + fates.assumption().english());
+}
+
+void print_drawing(const drawn::Drawing& drawing, const drawn::Occurrence& found) {
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    std::string line = "n" + std::to_string(place + 1) + " in term " +
+                       std::to_string(drawing[place].term.value) + ":";
+    for (const raft::Term term : drawing[place].log) line += " " + std::to_string(term.value);
+    print_line(drawing[place].log.empty() ? line + " empty" : line);
+  }
+  print_line("\nCan these logs occur?");
+  const std::string verdict = !found.can ? "Not known" : *found.can ? "Yes" : "No";
+  print_line("  " + verdict + ". " + found.reason.english());
+  if (found.can == false) return print_line("  " + found.rule.english());
+  print_line("\nWho can be elected next?");
+  for (std::size_t place = 0; place < drawing.size(); ++place)
+    print_line("  " + drawn::ballot_words(drawing, place).english());
+  print_fates(drawing);
+}
+
+// Returns the scenario that --of asks for. Errors: kInvalidArgument, also if there is no such run.
+Result<std::string> future_witness(const drawn::Drawing& drawing, const std::string& wish) {
+  const std::size_t blank = std::min(wish.find(' '), wish.size());
+  const std::string verb = wish.substr(0, blank);
+  const std::string what = wish.substr(std::min(blank + 1, wish.size()));
+  const auto node = scenario::to_node(what);
+  if (verb == "elect" && node && node->value <= drawing.size())
+    return drawn::election_witness(drawing, static_cast<std::size_t>(node->value - 1));
+  for (const drawn::Entry entry : drawn::entries_of(drawing)) {
+    if ((verb != "commit" && verb != "lose") || drawn::print(entry) != what) continue;
+    if (auto text = drawn::entry_witness(drawing, entry, verb == "commit")) return *std::move(text);
+    return usage_error("no run can " + wish + ", because that entry is " +
+                       std::string(drawn::fate_name(drawn::Fates(drawing).of(entry))));
+  }
+  return bad_value("--of", "elect NODE, commit ENTRY or lose ENTRY, with one that is drawn", wish);
+}
+
+}  // namespace
+
+Result<Exit> logs_command(const Arguments& arguments) {
+  const std::string& file = arguments.rest().front();
+  RAFT_TRY_ASSIGN(const std::string out, arguments.path("--witness", "file"));
+  const auto wish = arguments.value("--of");
+  if (wish && out.empty()) return usage_error("--of goes with --witness");
+  if (!out.empty()) {
+    if (same_file(out, file)) return usage_error("--witness would overwrite " + file);
+    RAFT_TRY(check_writable(out));
+  }
+  RAFT_TRY_ASSIGN(const std::string text,
+                  or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
+  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, or_usage_error(drawn::read_drawing(text, file)));
+  const drawn::Occurrence found = drawn::can_occur(drawing);
+  std::string witness;
+  if (wish && found.can != false) {
+    RAFT_TRY_ASSIGN(witness, future_witness(drawing, *wish));
+  } else if (!out.empty() && found.can == true) {
+    witness = drawn::past_witness(drawing, found.reigns);
+  }
+  if (arguments.has("--json")) {
+    print_drawing_json(drawing, found);
+  } else {
+    print_drawing(drawing, found);
+  }
+  if (!witness.empty()) {
+    RAFT_TRY(or_file_error(files::write_file(out, witness)));
+  } else if (!out.empty()) {
+    message(out + " was not written, because there is no run to show");
+  }
+  return Exit::kOk;
+}
+
+}  // namespace cli

@@ -1,0 +1,44 @@
+// An exercise about drawn logs, with one right option.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "app/checking/drawn/drawing.h"
+
+namespace exercises {
+
+enum class Kind : std::uint8_t { kOccur, kElect, kEntry, kNode };
+// As on the command line, in the order of Kind.
+inline constexpr std::array<std::string_view, 4> kKindNames = {"occur", "elect", "entry", "node"};
+
+struct Option {
+  words::Phrase text;
+  words::Phrase feedback{};  // what is wrong with it, in general; empty for the right one
+};
+
+// What a node makes of a message.
+struct Reply {
+  bool accepts = false;
+  drawn::Log log;
+  bool operator==(const Reply&) const = default;
+};
+
+struct Problem {
+  Kind kind = Kind::kOccur;
+  drawn::Drawing drawing{};  // kNode: only the node that gets the message
+  words::Phrase question{};
+  std::vector<Option> options{};
+  std::size_t right = 0;
+  words::Phrase why{};
+  std::optional<drawn::Entry> entry{};  // kEntry: the one that is asked about
+  std::optional<Reply> reply{};         // kNode: that of the real core
+};
+
+// Returns "A" for the first option.
+inline std::string letter(std::size_t option) { return {static_cast<char>('A' + option)}; }
+
+}  // namespace exercises

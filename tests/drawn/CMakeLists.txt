@@ -1,0 +1,9 @@
+raftarium_test(drawn_tests
+  answers_test.cc
+  boot_test.cc
+  brute_force_test.cc
+  campaigns_test.cc
+  exercises_test.cc
+  reader_test.cc
+  witnesses_test.cc
+  LIBS drawn exercises fuzz why nlohmann_json::nlohmann_json)
