@@ -25,6 +25,10 @@ class Why(CliCase):
         with open(self.path(name), encoding="utf-8") as file:
             self.assertEqual(file.read().splitlines()[-1], last_line)
 
+    def test_a_lost_append_is_named_while_its_repeat_travels(self):
+        example = os.path.join(ROOT, "assets", "examples", "lost-append.scenario")
+        self.assertRegex(self.run_cli("why", example, "not committed 4").out, r"because you dropped it, and now n5's append m\d+ is on its way")
+
     def test_the_example_of_the_manual(self):
         self.write("cut.scenario", CUT)
         result = self.run_cli(*shlex.split(BLOCKS["sh"])[1:], cwd=self.folder.name)

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/front_ends/window/actions/completion.h"
 #include "app/front_ends/window/state/built_in_texts.h"
+#include "app/simulation/session/run_scenario.h"
 #include "storage/node_store.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -91,10 +93,11 @@ TEST(Step, ATypedStopIsCompletedAndCounted) {
   Harness h(started(), 1440, 900);
   step_example(h, "old-leader");
   choose(h, {"stops.more"});
-  h.type("no le");
+  EXPECT_EQ(complete_predicate("no le", 5).candidates, std::vector<std::string>{"leader"});
+  h.type("role n1 = fo");
   h.key(key::kTab);
   h.frame(2);
-  EXPECT_EQ(h.state().dialog.path, "no leader ");
+  EXPECT_EQ(h.state().dialog.path, "role n1 = follower ");
   h.key(key::kEnter);
   h.frame(3);
   EXPECT_FALSE(h.state().playing);
@@ -225,6 +228,26 @@ TEST(Watch, TheManualOpensAtEachPage) {
       EXPECT_FALSE(drawn.text.starts_with("|") || drawn.text.starts_with("![")) << drawn.text;
   }
   EXPECT_EQ(h.state().manual.page, manual_files().size() - 1);
+}
+
+TEST(Watch, TheDiskCountsAStallAmongItsFaults) {
+  Harness h(with_leader(), 1920, 2000);
+  choose(h, {"tab:Disk"});
+  EXPECT_FALSE(h.draws("sync-latency 0.1"));
+  h.app().commands().run({"set sync-latency 50"});
+  h.frame(2);
+  EXPECT_TRUE(h.draws("sync-latency 50"));
+}
+
+TEST(Watch, AStartThatCannotOccurIsNamed) {
+  Harness h(*session::run_scenario_text("boot n1 log=2,1\n", "drawn", {}).session, 1440, 900);
+  h.frame(2);
+  const std::string warning =
+      "This start cannot occur in Raft. n1 has term 2 at index 1, and then term 1. The terms in a "
+      "log never go down (§5.3).";
+  EXPECT_TRUE(h.draws(warning));
+  step_example(h, "old-leader");
+  EXPECT_FALSE(h.draws(warning));
 }
 
 TEST(Watch, TheDiskShowsItsTablesAndSavesTheDatabase) {

@@ -60,6 +60,7 @@ raftarium_library(ui
   state/files.cc
   state/folder.cc
   state/layout.cc
+  state/manual_pages.cc
   state/lesson_run.cc
   state/look.cc
   state/playback.cc

@@ -75,15 +75,19 @@ Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
   const bool asked = std::any_of(view.nodes.begin(), view.nodes.end(),
                                  [](const auto& node) { return node.unknown.last.is_covered(); });
   if (asked) return phrase("hidden until you answer");
-  std::vector<raft::NodeId> holders;
+  std::vector<raft::NodeId> holders, writers;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || entry.index > node.last) continue;
     const bool covered = entry.index < node.first;  // compacted, so it is in the snapshot
     const raft::EntryPtr held = covered ? nullptr : node.log->entry(entry.index);
     if (!covered && (held == nullptr || held->term != entry.term)) continue;
     holders.push_back(node.id);
+    if (!node.unknown.durable && node.durable < entry.index) writers.push_back(node.id);
   }
-  return phrase("on {1}, {2} of {3}", words::names(holders), holders.size(), view.nodes.size());
+  const Phrase all =
+      phrase("on {1}, {2} of {3}", words::names(holders), holders.size(), view.nodes.size());
+  return writers.empty() ? all
+                         : phrase("{1}, but only in memory on {2}", all, words::names(writers));
 }
 
 }  // namespace explain

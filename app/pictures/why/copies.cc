@@ -124,8 +124,13 @@ class Delivery {
     const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
       return goes_out(one) && carries(one.message, entry_);
     });
-    if (carrier != nullptr && !link->cut) return travelling(moment_, node_.id, *carrier);
     const Fact* loss = last_loss();
+    if (carrier != nullptr && !link->cut) {
+      NodeLine line = travelling(moment_, node_.id, *carrier);
+      if (loss == nullptr) return line;
+      return say(line.standing, phrase("{1}, and now {2}", lost(node_.id, *loss).text, line.text),
+                 loss);
+    }
     if (auto line = blocked(moment_, node_.id, leader_.id)) {
       if (loss != nullptr) line->cause = cause_of(loss);
       return *line;
@@ -198,7 +203,9 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   }
   if (stored) {
     return {node.id, Standing::kHasIt,
-            phrase("{1} has entry {2} on its disk", node.id, print(entry))};
+            entry.index < node.first
+                ? phrase("{1} has entry {2} in its snapshot", node.id, print(entry))
+                : phrase("{1} has entry {2} on its disk", node.id, print(entry))};
   }
   if (has) return writing(moment, node, phrase("entry {1}", entry.index));
   const raft::Term other = term_at(moment, node, entry.index);

@@ -19,8 +19,7 @@ enum Place : std::uint8_t {
   kSession,
   kNode,
   kMessage,
-  kNotes,
-  kRoom,
+  kClass,
   kComparing,
   kLesson,
   kView,
@@ -32,8 +31,7 @@ Place place_of(const ActionInfo& row) {
   if (row.on_node() != nullptr) return kNode;
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
   if (row.scope == KeyScope::kCompare) return kComparing;
-  if (row.scope == KeyScope::kLecture) return kNotes;
-  if (row.name.starts_with("room.")) return kRoom;
+  if (row.scope == KeyScope::kLecture || row.name.starts_with("room.")) return kClass;
   if (row.menu == Menu::kFile) return kFile;
   if (row.name.starts_with("view.")) return kView;
   if (row.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
@@ -46,9 +44,7 @@ std::vector<Group> groups() {
                                                      tr("Session"),
                                                      tr("A chosen node"),
                                                      tr("A chosen message, and the inbox"),
-
-                                                     tr("With lecturer's notes"),
-                                                     tr("A room for phones"),
+                                                     tr("With lecturer's notes, or a room"),
                                                      tr("Comparing"),
                                                      tr("Lesson"),
                                                      tr("View"),

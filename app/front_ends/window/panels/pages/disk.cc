@@ -344,7 +344,9 @@ void draw_disk(PanelContext& c, Column& page) {
   draw_disk_title(c, page, *node);
   // The disk would reveal the term, vote, log or keys that a lesson hides.
   if (c.run.covers().any() && node->unknown != sim::Unknown{}) return draw_covered_note(page);
-  const auto& faults = node->disk_faults;
+  std::vector<std::string> faults = node->disk_faults;
+  if (node->options.sync_latency > sim::kHealthyDelay)
+    faults.push_back("sync-latency " + sim::short_text(node->options.sync_latency));
   draw_figures(c, page,
                {{tr("used"), bytes_text(node->disk_bytes)},
                 {tr("transactions"), std::to_string(node->transactions)},

@@ -4,6 +4,8 @@
 namespace ui {
 namespace {
 
+bool is_from_file(const step::ScriptLine& line) { return line.number != 0; }
+
 void draw_script_line(PanelContext& c, Column& list, std::size_t place, bool current) {
   const Type& type = list.type();
   const std::vector<step::ScriptLine>& lines = c.stepping->lines();
@@ -20,7 +22,7 @@ void draw_script_line(PanelContext& c, Column& list, std::size_t place, bool cur
        .padding = Gap::kTight,
        .enabled = line.to.has_value()},
       [&](Column& item) {
-        item.line({piece::right_aligned(line.number == 0 ? "+" : std::to_string(line.number),
+        item.line({piece::right_aligned(is_from_file(line) ? std::to_string(line.number) : "+",
                                         type.small_code, std::to_string(lines.size())),
                    piece::text(line.text, with_face(colored(type.small_code, ink), line.text)),
                    piece::fill(), waits ? piece::label(tr("waits"), type.faint) : piece::none()});
@@ -34,7 +36,7 @@ void draw_script(PanelContext& c, scene::Box box) {
   constexpr float kTitle = 40;
   const float margin = pane_margin(c.layout);
   const std::vector<step::ScriptLine>& lines = c.stepping->lines();
-  const bool has_file = !lines.empty() && lines.front().number != 0;
+  const bool has_file = !lines.empty() && is_from_file(lines.front());
   {
     Pane s(c.gui, "###script_title", cut_top(box, kTitle), c.gui.theme->panel);
     Column title(s, margin, Gap::kMedium);

@@ -1,6 +1,11 @@
 // The last two parts of an event's account: the Readies with their SQL, and the RaftLog.
+#include <algorithm>
+#include <span>
+#include <utility>
+
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
+#include "app/support/characters/unicode.h"
 
 namespace ui {
 namespace {
@@ -28,15 +33,18 @@ void draw_sql(PanelContext& c, Column& page, const step::NodeAccount& node) {
   constexpr std::size_t kFolded = 4, kMostUnfolded = 200, kMostBytes = 600;
   bool& open = c.state.step.sql_open;
   const Type& type = page.type();
-  const std::size_t most = open ? kMostUnfolded : c.layout.small ? 0 : kFolded;
+  const bool only_count = c.layout.small && !open;
+  const std::size_t most = open ? kMostUnfolded : kFolded;
   std::size_t count = 0;
   const auto draw_statements = [&](Column& item) {
     for (const storage::Transaction& transaction : node.transactions) {
       if (!transaction.committed) item.text(tr("This transaction failed:"), type.error);
       for (const std::string& statement : transaction.statements) {
-        if (++count > most) continue;
+        if (++count > most || only_count) continue;
         const std::string text =
-            statement.size() > kMostBytes ? statement.substr(0, kMostBytes) + "…" : statement + ";";
+            statement.size() > kMostBytes
+                ? std::string(characters::beginning(statement, kMostBytes)) + "…"
+                : statement + ";";
         const scene::Style style = colored(type.small_code, type.soft.color);
         if (open) {
           item.text(text, style);
@@ -45,9 +53,8 @@ void draw_sql(PanelContext& c, Column& page, const step::NodeAccount& node) {
         }
       }
     }
-    if (count <= most) return;
-    item.text(most == 0 ? tr("SQL statements: {1}", count) : tr("and {1} more", count - most),
-              type.faint);
+    if (only_count) return item.text(tr("SQL statements: {1}", count), type.faint);
+    if (count > most) item.text(tr("and {1} more", count - most), type.faint);
   };
   page.gap(Gap::kSmall);
   const Touch touch =
@@ -64,12 +71,14 @@ void draw_sql(PanelContext& c, Column& page, const step::NodeAccount& node) {
 void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& node) {
   constexpr std::size_t kMost = 8;
   const std::size_t count = node.readies.size();
+  const bool several = count > 1;
   draw_step_section(c, page,
-                    count > 1 ? tr("The Readies that came out") : tr("The Ready that came out"),
-                    count == 0 ? tr("none") : "");
-  for (std::size_t i = 0; i < count && i < kMost; ++i) {
-    page.gap(i == 0 ? Gap::kTight : Gap::kSmall);
-    draw_ready(page, node.readies[i], c.layout.small || count > 1);
+                    several ? tr("The Readies that came out") : tr("The Ready that came out"),
+                    node.readies.empty() ? tr("none") : "");
+  Gap above = Gap::kTight;
+  for (const step::TakenReady& taken : std::span(node.readies).first(std::min(count, kMost))) {
+    page.gap(std::exchange(above, Gap::kSmall));
+    draw_ready(page, taken, c.layout.small || several);
   }
   if (count > kMost) page.text(tr("and {1} more", count - kMost), page.type().faint);
   if (!node.transactions.empty()) draw_sql(c, page, node);

@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
+#include "app/support/characters/unicode.h"
 
 namespace ui {
 namespace {
@@ -10,10 +11,8 @@ namespace {
 // Keys and values can be very long.
 std::string short_value(const std::string& text) {
   constexpr std::size_t kMostBytes = 60;
-  if (text.size() <= kMostBytes) return text;
-  std::size_t end = kMostBytes;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
-  return text.substr(0, end) + "…";
+  return text.size() <= kMostBytes ? text
+                                   : std::string(characters::beginning(text, kMostBytes)) + "…";
 }
 
 Piece named_value(const Column& page, const std::string& name, const std::string& value) {
