@@ -21,8 +21,8 @@ TEST(DrawingReader, ReadsLogsAsPeopleTypeAndSaveThem) {
            "1\t1\t4\n1\t\t\n\t\t\n",
            "\t1\t2\t3\nn1\t1\t1\t4\nn2\t1\t\t\nn3\t\t\t\n",
            "sep=;\nLog index;1;2;3;4\nS1;1;1;4;\n;;;;\nS2;1;;;\nS3;;;;\n",
-           "\"node\",\"1\",\"2\",\"3\"\n\"n1\",\"1\",\"1\",\"4\"\n\"n2\",\"1\",\"\",\"\"\n\"n3\",,"
-           ",",
+           "\"node\",1,2,3\n\"n1\",\"1\",\"1\",\"4\"\n\"n2\",1,\"\",\"\"\n\"n3\",,,",
+           "Knoten,1,2,3\nn1,1,1.0,4.0\nn2,1,,\nn3,,,",
            ",1,2,3\n1,1,1,4\n2,1,,\n3,,,",
            "#,1,2,3\nn1,1,1,4\nn2,1,-,-\nn3,-,-,-",
            "    1 2 3\nn1  1 1 4\nn2  1\nn3  -",
@@ -34,8 +34,9 @@ TEST(DrawingReader, ReadsLogsAsPeopleTypeAndSaveThem) {
 }
 
 TEST(DrawingReader, TakesAFirstLogThatOnlyCountsLikeIndexes) {
-  for (const char* text : {"1,2\n1,2\n1", "1 2 3\n1 2\n1", "n1,1,2,3\nn2,1,2,\nn3,1,,",
-                           "1,2,3\n1,2,3,3\n1", "alice,1,2,3\nbob,1\ncarol,1"})
+  for (const char* text :
+       {"1,2\n1,2\n1", "1 2 3\n1 2\n1", "n1,1,2,3\nn2,1,2,\nn3,1,,", "1,2,3\n1,2,3,3\n1",
+        "alice 1 2 3\nbob 1\ncarol 1", "leader,1,2,3\na,1,,\nb,1,,"})
     EXPECT_EQ(drawn_as(text).size(), 3U) << text;
 }
 
@@ -58,6 +59,8 @@ TEST(DrawingReader, RefusesWithPlaceAndReason) {
            {",1,2\n1,1\n1,", "f:1:1: the indexes begin in the second column"},
            {"index 4 5\nn1 1 1", "f:1:1: the indexes must be 1, 2, 3"},
            {"n1 1\nn2 1\nterm 3 3", "f:3:1: this row is no log"},
+           {"who,1,2\nbob,1,\ncarol,1,1", "f:1:1: this row can be a log, or the indexes"},
+           {"n1,1\nn2,1\nTotal,2", "f:3:1: this row is no log"},
            {"n1 1\nn1 2", "f:2:1: this node has a log already"},
            {"n1 1\nn3 1", "f:2:1: there is no line for node 2"},
            {"1\n1\n1\n1\n1\n1\n1\n1\n1\n1", "f:10:1: a drawing has at most 9 logs"},

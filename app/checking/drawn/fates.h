@@ -25,7 +25,7 @@ class Fates {
  public:
   // Leaders on two branches can overwrite other logs in turn, and leave them short. Each such step
   // lets lower logs win.
-  struct Lowering {
+  struct Lowering {      // NOLINT(*-member-init): always built with all its fields
     Rank bar;            // before this step, logs of at least this rank can win
     std::size_t common;  // they agree on this many entries
     std::size_t lowest;  // the node whose next entry has the lowest term

@@ -89,7 +89,7 @@ class PastSearch {
 
  private:
   // This keeps a search below a second.
-  static constexpr std::uint64_t kMostTries = 1'000'000;
+  static constexpr std::uint64_t kMostTries = 400'000;
   // The entries of one term lie between these two prefixes.
   struct Run {
     std::size_t before = 0, longest = 0;

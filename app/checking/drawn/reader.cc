@@ -77,8 +77,8 @@ Status refuse_if_ambiguous(const Rows& rows) {
       length >= (table ? 2U : 3U) &&
       !any([&](const Row& row) { return row.numbers.size() > length; })) {
     return error_at(first.place,
-                    "this row can be a log, or the indexes; put a name before each "
-                    "log, such as n1, and the word index before the indexes");
+                    "this row can be a log, or the indexes; name the logs n1, n2 and so on, and "
+                    "put the word index before the indexes");
   }
   if (table && rows.size() > 2 && rows_are_numbered(rows) &&
       any([](const Row& row) { return row.numbers.size() > 1; })) {
@@ -105,8 +105,6 @@ Status remove_node_numbers(const Row& indexes, Rows& rows) {
 }
 
 Status remove_indexes(Rows& rows) {
-  constexpr std::array<std::string_view, 7> kCorners = {"",     "node", "nodes", "server",
-                                                        "name", "节点", "服务器"};
   const bool named =
       std::any_of(rows.begin() + 1, rows.end(), [](const Row& row) { return !row.label.empty(); });
   // Between named rows, a row of empty cells is only a gap.
@@ -114,15 +112,23 @@ Status remove_indexes(Rows& rows) {
   const Row first = rows.front();
   if (first.label.empty() && !first.first_cell_empty && !named) return refuse_if_ambiguous(rows);
   const bool counts = counts_from_one(first.numbers);
-  if (!names_indexes(first.label) && !(counts && is_among(first.label, kCorners))) return ok();
+  if (!names_indexes(first.label)) {
+    if (!counts || names_a_node(first.label)) return ok();
+    // Any word may stand above names such as n1. Above other names it may be one of them.
+    const auto has_free_name = [](const Row& row) {
+      return !row.label.empty() && !names_a_node(row.label);
+    };
+    if (!first.label.empty() && std::any_of(rows.begin() + 1, rows.end(), has_free_name))
+      return refuse_if_ambiguous(rows);
+  }
   if (!counts) return error_at(first.place, "the indexes must be 1, 2, 3 and so on");
   rows.erase(rows.begin());
   return named || !first.separated ? ok() : remove_node_numbers(first, rows);
 }
 
 Status check_row(const Row& row) {
-  constexpr std::array<std::string_view, 6> kValues = {"term", "terms",  "currentterm",
-                                                       "vote", "commit", "nodes"};
+  constexpr std::array<std::string_view, 8> kValues = {"term",   "terms", "currentterm", "vote",
+                                                       "commit", "nodes", "total",       "sum"};
   if (is_among(row.label, kValues))
     return error_at(row.place,
                     "this row is no log; to give terms, votes or commit indexes, write "

@@ -146,7 +146,10 @@ class RowReader {
   }
 
   Status take_number() {
-    const auto number = scenario::to_positive(tokens_[at_].text);
+    std::string_view text = tokens_[at_].text;
+    // Programs write a column with empty cells as fractions.
+    if (text.ends_with(".0")) text.remove_suffix(2);
+    const auto number = scenario::to_positive(text);
     if (!number || *number > sim::kHighestBootTerm)
       return expected("a term from 1 to " + std::to_string(sim::kHighestBootTerm));
     // One more is allowed here, because the first may turn out to be a node's number.
