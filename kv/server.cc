@@ -42,7 +42,10 @@ void Server::watch(Watcher* watcher) {
 }
 
 Server Server::clone(std::unique_ptr<Store> store, raft::Observer* observer) const {
-  static_assert(sizeof(Server) == sizeof(ServerState) + 3 * sizeof(void*),
+  struct Expected : ServerState {
+    void *node = nullptr, *store = nullptr, *watcher = nullptr;
+  };
+  static_assert(sizeof(Server) == sizeof(Expected),
                 "what is added to a server belongs into ServerState, or its copies lack it");
   std::unique_ptr<Core> node = node_->clone(*store, observer);
   return Server(*this, std::move(node), std::move(store));

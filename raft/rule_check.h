@@ -122,7 +122,7 @@ struct Subject {
 class Raft;
 
 // The references are valid only during the call to the watcher.
-struct RuleCheck {
+struct RuleCheck {  // NOLINT(*-member-init): always built with all its fields
   Rule rule;
   bool answer;
   Subject subject;

@@ -1,7 +1,6 @@
 // Measures the three answers for nine logs of up to twelve entries, and the run of a witness.
 #include <algorithm>
 #include <cstdio>
-#include <ctime>
 
 #include "app/checking/drawn/fates.h"
 #include "app/checking/drawn/occurrence.h"
@@ -9,10 +8,9 @@
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "raft/rng.h"
+#include "tests/bench/cpu_time.h"
 
 namespace {
-
-std::int64_t cpu_microseconds() { return std::int64_t{std::clock()} * 1000000 / CLOCKS_PER_SEC; }
 
 // The logs have a good shape, so each answer needs the search. Many of them cannot occur.
 drawn::Drawing forked_logs(raft::Rng& rng) {

@@ -2,16 +2,14 @@
 // stops.
 #include <algorithm>
 #include <cstdio>
-#include <ctime>
 
 #include "app/pictures/step/account.h"
 #include "app/pictures/step/stops.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
+#include "tests/bench/cpu_time.h"
 
 namespace {
-
-std::int64_t cpu_microseconds() { return std::int64_t{std::clock()} * 1000000 / CLOCKS_PER_SEC; }
 
 // Prints the median and the worst time of a move and its account.
 template <class Move>

@@ -1,11 +1,11 @@
 // Measures answers and their searches at the end of a run of 100,000 ticks with clients.
 #include <cstdio>
-#include <ctime>
 #include <string>
 
 #include "app/pictures/why/way_on.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
+#include "tests/bench/cpu_time.h"
 
 namespace {
 
@@ -17,8 +17,6 @@ partition {n1 n2} {n3 n4 n5}
 put x 1 via n1
 tick 3
 )";
-
-std::int64_t cpu_microseconds() { return std::int64_t{std::clock()} * 1000000 / CLOCKS_PER_SEC; }
 
 }  // namespace
 

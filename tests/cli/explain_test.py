@@ -52,7 +52,8 @@ class Explain(CliCase):
 
     def test_an_own_core_stands_beside_the_reference(self):
         core = shlex.join([sys.executable, os.path.join(ROOT, "assets", "cores", "raft.py")])
-        scenario = self.write("own.scenario", "nodes 3\nuntil leader any\nuntil converged\nput x 1\nuntil last n1 = 2 and last n2 = 2 and last n3 = 2\n")
+        scenario = self.write("own.scenario",
+                              "nodes 3\nuntil leader any\nuntil converged\nput x 1\nuntil last n1 = 2 and last n2 = 2 and last n3 = 2\n")
         account = self.account(scenario, "--core", core)
         self.assertEqual(account["input"]["type"], "append")
         self.assertTrue(account["reported"])

@@ -375,6 +375,30 @@ class Manners(unittest.TestCase):
         self.user.get("document.dispatchEvent(new KeyboardEvent('keydown', arguments[0]))", fields)
         self.user.rest()
 
+    def open_link_to(self, scenario: str) -> User:
+        with tempfile.TemporaryDirectory() as folder:
+            run_program("run", scenario, "--record", f"{folder}/run.raftrec")
+            link = run_program("link", f"{folder}/run.raftrec").strip()
+        self.user.open(SERVER + "/index.html#" + link.split("#")[-1])
+        return self.user
+
+    def test_step_finds_a_stop_and_shows_its_rule_and_sql(self) -> None:
+        user = self.open_link_to("assets/examples/old-leader.scenario")
+        user.click("mode:Step")
+        for event in (558, 513):
+            user.click("quick.session.previous_stop")
+            user.wait("raftarium.state().event === arguments[0]", event)
+        user.wait("['step.rule:decides', 'step.sql'].every((name) => name in raftarium.places())")
+        user.picture(PICTURES / "step.png")
+
+    def test_a_question_is_answered_in_a_run_from_drawn_logs(self) -> None:
+        user = self.open_link_to("tests/scenarios/commands/boot.scenario")
+        user.get("(raftarium.execute('crash n1'), true)")
+        user.click("ask:no leader")
+        user.picture(PICTURES / "why.png")
+        user.click("answer.show")
+        user.wait("raftarium.state().nodes.some((node) => node.status === 'up' && node.role === 'leader' && node.kv.k3 === 't3')")
+
     def test_a_key_with_cmd_works_each_time(self) -> None:
         user = self.paused()
         for node in ("n1", "n2"):

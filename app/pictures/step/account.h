@@ -92,7 +92,7 @@ struct LogState {
   bool tells_snapshot = true;  // a trace need not report compactions
 };
 
-struct Marker {
+struct Marker {      // NOLINT(*-member-init): always built with all its fields
   const char* name;  // as in TinyKV's RaftLog
   raft::Index index;
 };

@@ -60,6 +60,10 @@ def _lint_group(root: Path, options: Sequence[str], files: Sequence[str]) -> tup
     if errors and (not again or not good):
         # Nobody knows who is to blame: one by one.
         return [finding for file in files for finding in _lint_group(root, options, [file])[0]], []
+    if errors:
+        # The compiler reports only the first of several files that define a name again.
+        found, more = _lint_group(root, options, good)
+        return found, again + more
     found = _run_together(root, options, good)
     for finding in found:
         if finding.message.endswith(COMPILER_ERROR):

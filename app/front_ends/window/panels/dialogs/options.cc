@@ -6,7 +6,7 @@
 namespace ui {
 namespace {
 
-struct OptionRow {
+struct OptionRow {  // NOLINT(*-member-init): always built with all its fields
   const char* key;
   const char* hint;
   std::initializer_list<const char*> values;  // empty: on or off
