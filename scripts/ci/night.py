@@ -32,7 +32,7 @@ PARTS = [
     Part("step", 1500, shell("build dev step_tests; build/dev/step_tests --gtest_filter='StepInCampaigns.*'"),
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),
-         environment={"RAFTARIUM_SEEDS": "200"}),
+         environment={"RAFTARIUM_SEEDS": "210"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

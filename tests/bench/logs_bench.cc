@@ -32,6 +32,7 @@ void print_times(const char* name, std::vector<std::int64_t> times) {
   std::puts(json::Object{{"measured", name},
                          {"count", times.size()},
                          {"median_cpu_us", times[times.size() / 2]},
+                         {"p99_cpu_us", times[times.size() * 99 / 100]},
                          {"worst_cpu_us", times.back()}}
                 .text()
                 .c_str());

@@ -64,6 +64,11 @@ void look_at_run(const fuzz::RunSpec& spec, Tally& tally) {
     while (session->position().events < events * moment / kMoments)
       ASSERT_TRUE(session->step_event());
     const auto drawing = drawing_of(session->view());
+    // A node that halts before it has read its disk shows nothing.
+    const auto unread = [](const sim::NodeView& node) {
+      return !node.reason.empty() && node.config.voters.empty();
+    };
+    if (std::any_of(session->view().nodes.begin(), session->view().nodes.end(), unread)) continue;
     ASSERT_TRUE(drawing) << "event " << session->position().events;
     const Occurrence found = can_occur(*drawing);
     ASSERT_NE(found.can, false) << found.reason.english() << "\n" << boot_lines(*drawing);

@@ -16,7 +16,10 @@ bool all_nodes_vote(const raft::ConfState& members, std::size_t nodes) {
 }
 
 std::optional<Log> whole_log(const sim::NodeView& node) {
-  if (node.log == nullptr || node.damage || node.unknown != sim::Unknown{}) return std::nullopt;
+  // The reason of a node that is down says what is wrong with its disk.
+  const bool unreadable = node.state == sim::NodeState::kDown && !node.reason.empty();
+  if (node.log == nullptr || unreadable || node.damage || node.unknown != sim::Unknown{})
+    return std::nullopt;
   Log log;
   for (raft::Index index{1}; index < node.first; index = raft::next_index(index)) {
     log.push_back(node.committed != nullptr ? node.committed->at(index) : raft::Term{});

@@ -150,7 +150,7 @@ Phrase hint_at_higher_terms(Drawing drawing) {
   raft::Term term = highest_term(drawing);
   for (std::size_t more = 0; more < drawing.size(); ++more, ++term.value) {
     for (Node& node : drawing) node.term = term;
-    if (find_past(drawing).exists == true)
+    if (finds_a_run(drawing))
       return phrase("The same logs can occur if all nodes are in term {1}.", term);
   }
   return {};

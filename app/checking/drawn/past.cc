@@ -233,6 +233,8 @@ class PastSearch {
 
 }  // namespace
 
+bool finds_a_run(const Drawing& drawing) { return PastSearch(drawing, false).run().exists == true; }
+
 Past find_past(const Drawing& drawing) {
   Past past = PastSearch(drawing, false).run();
   if (past.exists != false) return past;

@@ -23,5 +23,7 @@ struct Past {
 
 // REQUIRES: the logs have a good shape (occurrence.cc).
 Past find_past(const Drawing& drawing);
+// Is quicker, because it does not try to prove a no.
+bool finds_a_run(const Drawing& drawing);
 
 }  // namespace drawn
