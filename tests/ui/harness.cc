@@ -36,6 +36,13 @@ void Harness::frame(int count) {
   }
 }
 
+void Harness::settle() {
+  do {
+    frame(2);
+  } while (session_.seeking() || app_->stepping().busy());
+  frame(2);
+}
+
 void Harness::show_details() {
   state().details = true;
   frame(2);

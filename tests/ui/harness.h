@@ -30,6 +30,9 @@ class Harness {
 
   // Draws `count` frames of a sixtieth of a second each.
   void frame(int count = 1);
+  // Draws frames until jumps and searches have ended. A frame gives them a share of real time, so
+  // their number depends on the machine.
+  void settle();
   // Every mark and figure, instead of the story that a window begins with.
   void show_details();
   bool has(const std::string& name) const;

@@ -18,21 +18,20 @@ void step_example(Harness& h, const std::string& name) {
   ASSERT_TRUE(h.app().files().open_example(name + ".scenario"));
   h.frame();
   h.key('2', true);
-  ASSERT_TRUE(h.frames_until(100, [&] { return !h.app().stepping().busy(); }));
+  h.settle();
 }
 
 void go_to_event(Harness& h, std::uint64_t event) {
   h.app().playback().go_to(session::AtEvent{event});
-  ASSERT_TRUE(h.frames_until(100, [&] { return !h.session().seeking(); }));
-  h.frame(2);
+  h.settle();
 }
 
 void choose(Harness& h, std::initializer_list<const char*> widgets) {
   for (const char* widget : widgets) {
     h.frame(2);
     ASSERT_TRUE(h.click(widget)) << widget;
+    h.settle();
   }
-  h.frame(3);
 }
 
 TEST(Step, StopsLeadToARefusalAndItsCode) {
@@ -50,7 +49,7 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
       "  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);"));
   h.key(key::kEscape);
   h.key('U');
-  h.frame(3);
+  h.settle();
   EXPECT_TRUE(h.draws("Do entries conflict? Then remove them."));
   EXPECT_EQ(h.view().node({1})->log->entry({4})->term, raft::Term{2});
   choose(h, {"script:4"});
@@ -99,7 +98,7 @@ TEST(Step, ATypedStopIsCompletedAndCounted) {
   h.frame(2);
   EXPECT_EQ(h.state().dialog.path, "role n1 = follower ");
   h.key(key::kEnter);
-  h.frame(3);
+  h.settle();
   EXPECT_FALSE(h.state().playing);
   EXPECT_EQ(h.app().stepping().hits().count(step::kStopKinds, {}), 1U);
   choose(h, {"stop:0"});
@@ -185,7 +184,7 @@ TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
                            "a snapshot up to 7 is being sent"})
     EXPECT_TRUE(h.draws(text)) << text;
   h.key(key::kPageUp);
-  h.frames_until(100, [&] { return !h.session().seeking(); });
+  h.settle();
   h.frame(2);
   EXPECT_TRUE(h.draws("n4 needs entries that n2 has compacted"));
 
