@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/characters/lines.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 
@@ -25,16 +26,6 @@ std::string_view trimmed(std::string_view text) {
 // text copied from web pages.
 bool is_separator(std::string_view line) { return characters::shown_part(line) == kSeparator; }
 bool is_empty(std::string_view line) { return characters::shown_part(line).empty(); }
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    const std::size_t end = text.find('\n');
-    lines.push_back(text.substr(0, end));
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
-  return lines;
-}
 
 Error bad(std::size_t line, const std::string& what) {
   return Error{Code::kInvalidArgument, "line " + std::to_string(line) + ": " + what};
@@ -167,7 +158,7 @@ Result<File> parse_file(std::string_view text) {
     return bad(kMostLines + 1, "a file has at most " + std::to_string(kMostLines) +
                                    " lines, and this " + std::to_string(ends));
   }
-  const std::vector<std::string_view> lines = lines_of(text);
+  const std::vector<std::string_view> lines = characters::lines_of(text);
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (lines[i].size() <= kMostLineBytes) continue;
     return bad(i + 1, "is longer than 16 MiB");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "app/support/characters/csv.h"
 #include "app/teaching/lesson/verdict.h"
 
 namespace host {
@@ -13,13 +14,6 @@ std::uint64_t sum_of(const std::vector<std::uint64_t>& votes) {
 }
 
 bool got_votes(const Poll& poll) { return sum_of(poll.first) + sum_of(poll.second) > 0; }
-
-// A spreadsheet would run a field that begins like a formula.
-std::string csv_field(const std::string& text) {
-  std::string out = text.find_first_of("=+-@\t\r") == 0 ? "\"'" : "\"";
-  for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
-  return out + '"';
-}
 
 void describe(const lesson::Predict& predict, room::Question& question) {
   question = {
@@ -96,14 +90,14 @@ void Polls::vote_again() {
 bool Polls::has_votes() const { return std::any_of(polls_.begin(), polls_.end(), got_votes); }
 
 std::string Polls::csv() const {
-  // Without the byte order mark, Excel garbles Chinese.
-  std::string out = "\xEF\xBB\xBFlesson,question,letter,answer,right,first_vote,second_vote\n";
+  std::string out =
+      std::string(csv::kStart) + "lesson,question,letter,answer,right,first_vote,second_vote\n";
   for (const Poll& poll : polls_) {
     const room::Question& asked = poll.question;
     for (std::size_t i = 0; got_votes(poll) && i < asked.answers.size(); ++i) {
       const bool right = std::find(asked.right.begin(), asked.right.end(), i) != asked.right.end();
-      out += csv_field(poll.title) + "," + csv_field(asked.text) + "," +
-             static_cast<char>('A' + i) + "," + csv_field(asked.answers[i]) +
+      out += csv::field(poll.title) + "," + csv::field(asked.text) + "," +
+             static_cast<char>('A' + i) + "," + csv::field(asked.answers[i]) +
              (right ? ",yes," : ",no,") + std::to_string(poll.first[i]) + "," +
              (asked.second ? std::to_string(poll.second[i]) : "") + "\n";
     }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "app/support/characters/lines.h"
+
 namespace step {
 namespace {
 
@@ -45,15 +47,7 @@ Source function_around(const files::Embedded& file, std::size_t at) {
 
 std::string Source::text() const { return std::string(file) + ":" + std::to_string(line); }
 
-std::vector<std::string_view> Source::lines() const {
-  std::vector<std::string_view> all;
-  for (std::size_t start = 0; start < code.size();) {
-    const std::size_t end = std::min(code.find('\n', start), code.size());
-    all.push_back(code.substr(start, end - start));
-    start = end + 1;
-  }
-  return all;
-}
+std::vector<std::string_view> Source::lines() const { return characters::lines_of(code); }
 
 Source source_of(std::string_view folder, std::string_view name) {
   const std::string wanted = "Rule::" + std::string(name);

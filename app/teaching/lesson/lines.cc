@@ -61,12 +61,6 @@ std::string normalised(std::string_view text) {
   return out;
 }
 
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> out;
-  for (; !text.empty(); text = after_lines(text, 1)) out.push_back(text.substr(0, text.find('\n')));
-  return out;
-}
-
 std::string_view after_lines(std::string_view text, std::size_t count) {
   for (std::size_t i = 0; i < count; ++i) {
     const std::size_t end = text.find('\n');

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/support/characters/lines.h"
+
 namespace lesson {
 
 // Prepares a text for md4c, which would otherwise miss some headings, lists and fences. Line ends
@@ -19,8 +21,7 @@ inline std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(kBlanks) - begin + 1);
 }
 
-// Returns the lines without their '\n'. A final '\n' does not begin another line.
-std::vector<std::string_view> lines_of(std::string_view text);
+using characters::lines_of;
 // Returns what follows the first `count` lines.
 std::string_view after_lines(std::string_view text, std::size_t count);
 // Returns the trimmed pieces between the commas, including the empty ones.
