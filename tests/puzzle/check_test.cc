@@ -24,6 +24,22 @@ TEST(PuzzleCheck, WritesTheSolutionForWhoHasNone) {
   EXPECT_EQ(verdict(read(kTwoCrowns, "```solution\n" + moves + "```\n")), "true");
 }
 
+TEST(PuzzleCheck, SearchesFromDrawnLogs) {
+  const std::string logs = "elections 1\nboot n1 log=1,2\nboot n2 log=1,2\nboot n3 log=1,3\n";
+  const std::string rules = logs + "goal log n2 = 1:1 2:3 3:4\n";
+  const std::string moves = check_puzzle(read(rules), {}).shortest;
+  EXPECT_TRUE(moves.starts_with("campaign n3\n")) << moves;
+  EXPECT_EQ(verdict(read(rules + "fewest 6\n", "```solution\n" + moves + "```\n")), "true");
+  EXPECT_EQ(verdict(read(
+                "elections 1\nboot n1 log=1,2\nboot n2 log=1,2\nboot n3 log=1\ngoal leader n3\n")),
+            "p.md:17: the player cannot reach the goal with any moves");
+  for (const char* bad : {"boot n4 log=1\n", "boot n1 log=1\n", "boot n3 log=x\n"}) {
+    const Parsed parsed = parse_puzzle(
+        file_with("elections 1\nboot n1 log=\n" + std::string(bad) + "goal leader n3\n"), "p.md");
+    EXPECT_TRUE(!parsed.puzzle && parsed.errors.front().starts_with("p.md:15: ")) << bad;
+  }
+}
+
 TEST(PuzzleCheck, FindsAShorterWay) {
   const std::string longer = "```solution\ncampaign n3\n" + kTwoCrownsSolution.substr(12);
   std::string rules = kTwoCrowns;

@@ -10,8 +10,8 @@
 
 namespace explore {
 
-std::string header_of(const Bounds& bounds) {
-  std::string out = "nodes " + std::to_string(bounds.nodes) + "\n";
+std::string header_of(const Bounds& bounds, const std::string& boot) {
+  std::string out = "nodes " + std::to_string(bounds.nodes) + "\n" + boot;
   out += "set election-tick 10000\n";
   out += "set heartbeat-tick 9000\n";
   if (bounds.pre_vote) out += "set pre-vote on\n";

@@ -10,7 +10,7 @@ namespace explore {
 
 // Returns the scenario header for a run in which nothing happens without a command: no timer fires,
 // no write finishes, and no message arrives.
-std::string header_of(const Bounds& bounds);
+std::string header_of(const Bounds& bounds, const std::string& boot = "");
 
 class Hand {
  public:

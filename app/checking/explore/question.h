@@ -30,6 +30,8 @@ struct Question {
   std::optional<scenario::Predicate> until;
   // Moves to make before the search starts. They count against the bounds.
   std::vector<Step> made{};
+  // Without `from`, the nodes start from these `boot` lines. The bounds count as with `from`.
+  std::string boot{};
 };
 
 // Runs commands that prepare a run for a search. Afterwards all links are restored but hold back

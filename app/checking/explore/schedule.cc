@@ -12,7 +12,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
   std::optional<session::Session> own;
   session::Session* session = question.from;
   if (session == nullptr) {
-    out.scenario = header_of(question.bounds);
+    out.scenario = header_of(question.bounds, question.boot);
     session::RunOutcome begun = session::run_scenario_text(out.scenario, "schedule", {});
     RAFT_ASSERT(begun.session.has_value());
     session = &own.emplace(*std::move(begun.session));

@@ -7,10 +7,12 @@
 #include "app/checking/explore/base.h"
 #include "app/checking/explore/cover.h"
 #include "app/checking/explore/goal.h"
+#include "app/checking/explore/hand.h"
 #include "app/checking/explore/parallel.h"
 #include "app/checking/explore/same.h"
 #include "app/checking/explore/seen.h"
 #include "app/checking/explore/worlds.h"
+#include "app/simulation/session/run_scenario.h"
 
 namespace explore {
 namespace {
@@ -297,6 +299,15 @@ class Search {
 }  // namespace
 
 Result<Outcome> search(const Question& question, const Limits& limits) {
+  if (question.from == nullptr && !question.boot.empty()) {
+    session::RunOutcome booted =
+        session::run_scenario_text(header_of(question.bounds, question.boot), "boot", {});
+    if (booted.exit != session::Exit::kOk || !booted.session)
+      return Error{Code::kInvalidArgument, booted.message};
+    Question from_there = question;
+    from_there.from = &*booted.session;
+    return search(from_there, limits);
+  }
   Base base;
   if (question.from != nullptr) {
     RAFT_TRY_ASSIGN(base, base_of(*question.from));

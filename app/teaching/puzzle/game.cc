@@ -212,8 +212,8 @@ class MoveReader {
 }  // namespace
 
 Result<session::Session> Game::begin() {
-  session::RunOutcome begun =
-      session::run_scenario_text(explore::header_of(puzzle_.bounds), puzzle_.file, {});
+  session::RunOutcome begun = session::run_scenario_text(
+      explore::header_of(puzzle_.bounds, puzzle_.boot), puzzle_.file, {});
   if (!begun.session) return Error{Code::kInvalidArgument, puzzle_.file + ": " + begun.message};
   session::Session session = *std::move(begun.session);
   made_.clear();
@@ -387,6 +387,7 @@ explore::Question Game::question() const {
   explore::Question out;
   out.bounds = puzzle_.bounds;
   out.bounds.refused = puzzle_.goal.refused;
+  out.boot = puzzle_.boot;
   out.until = puzzle_.goal.predicate;
   for (const Made& move : made_) out.made.push_back(move.step);
   return out;

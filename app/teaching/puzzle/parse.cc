@@ -149,16 +149,18 @@ class Reader {
       out_.bounds.pre_vote = true;
     } else if (word == "single-entries") {
       out_.bounds.single_entries = true;
+    } else if (word == "boot") {
+      boot(number, rest);
     } else if (word == "goal") {
       goal(number, rest);
     } else if (word == "fewest") {
       fewest(number, rest);
     } else {
-      complain(
-          number,
-          "expected nodes, elections, writes, crashes, duplicates, changes, transfers, "
-          "compactions, reads, disks, single-entries, pre-vote, mistake, goal or fewest, found '" +
-              shown(word) + "'");
+      complain(number,
+               "expected nodes, elections, writes, crashes, duplicates, changes, transfers, "
+               "compactions, reads, disks, single-entries, pre-vote, mistake, boot, goal or "
+               "fewest, found '" +
+                   shown(word) + "'");
     }
   }
 
@@ -186,6 +188,18 @@ class Reader {
                "it) or lost (a crash takes the disk along), found '" +
                    shown(kind) + "'");
     }
+  }
+
+  void boot(std::size_t line, std::string_view rest) {
+    const std::string text = "boot " + std::string(rest);
+    const scenario::ParsedLine parsed = scenario::parse_line(text, file_, line);
+    if (!parsed.statement) return complain(line, parsed.error ? parsed.error->message : "");
+    const auto& state = std::get<sim::Boot>(parsed.statement->what);
+    const auto same_node = [&state](const auto& other) { return other.second.node == state.node; };
+    if (std::any_of(boots_.begin(), boots_.end(), same_node))
+      return complain(line, "this node has a boot line already");
+    boots_.emplace_back(line, state);
+    out_.boot += text + "\n";
   }
 
   void goal(std::size_t line, std::string_view text) {
@@ -251,6 +265,10 @@ class Reader {
       return complain(block_line_, "fewest is missing");
     }
     Bounds& bounds = out_.bounds;
+    for (const auto& [line, state] : boots_) {
+      if (const Status fits = sim::check_boot(state, bounds.nodes); !fits)
+        return complain(line, fits.error().message);
+    }
     for (const MoveLine& move : out_.before) {
       if (std::holds_alternative<sim::Campaign>(move.command)) ++bounds.campaigns;
       if (std::holds_alternative<sim::Crash>(move.command)) ++bounds.crashes;
@@ -285,6 +303,7 @@ class Reader {
   std::vector<Complaint> complaints_;
   std::size_t block_line_ = 0;  // line of the `puzzle` block; 0: not seen yet
   bool slow_disks_ = false;
+  std::vector<std::pair<std::size_t, sim::Boot>> boots_;  // each with its line
 };
 
 std::string joined(const std::vector<MoveLine>& moves) {
@@ -319,8 +338,9 @@ std::vector<std::string> differences(const Puzzle& original, const Puzzle& trans
                                   what + " than in " + original.file));
   };
   const bool same_rules =
-      original.bounds == translation.bounds && original.goal.source == translation.goal.source &&
-      original.fewest == translation.fewest && original.proven == translation.proven;
+      original.bounds == translation.bounds && original.boot == translation.boot &&
+      original.goal.source == translation.goal.source && original.fewest == translation.fewest &&
+      original.proven == translation.proven;
   if (!same_rules) differ("the block `puzzle` says other things");
   if (joined(original.before) != joined(translation.before))
     differ("the block `before` has other moves");

@@ -38,6 +38,7 @@ struct Puzzle {
   std::vector<lesson::Hint> hints;    // the least revealing hint first
 
   explore::Bounds bounds;  // the limits also count the moves of `before`
+  std::string boot;        // its `boot` lines; may be empty
   Goal goal;
   std::size_t goal_line = 1;
   std::uint64_t fewest = 0;        // fewest moves that solve it, not counting `before`
