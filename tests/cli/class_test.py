@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
 """raftarium lesson hand-in and report: from what one learner has answered to what a class has."""
+import csv
+import io
 import json
 import os
 import sys
@@ -98,6 +100,21 @@ class Class(CliCase):
             "  step 1, question 1: Who leads?", "    3 answered, 0 right", "    2 wrong: Nobody", "    1 wrong: Two",
             "  step 1, question 1: is not in the lesson as it is here", "    1 answered, 0 right", "    1 wrong: answer 2",
             "  step 2, question 1: And then?", "    1 answered, 1 right"])
+
+    def test_csv_has_puzzles_and_practice(self) -> None:
+        self.learn({"raftarium": "learning", "version": 2}, {"puzzle": "01-polite-voter", "moves": 4, "at": 1},
+                   {"practice": "elect", "level": 1, "sitting": "a", "answered": 5, "right": 3},
+                   {"practice": "elect", "level": 1, "sitting": "b", "answered": 2, "right": 2})
+        name = '=李, "L"\nII'
+        result = self.run_cli("lesson", "hand-in", self.path("new.json"), "--name", name)
+        self.assertIn("1 puzzle, 7 problems", result.out)
+        result = self.run_cli("lesson", "report", self.path("new.json"), self.learner("ana", {"x": [3, 1]}), "--csv")
+        self.assertEqual((result.exit, result.err), (0, ""))
+        columns = ("name", "questions_answered", "puzzles_solved", "puzzle_01-polite-voter_moves", "practice_answered", "practice_elect_right")
+        rows = csv.DictReader(io.StringIO(result.out.removeprefix("\ufeff")))
+        self.assertEqual([[row[column] for column in columns] for row in rows],
+                         [["'" + name, "0", "1", "4", "7", "5"], ["ana", "1", "", "", "", ""]])
+        self.check(1, "choose --csv or --json", "lesson", "report", self.path("new.json"), "--csv", "--json")
 
     def test_files_that_are_none(self) -> None:
         whole = self.learner("ana", {"x": [3]})

@@ -3,7 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include "app/teaching/progress/memory.h"
 #include "app/teaching/progress/report.h"
+#include "app/teaching/progress/table.h"
+#include "app/teaching/progress/text.h"
 
 namespace progress {
 namespace {
@@ -46,9 +49,60 @@ TEST(HandIn, ReadsBackWithItsAnswersInTheirOrder) {
   EXPECT_TRUE(question.answers[2].right);
 }
 
+// As 77d239d wrote it.
+constexpr const char* kWithoutPuzzles =
+    R"({"raftarium":"answers","version":1,"name":"=Old","copy":"00","lessons":[{"lesson":"01-first",)"
+    R"("step":6,"steps":6,"finished":true,"questions":[]}]})";
+
+TEST(HandIn, TheTableHasARowForEachLearnerAndLeavesWhatIsNotKnownEmpty) {
+  Memory memory;
+  memory.remember_solved("p", 4);
+  for (const bool right : {true, false, true}) memory.remember_practice("elect", 1, right);
+  memory.remember_practice("elect", 2, false);
+  const auto practised = read_handed_in(print_handed_in(*hand_in(memory.learnt(), "李, \"L\"")));
+  const auto old = read_handed_in(kWithoutPuzzles);
+  ASSERT_TRUE(practised && old);
+  const std::vector<std::string> lines =
+      class_table({{"a", learner("Ana", {1, 2}, {2})}, {"b", *practised}, {"c", *old}});
+  ASSERT_EQ(lines.size(), 4U);
+  EXPECT_TRUE(
+      lines[0].ends_with(R"("practice_right","lesson_01-first_answered","lesson_01-first_right",)"
+                         R"("puzzle_p_moves","practice_elect_answered","practice_elect_right")"));
+  EXPECT_EQ(lines[1], R"("Ana","a",1,0,2,1,1,0,0,2,1,3,0,0)");
+  EXPECT_EQ(lines[2], R"("李, ""L""","b",0,0,0,0,1,4,2,,,4,4,2)");
+  EXPECT_EQ(lines[3], R"("'=Old","c",1,1,0,0,,,,0,0,,,)");
+}
+
+TEST(HandIn, ALaterFileWithMorePracticeIsNoCopy) {
+  Memory memory;
+  memory.remember_practice("node", 1, true);
+  const HandedIn first = *hand_in(memory.learnt(), "Ana");
+  memory.remember_practice("node", 1, false);
+  const HandedIn second = *hand_in(memory.learnt(), "Ana");
+  memory.remember_solved("p", 3);
+  const HandedIn third = *hand_in(memory.learnt(), "Ana");
+  EXPECT_TRUE(holds_all_of(second, first) && holds_all_of(third, second));
+  EXPECT_FALSE(holds_all_of(first, second) || holds_all_of(second, third));
+}
+
+TEST(Practice, CountsOfTwoWindowsAddUpOnceAndOnlyTheyNeedVersionTwo) {
+  Memory one;
+  Memory other;
+  one.remember_solved("p", 3);
+  EXPECT_TRUE(print_learnt(one.learnt()).starts_with(R"({"raftarium":"learning","version":1})"));
+  one.remember_practice("entry", 1, true);
+  const std::string early = print_learnt(one.learnt());
+  EXPECT_TRUE(early.starts_with(R"({"raftarium":"learning","version":2})"));
+  one.remember_practice("entry", 1, false);
+  other.remember_practice("entry", 1, true);
+  const Read read = read_learnt(print_learnt(one.learnt()) + print_learnt(other.learnt()) + early);
+  EXPECT_EQ(read.damaged, 0U);
+  EXPECT_EQ(practised(read.learnt.practice), (Practised{3, 2}));
+}
+
 TEST(HandIn, HasNothingElseAboutMachineOrPerson) {
   const std::string text = print_handed_in(learner("", {1}, {}));
-  for (const char* piece : {"name", "folder", "file", "17000", "at\":", "puzzle"})
+  for (const char* piece : {"name", "folder", "file", "17000", "at\":"})
     EXPECT_EQ(text.find(piece), std::string::npos) << piece << " in " << text;
   EXPECT_NE(learner("", {1}, {}).copy, learner("", {1}, {}).copy);
 }

@@ -83,8 +83,8 @@ TEST(Learnt, LinesThatCannotBeAreDamaged) {
 
 TEST(Learnt, NothingOfANewerVersionIsTaken) {
   const Read read =
-      read_learnt("{\"raftarium\":\"learning\",\"version\":2}\n" + print_learnt(some()).substr(41));
-  EXPECT_EQ(read.version, 2u);
+      read_learnt("{\"raftarium\":\"learning\",\"version\":3}\n" + print_learnt(some()).substr(41));
+  EXPECT_EQ(read.version, 3U);
   EXPECT_TRUE(read.learnt.empty());
 }
 

@@ -117,7 +117,7 @@ TEST_F(MemoryTest, ADamagedOneIsKeptAsideAndReadAsFarAsItGoes) {
 }
 
 TEST_F(MemoryTest, OneOfANewerVersionStaysAsItIs) {
-  const std::string newer = "{\"raftarium\":\"learning\",\"version\":2}\n{\"puzzle\":\"p\"}\n";
+  const std::string newer = "{\"raftarium\":\"learning\",\"version\":3}\n{\"puzzle\":\"p\"}\n";
   kept.text = newer;
   Memory memory = window();
   EXPECT_NE(memory.take_problem().find("newer version"), std::string::npos);

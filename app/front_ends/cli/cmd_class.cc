@@ -1,6 +1,7 @@
 // raftarium lesson hand-in and report: export a learner's answers, and sum up those of a class.
 #include <algorithm>
 #include <filesystem>
+#include <iostream>
 #include <map>
 #include <memory>
 #include <set>
@@ -9,6 +10,7 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
+#include "app/support/characters/csv.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
@@ -16,6 +18,7 @@
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/memory.h"
 #include "app/teaching/progress/report.h"
+#include "app/teaching/progress/table.h"
 #include "app/teaching/progress/text.h"
 
 namespace cli {
@@ -23,10 +26,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Received {
-  std::string path;
-  progress::HandedIn what;
-};
+using progress::Received;
 
 // Returns the named files, and the .json files in the named folders.
 std::vector<std::string> handed_in_files(const std::vector<std::string>& places) {
@@ -214,12 +214,18 @@ Result<Exit> lesson_hand_in_command(const Arguments& arguments) {
   }
   const std::string& out = arguments.rest().front();
   RAFT_TRY(or_file_error(files::write_file(out, progress::print_handed_in(*handed_in))));
-  print_line(out + ": " + counted(handed_in->lessons.size(), "lesson"));
+  const progress::Learnt& all = learnt.learnt();
+  const std::uint64_t problems = progress::practised(all.practice).answered;
+  print_line(out + ": " + counted(all.lessons.size(), "lesson") +
+             (all.puzzles.empty() ? "" : ", " + counted(all.puzzles.size(), "puzzle")) +
+             (problems == 0 ? "" : ", " + counted(static_cast<std::size_t>(problems), "problem")));
   return Exit::kOk;
 }
 
 Result<Exit> lesson_report_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
+  if (arguments.has("--csv") && arguments.has("--json"))
+    return usage_error("choose --csv or --json");
   Texts texts(language == "zh");
   Class learners;
   Exit exit = Exit::kOk;
@@ -238,6 +244,15 @@ Result<Exit> lesson_report_command(const Arguments& arguments) {
   }
   const std::vector<Received>& all = learners.all();
   if (all.empty()) return fail(Exit::kFile, "there is nothing to report on");
+  if (arguments.has("--csv")) {
+    std::string table;
+    for (const std::string& line : progress::class_table(all)) table += line + '\n';
+    // print() would write the mark as an escape.
+    if (std::any_of(table.begin(), table.end(), [](char c) { return (c & 0x80) != 0; }))
+      std::cout << csv::kStart;
+    print(table);
+    return exit;
+  }
   const bool json = arguments.has("--json");
   if (!json) print_writers(all);
   std::vector<progress::HandedIn> handed_in;

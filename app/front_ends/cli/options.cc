@@ -136,7 +136,8 @@ constexpr std::array kShotOptions = {
     OptionSpec{"--size", "WxH", "the picture's size in pixels (default 1920x1080)"},
     OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},
-    OptionSpec{"--view", "V", "ring (default), sequence, both, history, step, demo or notes"},
+    OptionSpec{"--view", "V",
+               "ring (default), sequence, both, history, step, set-up, demo or notes"},
     OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
     OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
 };
@@ -265,6 +266,7 @@ constexpr std::array kLessonHandInOptions = {
 constexpr std::array kLessonReportOptions = {
     OptionSpec{"--lang", "L", "the language of the questions: en (default) or zh"},
     OptionSpec{"--json", "", "print a line of JSON per question"},
+    OptionSpec{"--csv", "", "print a row per learner, with puzzles and practice"},
 };
 
 constexpr std::array kExportOptions = {

@@ -6,5 +6,6 @@ raftarium_library(progress COLD
   question.cc
   report.cc
   schedule.cc
+  table.cc
   text.cc)
 target_link_libraries(progress PUBLIC readers lesson session PRIVATE os)

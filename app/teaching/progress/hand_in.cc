@@ -1,7 +1,6 @@
 #include "app/teaching/progress/hand_in.h"
 
 #include <algorithm>
-#include <random>
 #include <utility>
 
 #include "app/checking/readers/json_lines.h"
@@ -13,15 +12,6 @@ namespace {
 using check::JsonValue;
 
 constexpr std::string_view kAnswersFormat = "answers";
-
-std::string chance() {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  constexpr std::size_t kLength = 16;
-  std::random_device source;
-  std::string out;
-  while (out.size() < kLength) out += kDigits[source() % kDigits.size()];
-  return out;
-}
 
 Error wrong(const std::string& what) { return {Code::kCorruption, what}; }
 
@@ -79,6 +69,49 @@ Status read_lesson(const JsonValue& object, HandedIn& out) {
   return wrong("the lesson " + name + " is there twice");
 }
 
+Status read_puzzles(const JsonValue& file, HandedIn& out) {
+  if (file["puzzles"].is(JsonValue::Kind::kAbsent)) return ok();
+  RAFT_TRY_ASSIGN(const auto* items, list(file, "puzzles"));
+  auto& puzzles = out.puzzles.emplace();
+  for (const JsonValue& item : *items) {
+    RAFT_TRY_ASSIGN(const std::string name, item["puzzle"].bytes("puzzle"));
+    RAFT_TRY_ASSIGN(const std::uint64_t moves, item["moves"].number("moves"));
+    if (!puzzles.emplace(name, moves).second)
+      return wrong("the puzzle " + name + " is there twice");
+  }
+  return ok();
+}
+
+Status read_practice(const JsonValue& file, HandedIn& out) {
+  if (file["practice"].is(JsonValue::Kind::kAbsent)) return ok();
+  RAFT_TRY_ASSIGN(const auto* items, list(file, "practice"));
+  Practice& practice = out.practice.emplace();
+  for (const JsonValue& item : *items) {
+    PracticeKey key;
+    Practised score;
+    RAFT_TRY_ASSIGN(key.kind, item["kind"].bytes("kind"));
+    RAFT_TRY_ASSIGN(key.level, count(item, "level"));
+    RAFT_TRY_ASSIGN(score.answered, count(item, "answered"));
+    RAFT_TRY_ASSIGN(score.right, item["right"].number("right"));
+    if (score.right > score.answered) return wrong("more answers are right than were given");
+    if (!practice.emplace(key, score).second)
+      return wrong("the practice " + key.kind + " is there twice");
+  }
+  return ok();
+}
+
+json::Object puzzle_json(const std::pair<const std::string, std::uint64_t>& puzzle) {
+  return {{"puzzle", puzzle.first}, {"moves", puzzle.second}};
+}
+
+json::Object practice_json(const Practice::value_type& practice) {
+  const auto& [key, score] = practice;
+  return {{"kind", key.kind},
+          {"level", key.level},
+          {"answered", score.answered},
+          {"right", score.right}};
+}
+
 json::Object answer_json(const Answer& answer) {
   return {{"choice", answer.choice}, {"right", answer.right}};
 }
@@ -86,7 +119,7 @@ json::Object answer_json(const Answer& answer) {
 }  // namespace
 
 Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name) {
-  if (learnt.lessons.empty()) {
+  if (learnt.empty()) {
     return Error{Code::kUnavailable,
                  "no lesson has been started on this machine: there is nothing to hand in"};
   }
@@ -94,7 +127,13 @@ Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name) {
     return Error{Code::kInvalidArgument,
                  "a name has at most " + std::to_string(kMostWriterBytes) + " bytes"};
   }
-  return HandedIn{name, chance(), learnt.lessons};
+  HandedIn out{name, random_name(), learnt.lessons};
+  auto& puzzles = out.puzzles.emplace();
+  for (const auto& [puzzle, solved] : learnt.puzzles) puzzles[puzzle] = solved.moves;
+  Practice& practice = out.practice.emplace();
+  for (const auto& [key, score] : learnt.practice)
+    practice[{"", key.kind, key.level}] = practised(learnt.practice, key.kind, key.level);
+  return out;
 }
 
 std::string print_handed_in(const HandedIn& handed_in) {
@@ -115,7 +154,10 @@ std::string print_handed_in(const HandedIn& handed_in) {
   }
   json::Object out{{"raftarium", kAnswersFormat}, {"version", kHandedInVersion}};
   if (!handed_in.name.empty()) out.add("name", handed_in.name);
-  return out.add("copy", handed_in.copy).add("lessons", lessons).text() + '\n';
+  out.add("copy", handed_in.copy).add("lessons", lessons);
+  if (handed_in.puzzles) out.add("puzzles", json::list_of(*handed_in.puzzles, puzzle_json));
+  if (handed_in.practice) out.add("practice", json::list_of(*handed_in.practice, practice_json));
+  return out.text() + '\n';
 }
 
 Result<HandedIn> read_handed_in(std::string_view text) {
@@ -132,6 +174,8 @@ Result<HandedIn> read_handed_in(std::string_view text) {
   RAFT_TRY_ASSIGN(out.copy, object["copy"].bytes("copy"));
   RAFT_TRY_ASSIGN(const auto* lessons, list(object, "lessons"));
   for (const JsonValue& lesson : *lessons) RAFT_TRY(read_lesson(lesson, out));
+  RAFT_TRY(read_puzzles(object, out));
+  RAFT_TRY(read_practice(object, out));
   return out;
 }
 

@@ -1,7 +1,9 @@
-// The file that a learner hands in (docs/formats.md). It lists lessons, questions and answers in
-// order, without times. The only personal data in it is the name that the learner entered.
+// The file that a learner hands in (docs/formats.md). It lists answers in their order, solved
+// puzzles and the score in Practice, without times. The only personal data in it is the name that
+// the learner entered.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -18,9 +20,12 @@ struct HandedIn {
   std::string name;  // empty if the learner gave none
   std::string copy;  // a random id; files with the same id are copies
   std::map<std::string, LessonLearnt> lessons;
+  // Files of earlier programs do not say, which is not the same as none.
+  std::optional<std::map<std::string, std::uint64_t>> puzzles{};  // the fewest moves, by name
+  std::optional<Practice> practice{};                             // without sittings
 };
 
-// Builds the data to hand in. Errors: no lesson was started, or the name is too long.
+// Builds the data to hand in. Errors: nothing was learnt, or the name is too long.
 Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name);
 
 std::string print_handed_in(const HandedIn& handed_in);

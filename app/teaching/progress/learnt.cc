@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <random>
 #include <tuple>
 #include <utility>
 
@@ -51,6 +52,27 @@ void merge(Learnt& into, const Learnt& more) {
     if (!added && std::pair(puzzle.moves, puzzle.at) < std::pair(best.moves, best.at))
       best = puzzle;
   }
+  for (const auto& [key, count] : more.practice)
+    into.practice[key] = std::max(into.practice[key], count);
+}
+
+Practised practised(const Practice& practice, std::string_view kind, std::uint64_t level) {
+  Practised sum;
+  for (const auto& [key, count] : practice) {
+    if ((!kind.empty() && key.kind != kind) || (level != 0 && key.level != level)) continue;
+    sum.answered += count.answered;
+    sum.right += count.right;
+  }
+  return sum;
+}
+
+std::string random_name() {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  constexpr std::size_t kLength = 16;
+  std::random_device source;
+  std::string out;
+  while (out.size() < kLength) out += kDigits[source() % kDigits.size()];
+  return out;
 }
 
 std::uint64_t right_answers(const LessonLearnt& lesson, const std::vector<std::string>& marks) {

@@ -1,11 +1,13 @@
 // Plain data types for a learner's progress: the step reached in each lesson, the answers to each
-// question, and the solved puzzles.
+// question, the solved puzzles, and the score in Practice.
 #pragma once
 
 #include <compare>
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
+#include <tuple>
 #include <vector>
 
 namespace progress {
@@ -43,12 +45,33 @@ struct PuzzleLearnt {
   bool operator==(const PuzzleLearnt&) const = default;
 };
 
+// Each start of the program counts under a random name of its own, so that counts can be merged.
+struct PracticeKey {
+  std::string sitting, kind;
+  std::uint64_t level = 1;
+  bool operator==(const PracticeKey&) const = default;
+  bool operator<(const PracticeKey& other) const {
+    return std::tie(sitting, kind, level) < std::tie(other.sitting, other.kind, other.level);
+  }
+};
+struct Practised {
+  std::uint64_t answered = 0, right = 0;
+  auto operator<=>(const Practised&) const = default;
+};
+using Practice = std::map<PracticeKey, Practised>;
+// Adds up the counts. An empty kind and level 0 mean all.
+Practised practised(const Practice& practice, std::string_view kind = "", std::uint64_t level = 0);
+
 struct Learnt {
   std::map<std::string, LessonLearnt> lessons;  // by name, such as 01-first-election
   std::map<std::string, PuzzleLearnt> puzzles;
+  Practice practice;
   bool operator==(const Learnt&) const = default;
-  bool empty() const { return lessons.empty() && puzzles.empty(); }
+  bool empty() const { return lessons.empty() && puzzles.empty() && practice.empty(); }
 };
+
+// Returns 16 random hexadecimal digits.
+std::string random_name();
 
 // Only this many of the newest answers are kept for each question.
 inline constexpr std::size_t kMostAnswers = 100;

@@ -95,6 +95,16 @@ void Memory::remember_solved(const std::string& puzzle, std::uint64_t moves) {
   remember(entry);
 }
 
+void Memory::remember_practice(std::string_view kind, std::uint64_t level, bool right) {
+  if (sitting_.empty()) sitting_ = random_name();
+  const PracticeKey key{sitting_, std::string(kind), level};
+  const auto known = learnt_.practice.find(key);
+  const Practised before = known == learnt_.practice.end() ? Practised{} : known->second;
+  Learnt entry;
+  entry.practice[key] = {before.answered + 1, before.right + (right ? 1 : 0)};
+  remember(entry);
+}
+
 std::optional<std::uint64_t> Memory::best(const std::string& puzzle) const {
   const auto found = learnt_.puzzles.find(puzzle);
   if (found == learnt_.puzzles.end()) return std::nullopt;

@@ -37,6 +37,9 @@ class Memory {
   bool solved(const std::string& puzzle) const { return best(puzzle).has_value(); }
   std::optional<std::uint64_t> best(const std::string& puzzle) const;  // the fewest moves
 
+  // Counts an answer to a problem of this kind, such as "elect".
+  void remember_practice(std::string_view kind, std::uint64_t level, bool right);
+
   const Learnt& learnt() const { return learnt_; }
   Seconds now() const { return clock_(); }
   // Increases whenever the progress changes.
@@ -60,6 +63,7 @@ class Memory {
   Learnt learnt_;
   Learnt waiting_;  // changes that are not in the store yet
   std::string stamp_;
+  std::string sitting_;  // see PracticeKey; empty until the first answer
   std::uint64_t version_ = 0;
   std::string problem_, told_;
 };

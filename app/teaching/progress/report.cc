@@ -44,6 +44,22 @@ bool goes_on(const LessonLearnt& later, const LessonLearnt& earlier) {
   });
 }
 
+bool has_puzzles_of(const HandedIn& later, const HandedIn& earlier) {
+  if (!earlier.puzzles || !later.puzzles) return !earlier.puzzles;
+  return std::all_of(earlier.puzzles->begin(), earlier.puzzles->end(), [&](const auto& puzzle) {
+    const auto found = later.puzzles->find(puzzle.first);
+    return found != later.puzzles->end() && found->second <= puzzle.second;
+  });
+}
+
+bool has_practice_of(const HandedIn& later, const HandedIn& earlier) {
+  if (!earlier.practice || !later.practice) return !earlier.practice;
+  return std::all_of(earlier.practice->begin(), earlier.practice->end(), [&](const auto& old) {
+    const Practised now = practised(*later.practice, old.first.kind, old.first.level);
+    return now.answered >= old.second.answered && now.right >= old.second.right;
+  });
+}
+
 }  // namespace
 
 std::vector<LessonReport> report_on(const std::vector<HandedIn>& all) {
@@ -80,6 +96,7 @@ std::vector<LessonReport> report_on(const std::vector<HandedIn>& all) {
 bool holds_all_of(const HandedIn& later, const HandedIn& earlier) {
   if (later.copy != earlier.copy && (later.name.empty() || later.name != earlier.name))
     return false;
+  if (!has_puzzles_of(later, earlier) || !has_practice_of(later, earlier)) return false;
   return std::all_of(earlier.lessons.begin(), earlier.lessons.end(), [&](const auto& lesson) {
     const auto found = later.lessons.find(lesson.first);
     return found != later.lessons.end() && goes_on(found->second, lesson.second);

@@ -69,6 +69,10 @@ bool read_line(const JsonValue& object, Learnt& out) {
   if (line.has("puzzle")) {
     const std::string name = line.text("puzzle");
     one.puzzles[name] = {line.number("moves", 0), line.number("at", 0)};
+  } else if (line.has("practice")) {
+    const PracticeKey key{line.text("sitting"), line.text("practice"), line.number("level", 1)};
+    const std::uint64_t right = line.number("right", 0);
+    one.practice[key] = {line.number("answered", right), right};
   } else {
     LessonLearnt& lesson = one.lessons[line.text("lesson")];
     line.has("question") ? read_answer(line, lesson) : read_progress(line, lesson);
@@ -112,7 +116,7 @@ Read read_learnt(std::string_view kept) {
                              ? (*object)["version"].number("version")
                              : Result<std::uint64_t>(Error{Code::kCorruption, ""});
     if (version && *version > kVersion) return {{}, *version, 0};
-    if (version && *version == kVersion) continue;
+    if (version && *version >= 1) continue;
     if (!object || !read_line(*object, out.learnt)) ++out.damaged;
   }
   return out;
@@ -120,10 +124,19 @@ Read read_learnt(std::string_view kept) {
 
 std::string print_learnt(const Learnt& learnt) {
   if (learnt.empty()) return "";
-  std::string out = json::Object{{"raftarium", kFormat}, {"version", kVersion}}.text() + '\n';
+  const std::uint64_t version = learnt.practice.empty() ? 1 : kVersion;
+  std::string out = json::Object{{"raftarium", kFormat}, {"version", version}}.text() + '\n';
   for (const auto& [name, lesson] : learnt.lessons) print_lesson(name, lesson, out);
   for (const auto& [name, puzzle] : learnt.puzzles) {
     out += json::Object{{"puzzle", name}, {"moves", puzzle.moves}, {"at", puzzle.at}}.text() + '\n';
+  }
+  for (const auto& [key, count] : learnt.practice) {
+    const json::Object line{{"practice", key.kind},
+                            {"level", key.level},
+                            {"sitting", key.sitting},
+                            {"answered", count.answered},
+                            {"right", count.right}};
+    out += line.text() + '\n';
   }
   return out;
 }

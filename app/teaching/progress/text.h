@@ -9,7 +9,8 @@
 
 namespace progress {
 
-inline constexpr std::uint64_t kVersion = 1;
+// Version 2 adds Practice. Progress without it is still written as version 1.
+inline constexpr std::uint64_t kVersion = 2;
 inline constexpr std::uint64_t kMostBytes = 16u << 20;
 
 struct Read {

@@ -41,7 +41,8 @@ const PROGRESS_HEAD = '{"raftarium":"learning","version":1}\n';
  * @returns {Promise<boolean>} whether it was such a file
  */
 const loadProgress = async (file) => {
-  if (await file.slice(0, PROGRESS_HEAD.length - 1).text() !== PROGRESS_HEAD.trim()) return false;
+  const head = await file.slice(0, PROGRESS_HEAD.length - 1).text();
+  if (![PROGRESS_HEAD, PROGRESS_HEAD.replace('1', '2')].includes(head + '\n')) return false;
   page.keep('learning', settings.get('learning') + (await file.text()).trimEnd() + '\n');
   return true;
 };
