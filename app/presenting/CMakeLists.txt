@@ -1,10 +1,14 @@
 raftarium_library(presenting
   PRECOMPILED app/simulation/session/session.h
   caption.cc
+  drawn_board.cc
+  drawn_logs.cc
+  drawn_ring.cc
   lecture.cc
   movement.cc
   offers.cc
   pictures.cc
+  proof.cc
   stage.cc
 )
-target_link_libraries(presenting PUBLIC explain lesson scene session)
+target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session)

@@ -97,7 +97,7 @@ scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view
   input.foretells = marks.foretells;
   input.gone = marks.gone;
   input.pointed = marks.pointed.entries;
-  input.islands = scene::islands_of(view);
+  if (look.islands) input.islands = scene::islands_of(view);
   for (const sim::NodeView& node : view.nodes) {
     std::string note =
         look.notes && marks.foretells ? explain::row_note(view, node, marks.gone) : "";

@@ -64,7 +64,8 @@ struct LogsLook {
   bool upright = false;  // see scene::StoryLogsInput
   bool compact = false;  // likewise
   bool legend = false;
-  bool notes = true;  // a few words for each row, unless they would give an answer away
+  bool islands = true;  // the rows are grouped by the parts of the network
+  bool notes = true;    // a few words for each row, unless they would give an answer away
   raft::NodeId selected{};
   std::optional<scene::Point> mouse{};
 };

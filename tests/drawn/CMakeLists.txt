@@ -3,7 +3,9 @@ raftarium_test(drawn_tests
   boot_test.cc
   brute_force_test.cc
   campaigns_test.cc
+  edit_test.cc
   exercises_test.cc
+  practice_test.cc
   reader_test.cc
   witnesses_test.cc
-  LIBS drawn exercises fuzz why nlohmann_json::nlohmann_json)
+  LIBS drawn exercises fuzz presenting why nlohmann_json::nlohmann_json)

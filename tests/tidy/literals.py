@@ -6,7 +6,7 @@ from pathlib import Path
 from sources import Problem, code_only, files, read
 
 PANELS = "app/front_ends/window/panels/"
-FOLDERS = (PANELS + "dialogs", PANELS + "pages", PANELS + "lessons")
+FOLDERS = (PANELS + "dialogs", PANELS + "pages", PANELS + "lessons", PANELS + "set_up")
 LIMIT = 8  # in 100 lines
 STRING = re.compile(r'"(?:\\.|[^"\\\n])*"')
 NUMBER = re.compile(r"(?<![\w.])\d[\w.']*")

@@ -39,6 +39,7 @@ raftarium_test(ui_test
   quick_row_test.cc
   rasteriser_test.cc
   sequence_test.cc
+  set_up_test.cc
   settings_test.cc
   sharing_test.cc
   stand_ins_test.cc

@@ -73,6 +73,39 @@ class RoomInWindow : public testing::Test {
   std::vector<std::string> phones;
 };
 
+TEST_F(RoomInWindow, AClassVotesOnDrawnLogsAndThenSeesTheRun) {
+  connect("127.0.0.1:0");
+  join(3);
+  h.key(key::kEscape);
+  h.key('3', true);
+  h.app().setting_up().start_from("8c");
+  ASSERT_TRUE(h.click("drawn.hide"));
+  EXPECT_FALSE(h.draws("safe") || h.draws("can win") || h.has("proof:lose:2:2"));
+  ASSERT_TRUE(h.click("pose:entry:2:2"));
+  vote(2);
+  EXPECT_TRUE(h.draws("3 of 3 have voted") && h.draws("It depends on who is elected"));
+  picture("drawn-question");
+  const auto on_phone = [&](const std::string& text) {
+    return ask_room(address, "/state", phones[0]).find(text) != std::string::npos;
+  };
+  EXPECT_TRUE(on_phone("the entry of term 2 at index 2"));
+  const std::string logs = ask_room(address, "/picture", phones[0]);
+  EXPECT_TRUE(logs.find(">index<") != std::string::npos && logs.find(">safe<") == std::string::npos)
+      << logs;
+  EXPECT_FALSE(on_phone("can win and remove it"));
+  h.key(key::kPageDown);
+  EXPECT_TRUE(until([&] { return on_phone("n5 can win and remove it"); }));
+  picture("drawn-result");
+  EXPECT_NE(host().polls().csv().find("\"It depends on who is elected\",yes,2,"),
+            std::string::npos);
+  h.key(key::kPageDown);
+  ASSERT_TRUE(h.frames_until(2000, [&] { return !h.app().playback().moves(); }));
+  EXPECT_EQ(h.view().leader, raft::NodeId{5});
+  h.key(key::kPageDown);
+  EXPECT_TRUE(h.state().sets_up && h.app().setting_up().practice() == nullptr);
+  EXPECT_TRUE(h.app().learning().memory().learnt().empty());
+}
+
 TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed) {
   open_lecture();
   connect("127.0.0.1:0");

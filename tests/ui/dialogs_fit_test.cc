@@ -35,6 +35,9 @@ TEST(DialogFits, Stops) {
 TEST(DialogFits, Examples) { expect_dialog_fits(Dialog::kExamples); }
 TEST(DialogFits, Options) { expect_dialog_fits(Dialog::kOptions); }
 TEST(DialogFits, Manual) { expect_dialog_fits(Dialog::kManual); }
+TEST(DialogFits, StartFrom) { expect_dialog_fits(Dialog::kStartFrom); }
+TEST(DialogFits, PasteLogs) { expect_dialog_fits(Dialog::kPasteLogs); }
+TEST(DialogFits, Exercises) { expect_dialog_fits(Dialog::kExercises); }
 TEST(DialogFits, Branches) { expect_dialog_fits(Dialog::kBranches); }
 TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
@@ -13,7 +15,7 @@
 namespace ui {
 namespace {
 
-enum class Opened : std::uint8_t { kRecording, kLesson, kPuzzle, kTrace, kRoom };
+enum class Opened : std::uint8_t { kRecording, kLesson, kPuzzle, kTrace, kRoom, kDrawn };
 
 class RandomUser {
  public:
@@ -32,7 +34,8 @@ class RandomUser {
       settle(h_);
       for (const auto check :
            {&RandomUser::script_error, &RandomUser::stray_text, &RandomUser::stale_answer,
-            &RandomUser::stale_account, &RandomUser::difference_after_reopening}) {
+            &RandomUser::stale_account, &RandomUser::wrong_in_set_up,
+            &RandomUser::difference_after_reopening}) {
         if (const std::string wrong = (this->*check)(); !wrong.empty())
           return wrong + "\nafter: " + done_;
       }
@@ -75,6 +78,11 @@ class RandomUser {
         return open_file(file_in("puzzles", ".md"));
       case Opened::kTrace:
         return open_file(in_source_tree("assets/own-raft.jsonl"));
+      case Opened::kDrawn:
+        EXPECT_TRUE(h_.app().files().play_scenario(
+            drawn::boot_lines(drawn::random_drawing(rng_.next(), 1 + rng_.below(7))) + "tick 30\n",
+            "drawn"));
+        return h_.app().perform(Action::kSetUpMode);
       case Opened::kRoom:
         open_file(file_in("lessons", ".playlist"));
         EXPECT_TRUE(
@@ -90,7 +98,8 @@ class RandomUser {
         Action::kOneTick,      Action::kPreviousBookmark, Action::kOneEvent,
         Action::kEventBack,    Action::kToStart,          Action::kToTip,
         Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart,
-        Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop};
+        Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop,
+        Action::kSetUpMode,    Action::kWatchMode};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
@@ -105,7 +114,9 @@ class RandomUser {
   void act() {
     App& app = h_.app();
     const std::uint64_t kind = rng_.below(20);
-    if (kind < 2) {
+    if (h_.state().sets_up && kind < 14) {
+      set_up();
+    } else if (kind < 2) {
       const raft::NodeId node = one_of(app.view().nodes).id;
       done_ += "select n" + std::to_string(node.value) + ", ";
       h_.state().selected = scene::Target::of_node(node);
@@ -126,8 +137,54 @@ class RandomUser {
     } else {
       const Action action = some_action();
       done_ += std::string(info(action).name) + ", ";
+      // The window's own seed would make the test differ from run to run.
+      if (action == Action::kPractice)
+        return app.setting_up().practise(1 + rng_.below(3), rng_.next());
       app.perform(action);
     }
+  }
+
+  // Clicks something in Set up, or presses one of its keys.
+  void set_up() {
+    std::vector<std::string> names;
+    const std::string start = one_of<std::string>(
+        {"drawn.", "drawn.add", "drawn.choice", "proof:", "pose:", "practice.o", "start:"});
+    for (const auto& [name, place] : h_.app().gui().widgets.all()) {
+      if (name.starts_with(start)) names.push_back(name);
+    }
+    if (!names.empty()) {
+      const std::string name = one_of(names);
+      done_ += "click " + name + ", ";
+      h_.click(name);
+    } else if (start == "start:") {
+      const auto origin = one_of<std::string>({"moment", "empty", "random", "7", "8c"});
+      done_ += "start from " + origin + ", ";
+      h_.app().setting_up().start_from(origin);
+    } else {
+      const int code = one_of<int>({'1', '2', '5', 'C', key::kLeft, key::kDown, key::kEnter,
+                                    key::kSpace, key::kBackspace, key::kEqual, key::kMinus});
+      done_ += "key " + std::to_string(code) + ", ";
+      h_.key(code);
+    }
+  }
+
+  // The answers belong to the drawing, every proof plays, and the user's run waits unchanged.
+  std::string wrong_in_set_up() {
+    if (h_.state().notice.starts_with(words::tr("This run cannot be shown: {1}", "")))
+      return h_.state().notice;
+    const Draft& draft = h_.app().setting_up().draft();
+    const Result<drawn::Drawing> copied = drawn::read_drawing(draft.scenario(), "copy");
+    if (!copied || *copied != draft.drawing())
+      return "the copied scenario differs:\n" + draft.scenario();
+    if (drawn::can_occur(*copied).reason != draft.answers().occurrence.reason)
+      return "the answers are stale";
+    const session::Session* aside = h_.app().files().set_aside();
+    const session::Session& own = aside != nullptr ? *aside : h_.session();
+    const std::pair now{own.position(), own.work()};
+    const bool waits = aside != nullptr || h_.state().sets_up;
+    const bool moved = waits && waiting_ && *waiting_ != now;
+    waiting_ = waits ? std::optional(now) : std::nullopt;
+    return moved ? "the user's run has changed unseen" : "";
   }
 
   void ask() {
@@ -185,6 +242,7 @@ class RandomUser {
     // A trace numbers its events itself.
     const Run& run = h_.app().playback().run();
     const std::uint64_t own = run.lines() && !run.facts().empty() ? run.facts().back().event : 0;
+    if (h_.state().sets_up) return "";
     if (h_.state().told.event > std::max(h_.app().view().position.events, own))
       return "the caption is about a later event";
     const LessonRun* lesson = h_.app().guide().lesson();
@@ -215,6 +273,7 @@ class RandomUser {
   Harness other_{started(), 1280, 720};
   Harness h_{started(), 1280, 720};
   std::string done_;
+  std::optional<std::pair<sim::Position, std::uint64_t>> waiting_;
   bool had_task_ = false;
 };
 
@@ -228,13 +287,14 @@ TEST_P(RandomActions, LeaveTheWindowTrue) {
 }
 
 std::string name_of_kind(const testing::TestParamInfo<Opened>& which) {
-  const std::vector<std::string> names = {"Recording", "Lesson", "Puzzle", "Trace", "Room"};
+  const std::vector<std::string> names = {"Recording", "Lesson", "Puzzle",
+                                          "Trace",     "Room",   "Drawn"};
   return names[which.index];
 }
 
 INSTANTIATE_TEST_SUITE_P(With, RandomActions,
                          testing::Values(Opened::kRecording, Opened::kLesson, Opened::kPuzzle,
-                                         Opened::kTrace, Opened::kRoom),
+                                         Opened::kTrace, Opened::kRoom, Opened::kDrawn),
                          name_of_kind);
 
 }  // namespace

@@ -1,6 +1,7 @@
 // ui_shots OUT.png WxH SCALE THEME [-e LINE | -o FILE | -a ACTION | -s nX | -m | -x WIDGET |
 // -h WIDGET | -l]...: lines of the language, a file to open and steps of a person, in order, then a
-// picture. -m chooses the newest message, -x clicks, -h hovers, -l turns to Chinese.
+// picture. -m chooses the newest message, -x clicks, -h hovers, -l turns to Chinese, and
+// -w FRAMES waits.
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -51,6 +52,9 @@ int main(int argc, char** argv) {
       ++i;
     } else if (step == "-f") {
       harness.app().begin_first_start();
+      harness.frame(std::atoi(word.c_str()));
+      ++i;
+    } else if (step == "-w") {
       harness.frame(std::atoi(word.c_str()));
       ++i;
     } else if (step == "-m") {

@@ -154,6 +154,27 @@ class InChromium(Visit):
                 self.play_lesson(*how)
                 self.play_puzzle(*how)
 
+    def test_practice_judges_plays_and_remembers(self) -> None:
+        for how in (("touch", (390, 664)), ("keys", (1440, 900))):
+            with self.subTest(how):
+                self.visit(SERVER + "/puzzles/index.html", *how)
+                self.show("puzzles")
+                self.use("Practice")
+                self.sees("#task", "Choose a level")
+                self.use("Up to five nodes")
+                self.sees("#task", "Which nodes can win")
+                self.show("practice")
+                self.use("Bn")
+                self.sees("#score", "of 1 right")
+                self.show("practice-answered")
+                self.use("Show the run")
+                self.sees("#caption", "votes")
+                self.show("practice-run")
+                self.use("Next problem")
+                self.sees("#task", "What becomes of the entry")
+                self.user.browser.call("refresh", {})
+                self.sees("#score", "of 1 right")
+
     def test_the_first_minute_on_a_phone(self) -> None:
         self.visit(SERVER + "/index.html", "touch", (390, 664))
         self.show("start")

@@ -399,6 +399,18 @@ class Manners(unittest.TestCase):
         user.click("answer.show")
         user.wait("raftarium.state().nodes.some((node) => node.status === 'up' && node.role === 'leader' && node.kv.k3 === 't3')")
 
+    def test_set_up_loses_an_entry_of_figure_8_and_keeps_the_run(self) -> None:
+        user = self.open_link_to("assets/examples/old-leader.scenario")
+        digest = user.state()["digest"]
+        for name in ("mode:Set up", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3",
+                     "drawn.add:n3", "drawn.add:n4", "drawn.add:n5", "drawn.add:n5", "drawn.choice:3", "drawn.add:n1", "drawn.choice:4"):
+            user.click(name)
+        user.picture(PICTURES / "set-up.png")
+        user.click("proof:lose:2:2")
+        user.wait("raftarium.state().nodes.every((node) => node.kv.k2 === 't3')", seconds=90)
+        user.click("button.proof.back")
+        user.wait("raftarium.state().digest === arguments[0]", digest)
+
     def test_a_key_with_cmd_works_each_time(self) -> None:
         user = self.paused()
         for node in ("n1", "n2"):

@@ -33,6 +33,13 @@ std::optional<Log> whole_log(const sim::NodeView& node) {
   return log;
 }
 
+words::Phrase all_but_last(const Places& places) {
+  words::Phrase list = words::phrase("{1}", id_of(places.front()));
+  for (std::size_t i = 1; i + 1 < places.size(); ++i)
+    list = words::phrase("{1}, {2}", list, id_of(places[i]));
+  return list;
+}
+
 }  // namespace
 
 raft::Term highest_term(const Drawing& drawing) {
@@ -42,12 +49,14 @@ raft::Term highest_term(const Drawing& drawing) {
 }
 
 words::Phrase listed(const Places& places) {
-  words::Phrase list = words::phrase("{1}", id_of(places.front()));
-  for (std::size_t i = 1; i < places.size(); ++i) {
-    list = i + 1 < places.size() ? words::phrase("{1}, {2}", list, id_of(places[i]))
-                                 : words::phrase("{1} and {2}", list, id_of(places[i]));
-  }
-  return list;
+  const raft::NodeId last = id_of(places.back());
+  return places.size() == 1 ? words::phrase("{1}", last)
+                            : words::phrase("{1} and {2}", all_but_last(places), last);
+}
+
+words::Phrase one_of(const Places& places) {
+  if (places.size() == 1) return listed(places);
+  return words::phrase("{1} or {2}", all_but_last(places), id_of(places.back()));
 }
 
 std::string print(Entry entry) {
@@ -109,7 +118,15 @@ std::string boot_lines(const Drawing& drawing) {
     const sim::Boot boot{id_of(place), node.log, node.term, node.vote, node.commit};
     text += scenario::print(scenario::Statement{boot, {}}) + "\n";
   }
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    if (drawing[place].down) text += scenario::print(sim::Crash{id_of(place)}) + "\n";
+  }
   return text;
+}
+
+Drawing all_up(Drawing drawing) {
+  for (Node& node : drawing) node.down = false;
+  return drawing;
 }
 
 }  // namespace drawn

@@ -24,6 +24,7 @@ struct Node {
   raft::Term term;
   std::optional<raft::NodeId> vote{};  // nullopt: not drawn
   raft::Index commit{};                // 0: not drawn
+  bool down = false;                   // it misses the next election, but may return later
   bool operator==(const Node&) const = default;
 };
 // A node's place in it is its id minus 1.
@@ -35,6 +36,8 @@ inline std::size_t majority(const Drawing& drawing) { return drawing.size() / 2 
 raft::Term highest_term(const Drawing& drawing);
 // Returns "n1", "n1 and n2" or "n1, n2 and n3". REQUIRES: there is at least one.
 words::Phrase listed(const Places& places);
+// The same with "or".
+words::Phrase one_of(const Places& places);
 
 struct Entry {
   raft::Index index;
@@ -69,7 +72,8 @@ Drawing drawing_of(const sim::ClusterConfig& config);
 // The logs of a running cluster, with the entries that snapshots have replaced. Returns nullopt if
 // a log is unknown or damaged, or the members are not simply all nodes.
 std::optional<Drawing> drawing_of(const sim::ClusterView& view);
-// Returns the header lines `nodes` and `boot`.
+// Returns the header lines `nodes` and `boot`, and a `crash` for each node that is down.
 std::string boot_lines(const Drawing& drawing);
+Drawing all_up(Drawing drawing);
 
 }  // namespace drawn

@@ -10,7 +10,9 @@ using words::Phrase;
 
 Ballot ballot_of(const Drawing& drawing, std::size_t candidate) {
   Ballot ballot;
+  if (drawing[candidate].down) return ballot;
   for (std::size_t place = 0; place < drawing.size(); ++place) {
+    if (drawing[place].down) continue;
     const bool grants = rank_of(drawing[place].log) <= rank_of(drawing[candidate].log);
     (grants ? ballot.voters : ballot.refusers).push_back(place);
   }
@@ -22,9 +24,15 @@ Phrase ballot_words(const Drawing& drawing, std::size_t candidate) {
   const Ballot ballot = ballot_of(drawing, candidate);
   if (ballot.wins)
     return phrase("{1} can win with the votes of {2}.", id_of(candidate), listed(ballot.voters));
-  return phrase(
-      "{1} can get only {2} of the {3} votes that it needs. Its log is behind that of {4}.",
-      id_of(candidate), ballot.voters.size(), majority(drawing), listed(ballot.refusers));
+  if (drawing[candidate].down) return phrase("{1} is down.", id_of(candidate));
+  Phrase text = phrase("{1} can get only {2} of the {3} votes that it needs.", id_of(candidate),
+                       ballot.voters.size(), majority(drawing));
+  if (!ballot.refusers.empty())
+    text = phrase("{1} Its log is behind that of {2}.", text, listed(ballot.refusers));
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    if (drawing[place].down) text = phrase("{1} {2}", text, phrase("{1} is down.", id_of(place)));
+  }
+  return text;
 }
 
 Places electable(const Drawing& drawing) {
@@ -39,7 +47,7 @@ std::string_view fate_name(Fate fate) {
   return fate == Fate::kSafe ? "safe" : fate == Fate::kPossible ? "possible" : "doomed";
 }
 
-Fates::Fates(const Drawing& drawing) : drawing_(drawing) {
+Fates::Fates(const Drawing& drawing) : drawing_(all_up(drawing)) {
   const auto log = [&](std::size_t place) -> const Log& { return drawing[place].log; };
   Places by_rank(drawing.size());
   std::iota(by_rank.begin(), by_rank.end(), 0);

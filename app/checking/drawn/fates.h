@@ -7,7 +7,8 @@
 
 namespace drawn {
 
-// The answers that a node would get if it asked for votes in a new term.
+// The answers that a node would get if it asked for votes in a new term. Nodes that are down
+// neither ask nor answer.
 struct Ballot {
   Places voters;  // with the candidate
   Places refusers;
@@ -31,7 +32,7 @@ class Fates {
     std::size_t lowest;  // the node whose next entry has the lowest term
   };
 
-  // `drawing` must outlive this object. REQUIRES: its logs have a good shape.
+  // Nodes that are down count, because they may return. REQUIRES: the logs have a good shape.
   explicit Fates(const Drawing& drawing);
 
   // The nodes that can win with their drawn log, now or later. The weakest comes first.
@@ -46,7 +47,7 @@ class Fates {
   words::Phrase assumption() const;
 
  private:
-  const Drawing& drawing_;
+  Drawing drawing_;
   Rank bar_;
   Places contenders_;
   std::vector<Lowering> lowerings_;

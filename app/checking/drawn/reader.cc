@@ -7,21 +7,12 @@
 #include "app/checking/drawn/row.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/support/characters/lines.h"
 
 namespace drawn {
 namespace {
 
 using Rows = std::vector<Row>;
-
-std::vector<std::string_view> lines_in(std::string_view text) {
-  std::vector<std::string_view> lines;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find('\n', at), text.size());
-    lines.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return lines;
-}
 
 bool is_boot_line(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
@@ -169,15 +160,30 @@ Status order_by_name(Rows& rows) {
   return ok();
 }
 
+// If the scenario does nothing but crash nodes and set options, those nodes are drawn as down.
+Drawing drawing_of_script(const scenario::Script& script) {
+  Drawing drawing = drawing_of(script.config);
+  for (const scenario::Statement& statement : script.statements) {
+    const auto* command = std::get_if<sim::Command>(&statement.what);
+    if (command != nullptr && std::holds_alternative<sim::SetOption>(*command)) continue;
+    const auto* crash = command == nullptr ? nullptr : std::get_if<sim::Crash>(command);
+    if (crash == nullptr || crash->at != sim::CrashPoint::kNow ||
+        crash->node.value > drawing.size())
+      return all_up(std::move(drawing));
+    drawing[static_cast<std::size_t>(crash->node.value - 1)].down = true;
+  }
+  return drawing;
+}
+
 }  // namespace
 
 Result<Drawing> read_drawing(std::string_view text, std::string_view file) {
   scenario::Place place{std::string(file), 1, 1};
   if (text.size() > kMostTextBytes) return error_at(place, "a drawing has at most 1 MiB of text");
-  const std::vector<std::string_view> lines = lines_in(text);
+  const std::vector<std::string_view> lines = characters::lines_of(text);
   if (std::any_of(lines.begin(), lines.end(), is_boot_line)) {
     RAFT_TRY_ASSIGN(const scenario::Script script, scenario::parse_script(text, file));
-    return drawing_of(script.config);
+    return drawing_of_script(script);
   }
   Rows rows;
   for (const std::string_view line : lines) {

@@ -31,7 +31,6 @@ class WitnessWriter {
         "set max-size-per-msg 0     # entries travel one at a time\n"
         "set max-inflight 1\n"
         "network perfect\n";
-    cut_all();
   }
 
   void line(const std::string& command) { text_ += command + "\n"; }
@@ -44,6 +43,7 @@ class WitnessWriter {
   // The node campaigns alone until it is in `term`.
   void raise(std::size_t place, raft::Term term) {
     if (state_[place].term >= term) return;
+    if (!alone_) cut_all();
     for (; state_[place].term < term; ++state_[place].term.value)
       line("campaign " + name_of(place));
     // A single node would win as soon as its vote is on the disk.
@@ -55,6 +55,7 @@ class WitnessWriter {
     std::string links = "links only";
     for (const std::size_t other : others) links += " " + name_of(candidate) + "-" + name_of(other);
     if (!others.empty()) line(links);
+    alone_ = false;
     line("campaign " + name_of(candidate));
     for (const std::size_t other : others)
       line("until term " + name_of(other) + " = " + std::to_string(term.value) + kPatience);
@@ -115,6 +116,7 @@ class WitnessWriter {
   static constexpr const char* kPatience = " within 2000";
 
   void cut_all() {
+    alone_ = true;
     if (state_.size() == 1) return;
     std::string groups = "partition";
     for (std::size_t place = 0; place < state_.size(); ++place)
@@ -129,6 +131,7 @@ class WitnessWriter {
 
   std::string text_;
   Drawing state_;
+  bool alone_ = false;  // all links are cut
 };
 
 }  // namespace
@@ -158,7 +161,7 @@ std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   WitnessWriter out(boot_lines(drawing), drawing);
   Places others;
   for (std::size_t place = 0; place < drawing.size(); ++place) {
-    if (place != candidate) others.push_back(place);
+    if (place != candidate && !drawing[place].down) others.push_back(place);
   }
   out.say(ballot_words(drawing, candidate));
   out.ask(candidate, {highest_term(drawing).value + 1}, others);
@@ -171,7 +174,8 @@ std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   return out.finish();
 }
 
-std::optional<std::string> entry_witness(const Drawing& drawing, Entry entry, bool commits) {
+std::optional<std::string> entry_witness(const Drawing& start, Entry entry, bool commits) {
+  const Drawing drawing = all_up(start);
   const Fates fates(drawing);
   const Places winners = fates.contenders(entry, commits);
   if (winners.empty()) return std::nullopt;

@@ -11,9 +11,10 @@ std::string past_witness(const Drawing& drawing, const Reigns& reigns);
 
 // The rest boot from the drawing. REQUIRES: can_occur() does not say no.
 
-// The node asks for votes, and wins or is refused.
+// The node asks for votes, and wins or is refused. REQUIRES: it is up.
 std::string election_witness(const Drawing& drawing, std::size_t candidate);
 // A run that commits the entry, or one that loses it. Returns nullopt if its fate allows none.
-std::optional<std::string> entry_witness(const Drawing& drawing, Entry entry, bool commits);
+// Nodes that are down have returned in it.
+std::optional<std::string> entry_witness(const Drawing& start, Entry entry, bool commits);
 
 }  // namespace drawn

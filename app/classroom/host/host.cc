@@ -9,6 +9,7 @@
 #include "app/classroom/room/wire.h"
 #include "app/export/svg.h"
 #include "app/pictures/explain/sentences.h"
+#include "app/presenting/drawn_logs.h"
 #include "app/presenting/pictures.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -27,7 +28,7 @@ room::Picture picture_of(const Shown& shown, bool low) {
   const sim::ClusterView& view = shown.view;
   const scene::Box box{0, 0, 350, low ? 220.0F : 320.0F};
   const scene::RoughMeasure measure;  // a phone draws with its own fonts
-  room::Picture picture{.sentence = explain::cluster_sentence(view),
+  room::Picture picture{.sentence = shown.logs == nullptr ? explain::cluster_sentence(view) : "",
                         .width = static_cast<std::uint64_t>(box.w),
                         .height = static_cast<std::uint64_t>(box.h)};
   // Pictures come too seldom to follow a message in flight.
@@ -38,8 +39,14 @@ room::Picture picture_of(const Shown& shown, bool low) {
   for (const bool dark : {false, true}) {
     scene::DisplayList list(measure);
     const scene::Pen pen{list, dark ? scene::dark_theme() : scene::light_theme()};
-    const scene::RingLayout ring =
-        presenting::draw_ring(pen, calm, shown.marks, {.box = box}).layout;
+    scene::RingLayout ring;
+    if (const presenting::DrawnLogs* logs = shown.logs) {
+      constexpr float kMostRow = 40;
+      presenting::draw_drawn_logs(pen, *logs,
+                                  presenting::lay_picture(*logs, box.inset(4), kMostRow));
+    } else {
+      ring = presenting::draw_ring(pen, calm, shown.marks, {.box = box}).layout;
+    }
     std::string svg = exporter::svg_of(list, box.w, box.h);
     if (svg.size() <= room::kMostPictureBytes)
       (dark ? picture.dark : picture.light) = std::move(svg);

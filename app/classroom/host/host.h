@@ -19,6 +19,10 @@
 #include "app/presenting/stage.h"
 #include "app/support/words/tr.h"
 
+namespace presenting {
+struct DrawnLogs;
+}
+
 namespace host {
 
 // What the room has put on the wall.
@@ -39,6 +43,7 @@ struct Shown {
   std::string lesson;  // its name; empty if none is open
   lesson::ClassQuestion question;
   presenting::Marks marks{};
+  const presenting::DrawnLogs* logs = nullptr;  // if set, the phones show them instead of the run
 };
 Shown shown_of(const presenting::Stage& stage, const presenting::Board& board);
 

@@ -56,35 +56,28 @@ Result<std::vector<exercises::Kind>> kinds_in(const std::string& list) {
 }  // namespace
 
 Result<Exit> exercises_command(const Arguments& arguments) {
-  constexpr std::uint64_t kMostProblems = 2000, kUsualCount = 40, kUsualLevel = 2;
+  constexpr std::uint64_t kMostProblems = 2000;
   RAFT_TRY_ASSIGN(const auto given_count, arguments.number("--count", 1, kMostProblems, ""));
   RAFT_TRY_ASSIGN(const auto given_level, arguments.number("--level", 1, exercises::kLevels, ""));
   RAFT_TRY_ASSIGN(const auto given_seed, arguments.number("--seed"));
-  const std::uint64_t count = given_count.value_or(kUsualCount), seed = given_seed.value_or(1),
-                      level = given_level.value_or(kUsualLevel);
-  const std::string kind_list = arguments.value("--kind").value_or("occur,elect,entry,node");
-  RAFT_TRY_ASSIGN(const auto kinds, kinds_in(kind_list));
+  exercises::Order order;
+  order.count = given_count.value_or(order.count);
+  order.seed = given_seed.value_or(order.seed);
+  order.level = given_level.value_or(order.level);
+  if (const auto list = arguments.value("--kind")) {
+    RAFT_TRY_ASSIGN(order.kinds, kinds_in(*list));
+  }
   RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
   RAFT_TRY_ASSIGN(const auto outputs, wanted_files(arguments));
 
   StatusLine status;
-  exercises::Generator generator(seed, level);
-  std::vector<exercises::Problem> problems;
-  while (problems.size() < count) {
-    if (problems.size() % 50 == 0) status.show("problem " + std::to_string(problems.size() + 1));
-    auto problem = generator.next(kinds[problems.size() % kinds.size()]);
-    if (!problem) {
-      return usage_error(
-          "level " + std::to_string(level) + " gave only " + std::to_string(problems.size()) +
-          " different problems; ask for fewer, for more kinds, or for a higher level");
-    }
-    problems.push_back(*std::move(problem));
-  }
+  const auto show = [&status](std::size_t made) {
+    if (made % 50 == 0) status.show("problem " + std::to_string(made + 1));
+  };
+  RAFT_TRY_ASSIGN(const auto problems, or_usage_error(exercises::make_problems(order, show)));
   const words::LanguageScope scope(
       words::find_language(language).value_or(words::Language::kEnglish));
-  const exporter::ExerciseSet set{problems, "raftarium exercises --count " + std::to_string(count) +
-                                                " --seed " + std::to_string(seed) + " --kind " +
-                                                kind_list + " --level " + std::to_string(level)};
+  const exporter::ExerciseSet set{problems, exercises::command_for(order)};
   for (const ExerciseFile& file : outputs) {
     status.show("writing " + file.path);
     RAFT_TRY_ASSIGN(const std::string bytes, or_file_error(file.make(set)));

@@ -1,6 +1,5 @@
 // raftarium logs: answers three questions about drawn logs, and writes the runs that prove them.
-#include "app/checking/drawn/fates.h"
-#include "app/checking/drawn/occurrence.h"
+#include "app/checking/drawn/answers.h"
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/witness.h"
 #include "app/front_ends/cli/arguments.h"
@@ -26,26 +25,26 @@ json::Object drawn_cell_json(const drawn::Cell& cell) {
   return out;
 }
 
-void add_futures(json::Object& out, const drawn::Drawing& drawing) {
-  const drawn::Fates fates(drawing);
+void add_futures(json::Object& out, const drawn::Drawing& drawing, const drawn::Answers& answers) {
   json::List elections;
   for (std::size_t place = 0; place < drawing.size(); ++place) {
-    const drawn::Ballot ballot = drawn::ballot_of(drawing, place);
+    const drawn::Ballot& ballot = answers.ballots[place];
     elections.add(json::Object{{"node", drawn::id_of(place).value},
                                {"wins", ballot.wins},
                                {"voters", node_numbers(ballot.voters)},
                                {"refusers", node_numbers(ballot.refusers)}});
   }
   json::Object entries;
-  for (const drawn::Entry entry : drawn::entries_of(drawing))
-    entries.add(drawn::print(entry), drawn::fate_name(fates.of(entry)));
+  for (const auto& [entry, stretch] : answers.stretch_of)
+    entries.add(drawn::print(entry), drawn::fate_name(answers.stretches[stretch].fate));
   out.add("can_be_elected", node_numbers(drawn::electable(drawing)))
       .add("elections", elections)
       .add("entries", entries)
-      .add("assumes", json::text_or_null(fates.assumption().english()));
+      .add("assumes", json::text_or_null(answers.assumption.english()));
 }
 
-void print_drawing_json(const drawn::Drawing& drawing, const drawn::Occurrence& found) {
+void print_drawing_json(const drawn::Drawing& drawing, const drawn::Answers& answers) {
+  const drawn::Occurrence& found = answers.occurrence;
   const auto terms = [](const drawn::Node& node) {
     return json::list_of(node.log, [](raft::Term term) { return term.value; });
   };
@@ -63,51 +62,28 @@ void print_drawing_json(const drawn::Drawing& drawing, const drawn::Occurrence& 
     for (const char* name : {"can_be_elected", "elections", "entries", "assumes"})
       out.add(name, nullptr);
   } else {
-    add_futures(out, drawing);
+    add_futures(out, drawing, answers);
   }
   print_line(out.text());
 }
 
-// Entries that follow each other in one log, with the same fate and reason, share a line.
-void print_fates(const drawn::Drawing& drawing) {
-  struct Line {
-    drawn::Entry first, last;
-    std::string text;
-  };
-  const drawn::Fates fates(drawing);
-  std::vector<Line> lines;
-  for (const drawn::Entry entry : drawn::entries_of(drawing)) {
-    const std::string text =
-        std::string(drawn::fate_name(fates.of(entry))) + ". " + fates.reason(entry).english();
-    const auto continues = [&](const Line& line) {
-      return line.text == text && raft::next_index(line.last.index) == entry.index &&
-             std::any_of(drawing.begin(), drawing.end(), [&](const drawn::Node& node) {
-               return drawn::holds(node.log, line.last) && drawn::holds(node.log, entry);
-             });
-    };
-    const auto found = std::find_if(lines.begin(), lines.end(), continues);
-    if (found == lines.end()) {
-      lines.push_back({entry, entry, text});
-    } else {
-      found->last = entry;
-    }
-  }
+void print_fates(const drawn::Answers& answers) {
   print_line("\nWhat becomes of each entry? (index:term)");
-  if (lines.empty()) print_line("  There is none.");
-  for (const Line& line : lines) {
-    const std::string first = drawn::print(line.first);
-    const std::string which = line.first == line.last
-                                  ? "Entry " + first
-                                  : "Each from " + first + " to " + drawn::print(line.last);
-    print_line("  " + which + " is " + line.text);
+  if (answers.stretches.empty()) print_line("  There is none.");
+  for (const drawn::Stretch& stretch : answers.stretches) {
+    print_line((stretch.first == stretch.last ? "  Entry " : "  Each from ") +
+               drawn::stretch_words(stretch).english() + " is " +
+               std::string(drawn::fate_name(stretch.fate)) + ". " + stretch.reason.english());
   }
-  if (!fates.assumption().empty()) print_line("  " + fates.assumption().english());
+  if (!answers.assumption.empty()) print_line("  " + answers.assumption.english());
 }
 
-void print_drawing(const drawn::Drawing& drawing, const drawn::Occurrence& found) {
+void print_drawing(const drawn::Drawing& drawing, const drawn::Answers& answers) {
+  const drawn::Occurrence& found = answers.occurrence;
   for (std::size_t place = 0; place < drawing.size(); ++place) {
     std::string line = "n" + std::to_string(place + 1) + " in term " +
-                       std::to_string(drawing[place].term.value) + ":";
+                       std::to_string(drawing[place].term.value) +
+                       (drawing[place].down ? ", down:" : ":");
     for (const raft::Term term : drawing[place].log) line += " " + std::to_string(term.value);
     print_line(drawing[place].log.empty() ? line + " empty" : line);
   }
@@ -118,7 +94,7 @@ void print_drawing(const drawn::Drawing& drawing, const drawn::Occurrence& found
   print_line("\nWho can be elected next?");
   for (std::size_t place = 0; place < drawing.size(); ++place)
     print_line("  " + drawn::ballot_words(drawing, place).english());
-  print_fates(drawing);
+  print_fates(answers);
 }
 
 // Returns the scenario that --of asks for. Errors: kInvalidArgument, also if there is no such run.
@@ -127,8 +103,11 @@ Result<std::string> future_witness(const drawn::Drawing& drawing, const std::str
   const std::string verb = wish.substr(0, blank);
   const std::string what = wish.substr(std::min(blank + 1, wish.size()));
   const auto node = scenario::to_node(what);
-  if (verb == "elect" && node && node->value <= drawing.size())
-    return drawn::election_witness(drawing, static_cast<std::size_t>(node->value - 1));
+  if (verb == "elect" && node && node->value <= drawing.size()) {
+    const auto place = static_cast<std::size_t>(node->value - 1);
+    if (drawing[place].down) return usage_error(what + " is down, so it starts no election");
+    return drawn::election_witness(drawing, place);
+  }
   for (const drawn::Entry entry : drawn::entries_of(drawing)) {
     if ((verb != "commit" && verb != "lose") || drawn::print(entry) != what) continue;
     if (auto text = drawn::entry_witness(drawing, entry, verb == "commit")) return *std::move(text);
@@ -152,7 +131,8 @@ Result<Exit> logs_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string text,
                   or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
   RAFT_TRY_ASSIGN(const drawn::Drawing drawing, or_usage_error(drawn::read_drawing(text, file)));
-  const drawn::Occurrence found = drawn::can_occur(drawing);
+  const drawn::Answers answers = drawn::answers_for(drawing);
+  const drawn::Occurrence& found = answers.occurrence;
   std::string witness;
   if (wish && found.can != false) {
     RAFT_TRY_ASSIGN(witness, future_witness(drawing, *wish));
@@ -160,9 +140,9 @@ Result<Exit> logs_command(const Arguments& arguments) {
     witness = drawn::past_witness(drawing, found.reigns);
   }
   if (arguments.has("--json")) {
-    print_drawing_json(drawing, found);
+    print_drawing_json(drawing, answers);
   } else {
-    print_drawing(drawing, found);
+    print_drawing(drawing, answers);
   }
   if (!witness.empty()) {
     RAFT_TRY(or_file_error(files::write_file(out, witness)));

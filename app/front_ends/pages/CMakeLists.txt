@@ -9,6 +9,7 @@ raftarium_library(pages COLD
   node_sheet.cc
   outline.cc
   page.cc
+  practising.cc
   reading.cc
   shell.cc
   slider.cc

@@ -93,6 +93,7 @@ void Canvas::draw_logs(const Room& room, const Look& look, scene::Box box) {
       {.box = box,
        .upright = look.upright,
        .legend = look.upright && box.h > kRoomForLegend,
+       .islands = look.islands,
        .notes = look.upright && look.words,
        .selected = look.selected != raft::kNoNode ? look.selected : look.pointed.selected()});
 }

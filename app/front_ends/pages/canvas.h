@@ -22,6 +22,7 @@ struct Look {
   bool ring = true, logs = false;
   bool upright = false;  // see scene::StoryLogsInput
   bool words = true;
+  bool islands = true;  // see presenting::LogsLook
   bool puzzle = false;  // all messages are held, and fly to where they wait
   lesson::Covers covers{};
   raft::NodeId selected{};

@@ -5,6 +5,7 @@
 #include "app/export/font_files.h"
 #include "app/export/page.h"
 #include "app/front_ends/pages/html.h"
+#include "app/front_ends/pages/practising.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -26,7 +27,7 @@ bool replace_between(std::string& html, std::string_view open, std::string_view 
 }  // namespace
 
 std::vector<std::string> page_names() {
-  std::vector<std::string> names = {"start"};
+  std::vector<std::string> names = {"start", std::string(kPracticePage)};
   for (const std::string folder : {"lessons", "puzzles"}) {
     names.push_back(folder + "/index");
     for (const std::string& path : files_in(folder))
@@ -41,6 +42,7 @@ Result<Page> page_named(const std::string& name, const scene::TextMeasure& measu
   for (auto depth = std::count(file.begin(), file.end(), '/'); depth > 0; --depth)
     site.root += "../";
   if (name == "start") return start_page(site);
+  if (name == kPracticePage) return practice_page(site);
   if (name == "lessons/index" || name == "puzzles/index") return list_page(folder, site);
   for (const std::string& path : files_in(folder)) {
     const auto number = lesson::number_of(path);

@@ -85,7 +85,8 @@ std::string bar_html(const Site& site, const std::string& more_html) {
   return element(
       "header", attribute("class", "bar"),
       element("nav", "",
-              home + link("lessons/index", tr("Lessons")) + link("puzzles/index", tr("Puzzles"))) +
+              home + link("lessons/index", tr("Lessons")) + link("puzzles/index", tr("Puzzles")) +
+                  link("practice", tr("Practice"))) +
           more_html + other_language_html(site));
 }
 

@@ -4,11 +4,13 @@
 
 #include <map>
 #include <memory>
+#include <random>
 #include <string>
 #include <tuple>
 
 #include "app/front_ends/pages/free_play.h"
 #include "app/front_ends/pages/page.h"
+#include "app/front_ends/pages/practising.h"
 #include "app/front_ends/web/learning_store.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/link.h"
@@ -42,7 +44,10 @@ Status begin_page(const std::string& name, const std::string& source) {
   live_page = std::make_unique<LivePage>();
   LivePage& page = *live_page;
   page.memory.keep_in(std::make_unique<LearningStore>());
-  if (source.empty()) {
+  if (name == pages::kPracticePage) {
+    RAFT_TRY_ASSIGN(page.live,
+                    pages::Practising::begin(std::random_device()(), page.measure, page.memory));
+  } else if (source.empty()) {
     RAFT_TRY_ASSIGN(page.live, pages::FreePlay::begin(page.measure, page.memory));
   } else {
     RAFT_TRY_ASSIGN(page.live, pages::live_article(own::from_base64(source).value_or(""), name,
@@ -58,7 +63,7 @@ extern "C" {
 
 using web::live_page;
 
-// `source` is the lesson or puzzle in base64, or "" for the start page. Returns "" or the error.
+// `source` is the lesson or puzzle in base64, or "" for another page. Returns "" or the error.
 EMSCRIPTEN_KEEPALIVE const char* web_page_begin(const char* name, const char* language,
                                                 const char* source) {
   web::speak(language);

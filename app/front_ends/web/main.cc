@@ -146,6 +146,8 @@ std::string fragment() {
 // "puzzle=PATH:MOVES" for a built-in puzzle, "" for a trace, and otherwise the run as a link.
 std::string kept_run() {
   ui::App& app = window->app;
+  if (const session::Session* own = app.files().set_aside())
+    return session::link_fragment(own->recording(), own->position());
   if (app.playback().run().session() == nullptr) return "";
   const ui::LessonRun* lesson = app.guide().lesson();
   if (lesson != nullptr && lesson->path().starts_with(lesson::lessons_folder()))

@@ -10,6 +10,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/exercises/sheets.h"
 
 namespace web {
 namespace {
@@ -42,9 +43,40 @@ std::string sentence(const words::Phrase& phrase) {
   return phrase.empty() ? "" : " " + phrase.capitalised().text() + ".";
 }
 
+std::string story_of_set_up(ui::App& app) {
+  ui::SettingUp& set_up = app.setting_up();
+  const exercises::Practice* practice = set_up.practice();
+  const ui::Draft& draft = set_up.draft();
+  std::vector<std::string> lines;
+  if (practice != nullptr) {
+    const exercises::Problem& problem = practice->problem();
+    lines.push_back(practice->decided()
+                        ? practice->verdict().text() + " " + practice->explanation().text()
+                        : problem.question.text());
+    for (std::size_t i = 0; i < problem.options.size(); ++i)
+      lines.push_back(exercises::letter(i) + ": " + problem.options[i].text.text());
+  } else {
+    lines.push_back(draft.hidden ? tr("Set up") : draft.answers().occurrence.reason.text());
+    for (std::size_t place = 0; !draft.hidden && place < draft.answers().ballots.size(); ++place)
+      lines.push_back(drawn::ballot_words(draft.drawing(), place).text());
+    for (const drawn::Stretch& stretch : draft.answers().stretches) {
+      if (!draft.hidden)
+        lines.push_back(drawn::stretch_words(stretch).text() + ": " + stretch.reason.text());
+    }
+  }
+  const std::vector<std::string> logs{
+      exercises::logs_in_words(practice != nullptr ? practice->problem()
+                                                   : exercises::Problem{.drawing = draft.drawing()})
+          .text()};
+  return json::Object{
+      {"now", lines.front() + " " + app.state().notice}, {"events", lines}, {"nodes", logs}}
+      .text();
+}
+
 }  // namespace
 
 std::string story(ui::App& app) {
+  if (app.state().sets_up) return story_of_set_up(app);
   ui::Run& run = app.playback().run();
   const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();

@@ -20,6 +20,7 @@ raftarium_library(ui
   actions/node_actions.cc
   actions/own_cores.cc
   actions/searching.cc
+  actions/setting_up.cc
   actions/stepping.cc
   learning/classroom.cc
   learning/guide.cc
@@ -56,6 +57,8 @@ raftarium_library(ui
   platform/settling.cc
   platform/ui_dump.cc
   state/changes.cc
+  state/draft.cc
+  state/draft_keys.cc
   state/file_dialog.cc
   state/files.cc
   state/folder.cc
@@ -92,6 +95,7 @@ raftarium_library(ui
 add_subdirectory(panels/dialogs)
 add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
+add_subdirectory(panels/set_up)
 # Compile in two halves, so that two cores can share the work.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
@@ -102,7 +106,7 @@ file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examp
 set(texts app/front_ends/window/state/built_in_texts.h)
 raftarium_embed(example_files.cc HEADER ${texts} FUNCTION ui::example_files FOLDER ${PROJECT_SOURCE_DIR}/assets/examples FILES ${examples})
 raftarium_embed(manual_files.cc HEADER ${texts} FUNCTION ui::manual_files FOLDER ${PROJECT_SOURCE_DIR}/docs
-  FILES guide.md step.md why.md scenario.md glossary.md)
+  FILES guide.md step.md why.md logs.md scenario.md glossary.md)
 # They have a library of their own, so that a change to the manual compiles little.
 raftarium_library(ui_texts ${CMAKE_CURRENT_BINARY_DIR}/example_files.cc ${CMAKE_CURRENT_BINARY_DIR}/manual_files.cc)
 # These files write tens of thousands of vertices in each frame.

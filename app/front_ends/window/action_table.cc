@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <random>
 #include <utility>
 
 #include "app/front_ends/window/actions/message_actions.h"
@@ -92,6 +93,23 @@ void begin_stepping(App& app) {
   app.asking().close();
 }
 
+void copy_scenario(App& app) {
+  ImGui::SetClipboardText(app.setting_up().draft().scenario().c_str());
+  app.state().notice = tr("Copied. Paste it into a scenario or a lesson");
+}
+
+void ask_for_exercises(App& app) {
+  constexpr std::uint64_t kSeeds = 1'000'000;
+  app.state().dialog.seed = std::to_string(std::random_device()() % kSeeds);
+  open_dialog(app, Dialog::kExercises);
+}
+
+// The new run uses the same program as the current one.
+void play_from_here(App& app) {
+  app.setting_up().play_from_here(app.cores().runs() ? session::program_of(app.session())->command()
+                                                     : "");
+}
+
 // Step has the list of stops. In Step itself, and where Step is not allowed, a dialog opens.
 void ask_when_to_stop(App& app) {
   if (app.state().step.on || !app.stepping().why_not().empty())
@@ -132,8 +150,14 @@ void quit(App& app) {
 
 // Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
+  if (app.state().sets_up) return app.setting_up().draft().undo();
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();
+}
+
+void redo(App& app) {
+  if (app.state().sets_up) return app.setting_up().draft().redo();
+  app.playback().redo();
 }
 
 void previous_bookmark(App& app) {
@@ -145,7 +169,7 @@ void previous_bookmark(App& app) {
 }
 
 void next_bookmark(App& app) {
-  if (app.classroom().put_away()) return;
+  if (app.classroom().put_away() || app.setting_up().go_on()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
   if (app.lecture().turn_scene(true)) return;
   if (app.guide().lesson() != nullptr) return app.guide().next();
@@ -277,7 +301,7 @@ void escape(App& app) {
     give_up_choosing(state);
     app.files().stay();
   } else if (app.playback().cancel_seek() || app.stepping().cancel() ||
-             app.classroom().cancel_home()) {
+             app.classroom().cancel_home() || app.setting_up().close_chooser()) {
     return;
   } else if (state.console.active) {
     state.console.text.clear();
@@ -292,7 +316,10 @@ void escape(App& app) {
     app.asking().close();
   } else if (app.playback().comparison() != nullptr) {
     app.playback().end_comparison();
-  } else if (state.demo.on && state.selected.kind == scene::Target::Kind::kNone) {
+  } else if (app.setting_up().close()) {
+    state.console.error.clear();
+  } else if (state.demo.on &&
+             (state.sets_up || state.selected.kind == scene::Target::Kind::kNone)) {
     state.demo.on = false;
   } else {
     state.selected = {};
@@ -336,9 +363,33 @@ std::string why_not_in_puzzle(App& app) {
   return app.puzzling().puzzle() == nullptr ? "" : tr("A puzzle allows only its moves");
 }
 
-std::string why_no_undo(App& app) { return app.session().can_undo() ? "" : tr("Nothing to undo"); }
+std::string why_no_set_up(App& app) { return app.setting_up().why_not(); }
 
-std::string why_no_redo(App& app) { return app.session().can_redo() ? "" : tr("Nothing to redo"); }
+std::string why_not_editing(App& app) {
+  return app.state().sets_up && app.setting_up().practice() == nullptr
+             ? ""
+             : tr("Switch to Set up first");
+}
+
+std::string why_no_proof(App& app) {
+  return app.setting_up().proof_title() != nullptr ? "" : tr("Click Show me in Set up first");
+}
+
+std::string why_no_problem(App& app) {
+  return app.setting_up().practice() != nullptr ? "" : tr("No problem is open");
+}
+
+std::string why_no_undo(App& app) {
+  const bool can =
+      app.state().sets_up ? app.setting_up().draft().can_undo() : app.session().can_undo();
+  return can ? "" : tr("Nothing to undo");
+}
+
+std::string why_no_redo(App& app) {
+  const bool can =
+      app.state().sets_up ? app.setting_up().draft().can_redo() : app.session().can_redo();
+  return can ? "" : tr("Nothing to redo");
+}
 
 std::string why_one_branch(App& app) {
   return app.session().branches() > 1
@@ -375,8 +426,7 @@ std::string why_nothing_to_ask(App& app) {
 }
 
 std::string why_nothing_learnt(App& app) {
-  return app.learning().memory().learnt().lessons.empty() ? tr("You have not started a lesson yet")
-                                                          : "";
+  return app.learning().memory().learnt().empty() ? tr("You have not started a lesson yet") : "";
 }
 
 std::string why_no_lesson(App& app) {
@@ -455,7 +505,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
-     OnWindow{.act = [](App& app) { app.playback().redo(); }, .why_off = why_no_redo, .needs = Needs::kActing}},
+     OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing}},
     {Action::kNextBranch, Menu::kNone, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
      OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing}},
     {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
@@ -537,9 +587,31 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
     {Action::kWatchMode, Menu::kView, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
-     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on; }}},
+     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on && !state.sets_up; }}},
     {Action::kStepMode, Menu::kView, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
      OnWindow{.act = begin_stepping, .why_off = [](App& app) { return app.stepping().why_not(); }, .on = [](const UiState& state) { return state.step.on; }}},
+    {Action::kSetUpMode, Menu::kView, "view.set_up", "Set up", "Ctrl+3", key::k1 + 2, true, "Draw any logs, see what can become of them, and play from there", "",
+     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .why_off = why_no_set_up, .on = [](const UiState& state) { return state.sets_up; }}},
+    {Action::kStartFrom, Menu::kNone, "set_up.start", "Start from…", "", 0, false, "Figures, random logs, the number of nodes and Raft's options", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kStartFrom); }, .why_off = why_not_editing}},
+    {Action::kPasteLogs, Menu::kNone, "set_up.paste", "Paste logs as text", "", 0, false, "Read logs from a text or from a spreadsheet's cells", "",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kPasteLogs, ""); }, .why_off = why_not_editing}},
+    {Action::kCopyScenario, Menu::kNone, "set_up.copy", "Copy as scenario", "", 0, false, "Copy the lines that boot a cluster from these logs", "",
+     OnWindow{.act = copy_scenario, .why_off = why_not_editing}},
+    {Action::kExercises, Menu::kNone, "set_up.exercises", "Make exercises…", "", 0, false, "Write problems about logs, with a key, for paper, Moodle or Canvas", "",
+     OnWindow{.act = ask_for_exercises}},
+    {Action::kPlayFromHere, Menu::kNone, "set_up.play", "Play from here", "", 0, false, "Start a new run from these logs. All nodes are followers", "",
+     OnWindow{.act = play_from_here, .why_off = why_not_editing}},
+    {Action::kProofAgain, Menu::kNone, "proof.again", "Play it again", "", 0, false, "Play the run that proves the answer from its start", "",
+     OnWindow{.act = [](App& app) { app.setting_up().replay_proof(); }, .why_off = why_no_proof}},
+    {Action::kKeepProof, Menu::kNone, "proof.keep", "Keep this run", "", 0, false, "Go on with this run instead of your last one", "",
+     OnWindow{.act = [](App& app) { app.setting_up().keep_proof(); }, .why_off = why_no_proof}},
+    {Action::kProofBack, Menu::kNone, "proof.back", "Back to Set up", "", 0, false, "Leave this run, and return to the drawn logs", "",
+     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .why_off = why_no_proof}},
+    {Action::kDecidingRun, Menu::kNone, "practice.run", "Show the run", "", 0, false, "Play the run that decides this problem", "",
+     OnWindow{.act = [](App& app) { app.setting_up().show_deciding_run(); }, .why_off = why_no_problem}},
+    {Action::kNextProblem, Menu::kNone, "practice.next", "Next problem", "", 0, false, "Leave this problem", "",
+     OnWindow{.act = [](App& app) { app.setting_up().next_problem(); }, .why_off = why_no_problem}},
     {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}, kAfterLine},
     {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
@@ -642,6 +714,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { ask_where_to_write(app.state(), Writing::kTallies, "tallies.csv"); }, .why_off = [](App& app) { return app.classroom().has_tallies() ? "" : tr("Nobody has voted yet"); }}},
     {Action::kCloseRoom, Menu::kNone, "room.close", "Close the room", "", 0, false, "The room forgets its phones and their votes", "",
      OnWindow{.act = [](App& app) { app.classroom().close(); app.state().dialog.open = Dialog::kNone; }, .why_off = [](App& app) { return app.classroom().why_closed(); }}},
+    {Action::kPractice, Menu::kLesson, "practice.open", "Practice", "", 0, false, "One fresh problem about logs after another", "",
+     OnWindow{.act = [](App& app) { app.practise(1); }, .why_off = why_no_set_up}},
     {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
      OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kAfterLine},
     {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
@@ -658,7 +732,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.puzzling().close(); }, .why_off = why_no_puzzle}},
     {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
      OnWindow{.act = open_palette}},
-    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions and the scenario language", "",
+    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions, Set up and the scenario language", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kManual); }}},
     {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Show the welcome card again", "",
      OnWindow{.act = toggle_welcome}},

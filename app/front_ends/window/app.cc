@@ -1,6 +1,7 @@
 #include "app/front_ends/window/app.h"
 
 #include <algorithm>
+#include <random>
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
@@ -44,7 +45,8 @@ scene::Box room_above_lesson(Layout& layout) {
 
 void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& marks,
                         LayoutWishes& wishes) {
-  const std::size_t islands = std::max<std::size_t>(scene::islands_of(view).size(), 1);
+  const std::size_t islands =
+      wishes.banner ? 1 : std::max<std::size_t>(scene::islands_of(view).size(), 1);
   const float more =
       scene::room_for_replaced(marks.gone) + scene::island_gap() * static_cast<float>(islands - 1);
   // A trace may have many more nodes. Their rows get lower.
@@ -80,6 +82,7 @@ App::App(session::Session& session)
       lecture_(state_, playback_, files_, guide_),
       classroom_(session, state_, playback_, guide_, lecture_),
       learning_(state_, guide_, puzzling_),
+      setting_up_(session, state_, playback_, files_, learning_.memory()),
       exporting_(session, state_),
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
@@ -136,6 +139,12 @@ Status App::open_file(const std::string& path, const session::Target& at, const 
   return core.empty() ? ok() : cores_.allow(core);
 }
 
+void App::practise(std::uint64_t level) {
+  if (state_.dialog.open == Dialog::kStartFrom) state_.dialog.open = Dialog::kNone;
+  setting_up_.practise(level, std::random_device()());
+  classroom_.turn_to_class();
+}
+
 void App::open_by_hand(const std::string& path) {
   files_.leave([this, path]() -> Status {
     // Reading from a pipe would freeze the window until the writer closes it.
@@ -172,12 +181,16 @@ void App::draw_waiting(const Waiting& waiting) {
 void App::frame(double seconds) {
   state_.alarm = std::max(0.0, state_.alarm - seconds);
   show_console(seconds);
+  setting_up_.follow();
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   classroom_.play(seconds);
   if (!classroom_.plays()) guide_.follow();
   lecture_.follow();
-  classroom_.show(seconds);
+  if (classroom_.host() != nullptr) {
+    const std::optional<presenting::DrawnBoard> drawn = setting_up_.for_class();
+    classroom_.show(seconds, drawn ? &*drawn : nullptr);
+  }
   puzzling_.follow();
   learning_.follow();
   exporting_.follow();
@@ -224,6 +237,7 @@ Status App::complete_frame(float width, float height, const std::function<void()
 }
 
 void App::draw_panels() {
+  setting_up_.follow();
   stepping_.follow();
   asking_.follow();
   Run& run = playback_.run();
@@ -250,6 +264,7 @@ void App::draw_panels() {
   wishes.logs = state_.logs_open;
   wishes.page = state_.page != Page::kInspector ||
                 state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
+  wishes.banner = setting_up_.proof_title() != nullptr;
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
   wishes.step = state_.step.on;
   wishes.script = wishes.step && run.session() != nullptr;
@@ -307,7 +322,8 @@ void App::draw_panels() {
                         puzzling_.puzzle(),
                         &puzzling_.puzzles(),
                         &asking_,
-                        &stepping_};
+                        &stepping_,
+                        &setting_up_};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

@@ -14,6 +14,7 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/actions/searching.h"
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
@@ -74,6 +75,9 @@ class App {
   // Like open_file(), but first asks the user whether to save the current run.
   void open_by_hand(const std::string& path);
 
+  // Opens Practice, with other problems each time.
+  void practise(std::uint64_t level);
+
   // Returns the text for the title bar: the file, the seed and the program's name.
   std::string title();
 
@@ -88,6 +92,7 @@ class App {
   Playback& playback() { return playback_; }
   Asking& asking() { return asking_; }
   Stepping& stepping() { return stepping_; }
+  SettingUp& setting_up() { return setting_up_; }
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
   Files& files() { return files_; }
@@ -103,6 +108,7 @@ class App {
  private:
   std::optional<sim::Command> command_of(Action action);
   std::string why_no_move(Action action);
+  std::string why_not_in_set_up(Action action) const;
   bool wait(const Waiting& waiting);
   void show_console(double seconds);
   void handle_focus();
@@ -127,6 +133,7 @@ class App {
   Lecture lecture_;
   Classroom classroom_;
   Learning learning_;
+  SettingUp setting_up_;
   Exporting exporting_;
   Searching searching_;
   OwnCores cores_;

@@ -93,7 +93,9 @@ struct Handler {
         dialog.overwrite = exists ? ask.path : "";
         return (*this)(HandIn{ask.path, dialog.name});
       case Writing::kTallies:
-        return save_tallies(ask.path);
+        return finish_saving(ask.path, app.classroom().save_tallies(ask.path));
+      case Writing::kExercises:
+        return finish_saving(ask.path, app.setting_up().write_exercises(ask.path));
       case Writing::kDatabase:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.files().save_database(dialog.database, ask.path));
@@ -134,6 +136,30 @@ struct Handler {
     dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
   }
 
+  void operator()(const Redraw& ask) {
+    app.state().notice.clear();
+    app.setting_up().draft().replace(ask.drawing);
+  }
+  void operator()(const StartFrom& ask) {
+    app.state().dialog.open = Dialog::kNone;
+    app.setting_up().start_from(ask.origin);
+  }
+  void operator()(const ReadLogs& ask) {
+    close_dialog_if(app.state(), app.setting_up().read(ask.text));
+  }
+  void operator()(const SetStartOption& ask) {
+    const Status set = app.setting_up().draft().set_option(ask.key, ask.value);
+    app.state().console.error = set ? "" : set.error().message;
+  }
+  void operator()(const ShowProof& ask) { app.setting_up().show_proof(ask.title, ask.scenario); }
+  void operator()(const Pose& ask) {
+    app.setting_up().pose(ask.problem);
+    app.classroom().turn_to_class();
+  }
+  void operator()(const Practise& ask) { app.practise(ask.level); }
+  void operator()(const AnswerProblem& ask) { app.setting_up().answer(ask.option); }
+  void operator()(const CloseProblem&) { app.setting_up().close(); }
+
   void operator()(const AnswerLesson& ask) { app.guide().answer(ask.choice); }
   void operator()(const GoToStep& ask) { app.guide().go_to_step(ask.step); }
   void operator()(const HandIn& ask) {
@@ -163,9 +189,8 @@ struct Handler {
   void operator()(const GiveHome& ask) { app.classroom().give_home(ask.minutes); }
 
  private:
-  void save_tallies(const std::string& path) {
+  void finish_saving(const std::string& path, const Status& saved) {
     app.state().dialog.open = Dialog::kSave;
-    const Status saved = app.classroom().save_tallies(path);
     close_dialog_if(app.state(), saved);
     if (saved) app.state().notice = tr("saved {1}", path);
   }

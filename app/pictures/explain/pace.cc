@@ -54,6 +54,19 @@ Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const 
   for (Key& key : keys_) key.second *= scale;
 }
 
+Pace::Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>& stations,
+           double most)
+    : keys_{{0, stations.front()}} {
+  constexpr double kReading = 1.2;
+  for (std::size_t i = 1; i < stations.size(); ++i) {
+    if (stations[i] == stations[i - 1]) continue;
+    stay(kReading);
+    const Pace part(facts, stations[i - 1], stations[i]);
+    const double begun = seconds(), scale = part.seconds() > most ? most / part.seconds() : 1;
+    for (const Key& key : part.keys_) keys_.push_back({begun + key.second * scale, key.at});
+  }
+}
+
 void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
                const sim::Position& to, int least_weight) {
   keys_ = {{0, from}};

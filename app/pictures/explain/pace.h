@@ -19,6 +19,10 @@ class Pace {
   // `facts` are sorted oldest first. Facts before `from` or after `to` are ignored.
   Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to);
 
+  // Pauses at each station but the last, and goes on to the next in at most `most` seconds.
+  // REQUIRES: there is a station.
+  Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>& stations, double most);
+
   // Returns the playback time, or 0 if there is nothing to see.
   double seconds() const { return keys_.back().second; }
   // Returns the run's position at this playback time. It never moves backwards.

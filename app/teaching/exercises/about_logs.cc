@@ -5,6 +5,7 @@
 #include "app/checking/drawn/fates.h"
 #include "app/checking/drawn/occurrence.h"
 #include "app/teaching/exercises/makers.h"
+#include "app/teaching/exercises/practice.h"
 
 namespace exercises {
 namespace {
@@ -23,7 +24,12 @@ bool forks(const Drawing& drawing) {
   return indexes.size() < entries.size();
 }
 
+// If the terms differ, the picture shows them.
 Phrase asked_in_term(const Drawing& drawing, const Phrase& question) {
+  const auto lags = [&](const drawn::Node& node) {
+    return node.term < drawn::highest_term(drawing);
+  };
+  if (std::any_of(drawing.begin(), drawing.end(), lags)) return question;
   return phrase("All nodes are in term {1}. {2}", drawn::highest_term(drawing), question);
 }
 
@@ -49,6 +55,7 @@ Phrase leaders_of(const drawn::Reigns& reigns) {
             : phrase("{1} in term {2}", drawn::id_of(reign.leader), reign.term);
     list = list.empty() ? one : phrase("{1}, {2}", list, one);
   }
+  if (list.empty()) return phrase("They need no leader at all.");
   return phrase("These leaders can write them, one after another: {1}.", list);
 }
 
@@ -75,15 +82,7 @@ std::optional<Attempt> attempt_occur(raft::Rng& rng, std::uint64_t level, std::s
   Drawing later = drawing;
   for (drawn::Node& node : later) node.term.value += drawing.size();
   if (!yes && drawn::can_occur(later).can != false) return std::nullopt;
-  Problem problem{Kind::kOccur, drawing,
-                  asked_in_term(drawing, phrase("Can Raft produce these logs?"))};
-  problem.options = {
-      {phrase("Yes"), phrase("Check each pair of logs, and the votes of each leader.")},
-      {phrase("No"), phrase("Logs may differ a lot, because a leader can crash at any time.")}};
-  problem.right = yes ? 0 : 1;
-  problem.options[problem.right].feedback = {};
-  problem.why = yes ? leaders_of(found.reigns) : phrase("{1} {2}", found.reason, found.rule);
-  return Attempt{std::move(problem)};
+  return Attempt{occur_problem(drawing)};
 }
 
 // --- Who can be elected?
@@ -120,7 +119,7 @@ std::optional<Attempt> attempt_elect(raft::Rng& rng, std::uint64_t level, std::s
     if (places.empty() || offered.size() == kOptions ||
         std::find(offered.begin(), offered.end(), places) != offered.end())
       return;
-    problem.options.push_back({drawn::listed(places), std::move(feedback)});
+    problem.options.push_back({drawn::listed(places), std::move(feedback), places});
     offered.push_back(std::move(places));
   };
   offer(right, {});
@@ -181,10 +180,42 @@ std::optional<Attempt> attempt_entry(raft::Rng& rng, std::uint64_t level, std::s
       copies == drawing->size()) {
     return std::nullopt;
   }
+  return Attempt{entry_problem(*drawing, entry), false, {entry.term}, {entry.index.value}};
+}
+
+}  // namespace
+
+Problem occur_problem(const Drawing& drawing) {
+  const drawn::Occurrence found = drawn::can_occur(drawing);
+  const bool yes = found.can == true;
+  Problem problem{Kind::kOccur, drawing,
+                  asked_in_term(drawing, phrase("Can Raft produce these logs?"))};
+  problem.options = {
+      {phrase("Yes"), phrase("Check each pair of logs, and the votes of each leader.")},
+      {phrase("No"), phrase("Logs may differ a lot, because a leader can crash at any time.")}};
+  problem.right = yes ? 0 : 1;
+  problem.options[problem.right].feedback = {};
+  problem.why = yes ? leaders_of(found.reigns) : phrase("{1} {2}", found.reason, found.rule);
+  problem.wrong = found.cells;
+  return problem;
+}
+
+Problem win_problem(const Drawing& drawing, std::size_t candidate) {
+  Problem problem{Kind::kElect, drawing,
+                  phrase("No node leads. Can {1} win the next election?", drawn::id_of(candidate))};
+  problem.options = {{phrase("Yes")}, {phrase("No")}};
+  problem.right = drawn::ballot_of(drawing, candidate).wins ? 0 : 1;
+  problem.why = drawn::ballot_words(drawing, candidate);
+  problem.candidate = candidate;
+  return problem;
+}
+
+Problem entry_problem(const Drawing& drawing, drawn::Entry entry) {
+  const drawn::Fates fates(drawing);
   const Phrase question =
       phrase("No node leads. What becomes of the entry of term {1} at index {2}?", entry.term,
              entry.index);
-  Problem problem{Kind::kEntry, *drawing, asked_in_term(*drawing, question)};
+  Problem problem{Kind::kEntry, drawing, asked_in_term(drawing, question)};
   problem.options = {
       {phrase("Every future leader holds it"),
        phrase("The number of copies does not decide. Look for a node that can win without it.")},
@@ -192,14 +223,13 @@ std::optional<Attempt> attempt_entry(raft::Rng& rng, std::uint64_t level, std::s
        phrase("Look at which logs can win an election. They all agree about this entry.")},
       {phrase("No future leader holds it"),
        phrase("An entry lives on if one node that holds it can win.")}};
-  problem.right = static_cast<std::size_t>(fate);
+  problem.right = static_cast<std::size_t>(fates.of(entry));
   problem.options[problem.right].feedback = {};
   problem.why = fates.reason(entry);
   problem.entry = entry;
-  return Attempt{std::move(problem), false, {entry.term}, {entry.index.value}};
+  if (!fates.assumption().empty()) problem.why = phrase("{1} {2}", problem.why, fates.assumption());
+  return problem;
 }
-
-}  // namespace
 
 Maker occur_maker() { return {4, attempt_occur}; }
 Maker elect_maker() { return {3, attempt_elect}; }

@@ -21,7 +21,7 @@ std::string substance(const Attempt& attempt) {
   };
   std::multiset<std::string> logs;
   for (const drawn::Node& node : attempt.problem.drawing) logs.insert(renumbered(node.log));
-  std::string text = std::string(kKindNames[static_cast<std::size_t>(attempt.problem.kind)]) + " ";
+  std::string text = std::string(kind_name(attempt.problem.kind)) + " ";
   for (const std::string& log : logs) text += log;
   for (const std::uint64_t number : attempt.others) text += std::to_string(number) + " ";
   return text + renumbered(attempt.terms);
@@ -62,6 +62,40 @@ std::optional<Problem> Generator::next(Kind kind) {
     return std::move(problem);
   }
   return std::nullopt;
+}
+
+words::Phrase level_words(std::uint64_t level) {
+  using words::phrase;
+  return level == 1   ? phrase("Three or four nodes")
+         : level == 2 ? phrase("Up to five nodes, and longer logs")
+                      : phrase("Up to seven nodes, and several elections ahead");
+}
+
+std::string command_for(const Order& order) {
+  std::string kinds;
+  for (const Kind kind : order.kinds)
+    kinds += (kinds.empty() ? "" : ",") + std::string(kind_name(kind));
+  return "raftarium exercises --count " + std::to_string(order.count) + " --seed " +
+         std::to_string(order.seed) + " --kind " + kinds + " --level " +
+         std::to_string(order.level);
+}
+
+Result<std::vector<Problem>> make_problems(const Order& order,
+                                           const std::function<void(std::size_t)>& made) {
+  Generator generator(order.seed, order.level);
+  std::vector<Problem> problems;
+  while (problems.size() < order.count) {
+    if (made) made(problems.size());
+    auto problem = generator.next(order.kinds[problems.size() % order.kinds.size()]);
+    if (!problem) {
+      return Error{Code::kInvalidArgument,
+                   "level " + std::to_string(order.level) + " gave only " +
+                       std::to_string(problems.size()) +
+                       " different problems; ask for fewer, for more kinds, or for a higher level"};
+    }
+    problems.push_back(*std::move(problem));
+  }
+  return problems;
 }
 
 }  // namespace exercises

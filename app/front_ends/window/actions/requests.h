@@ -11,6 +11,7 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/why/question.h"
 #include "app/simulation/cluster/command.h"
+#include "app/teaching/exercises/problem.h"
 
 namespace ui {
 
@@ -95,6 +96,33 @@ struct StartCore {
   bool go_on = false;  // continue the current run instead of starting a new one
 };
 
+// --- Set up and Practice
+struct Redraw {
+  drawn::Drawing drawing;
+};
+struct StartFrom {
+  std::string origin;  // see SettingUp::start_from()
+};
+struct ReadLogs {
+  std::string text;
+};
+struct SetStartOption {
+  std::string key, value;
+};
+struct ShowProof {
+  std::string title, scenario;
+};
+struct Pose {
+  exercises::Problem problem;
+};
+struct Practise {
+  std::uint64_t level = 1;
+};
+struct AnswerProblem {
+  std::optional<std::size_t> option{};  // nullopt: only show the answer
+};
+struct CloseProblem {};
+
 // --- Lessons
 struct AnswerLesson {
   std::size_t choice = 0;
@@ -123,7 +151,8 @@ using Request =
                  CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, SwitchOffLeader,
                  CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveRun, StartExport,
                  BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson, GoToStep, HandIn,
-                 ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
+                 ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs,
+                 SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

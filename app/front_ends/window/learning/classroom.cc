@@ -7,6 +7,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/drawn_board.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/whole_file.h"
 
@@ -75,9 +76,18 @@ void Classroom::tell_home_progress() {
   if (host_->screen() == host::Screen::kHome && free) present(ok());
 }
 
-void Classroom::show(double seconds) {
+void Classroom::turn_to_class() {
   if (host_ == nullptr) return;
-  if (!host_->show(host::shown_of(playback_.stage(), lecture_.board()), seconds)) return;
+  put_away();
+  present(ok());
+}
+
+void Classroom::show(double seconds, const presenting::DrawnBoard* drawn) {
+  if (host_ == nullptr) return;
+  host::Shown shown =
+      host::shown_of(playback_.stage(), drawn != nullptr ? drawn->board() : lecture_.board());
+  if (drawn != nullptr && state_.sets_up) shown.logs = &drawn->logs();
+  if (!host_->show(shown, seconds)) return;
   tell_home_progress();
   const room::Report* report = host_->report();
   const std::string news =
@@ -93,6 +103,7 @@ std::string Classroom::why_closed() const { return host_ == nullptr ? tr("No roo
 
 std::string Classroom::why_no_game() const {
   if (host_ == nullptr) return why_closed();
+  if (state_.sets_up) return tr("Set up has no run yet. Play from here, or go back to Watch");
   if (playback_.own_run().puzzle != nullptr)
     return tr("Time stands still in a puzzle: choose what happens next");
   const std::string why = playback_.run().why_not(Needs::kActing);

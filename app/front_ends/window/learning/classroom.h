@@ -7,6 +7,10 @@
 
 #include "app/classroom/host/host.h"
 
+namespace presenting {
+class DrawnBoard;
+}
+
 namespace ui {
 
 class Guide;
@@ -34,7 +38,10 @@ class Classroom {
   void play(double seconds);
   // True while a game moves the run.
   bool busy() const { return played_; }
-  void show(double seconds);
+  // `drawn` is what Set up shows to the class, or null.
+  void show(double seconds, const presenting::DrawnBoard* drawn);
+  // Without a second window, makes this one the wall. Does nothing while no room is open.
+  void turn_to_class();
 
   // These return why the lecturer cannot do that now, or "".
   std::string why_closed() const;

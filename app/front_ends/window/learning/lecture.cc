@@ -112,6 +112,7 @@ bool Lecture::is_spoken() const { return plan_ && plan_->is_spoken() && run_ == 
 
 // Saves the run automatically, because a lecturer should not face a dialog in front of the class.
 Status Lecture::keep_run() {
+  files_.come_back();
   const std::string sessions = session::journal_folder();
   if (!files_.unsaved() || kInBrowser || sessions.empty()) return ok();
   const fs::path folder = fs::path(sessions).parent_path() / "lectures";

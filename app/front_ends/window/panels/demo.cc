@@ -7,6 +7,7 @@
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
@@ -176,6 +177,8 @@ void draw_demo(PanelContext& c) {
     return;
   }
   if (wall::invites(c.classroom.host())) return draw_invitation(c);
+  if (const auto drawn = c.state.sets_up ? c.setting_up->for_class() : std::nullopt)
+    return drawing::draw_drawn_wall(c, *drawn);
   draw_stage(c);
   if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
   if (c.layout.alarm.h > 0) draw_alarm(c);

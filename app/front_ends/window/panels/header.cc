@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/stepping.h"
@@ -95,16 +96,19 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
 }
 
+bool shows_modes(const PanelContext& c) { return c.state.sets_up || c.stepping->why_not().empty(); }
+
 // Draws the switch between the modes, centred if there is room. Returns its right edge, or `left`
 // if it is hidden.
 float draw_modes(PanelContext& c, Surface& s, float left) {
-  if (c.layout.narrow || !c.stepping->why_not().empty()) return left;
-  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step")};
+  if (c.layout.narrow || !shows_modes(c)) return left;
+  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"), tr_later("Set up")};
+  constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode};
   const float wide = segmented_width(s, names);
   const float x = c.layout.tabbed ? left : std::max(left, (s.w() - wide) / 2);
-  const int before = c.state.mode == Mode::kStep ? 1 : 0;
-  if (segmented(s, "mode", x, 7, names, before, 30) != before)
-    c.out.emplace_back(before == 0 ? Action::kStepMode : Action::kWatchMode);
+  const int before = static_cast<int>(c.state.mode);
+  if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
+    c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
   return x + wide + 12;
 }
 
@@ -149,7 +153,7 @@ void draw_header(PanelContext& c) {
   scene::draw_icon(s.pen(), scene::Icon::kRing, 25, 22, t.accent);
   float x = 46;
   // In a small window the name gives its room to the switch.
-  const bool switch_shown = c.stepping->why_not().empty();
+  const bool switch_shown = shows_modes(c);
   if (!c.layout.narrow && !(dense && switch_shown))
     x = s.list().text(46, 27.5f, "Raftarium", {.size = 16, .color = t.ink, .weight = 600});
   const float gap_between = c.layout.narrow ? 11 : dense ? 15 : 24;
@@ -159,6 +163,7 @@ void draw_header(PanelContext& c) {
                                                                  : 28.0F),
                  gap_between);
   x = draw_modes(c, s, x);
+  if (c.state.sets_up) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
   // name.

@@ -36,6 +36,7 @@ class Learning;
 class Lecture;
 class LessonRun;
 class PuzzleRun;
+class SettingUp;
 class ShownRun;
 class Stepping;
 struct Gui;
@@ -74,6 +75,7 @@ struct PanelContext {
   const std::vector<PuzzleEntry>* puzzles = nullptr;  // the built-in puzzles
   const Asking* asking = nullptr;                     // never null in the window
   const Stepping* stepping = nullptr;                 // likewise
+  SettingUp* setting_up = nullptr;                    // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const {

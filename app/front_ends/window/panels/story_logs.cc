@@ -2,6 +2,7 @@
 // detailed view.
 #include "app/pictures/scene/story_logs.h"
 
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/row_note.h"
 #include "app/pictures/scene/story_columns.h"
@@ -14,6 +15,8 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   presenting::LogsLook look{
       .box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .selected = c.state.selected_node()};
   look.compact = !c.state.demo.on && !c.gui.picture;
+  look.islands =
+      c.setting_up->proof_title() == nullptr;  // a proof keeps the rows as they were drawn
   look.legend = c.state.legend && look.compact;
   const Touch touch = s.touch("logs", look.box, true, false);
   if (touch.hovered) look.mouse = s.mouse();

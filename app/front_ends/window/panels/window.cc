@@ -1,6 +1,7 @@
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/set_up/set_up.h"
 
 namespace ui {
 
@@ -23,6 +24,12 @@ void draw_window(PanelContext& c) {
     return;
   }
   draw_header(c);
+  if (c.state.sets_up) {
+    draw_set_up(c);
+    draw_dialogs(c);
+    return;
+  }
+  if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
   if (c.layout.notes.w > 0) {
     draw_notes(c);
     draw_time(c);
@@ -37,7 +44,7 @@ void draw_window(PanelContext& c) {
   } else {
     if (c.layout.has_lesson) draw_lesson_place(c);
     if (c.layout.has_lesson_bar) draw_lesson_bar(c);
-    draw_stage(c);
+    if (c.layout.stage.h > 1) draw_stage(c);
     if (c.layout.has_caption) draw_caption(c);
     // In a small window, the welcome card lies where the logs are.
     if (c.layout.has_logs && !(c.state.welcome_open && c.layout.tabbed))

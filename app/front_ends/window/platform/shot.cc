@@ -3,6 +3,7 @@
 
 #include <functional>
 
+#include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
@@ -18,11 +19,12 @@ Status check_options(const ShotOptions& options) {
   if (scene::find_theme(options.theme) == nullptr)
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is unknown: use dark, light or projector"};
-  if (!stage_named(options.view) && options.view != "step" && options.view != "demo" &&
-      options.view != "notes")
-    return Error{Code::kInvalidArgument,
-                 "view '" + options.view +
-                     "' is unknown: use ring, sequence, both, history, step, demo or notes"};
+  if (!stage_named(options.view) && options.view != "step" && options.view != "set-up" &&
+      options.view != "demo" && options.view != "notes")
+    return Error{
+        Code::kInvalidArgument,
+        "view '" + options.view +
+            "' is unknown: use ring, sequence, both, history, step, set-up, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
     return Error{Code::kInvalidArgument,
@@ -55,6 +57,15 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
   app.state().demo.on = options.view == "demo";
   if (options.view == "step") app.state().mode = Mode::kStep;
+  if (options.view == "set-up") {
+    if (std::string why = app.setting_up().why_not(); !why.empty())
+      return Error{Code::kInvalidArgument, std::move(why)};
+    RAFT_TRY_ASSIGN(drawn::Drawing moment, drawn::drawing_of_moment(app.view()));
+    app.setting_up().enter();
+    // At its start, a run with `boot` lines has brought its own drawing.
+    if (app.view().config.boots.empty() || app.view().position.at.millis > 0)
+      app.setting_up().draft().replace(std::move(moment), "moment");
+  }
   // Lay out the notes as if the second window were open.
   app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
   // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.

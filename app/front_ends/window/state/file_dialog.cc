@@ -28,6 +28,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
   if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");
+  if (dialog.writing == Writing::kExercises) return tr("Make exercises");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 
@@ -46,10 +47,11 @@ void ask_where_to_write(UiState& state, Writing what, const std::string& propose
 void give_up_choosing(UiState& state) {
   DialogState& dialog = state.dialog;
   const bool writes = dialog.open == Dialog::kSave || dialog.open == Dialog::kOverwrite;
-  dialog.open = !writes                               ? Dialog::kNone
-                : dialog.writing == Writing::kExport  ? Dialog::kExport
-                : dialog.writing == Writing::kAnswers ? Dialog::kHandIn
-                                                      : Dialog::kNone;
+  dialog.open = !writes                                 ? Dialog::kNone
+                : dialog.writing == Writing::kExport    ? Dialog::kExport
+                : dialog.writing == Writing::kAnswers   ? Dialog::kHandIn
+                : dialog.writing == Writing::kExercises ? Dialog::kExercises
+                                                        : Dialog::kNone;
   dialog.on_desktop = false;
   dialog.error.clear();
 }

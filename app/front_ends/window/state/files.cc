@@ -44,10 +44,51 @@ void close_dialog_if(UiState& state, const Status& done) {
   if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
 }
 
+struct Files::Aside {
+  bool unsaved;
+  session::Session session;
+  Playback::Belongings belongings;
+  std::optional<std::uint64_t> saved_work;
+  std::string file, opened, link_sentence;
+};
+
 Files::Files(session::Session& session, UiState& state, Playback& playback)
     : session_(session), state_(state), playback_(playback) {}
 
+Files::~Files() = default;
+
+void Files::visit(session::Session run) {
+  if (aside_ == nullptr) {
+    session_.cancel_seek();
+    aside_ = std::make_unique<Aside>(Aside{unsaved(), std::move(session_),
+                                           playback_.take_belongings(), saved_work_, state_.file,
+                                           state_.opened, state_.link_sentence});
+  }
+  session_ = std::move(run);
+  playback_.begin();
+  forget_run(state_);
+  state_.file.clear();
+  state_.link_sentence.clear();
+}
+
+void Files::come_back() {
+  const std::unique_ptr<Aside> aside = std::move(aside_);
+  if (aside == nullptr) return;
+  session_ = std::move(aside->session);
+  playback_.begin(std::move(aside->belongings));
+  forget_run(state_);
+  saved_work_ = aside->saved_work;
+  state_.file = aside->file;
+  state_.opened = aside->opened;
+  state_.link_sentence = aside->link_sentence;
+}
+
+const session::Session* Files::set_aside() const {
+  return aside_ == nullptr ? nullptr : &aside_->session;
+}
+
 void Files::begin(session::Session run) {
+  come_back();
   if (leaves_) leaves_();
   session_ = std::move(run);
   playback_.begin();
@@ -107,8 +148,9 @@ Status Files::begin_scenario(std::string_view text, const std::string& name,
   return ok();
 }
 
-Status Files::play_scenario(const std::string& text, const std::string& name) {
-  return begin_scenario(text, name, session::AtEnd{}, "");
+Status Files::play_scenario(const std::string& text, const std::string& name,
+                            const std::string& core) {
+  return begin_scenario(text, name, session::AtEnd{}, core);
 }
 
 Status Files::open_example(const std::string& name) {
@@ -166,6 +208,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
   RAFT_TRY(trace.go_to(at));
   const auto& remarks = trace.report().remarks;
   const std::string remark = remarks.empty() ? "" : tr("remark: {1}", remarks.front());
+  come_back();
   playback_.begin(std::move(trace));
   settle();
   state_.file = path;
@@ -205,12 +248,14 @@ bool Files::save_again() {
 }
 
 bool Files::unsaved() const {
+  if (aside_ != nullptr) return aside_->unsaved;
   return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
 }
 
 void Files::forgive() { saved_work_ = session_.work(); }
 
 void Files::leave(std::function<Status()> next) {
+  come_back();
   if (!unsaved() || (restorable_ && restorable_())) return close_dialog_if(state_, next());
   leaving_ = std::move(next);
   state_.playing = false;

@@ -26,6 +26,7 @@ class Files {
  public:
   // The arguments must outlive this object.
   Files(session::Session& session, UiState& state, Playback& playback);
+  ~Files();
 
   // Sets the callback `leaves`, which is called whenever the current run is replaced.
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
@@ -43,7 +44,8 @@ class Files {
   Status open_scenario(const std::string& path, const session::Target& at,
                        const std::string& core = {});
   // Like open_scenario(), but takes the text. `name` is used in error messages.
-  Status play_scenario(const std::string& text, const std::string& name);
+  Status play_scenario(const std::string& text, const std::string& name,
+                       const std::string& core = {});
   // Opens a file of example_files().
   Status open_example(const std::string& name);
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
@@ -58,7 +60,14 @@ class Files {
   // Saves to the run's current file. Returns false if the run has no recording file yet.
   bool save_again();
 
-  // Returns true if the run has unsaved changes.
+  // Shows another run for a while. The user's run waits with its file and its journal, and is back
+  // before anything replaces it.
+  void visit(session::Session run);
+  void come_back();
+  // Returns the run that waits, or null.
+  const session::Session* set_aside() const;
+
+  // Returns true if the user's run has unsaved changes.
   bool unsaved() const;
   // Marks the run as saved without writing it.
   void forgive();
@@ -94,6 +103,8 @@ class Files {
   std::function<Status()> leaving_;              // runs after the run is saved or discarded
   std::function<void()> leaves_;
   std::function<bool()> restorable_;
+  struct Aside;
+  std::unique_ptr<Aside> aside_;
   std::string offered_;
   session::Journal* journal_ = nullptr;
   std::chrono::steady_clock::time_point pulsed_;

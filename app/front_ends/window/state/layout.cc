@@ -72,7 +72,7 @@ Layout notes_layout(Layout l, const scene::Box& body) {
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
-  constexpr float kHead = 44, kFaults = 312, kLesson = 448, kEm = 16;
+  constexpr float kHead = 44, kBanner = 52, kFaults = 312, kLesson = 448, kEm = 16;
   constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
   constexpr float kStacked = 470;     // height for ring and sequence one above the other
@@ -98,18 +98,20 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (wishes.story_logs > 0 && !l.narrow && !wishes.compare)
     logs_h = l.small ? wishes.small_story_logs : wishes.story_logs;
   l.header = {0, 0, w, kHead};
-  const float time_y = std::max(kHead, h - time_h);
+  if (wishes.banner) l.banner = {0, kHead, w, kBanner};
+  const float top = kHead + l.banner.h;
+  const float time_y = std::max(top, h - time_h);
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
   float left = 0, right = w;
-  const float body_h = std::max(1.0f, time_y - kHead);
-  if (wishes.notes) return notes_layout(l, {0, kHead, w, body_h});
+  const float body_h = std::max(1.0f, time_y - top);
+  if (wishes.notes) return notes_layout(l, {0, top, w, body_h});
   if (!l.tabbed) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
     l.has_script = wishes.script && !wishes.faults;
     const float script = l.small ? 240 : 268;
     left = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
-    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, kHead, left, body_h};
+    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, left, body_h};
   }
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
   l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || wishes.step || instead);
@@ -119,7 +121,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     if (wishes.pane_width > 0)
       pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));
     right = std::max(left + 100, w - pane_w);
-    l.pane = {right, kHead, w - right, body_h};
+    l.pane = {right, top, w - right, body_h};
   }
   if (wishes.logs_height > 0 && !l.narrow) {
     constexpr float kLogs = 140;
@@ -133,10 +135,15 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.stacked = !l.beside && !l.narrow && body_h >= kStacked;
   l.logs_aside = !l.narrow && !wishes.compare &&
                  (body_h - logs_h < kLeastStage || (wishes.both && !l.beside && l.stacked));
+  // A proof is about the logs, so in a low window they push the ring out.
+  if (wishes.banner && l.logs_aside && !l.has_pane && !wishes.both) {
+    l.logs_aside = false;
+    logs_h = body_h;
+  }
   if (l.narrow) logs_h = std::min(logs_h, body_h * 0.44f);
   if (wishes.compare) logs_h = std::min(logs_h, body_h);
   const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
-  l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
+  l.stage = {left, top, stage_w, std::max(1.0f, logs_y - top)};
   // On a short phone, a caption would leave no room for the pane's content.
   constexpr float kShortPhone = 560;
   const bool pane_first = instead || wishes.compare || (wishes.page && body_h < kShortPhone);

@@ -22,6 +22,7 @@ struct Layout {
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
+  scene::Box banner;      // below the header, while a run proves an answer of Set up
   scene::Box notes;       // the lecturer's notes, between `header` and `time`
   scene::Box console;     // used in demo mode, while the user types
   scene::Box alarm;       // used in demo mode, while a property is broken
@@ -44,6 +45,7 @@ struct LayoutWishes {
   bool step = false;           // the mode Step, whose right pane is always open
   bool script = false;         // in that mode: the run has commands and stops
   bool footnote = false;       // a remark stands below the tape
+  bool banner = false;
   bool faults = false;
   bool lesson = false;
   bool page = false;      // the user has selected something that the right pane shows

@@ -54,6 +54,12 @@ void Playback::begin(explain::TraceRun trace) {
   trace_ = traced_run(std::move(trace));
 }
 
+void Playback::begin(Belongings belongings) {
+  begin();
+  trace_ = std::move(belongings.trace);
+  readings_.script = std::move(belongings.script);
+}
+
 void Playback::walk(double seconds) {
   const sim::Position now = run().view().position;
   const Walk walk = *walk_;

@@ -51,6 +51,14 @@ class Playback {
   // Starts showing a new run: the session's run, or a trace.
   void begin();
   void begin(explain::TraceRun trace);
+  // What belongs to the shown run, apart from the session.
+  struct Belongings {
+    std::unique_ptr<Run> trace;
+    step::Script script;
+  };
+  Belongings take_belongings() { return {std::move(trace_), std::move(readings_.script)}; }
+  // Shows a run again.
+  void begin(Belongings belongings);
   // Counts the runs that were shown.
   std::uint64_t runs() const { return runs_; }
 

@@ -52,7 +52,10 @@ enum class Dialog : std::uint8_t {
   kOptions,
   kCaption,
   kSource,
-  kManual
+  kManual,
+  kStartFrom,
+  kPasteLogs,
+  kExercises
 };
 
 // A playback speed. A factor of 1 is ten ticks per second.
@@ -159,7 +162,7 @@ struct CoreState {
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
-enum class Mode : std::uint8_t { kWatch, kStep };
+enum class Mode : std::uint8_t { kWatch, kStep, kSetUp };
 
 // The tabs of Step's pane in a small window.
 enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs };
@@ -175,7 +178,7 @@ struct StepState {
 };
 
 // What the Save dialog is about to write.
-enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies, kDatabase };
+enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies, kDatabase, kExercises };
 
 struct DialogState {
   Dialog open = Dialog::kNone;
@@ -213,6 +216,7 @@ struct UiState {
   words::Language language = words::Language::kEnglish;
   Mode mode = Mode::kWatch;
   StepState step;
+  bool sets_up = false;  // Set up is the mode, and no lesson or the like prevents it
   struct Manual {
     std::size_t page = 0, section = 0;
   };

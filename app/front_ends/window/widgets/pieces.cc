@@ -307,11 +307,13 @@ Piece either(std::string name, const char* first, const char* second, bool& is_f
 }
 
 Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter) {
+  constexpr float kFurtherLine = 19;
+  const float height = kFieldHeight + kFurtherLine * static_cast<float>(options.lines - 1);
   const auto paint = [name = std::move(name), &text, options = std::move(options),
                       on_enter = std::move(on_enter)](Surface& s, const scene::Box& box) {
     if (ui::input(s, name, box, text, options) && on_enter) on_enter();
   };
-  return grown(picture({kLeastField, kFieldHeight}, paint));
+  return grown(picture({kLeastField, height}, paint));
 }
 
 }  // namespace piece

@@ -174,7 +174,8 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   const Fonts::Picked picked = s.gui().fonts->pick(face, 400, options.mono ? 15.0f : 14.0f);
   ImGui::SetCursorScreenPos(s.at(box.x + 4, box.y));
   imgui::push_font(*picked.font, picked.line);
-  const float pad = std::max(0.0f, (box.h * k - picked.line) / 2);
+  const bool several = options.lines > 1;
+  const float pad = several ? 6 * k : std::max(0.0f, (box.h * k - picked.line) / 2);
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {8 * k, pad});
   ImGui::PushItemWidth((box.w - 8) * k);
   Gui& gui = s.gui();
@@ -189,9 +190,17 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   bool entered = false;
   {
     const clipboard::InField in_field;
-    entered = ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
-                                       flags | ImGuiInputTextFlags_EnterReturnsTrue,
-                                       options.callback, options.user);
+    if (several) {
+      // Pasted cells keep their tabs, but the Tab key still leaves the field.
+      const ImGuiInputTextFlags tabs =
+          key_pressed(key::kTab) ? 0 : ImGuiInputTextFlags_AllowTabInput;
+      ImGui::InputTextMultiline(id.c_str(), &shown.text, {(box.w - 8) * k, box.h * k}, flags | tabs,
+                                options.callback, options.user);
+    } else {
+      entered = ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
+                                         flags | ImGuiInputTextFlags_EnterReturnsTrue,
+                                         options.callback, options.user);
+    }
   }
   if (shown.text != before) text = from_field(shown.text);
   const bool active = ImGui::IsItemActive();

@@ -41,11 +41,12 @@ float slider(Surface& s, const std::string& name, float x, float y, float w, flo
 float keycap(Surface& s, float x, float y, const std::string& key, scene::Color color);
 float keycap_width(Surface& s, const std::string& key);
 
-// Options for input(), a field for one line of text. input() returns true on Enter.
+// Options for input(), a text field. input() returns true on Enter.
 struct InputOptions {
   std::string hint{};
   bool focus = false;  // take the keyboard now
   bool mono = true;
+  std::size_t lines = 1;  // with more, Enter begins a new line, and there is no hint
   bool* active = nullptr;
   // Passed on to ImGui::InputText().
   ImGuiInputTextCallback callback = nullptr;

@@ -1,5 +1,6 @@
 target_sources(ui PRIVATE
   dialogs.cc
+  drawn_logs.cc
   examples.cc
   export.cc
   file_dialog.cc

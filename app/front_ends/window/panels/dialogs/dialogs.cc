@@ -33,6 +33,9 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kCaption, tr_later("Add a caption"), DialogWidth::kNarrow, draw_new_caption},
     {Dialog::kSource, tr_later("The code"), DialogWidth::kCode, draw_source},
     {Dialog::kManual, tr_later("Manual"), DialogWidth::kCode, draw_manual},
+    {Dialog::kStartFrom, tr_later("Start from"), DialogWidth::kNarrow, draw_start_from},
+    {Dialog::kPasteLogs, tr_later("Paste logs as text"), DialogWidth::kUsual, draw_paste_logs},
+    {Dialog::kExercises, tr_later("Make exercises"), DialogWidth::kUsual, draw_exercises},
 };
 
 }  // namespace

@@ -25,6 +25,9 @@ void draw_options(PanelContext& c, DialogBox& box);
 void draw_new_caption(PanelContext& c, DialogBox& box);
 void draw_source(PanelContext& c, DialogBox& box);
 void draw_manual(PanelContext& c, DialogBox& box);
+void draw_start_from(PanelContext& c, DialogBox& box);
+void draw_paste_logs(PanelContext& c, DialogBox& box);
+void draw_exercises(PanelContext& c, DialogBox& box);
 
 // A field for the path of a file to write, and a button that opens the file dialog.
 Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,

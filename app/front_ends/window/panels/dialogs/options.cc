@@ -1,6 +1,8 @@
-// Session > Raft's options. Each control runs a `set` command for all nodes.
+// Session > Raft's options. Each control runs a `set` command for all nodes. In Set up, it
+// sets the option for the run that will start there.
 #include <algorithm>
 
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 
 namespace ui {
@@ -20,12 +22,17 @@ std::string option_value(const sim::ClusterView& view, raft::NodeId node, std::s
 }
 
 void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
-  const std::string value = option_value(c.view, c.view.nodes.front().id, row.key);
-  const bool same = std::all_of(
-      c.view.nodes.begin(), c.view.nodes.end(),
-      [&](const sim::NodeView& node) { return option_value(c.view, node.id, row.key) == value; });
+  const std::string value = c.state.sets_up
+                                ? c.setting_up->draft().option(row.key)
+                                : option_value(c.view, c.view.nodes.front().id, row.key);
+  const bool same =
+      c.state.sets_up ||
+      std::all_of(c.view.nodes.begin(), c.view.nodes.end(), [&](const sim::NodeView& node) {
+        return option_value(c.view, node.id, row.key) == value;
+      });
   const auto set = [&c, key = row.key](const std::string& to) {
-    return c.sends(sim::Command{sim::SetOption{{}, key, to}});
+    return c.state.sets_up ? c.sends(SetStartOption{key, to})
+                           : c.sends(sim::Command{sim::SetOption{{}, key, to}});
   };
   const std::string name = "option." + std::string(row.key);
   const std::string hint = same ? tr(row.hint) : tr("The nodes differ. A click sets all of them.");

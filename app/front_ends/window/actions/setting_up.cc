@@ -1,0 +1,271 @@
+#include "app/front_ends/window/actions/setting_up.h"
+
+#include <memory>
+#include <utility>
+
+#include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/starts.h"
+#include "app/export/exercise_files.h"
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/keys.h"
+#include "app/presenting/proof.h"
+#include "app/support/files/text_file.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/progress/memory.h"
+
+namespace ui {
+
+using words::tr;
+
+std::string ending_of(ExerciseFormat format) {
+  constexpr std::array kEndings = {".pdf", ".xml", ".zip", ".json"};
+  return kEndings[static_cast<std::size_t>(format)];
+}
+
+SettingUp::SettingUp(session::Session& session, UiState& state, Playback& playback, Files& files,
+                     progress::Memory& memory)
+    : session_(session), state_(state), playback_(playback), files_(files), memory_(memory) {}
+
+std::string SettingUp::why_not() const {
+  const SessionRun& own = playback_.own_run();
+  if (own.lesson != nullptr || own.puzzle != nullptr) return tr("Close the lesson or puzzle first");
+  return playback_.comparison() != nullptr ? tr("two branches are compared: Esc first, then act")
+                                           : "";
+}
+
+void SettingUp::open_mode() {
+  files_.come_back();
+  run_ = playback_.runs();
+  playback_.stand();
+  state_.mode = Mode::kSetUp;
+  state_.playing = state_.welcome_open = state_.lessons_open = state_.puzzles_open = false;
+  state_.tour.reset();
+  state_.notice.clear();
+  state_.console.active = state_.console.focus = state_.console.awaited = false;
+  follow();
+}
+
+void SettingUp::enter() {
+  if (proof_title() == nullptr) {
+    practice_.reset();
+    // A scenario with `boot` lines brings its drawing along.
+    const sim::ClusterConfig& config = playback_.run().view().config;
+    if (std::exchange(booted_run_, playback_.runs()) != playback_.runs() && !config.boots.empty())
+      draft_.replace(drawn::drawing_of(config), "run");
+  }
+  open_mode();
+  booted_run_ = run_;
+}
+
+void SettingUp::follow() {
+  // Another run was opened, and the user wants to see it.
+  if (std::exchange(run_, playback_.runs()) != run_ && state_.mode == Mode::kSetUp)
+    state_.mode = Mode::kWatch;
+  if (state_.mode != Mode::kSetUp && proof_title() == nullptr) practice_.reset();
+  state_.sets_up = state_.mode == Mode::kSetUp && why_not().empty() && !state_.lessons_open &&
+                   !state_.puzzles_open;
+  if (state_.sets_up) state_.playing = false;
+}
+
+bool SettingUp::take_keys() {
+  if (practice_) return !ImGui::GetIO().KeyCtrl && take_practice_keys();
+  if (!ImGui::GetIO().KeyCtrl) return edit_by_keys(draft_);
+  if (!key_pressed('V', false)) return false;
+  const char* const text = clipboard::get();
+  const Status done = read(text == nullptr ? "" : text);
+  if (done) return true;
+  show_dialog(state_, Dialog::kPasteLogs);
+  state_.dialog.path = text == nullptr ? "" : std::string(text).substr(0, drawn::kMostTextBytes);
+  state_.dialog.error = done.error().message;
+  return true;
+}
+
+bool SettingUp::take_practice_keys() {
+  for (int option = 0; option < 4; ++option) {
+    if (!key_pressed('A' + option, false) && !key_pressed(key::k1 + option, false)) continue;
+    answer(static_cast<std::size_t>(option));
+    return true;
+  }
+  if (!practice_ || !practice_->decided()) return false;
+  if (key_pressed(key::kSpace, false)) {
+    show_deciding_run();
+  } else if (key_pressed(key::kEnter, false)) {
+    next_problem();
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool SettingUp::close_chooser() { return state_.sets_up && std::exchange(draft_.choosing, false); }
+
+bool SettingUp::close() {
+  if (proof_title() != nullptr) {
+    enter();
+    return true;
+  }
+  if (!state_.sets_up || state_.demo.on) return false;
+  if (practice_) state_.mode = before_practice_;
+  practice_.reset();
+  draft_.cursor.reset();
+  draft_.selected.reset();
+  state_.notice.clear();
+  return true;
+}
+
+void SettingUp::start_from(const std::string& origin) {
+  const std::size_t nodes = draft_.drawing().size();
+  Result<drawn::Drawing> drawing =
+      origin == "moment"   ? drawn::drawing_of_moment(playback_.run().view())
+      : origin == "empty"  ? drawn::Drawing(nodes)
+      : origin == "random" ? drawn::random_drawing(++random_seed_, nodes)
+                           : drawn::figure(origin);
+  state_.notice = drawing ? "" : drawing.error().message;
+  if (drawing) draft_.replace(*std::move(drawing), origin);
+}
+
+Status SettingUp::read(const std::string& text) {
+  const std::string name = "text";
+  RAFT_TRY_ASSIGN(const std::string plain, files::plain_text(text));
+  Result<drawn::Drawing> drawing = drawn::read_drawing(plain, name);
+  if (!drawing) {
+    // "text:2:5: what"
+    const std::string& message = drawing.error().message;
+    const std::size_t line = name.size() + 1, column = message.find(':', line) + 1,
+                      what = message.find(": ", column);
+    if (!message.starts_with(name + ":") || what == std::string::npos) return drawing.error();
+    return Error{Code::kInvalidArgument,
+                 tr("Line {1}, column {2}: {3}", message.substr(line, column - line - 1),
+                    message.substr(column, what - column), message.substr(what + 2))};
+  }
+  draft_.replace(*std::move(drawing), "text");
+  state_.notice.clear();
+  return ok();
+}
+
+void SettingUp::play_from_here(const std::string& core) {
+  files_.leave([this, core, scenario = draft_.scenario()]() -> Status {
+    RAFT_TRY(files_.play_scenario(scenario, tr("Drawn logs"), core));
+    booted_run_ = playback_.runs();
+    state_.mode = Mode::kWatch;
+    state_.playing = true;
+    return ok();
+  });
+}
+
+Status SettingUp::write_exercises(const std::string& path) const {
+  constexpr std::array kWriters = {exporter::exercises_pdf, exporter::exercises_moodle,
+                                   exporter::exercises_qti, exporter::exercises_json};
+  RAFT_TRY_ASSIGN(const auto problems, exercises::make_problems(order));
+  RAFT_TRY_ASSIGN(const std::string bytes, kWriters[static_cast<std::size_t>(format)](
+                                               {problems, exercises::command_for(order)}));
+  RAFT_TRY(files::write_file(path, bytes));
+  hand_over(path);
+  return ok();
+}
+
+void SettingUp::show_proof(const std::string& title, const std::string& scenario) {
+  step::Script script(scenario);
+  Result<presenting::Proof> proof = presenting::play_proof(scenario, &script);
+  if (!proof) {
+    state_.notice = tr("This run cannot be shown: {1}", proof.error().message);
+    return;
+  }
+  files_.visit(std::move(proof->session));
+  run_ = playback_.runs();
+  playback_.readings().script = std::move(script);
+  playback_.move(std::move(proof->pace));
+  proof_title_ = title;
+  proof_scenario_ = scenario;
+  draft_.choosing = false;
+  if (state_.mode == Mode::kSetUp) state_.mode = Mode::kWatch;
+  state_.stage_view = StageView::kRing;
+  state_.logs_open = true;
+  state_.page = Page::kLogs;  // on a phone they are a tab
+  state_.pane_open = state_.faults_open = false;
+  state_.notice.clear();
+  follow();
+}
+
+const std::string* SettingUp::proof_title() const {
+  return files_.set_aside() != nullptr ? &proof_title_ : nullptr;
+}
+
+void SettingUp::keep_proof() {
+  const auto kept = std::make_shared<std::pair<session::Recording, sim::Position>>(
+      session_.recording(), session_.position());
+  enter();
+  files_.leave([this, kept]() -> Status {
+    RAFT_TRY_ASSIGN(session::Session run,
+                    session::Session::replay(kept->first, session::AtPosition{kept->second}));
+    files_.begin(std::move(run));
+    state_.file.clear();
+    booted_run_ = playback_.runs();
+    return ok();
+  });
+}
+
+void SettingUp::begin_problem() {
+  ++problems_;
+  deciding_run_.clear();
+  open_mode();
+}
+
+void SettingUp::practise(std::uint64_t level, std::uint64_t seed) {
+  if (!practice_) before_practice_ = proof_title() != nullptr ? Mode::kSetUp : state_.mode;
+  practice_.emplace(seed, level);
+  begin_problem();
+}
+
+void SettingUp::pose(exercises::Problem problem) {
+  before_practice_ = Mode::kSetUp;
+  practice_.emplace(std::move(problem));
+  begin_problem();
+}
+
+void SettingUp::answer(std::optional<std::size_t> option) {
+  if (!practice_ || !practice_->answer(option)) return;
+  deciding_run_ = practice_->deciding_run();
+  // Before a class, the answers are not the user's own.
+  const bool alone = !state_.presenter.room && !state_.presenter.notes && !state_.demo.on;
+  if (option && alone && practice_->level() != 0)
+    memory_.remember_practice(exercises::kind_name(practice_->problem().kind), practice_->level(),
+                              practice_->is_right());
+}
+
+void SettingUp::show_deciding_run() {
+  if (practice_ && has_deciding_run()) show_proof(practice_->problem().why.text(), deciding_run_);
+}
+
+void SettingUp::next_problem() {
+  if (practice_ && practice_->level() == 0) practice_.reset();
+  if (practice_) practice_->next();
+  begin_problem();
+}
+
+bool SettingUp::go_on() {
+  if (!practice_) return false;
+  if (!practice_->decided()) {
+    answer(std::nullopt);
+  } else if (proof_title() == nullptr && has_deciding_run()) {
+    show_deciding_run();
+  } else {
+    next_problem();
+  }
+  return true;
+}
+
+std::optional<presenting::DrawnBoard> SettingUp::for_class() const {
+  if (practice_ && (state_.sets_up || proof_title() != nullptr))
+    return presenting::DrawnBoard(*practice_, problems_);
+  if (!state_.sets_up) return std::nullopt;
+  presenting::DrawnLogs logs =
+      presenting::logs_of(draft_.drawing(), draft_.hidden ? nullptr : &draft_.answers());
+  logs.selected = draft_.selected;
+  return presenting::DrawnBoard(std::move(logs));
+}
+
+}  // namespace ui
