@@ -60,7 +60,7 @@ void draw_bracket(const scene::Pen& pen, const DrawnLayout& layout, std::size_t 
   const float y = layout.corner.y - 1.05F * layout.row, middle = (left + right) / 2;
   Style style = small_words(pen, layout);
   style.color = pen.t.ink2;
-  const std::string words = safe ? tr("safe") : tr("not decided");
+  const std::string words = safe ? tr("safe") : tr("not safe");
   float gap = pen.list.width(words, style) / 2 + 3;
   if (2 * gap > right - left + 4) gap = 0;
   const scene::Paint paint =

@@ -10,6 +10,7 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/checking/drawn/reader.h"
 #include "app/simulation/session/run_scenario.h"
+#include "tests/seeds.h"
 #include "tests/source_tree.h"
 
 namespace drawn {
@@ -18,11 +19,6 @@ inline Drawing drawn_as(const std::string& text) {
   Result<Drawing> drawing = read_drawing(text, "test");
   EXPECT_TRUE(drawing) << drawing.error().message;
   return drawing ? *std::move(drawing) : Drawing(1);
-}
-
-inline std::uint64_t seeds_wanted(std::uint64_t usual) {
-  const char* const text = std::getenv("RAFTARIUM_SEEDS");
-  return text != nullptr ? std::stoull(text) : usual;
 }
 
 struct Case {

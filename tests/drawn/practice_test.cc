@@ -45,7 +45,7 @@ TEST(Practice, TheRunRefutesAWrongAnswer) {
   std::size_t runs = 0;
   for (std::uint64_t level = 1; level <= kLevels; ++level) {
     Practice practice(level, level);
-    for (std::uint64_t i = 0; i < drawn::seeds_wanted(8); ++i, practice.next()) {
+    for (std::uint64_t i = 0; i < seeds_wanted(8); ++i, practice.next()) {
       const Problem& problem = practice.problem();
       EXPECT_TRUE(presenting::logs_of(practice).wrong.empty() &&
                   presenting::logs_of(practice).names.empty());
@@ -71,9 +71,9 @@ TEST(Proofs, PauseAtEachCaption) {
   Result<presenting::Proof> proof =
       presenting::play_proof(drawn::entry_witness(drawing, {{2}, {2}}, false).value_or(""));
   ASSERT_TRUE(proof);
-  EXPECT_EQ(watch(*proof), (std::set<std::string>{"n5 wins term 5 with the votes of n2 and n3",
-                                                  "all nodes get the log of n5",
-                                                  "entry 2:2 is gone from all logs"}));
+  EXPECT_EQ(watch(*proof), (std::set<std::string>{
+                               "n5 wins term 5 with the votes of n2, n3, n4 and n5",
+                               "all nodes get the log of n5", "entry 2:2 is gone from all logs"}));
   EXPECT_FALSE(presenting::play_proof("nodes 3\nexpect leader n1\n"))
       << "a false claim is never shown";
 }

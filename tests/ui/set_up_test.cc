@@ -36,7 +36,7 @@ TEST(SetUp, ClicksDrawFigure8cAndShowHowEntry2IsLost) {
                   "drawn.choice:4", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3", "drawn.add:n3",
                   "drawn.add:n4", "drawn.add:n5", "drawn.add:n5", "drawn.choice:3"});
     ASSERT_EQ(drawn_now(h), drawn::figure("8c"));
-    EXPECT_TRUE(h.draws("Not safe: may commit or be lost") && h.draws("lost if n5 wins"));
+    EXPECT_TRUE(h.draws("Not safe: may commit or be lost") && h.draws("n5 can remove it"));
     click_all(h, {"proof:lose:2:2"});
     EXPECT_TRUE(h.draws("k2=t2")) << width;
     ASSERT_TRUE(h.frames_until(2000, [&] { return !h.app().playback().moves(); }));

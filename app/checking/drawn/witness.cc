@@ -21,6 +21,15 @@ std::string log_is(std::size_t place, const Log& log, std::size_t length) {
   return text;
 }
 
+// Returns the nodes that are up, without `place`.
+Places all_but(const Drawing& drawing, std::size_t place) {
+  Places others;
+  for (std::size_t other = 0; other < drawing.size(); ++other) {
+    if (other != place && !drawing[other].down) others.push_back(other);
+  }
+  return others;
+}
+
 // Between the steps of a witness all links are cut, and no timer fires.
 class WitnessWriter {
  public:
@@ -52,9 +61,14 @@ class WitnessWriter {
 
   void ask(std::size_t candidate, raft::Term term, const Places& others) {
     raise(candidate, {term.value - 1});
-    std::string links = "links only";
-    for (const std::size_t other : others) links += " " + name_of(candidate) + "-" + name_of(other);
-    if (!others.empty()) line(links);
+    if (others.size() + 1 < up_nodes()) {
+      std::string links = "links only";
+      for (const std::size_t other : others)
+        links += " " + name_of(candidate) + "-" + name_of(other);
+      if (!others.empty()) line(links);
+    } else if (was_cut_) {
+      line("heal");
+    }
     alone_ = false;
     line("campaign " + name_of(candidate));
     for (const std::size_t other : others)
@@ -63,9 +77,9 @@ class WitnessWriter {
 
   void elect(const Reign& reign) {
     const std::string leader = name_of(reign.leader);
-    say(reign.voters.empty() ? phrase("{1} wins term {2} alone", id_of(reign.leader), reign.term)
-                             : phrase("{1} wins term {2} with the votes of {3}",
-                                      id_of(reign.leader), reign.term, listed(reign.voters)));
+    Places voters = reign.voters;
+    voters.insert(std::lower_bound(voters.begin(), voters.end(), reign.leader), reign.leader);
+    announce(reign, voters);
     ask(reign.leader, reign.term, reign.voters);
     // The votes still arrive, but the voters get no entries.
     for (const std::size_t voter : reign.voters) line("cut " + leader + "->" + name_of(voter));
@@ -105,19 +119,30 @@ class WitnessWriter {
   // Plays the reigns, and lets the last leader bring all nodes up to date.
   void settle(const Reigns& reigns) {
     std::for_each(reigns.begin(), reigns.end() - 1, [this](const Reign& one) { reign(one); });
-    elect(reigns.back());
-    say(phrase("all nodes get the log of {1}", id_of(reigns.back().leader)));
-    line("heal");
-    const std::size_t last = state_[reigns.back().leader].log.size() + 1;
-    line("until committed " + print({{last}, reigns.back().term}) + " and converged" + kPatience);
+    const Reign& last = reigns.back();
+    announce(last, ballot_of(state_, last.leader).voters);
+    ask(last.leader, last.term, all_but(state_, last.leader));
+    line("until leader " + name_of(last.leader) + kPatience);
+    say(phrase("all nodes get the log of {1}", id_of(last.leader)));
+    const std::size_t index = state_[last.leader].log.size() + 1;
+    line("until committed " + print({{index}, last.term}) + " and converged" + kPatience);
   }
 
  private:
   static constexpr const char* kPatience = " within 2000";
 
+  std::size_t up_nodes() const { return all_but(state_, state_.size()).size(); }
+
+  void announce(const Reign& reign, const Places& voters) {
+    say(voters.size() == 1 ? phrase("{1} wins term {2} alone", id_of(reign.leader), reign.term)
+                           : phrase("{1} wins term {2} with the votes of {3}", id_of(reign.leader),
+                                    reign.term, listed(voters)));
+  }
+
   void cut_all() {
     alone_ = true;
     if (state_.size() == 1) return;
+    was_cut_ = true;
     std::string groups = "partition";
     for (std::size_t place = 0; place < state_.size(); ++place)
       groups += " {" + name_of(place) + "}";
@@ -132,6 +157,7 @@ class WitnessWriter {
   std::string text_;
   Drawing state_;
   bool alone_ = false;  // all links are cut
+  bool was_cut_ = false;
 };
 
 }  // namespace
@@ -159,12 +185,8 @@ std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
 
 std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   WitnessWriter out(boot_lines(drawing), drawing);
-  Places others;
-  for (std::size_t place = 0; place < drawing.size(); ++place) {
-    if (place != candidate && !drawing[place].down) others.push_back(place);
-  }
   out.say(ballot_words(drawing, candidate));
-  out.ask(candidate, {highest_term(drawing).value + 1}, others);
+  out.ask(candidate, {highest_term(drawing).value + 1}, all_but(drawing, candidate));
   const std::string leads = "leader " + name_of(candidate);
   const Ballot ballot = ballot_of(drawing, candidate);
   out.line(ballot.wins ? "until " + leads : "never " + leads + " for 2");

@@ -56,10 +56,10 @@ std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
   for (std::uint64_t i = std::max(from, node.commit.value + 1); i <= node.last.value; ++i) {
     const scene::CellView cell = scene::cell_view(node, i, leader);
     const scene::CellState state = cell.state;
-    if (state == scene::CellState::kConflict) {
+    if (state == scene::CellState::kConflict) for_sure = for_sure && cell.doomed;
+    // What follows a replaced entry goes with it.
+    if (state == scene::CellState::kConflict || !wrong.empty())
       wrong.push_back(node.log->entry({i}));
-      for_sure = for_sure && cell.doomed;
-    }
     if (state == scene::CellState::kUnsynced) waiting.push_back(node.log->entry({i}));
   }
   if (!wrong.empty())

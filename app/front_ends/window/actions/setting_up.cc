@@ -237,7 +237,11 @@ void SettingUp::answer(std::optional<std::size_t> option) {
 }
 
 void SettingUp::show_deciding_run() {
-  if (practice_ && has_deciding_run()) show_proof(practice_->problem().why.text(), deciding_run_);
+  if (!practice_ || !has_deciding_run()) return;
+  const exercises::Problem& problem = practice_->problem();
+  show_proof(
+      words::phrase("{1} {2}", practice_->verdict(), problem.options[problem.right].text).text(),
+      deciding_run_);
 }
 
 void SettingUp::next_problem() {

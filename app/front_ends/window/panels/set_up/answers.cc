@@ -1,6 +1,6 @@
 // The three answers about the drawing, each with a link to the run that proves it.
-#include <algorithm>
-#include <numeric>
+
+#include <utility>
 
 #include "app/checking/drawn/witness.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
@@ -110,12 +110,7 @@ class AnswersPane {
 
   void add_elections(Column& page) const {
     add_title(page, tr("Who can be elected?"), tr("votes needed: {1}", drawn::majority(logs_)));
-    drawn::Places order(logs_.size());
-    std::iota(order.begin(), order.end(), 0);
-    std::stable_sort(order.begin(), order.end(), [this](std::size_t a, std::size_t b) {
-      return answers_.ballots[a].voters.size() > answers_.ballots[b].voters.size();
-    });
-    for (const std::size_t place : order) add_ballot(page, place);
+    for (std::size_t place = 0; place < logs_.size(); ++place) add_ballot(page, place);
   }
 
   Piece entry_link(const Column& row, const drawn::Stretch& stretch, bool commits) const {
@@ -136,7 +131,7 @@ class AnswersPane {
     const std::string why = stretch.fate == Fate::kSafe ? tr("every new leader has it")
                             : stretch.fate == Fate::kDoomed
                                 ? tr("no winner has it")
-                                : tr("lost if {1} wins", drawn::one_of(stretch.removers).text());
+                                : tr("{1} can remove it", drawn::one_of(stretch.removers).text());
     const ItemOptions options{.focusable = false, .padding = Gap::kTight};
     const Touch touch = page.item("fate:" + drawn::print(stretch.first), options, [&](Column& row) {
       row.line({piece::label(drawn::stretch_words(stretch).text(), row.type().code, "0:0"),

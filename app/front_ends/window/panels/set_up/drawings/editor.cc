@@ -113,7 +113,8 @@ class LogsEditor {
     const std::string name = widget_of(cell);
     const Touch touch = s_.touch(name, box, true, false);
     if (touch.hovered) s_.list().rect(box.inset(-1), 5, s_.pen().stroked(s_.t().ink2, 1.2F));
-    if (touch.hovered && !draft_.choosing) s_.tip(name, touch, tip_of(draft_, cell));
+    if (touch.hovered && !draft_.choosing && draft_.cursor != cell)
+      s_.tip(name, touch, tip_of(draft_, cell));
     if (touch.clicked) choose(cell);
   }
 
