@@ -45,14 +45,15 @@ std::uint64_t axis_step(const TapeScale& scale) {
 }  // namespace
 
 float TapeScale::x_of(sim::Instant at) const {
-  return x0 +
-         static_cast<float>(static_cast<double>(at.millis) / static_cast<double>(span)) * (x1 - x0);
+  const auto since = static_cast<double>((std::max(at, start) - start).millis);
+  return x0 + static_cast<float>(since / static_cast<double>(span)) * (x1 - x0);
 }
 
 sim::Instant TapeScale::instant_at(float x) const {
   const double share =
       std::clamp(static_cast<double>(x - x0) / static_cast<double>(x1 - x0), 0.0, 1.0);
-  return {static_cast<std::uint64_t>(std::llround(share * static_cast<double>(span)))};
+  return start +
+         sim::Duration{static_cast<std::uint64_t>(std::llround(share * static_cast<double>(span)))};
 }
 
 TapeScale tape_scale(const TapeInput& input) {
@@ -63,8 +64,10 @@ TapeScale tape_scale(const TapeInput& input) {
   std::uint64_t span = input.least_span.millis;
   std::uint64_t end = std::max(input.now, input.tip).millis;
   for (const KeptBranch& branch : input.kept) end = std::max(end, branch.tip.millis);
-  while (static_cast<double>(span) < static_cast<double>(end) * 1.04) span = span / 2 * 3;
+  while (static_cast<double>(span) < static_cast<double>(end - input.start.millis) * 1.04)
+    span = span / 2 * 3;
   scale.span = span;
+  scale.start = input.start;
   return scale;
 }
 
@@ -125,6 +128,7 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
   float last_drawn = -1;
   for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
+    if (band.to < scale.start) continue;
     // Of many very short bands, draw at most one in each scene unit.
     if (to - from < 1 && to - last_drawn < 1) continue;
     last_drawn = to;
@@ -148,7 +152,8 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
 
 void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
   const std::uint64_t step = axis_step(scale);
-  for (std::uint64_t at = 0; at <= scale.span; at += step) {
+  const std::uint64_t first = (scale.start.millis + step - 1) / step * step;
+  for (std::uint64_t at = first; at <= scale.start.millis + scale.span; at += step) {
     const float x = scale.x_of({at});
     const std::string label = std::to_string(at / 1000);
     if (x + pen.list.width(label, {.size = 13, .face = Face::kMono}) / 2 <= scale.x1 + 6) {
@@ -210,6 +215,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
     list.line({tip, y - 2}, {tip, y + kLaneHeight + 2}, {.stroke = theme.ink2, .width = 2});
   }
   if (input.differs) draw_not_equal(pen, scale.x_of(*input.differs), y + kLaneHeight / 2, 9, true);
+  if (!input.playhead) return;
   list.line({now, y - 4}, {now, y + kLaneHeight + 4}, {.stroke = theme.accent, .width = 2});
   list.path({{now - 6, y - 7}, {now + 6, y - 7}, {now + 6, y - 2}, {now, y + 4}, {now - 6, y - 2}},
             true, {.fill = theme.accent});

@@ -31,14 +31,15 @@ enum class TapeMark : std::uint8_t {
   kSnapshotSent,
   kSnapshotInstalled,
   kRetry,
-  kStop
+  kStop,
+  kCaption
 };
 
 struct TapeEvent {
   sim::Instant at;
   TapeMark mark = TapeMark::kWrite;
   raft::NodeId node{};  // the node that its words name, if any
-  std::string text{};   // a bookmark's name, a broken property, a client, or the words of a stop
+  std::string text{};   // of a bookmark, a caption or a stop; a broken property; a client
 };
 
 // A branch other than the current one. It is drawn as a thin lane from its fork to its end.
@@ -57,6 +58,9 @@ struct TapeInput {
   std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
   std::vector<TapeEvent> stops;  // the hits of the chosen stops, in the mode Step
+  std::vector<TapeEvent> captions;
+  bool playhead = true;  // false if the caller draws its own
+  sim::Instant start;    // at the left end
   sim::Duration least_span = sim::ticks(40);
   sim::Instant now;
   std::vector<KeptBranch> kept;         // the first kMostKeptLanes are drawn
@@ -70,6 +74,7 @@ struct TapeInput {
 struct TapeScale {
   float x0 = 0, x1 = 1;
   std::uint64_t span = 1;  // thousandths of a tick
+  sim::Instant start{};
   float x_of(sim::Instant at) const;
   sim::Instant instant_at(float x) const;
 };

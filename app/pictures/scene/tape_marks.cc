@@ -12,28 +12,6 @@ constexpr float kSignWidth = 16;
 // A mark that would stand further from its moment is left out. The tape's tooltip still names it.
 constexpr float kMostShift = 3 * kSignWidth;
 
-struct PlacedMark {
-  const TapeEvent* event = nullptr;
-  float moment = 0, x = 0;
-};
-
-std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale) {
-  std::vector<PlacedMark> placed;
-  const auto place = [&](const TapeEvent& event) {
-    if (event.mark == TapeMark::kWrite) return;
-    const float moment = scale.x_of(event.at);
-    const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
-    if (x - moment <= kMostShift && x <= scale.x1) placed.push_back({&event, moment, x});
-  };
-  auto stop = input.stops.begin();
-  for (const TapeEvent& event : input.events) {
-    for (; stop != input.stops.end() && stop->at < event.at; ++stop) place(*stop);
-    place(event);
-  }
-  std::for_each(stop, input.stops.end(), place);
-  return placed;
-}
-
 std::string mark_words(const TapeEvent& event) {
   using words::tr;
   const std::string node = words::short_name(event.node);
@@ -64,6 +42,7 @@ std::string mark_words(const TapeEvent& event) {
     case TapeMark::kBookmark:
     case TapeMark::kViolation:
     case TapeMark::kStop:
+    case TapeMark::kCaption:
       break;
   }
   return event.text;
@@ -93,6 +72,25 @@ void draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks, const
 }
 
 }  // namespace
+
+std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale) {
+  std::vector<const TapeEvent*> events;
+  for (const auto* kind : {&input.events, &input.stops, &input.captions}) {
+    const auto merged = static_cast<std::ptrdiff_t>(events.size());
+    for (const TapeEvent& event : *kind) {
+      if (event.mark != TapeMark::kWrite) events.push_back(&event);
+    }
+    std::inplace_merge(events.begin(), events.begin() + merged, events.end(),
+                       [](const TapeEvent* a, const TapeEvent* b) { return a->at < b->at; });
+  }
+  std::vector<PlacedMark> placed;
+  for (const TapeEvent* event : events) {
+    const float moment = scale.x_of(event->at);
+    const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
+    if (x - moment <= kMostShift && x <= scale.x1) placed.push_back({event, moment, x});
+  }
+  return placed;
+}
 
 void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
   DisplayList& list = pen.list;
@@ -134,6 +132,9 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
         list.path({{x, y - 6.5F}, {x + side, y - 6.5F}, {x + side, y + 6.5F}, {x, y + 2.5F}}, true,
                   {.fill = pen.t.ink});
       return;
+    case TapeMark::kCaption:
+      list.rect({x - 6, y - 6, 12, 9}, 2, {.fill = pen.t.ink});
+      return list.path({{x - 3, y + 2}, {x + 2, y + 2}, {x - 3, y + 7}}, true, {.fill = pen.t.ink});
     case TapeMark::kWrite:
       return;
   }

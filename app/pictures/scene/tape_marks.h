@@ -5,6 +5,12 @@
 
 namespace scene {
 
+struct PlacedMark {
+  const TapeEvent* event = nullptr;
+  float moment = 0, x = 0;  // on the band, and of its sign
+};
+std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale);
+
 // `band` is the y of the band's upper edge.
 void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float band);
 // Draws the sign of a mark around this centre.

@@ -33,6 +33,7 @@ raftarium_library(session
   scenario_text.cc
   session.cc
   session_branches.cc
+  session_marks.cc
   session_seek.cc
   state_json.cc
   target.cc

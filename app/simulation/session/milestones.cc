@@ -184,9 +184,12 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   return out;
 }
 
-void MilestoneFinder::drop_bookmarks() {
+void MilestoneFinder::set_bookmarks(const std::vector<Mark>& marks) {
   std::erase_if(
       list_, [](const Milestone& milestone) { return milestone.kind == MilestoneKind::kBookmark; });
+  for (const Mark& mark : marks) {
+    if (mark.kind == MarkKind::kBookmark) add_bookmark(mark.at, mark.text);
+  }
 }
 
 }  // namespace session

@@ -27,7 +27,8 @@ class MilestoneFinder {
 
   // Returns a copy that ends at `at`, for a branch that forks there.
   MilestoneFinder up_to(const sim::Position& at) const;
-  void drop_bookmarks();
+  // Replaces the bookmarks with those among `marks`.
+  void set_bookmarks(const std::vector<Mark>& marks);
 
   const std::vector<Milestone>& list() const { return list_; }
   const std::vector<Printed>& printed() const { return printed_.list(); }

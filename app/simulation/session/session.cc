@@ -114,7 +114,7 @@ Status Session::State::act(const sim::Command& command) {
   }
   undone.clear();
   undo_branch.clear();
-  if (!added_marks.empty()) ++added_marks.back().later_commands;
+  if (!mark_changes.empty()) ++mark_changes.back().later_commands;
   finder().see(command, at, text);
   after_event();
   return ok();
@@ -251,17 +251,6 @@ void Session::expect_violation(const scenario::ExpectViolation& expectation) {
                   Mark{MarkKind::kExpectation, position(), scenario::print({expectation, {}})});
 }
 
-void Session::bookmark(std::string text) {
-  state_->finder().add_bookmark(position(), text);
-  state_->add_mark(state_->walk->line().owner(position()),
-                   Mark{MarkKind::kBookmark, position(), std::move(text)});
-}
-
-void Session::note(std::string text) {
-  state_->add_mark(state_->walk->line().owner(position()),
-                   Mark{MarkKind::kNote, position(), std::move(text)});
-}
-
 void Session::set_about(std::string title, std::string author) {
   title.resize(std::min(title.size(), kMaxTitleBytes));
   author.resize(std::min(author.size(), kMaxTitleBytes));
@@ -314,12 +303,6 @@ std::vector<RecordedCommand> Session::commands() const {
   std::vector<RecordedCommand> out;
   const std::size_t count = line.commands_before(position().events);
   for (std::size_t i = 0; i < count; ++i) out.push_back(line.command(i));
-  return out;
-}
-
-std::vector<Mark> Session::marks() const {
-  std::vector<Mark> out = state_->walk->line().marks();
-  std::erase_if(out, [this](const Mark& mark) { return is_before(position(), mark.at); });
   return out;
 }
 

@@ -249,6 +249,10 @@ class Session {
 
   void bookmark(std::string text);
   void note(std::string text);
+  // Renames, moves or removes a bookmark or a note of the active branch. undo() takes it back.
+  // Errors: kNotFound for `mark`; kInvalidArgument if the new text is too long, or if the new place
+  // is neither the old one nor the current position.
+  Status change_mark(const Mark& mark, std::optional<Mark> changed);
 
   const sim::Cluster& cluster() const;
   sim::Position position() const;
@@ -267,6 +271,8 @@ class Session {
   // Returns all commands up to the current position, oldest first.
   std::vector<RecordedCommand> commands() const;
   std::vector<Mark> marks() const;
+  // The same for the whole active branch.
+  std::vector<Mark> all_marks() const;
   // Returns the command that is this event of the active branch. Null if it is no command.
   const RecordedCommand* command_at(std::uint64_t event) const;
   // Returns the latest copy of the cluster that has run at most so many events of the active

@@ -4,17 +4,6 @@
 #include "app/simulation/session/session_state.h"
 
 namespace session {
-namespace {
-
-void find_bookmarks(const Line& line, MilestoneFinder& finder) {
-  finder.drop_bookmarks();
-  for (const Mark& mark : line.marks()) {
-    if (mark.kind == MarkKind::kBookmark) finder.add_bookmark(mark.at, mark.text);
-  }
-}
-
-}  // namespace
-
 MilestoneFinder& Session::State::finder_of(const Line& to) {
   MilestoneFinder& own = finders[to.branch()];
   // Reuse the milestones that another branch has found in the shared past.
@@ -32,7 +21,7 @@ MilestoneFinder& Session::State::finder_of(const Line& to) {
   if (best != nullptr) own = best->up_to(best_shared);
   if (best == nullptr && own.seen() > 0 && to.branch() == log.get().active) return own;
   // Bookmarks of the shared past may have changed while another branch was active.
-  find_bookmarks(to, own);
+  own.set_bookmarks(to.marks());
   return own;
 }
 
@@ -124,8 +113,10 @@ Status Session::rename_branch(std::size_t number, std::string name) {
   }
   if (branch(number).name == name) return ok();
   RAFT_TRY(check_name(state_->log.get(), name));
-  for (State::AddedMark& added : state_->added_marks) {
-    if (added.branch == branch(number).name) added.branch = name;
+  for (MarkChange& change : state_->mark_changes) {
+    for (std::optional<BranchMark>* side : {&change.before, &change.after}) {
+      if (*side && (*side)->branch == branch(number).name) (*side)->branch = name;
+    }
   }
   state_->log.edit().branch(number).name = std::move(name);
   state_->log.count_work();
@@ -172,31 +163,6 @@ Status Session::delete_branch(std::size_t number) {
   return ok();
 }
 
-void Session::State::add_mark(std::size_t branch, Mark mark) {
-  added_marks.push_back({log.get().branch(branch).name, mark});
-  log.add(branch, std::move(mark));
-}
-
-bool Session::State::undoes_mark() const {
-  if (added_marks.empty() || added_marks.back().later_commands > 0) return false;
-  const AddedMark& added = added_marks.back();
-  return log.get().branch(walk->line().owner(added.mark.at)).name == added.branch;
-}
-
-void Session::State::undo_mark() {
-  AddedMark added = std::move(added_marks.back());
-  added_marks.pop_back();
-  // A mark may be all that records how far the branch has run.
-  leave_tip();
-  std::vector<Mark>& marks = log.edit().branch(walk->line().owner(added.mark.at)).marks;
-  const auto found = std::find(marks.rbegin(), marks.rend(), added.mark);
-  if (found != marks.rend()) marks.erase(std::prev(found.base()));
-  find_bookmarks(walk->line(), finder());
-  undone.push_back({std::move(added.branch), added.mark.at, std::move(added.mark)});
-  log.count_work();
-  log.rewrite();
-}
-
 bool Session::can_undo() const {
   return state_->undoes_mark() || state_->walk->line().commands_before(position().events) > 0;
 }
@@ -219,7 +185,7 @@ Status Session::undo() {
   state_->fork_here({});
   state_->undo_branch = branch(active_branch()).name;
   state_->undone.push_back(from);
-  if (auto& marks = state_->added_marks; !marks.empty() && marks.back().later_commands > 0)
+  if (auto& marks = state_->mark_changes; !marks.empty() && marks.back().later_commands > 0)
     --marks.back().later_commands;
   // Delete the branch that the previous undo() made, if it is still empty.
   if (const auto left = find_empty_branch(state_->log.get(), unused)) {
@@ -238,15 +204,14 @@ Status Session::redo() {
     state_->undone.pop_back();
     return Error{Code::kInvalidArgument, "the branch '" + to.branch + "' was deleted"};
   }
-  if (to.mark) {
+  if (to.change) {
     state_->undone.pop_back();
-    state_->add_mark(*number, *to.mark);
-    find_bookmarks(state_->walk->line(), state_->finder());
+    state_->change_mark(*to.change);
     return ok();
   }
   RAFT_TRY(open_branch(*number, AtPosition{to.at}));
   state_->undone.pop_back();
-  if (!state_->added_marks.empty()) ++state_->added_marks.back().later_commands;
+  if (!state_->mark_changes.empty()) ++state_->mark_changes.back().later_commands;
   if (const auto left = find_empty_branch(state_->log.get(), state_->undo_branch)) {
     (void)delete_branch(*left);
   }

@@ -43,6 +43,16 @@ struct Seek : sim::FactSink {
   bool back = false;         // the seek goes backwards, so it saves extra checkpoints
 };
 
+struct BranchMark {
+  std::string branch;
+  Mark mark;
+};
+// A bookmark or note was added, changed or removed.
+struct MarkChange {
+  std::optional<BranchMark> before, after;
+  std::size_t later_commands = 0;  // undo() takes these back first
+};
+
 struct Session::State : sim::FactSink {
   State(DiskImages images, sim::Cluster booted);
 
@@ -78,9 +88,12 @@ struct Session::State : sim::FactSink {
   void fork_here(std::string name);
   void unfork(std::size_t before);  // `before` is the branch that was active
   std::string free_name() const;
-  // Adds a bookmark or a note to the branch.
-  void add_mark(std::size_t branch, Mark mark);
-  // True if the newest thing to undo is a mark that the active branch shows.
+  // --- Bookmarks and notes (session_marks.cc)
+  // Makes the change, and keeps it for undo().
+  void change_mark(MarkChange change);
+  void replace_mark(const std::optional<BranchMark>& old, const std::optional<BranchMark>& now);
+  BranchMark on_its_branch(Mark mark) const;
+  // True if the newest thing to undo is a change of a mark that the active branch shows.
   bool undoes_mark() const;
   void undo_mark();
   Line line(std::size_t branch) const { return {log.get(), branch}; }
@@ -108,17 +121,11 @@ struct Session::State : sim::FactSink {
   struct Place {
     std::string branch;
     sim::Position at;
-    std::optional<Mark> mark{};  // set if undo() removed this mark of `branch`, and did not move
+    std::optional<MarkChange> change{};  // set if undo() took this back, and did not move
   };
-  // A bookmark or note that undo() can remove.
-  struct AddedMark {
-    std::string branch;
-    Mark mark;
-    std::size_t later_commands = 0;  // undo() takes these back first
-  };
-  std::vector<AddedMark> added_marks;  // newest last
-  std::vector<Place> undone;           // the places that redo() returns to, newest last
-  std::string undo_branch;             // the branch that the last undo() made, if any
+  std::vector<MarkChange> mark_changes;  // newest last
+  std::vector<Place> undone;             // the places that redo() returns to, newest last
+  std::string undo_branch;               // the branch that the last undo() made, if any
 };
 
 }  // namespace session
