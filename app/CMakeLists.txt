@@ -2,7 +2,7 @@ set(folders
   support/characters support/files support/words
   simulation/own_core simulation/cluster simulation/checks simulation/scenario simulation/session simulation/bench
   checking/readers checking/interact checking/explore checking/fuzz checking/core_check checking/drawn
-  teaching/lesson teaching/progress teaching/puzzle teaching/exercises
+  teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
   pictures/scene pictures/explain pictures/why pictures/step
   presenting export
   classroom/room classroom/host classroom/wall classroom/network

@@ -11,4 +11,4 @@ raftarium_library(presenting
   proof.cc
   stage.cc
 )
-target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session)
+target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session story)

@@ -33,6 +33,8 @@ PARTS = [
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),
          environment={"RAFTARIUM_SEEDS": "210"}),
+    Part("story", 900, shell("build dev story_tests; build/dev/story_tests"),
+         environment={"RAFTARIUM_SEEDS": "200"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

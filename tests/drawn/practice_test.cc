@@ -45,7 +45,8 @@ TEST(Practice, TheRunRefutesAWrongAnswer) {
   std::size_t runs = 0;
   for (std::uint64_t level = 1; level <= kLevels; ++level) {
     Practice practice(level, level);
-    for (std::uint64_t i = 0; i < seeds_wanted(8); ++i, practice.next()) {
+    for (std::uint64_t i = 0; i < std::max<std::uint64_t>(8, seeds_wanted(8));
+         ++i, practice.next()) {
       const Problem& problem = practice.problem();
       EXPECT_TRUE(presenting::logs_of(practice).wrong.empty() &&
                   presenting::logs_of(practice).names.empty());

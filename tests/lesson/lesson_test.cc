@@ -6,7 +6,6 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/lesson/skeleton.h"
 #include "app/teaching/lesson/wrap.h"
 #include "tests/source_tree.h"
 
@@ -291,59 +290,6 @@ TEST(LessonCheck, FindsBlocksThatDifferBetweenLanguages) {
 }
 
 // A run with all that a skeleton has to carry.
-session::Session run_of(const std::vector<std::string>& lines) {
-  sim::ClusterConfig config;
-  config.seed = 5;
-  config.nodes = 3;
-  session::Session session = *session::Session::start(config);
-  for (const std::string& line : lines) {
-    const auto statement = scenario::parse_statement(line);
-    EXPECT_TRUE(statement && session.execute(*statement)) << line;
-  }
-  return session;
-}
-
-TEST(LessonSkeleton, PassesTheCheck) {
-  session::Session session = run_of(
-      {"set pre-vote on", "tick 2.5", "campaign n2", "until leader n2", "bookmark \"n2 leads\"",
-       "put x \"a `b` # c\"", "tick 3", "mistake vote-twice on", "crash n1", "tick 7"});
-  session.note("1. not a list\n# not a heading\n```raft\n*not* `code`");
-  const auto text = skeleton(session.recording(), "");
-  ASSERT_TRUE(text) << text.error().message;
-  const Parsed parsed = parse_lesson(*text, "f.md");
-  ASSERT_TRUE(parsed.lesson) << parsed.errors.front() << "\n" << *text;
-  const Checked checked = check_run(*parsed.lesson);
-  EXPECT_TRUE(checked.errors.empty()) << checked.errors.front() << "\n" << *text;
-  EXPECT_EQ(parsed.lesson->title, "A run");
-  // The cluster, five commands, and what came of them.
-  ASSERT_EQ(parsed.lesson->steps.size(), 7u) << *text;
-  EXPECT_EQ(parsed.lesson->steps[2].title, "campaign n2");
-  EXPECT_EQ(parsed.lesson->steps[3].title, "put x \"a 'b' # c\"");
-  const auto& prose = std::get<Prose>(parsed.lesson->steps[6].parts[1]);
-  ASSERT_EQ(prose.blocks.size(), 1u) << *text;
-  EXPECT_EQ(plain(prose.blocks[0].text), "1. not a list # not a heading ```raft *not* `code`");
-  EXPECT_NE(text->find("**n2 leads**"), std::string::npos);
-  // And it is the same run.
-  session::Session again = *boot(*parsed.lesson);
-  for (const Step& step : parsed.lesson->steps) {
-    for (const Part& part : step.parts) {
-      if (const auto* commands = std::get_if<Commands>(&part)) {
-        ASSERT_TRUE(play(again, *commands));
-      }
-    }
-  }
-  EXPECT_EQ(again.cluster().digest(), session.cluster().digest());
-}
-
-TEST(LessonSkeleton, ARunWithoutCommands) {
-  session::Session session = run_of({"tick 3"});
-  const auto text = skeleton(session.recording(), "");
-  ASSERT_TRUE(text);
-  const Parsed parsed = parse_lesson(*text, "f.md");
-  ASSERT_TRUE(parsed.lesson) << parsed.errors.front() << "\n" << *text;
-  EXPECT_TRUE(check_run(*parsed.lesson).errors.empty());
-}
-
 TEST(LessonText, WrapsWordsAndChinese) {
   EXPECT_EQ(wrapped("one two three", 8), (std::vector<std::string>{"one two", "three"}));
   EXPECT_EQ(wrapped("incomprehensibilities", 8), std::vector<std::string>{"incomprehensibilities"});

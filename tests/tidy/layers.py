@@ -9,7 +9,7 @@ GROUPS = {
     "support": ("characters", "files", "words"),
     "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
-    "teaching": ("lesson", "progress", "puzzle", "exercises"),
+    "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "explain", "why", "step"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
@@ -21,7 +21,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
-PRESENTING = (*SESSION, "drawn", "lesson", "scene", "explain", "why", "step", "exercises", "presenting")
+PRESENTING = (*SESSION, "drawn", "lesson", "scene", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
@@ -53,6 +53,7 @@ SEES = {
     "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),
     "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
+    "story": (*SESSION, "lesson", "scene", "explain", "why"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),

@@ -1,4 +1,6 @@
 // raftarium replay: plays a recording again and compares its digests.
+#include <filesystem>
+
 #include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -6,8 +8,9 @@
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
+#include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"
-#include "app/teaching/lesson/skeleton.h"
+#include "app/teaching/story/draft.h"
 
 namespace cli {
 namespace {
@@ -69,6 +72,22 @@ Status write_branch(const session::Recording& recording, const std::string& path
   return write_scenario(path, text, recording);
 }
 
+Status write_draft(const session::Recording& recording, const std::string& path,
+                   std::uint64_t questions) {
+  const story::DraftOptions options{
+      .questions = static_cast<std::size_t>(std::min<std::uint64_t>(questions, UINT32_MAX)),
+      .title = std::filesystem::path(path).stem().string(),
+      .file = path};
+  RAFT_TRY_ASSIGN(const std::string text, story::draft(recording, options));
+  std::uint64_t asked = 0;
+  for (const std::string_view line : characters::lines_of(text))
+    asked += line == "```predict" ? 1 : 0;
+  if (asked < questions)
+    message(path + ": the run offers only " + std::to_string(asked) + " of the " +
+            std::to_string(questions) + " questions");
+  return story::save(path, text, recording.disk_images);
+}
+
 }  // namespace
 
 Result<Exit> replay_command(const Arguments& arguments) {
@@ -76,6 +95,9 @@ Result<Exit> replay_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   RAFT_TRY(arguments.number("--log-tail"));
   const auto out = arguments.value("--scenario");
+  RAFT_TRY_ASSIGN(const auto questions, arguments.number("--questions"));
+  if (questions && !(out && files::names_lesson(*out)))
+    return usage_error("--questions needs a lesson to write: give --scenario OUT.md");
   if (out) {
     if (same_file(*out, file)) return fail(Exit::kUsage, "--scenario would overwrite " + file);
     RAFT_TRY(check_writable(*out));
@@ -96,7 +118,7 @@ Result<Exit> replay_command(const Arguments& arguments) {
   if (!session) return fail(exit, file + ": " + session.error().message);
   if (out) {
     RAFT_TRY(or_file_error(files::names_lesson(*out)
-                               ? lesson::save_skeleton(loaded->recording, *out)
+                               ? write_draft(loaded->recording, *out, questions.value_or(0))
                                : write_branch(loaded->recording, *out)));
   }
   session::Verdict verdict = session::conclude(*session, file);

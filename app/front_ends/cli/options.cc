@@ -52,6 +52,7 @@ constexpr std::array kReplayOptions = {
     OptionSpec{"--find", "PREDICATE", "stop after the first event that makes this true"},
     OptionSpec{"--scenario", "OUT.scenario",
                "write the branch as a scenario; if OUT ends in .md, as the draft of a lesson"},
+    OptionSpec{"--questions", "N", "add the N best questions to that draft"},
 };
 
 constexpr std::array kBranchesOptions = {
@@ -137,7 +138,7 @@ constexpr std::array kShotOptions = {
     OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},
     OptionSpec{"--view", "V",
-               "ring (default), sequence, both, history, step, set-up, demo or notes"},
+               "ring (default), sequence, both, history, step, set-up, story, demo or notes"},
     OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
     OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
 };
@@ -276,6 +277,7 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--svg", "OUT", "a drawing of a moment"},
     OptionSpec{"--png", "OUT", "a picture of a moment"},
     OptionSpec{"--pdf", "OUT", "a moment as a page for printing"},
+    OptionSpec{"--slides", "OUT", "a PDF in 16:9: a page for each step, and two for each question"},
     OptionSpec{"--gif", "OUT", "a film for any page (needs ffmpeg)"},
     OptionSpec{"--mp4", "OUT", "a film (needs ffmpeg)"},
     OptionSpec{"--json", "OUT", "commands, facts and the state at the end"},
@@ -286,11 +288,12 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--to", "POS", "end at this position (default end)"},
     OptionSpec{"--short", "",
                "make a small film of the last moments before --to, ten seconds at most"},
-    OptionSpec{"--view", "V", "ring (default), sequence or logs"},
+    OptionSpec{"--view", "V",
+               "ring (default), sequence, logs or ring-and-logs (default for --slides)"},
     OptionSpec{
         "--size", "WxH",
         "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},
-    OptionSpec{"--theme", "T", "dark (default; --pdf light), light or projector"},
+    OptionSpec{"--theme", "T", "dark (default; --pdf and --slides light), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
     OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1)"},
 };
@@ -330,8 +333,8 @@ constexpr std::array kCommands = {
     CommandSpec{"shot", "FILE OUT.png", "draw a picture of the window, without a display",
                 "raftarium shot crash.raftrec --at tick:30 --size 1280x800 crash.png", kShotOptions,
                 2, 2, shot_command},
-    CommandSpec{"export", "FILE.raftrec --FORMAT OUT | LESSON --article OUT",
-                "write a page, a picture, a film, or the run as data",
+    CommandSpec{"export", "FILE.raftrec|LESSON --FORMAT OUT",
+                "write a page, slides, a picture, a film, or the run as data",
                 "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,
                 export_command},
     CommandSpec{"lesson list", "", "list the lessons that come with the program",

@@ -22,15 +22,8 @@ constexpr float kMargin = 60, kLine = 19, kHead = 104, kIndent = 44;
 
 std::vector<std::string> lines_within(const DisplayList& list, const std::string& text,
                                       float room) {
-  std::vector<std::string> lines{""};
-  std::string before;
-  for (const std::string& piece : lesson::pieces_of(text)) {
-    const bool may_break = !before.empty() && lesson::breaks_between(before, piece);
-    if (may_break && list.width(lines.back() + piece, kBody) > room) lines.emplace_back();
-    lines.back() += piece;
-    before = piece;
-  }
-  return lines;
+  return lesson::wrapped(text, room,
+                         [&](const std::string& line) { return list.width(line, kBody); });
 }
 
 // `y` is the first baseline. Returns the one after the last line.

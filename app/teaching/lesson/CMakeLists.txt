@@ -10,7 +10,6 @@ raftarium_library(lesson COLD
   parse.cc
   play.cc
   playlist.cc
-  skeleton.cc
   slider_read.cc
   slider_run.cc
   slider_text.cc

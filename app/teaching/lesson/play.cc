@@ -7,14 +7,16 @@
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/given_away.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/watched_check.h"
 
 namespace lesson {
 namespace {
 
 class Check {
  public:
-  Check(session::Session session, const Lesson& lesson)
-      : session_(std::move(session)), lesson_(lesson), given_away_(lesson) {}
+  // `watcher` may be null.
+  Check(session::Session& session, const Lesson& lesson, const CheckWatcher* watcher)
+      : session_(session), lesson_(lesson), watcher_(watcher), given_away_(lesson) {}
 
   Checked run() && {
     for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
@@ -34,8 +36,9 @@ class Check {
     std::size_t cursor = 0;
     PartPlayer player;
     player.meet = [&](const Part& part) {
+      if (watcher_ != nullptr) watcher_->reached(number, cursor);
       if (std::holds_alternative<Predict>(part)) given_away_.ask(session_, number, cursor);
-      if (const auto* slider = std::get_if<Slider>(&part))
+      if (const auto* slider = std::get_if<Slider>(&part); slider != nullptr && watcher_ == nullptr)
         check_slider(*slider, out_.errors, out_.notes);
       if (const auto* cover = std::get_if<Cover>(&part)) look_at(*cover);
       if (const auto* prose = std::get_if<Prose>(&part)) look_at(*prose);
@@ -47,9 +50,13 @@ class Check {
       look_for_answers();
       return true;
     };
-    player.judge = [this](const Predict& predict) { test_answer_key(predict); };
+    player.judge = [this](const Predict& predict) {
+      test_answer_key(predict);
+      if (watcher_ != nullptr) watcher_->judged(predict);
+    };
     const Status played = play_parts(lesson_, number, cursor, player);
     if (!played) out_.errors.push_back(played.error().message);
+    if (played && watcher_ != nullptr) watcher_->reached(number, cursor);
     return played.has_value();
   }
 
@@ -60,7 +67,11 @@ class Check {
                            ": the goal holds before the learner has done anything");
     }
     given_away_.act(commands);
-    RAFT_TRY(play(session_, commands));
+    for (const scenario::Statement& statement : commands.statements) {
+      const sim::Position from = session_.position();
+      RAFT_TRY(session_.execute(statement));
+      if (watcher_ != nullptr) watcher_->played(statement, from);
+    }
     if (!by_hand) look_for_answers();
     return ok();
   }
@@ -103,8 +114,9 @@ class Check {
     }
   }
 
-  session::Session session_;
+  session::Session& session_;
   const Lesson& lesson_;
+  const CheckWatcher* watcher_;
   GivenAway given_away_;
   std::vector<std::string> shown_;  // messages about answers that are on the screen
   bool covers_ = false;             // the lesson has a `cover` block
@@ -167,10 +179,15 @@ Status reach(session::Session& session, const Goal& goal) {
                                          scenario::explain(goal.predicate, session.view())};
 }
 
+Checked check_watched(const Lesson& lesson, session::Session& session,
+                      const CheckWatcher& watcher) {
+  return Check(session, lesson, &watcher).run();
+}
+
 Checked check_run(const Lesson& lesson) {
   auto session = boot(lesson);
   if (!session) return {{session.error().message}, {}};
-  Checked checked = Check(*std::move(session), lesson).run();
+  Checked checked = Check(*session, lesson, nullptr).run();
   if (const Status opened = check_opening(lesson); !opened)
     checked.errors.push_back(opened.error().message);
   return checked;

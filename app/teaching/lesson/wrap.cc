@@ -126,6 +126,19 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
   return out;
 }
 
+std::vector<std::string> wrapped(std::string_view text, float room,
+                                 const std::function<float(const std::string&)>& width_of) {
+  std::vector<std::string> lines{""};
+  std::string before;
+  for (const std::string& piece : pieces_of(text)) {
+    const bool may_break = !before.empty() && breaks_between(before, piece);
+    if (may_break && width_of(lines.back() + piece) > room) lines.emplace_back();
+    lines.back() += piece;
+    before = piece;
+  }
+  return lines;
+}
+
 std::string for_terminal(const Text& text) {
   std::string out;
   for (const Span& span : text) {

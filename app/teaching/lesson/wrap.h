@@ -1,6 +1,7 @@
 // Breaks prose into lines, and formats it for a terminal.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,10 @@ std::vector<std::string> pieces_of(std::string_view text);
 
 // Breaks the text into lines of at most `width` columns. A longer word gets a line of its own.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
+
+// The same for text whose width a font decides.
+std::vector<std::string> wrapped(std::string_view text, float room,
+                                 const std::function<float(const std::string&)>& width_of);
 
 // Puts backticks around code, and appends the targets of links.
 std::string for_terminal(const Text& text);

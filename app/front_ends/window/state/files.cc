@@ -18,7 +18,7 @@
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/lesson/skeleton.h"
+#include "app/teaching/story/draft.h"
 
 namespace ui {
 
@@ -221,7 +221,9 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
 Status Files::save(const std::string& path) {
   // A lesson holds only the current branch, so the run still counts as unsaved.
   if (files::names_lesson(path)) {
-    RAFT_TRY(lesson::save_skeleton(session_.recording(), path));
+    const session::Recording recording = session_.recording();
+    RAFT_TRY_ASSIGN(const std::string text, story::draft(recording, {.file = path}));
+    RAFT_TRY(story::save(path, text, recording.disk_images));
     hand_over(path);
     return ok();
   }

@@ -1,0 +1,14 @@
+raftarium_library(story COLD
+  chronicle.cc
+  cutting.cc
+  document.cc
+  document_run.cc
+  draft.cc
+  moment.cc
+  outline.cc
+  played.cc
+  questions.cc
+  source.cc
+  tasks.cc
+  telling.cc)
+target_link_libraries(story PUBLIC lesson PRIVATE explain why)

@@ -1,0 +1,290 @@
+#include "app/teaching/story/draft.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <numeric>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/bookmark_name.h"
+#include "app/simulation/session/line.h"
+#include "app/simulation/session/scenario_text.h"
+#include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/cutting.h"
+#include "app/teaching/story/questions.h"
+#include "app/teaching/story/telling.h"
+#include "raft/node_name.h"
+
+namespace story {
+namespace {
+
+using words::tr;
+
+struct DraftStep {
+  sim::Position end{};
+  std::string title{}, text{};  // empty: the run tells it
+  std::vector<Proposal> questions{};
+  sim::Position shown_from{};  // what comes before is trimmed
+};
+
+std::string images_folder(const std::string& file) {
+  return (file.empty() ? "lesson" : std::filesystem::path(file).stem().string()) + "-disks";
+}
+
+Error too_long(std::size_t bytes) {
+  return {Code::kInvalidArgument, "the run is too long for a lesson: it would have " +
+                                      std::to_string(bytes >> 10) + " KiB, and the limit is " +
+                                      std::to_string(lesson::kMaxLessonBytes >> 10)};
+}
+
+// Returns the scenario as a step with two blocks: the header, and the commands. Marks are left out,
+// because they become titles and prose.
+std::string as_one_step(const std::string& scenario) {
+  std::string text = "\n## The run\n\n```raft\n";
+  bool in_header = true;
+  for (const std::string_view line : lesson::lines_of(scenario)) {
+    const std::optional<scenario::Statement> statement = scenario::parse_line(line).statement;
+    if (!statement) continue;
+    const auto is = [&]<class... Kinds>(const Kinds&...) {
+      return (std::holds_alternative<Kinds>(statement->what) || ...);
+    };
+    const auto* command = std::get_if<sim::Command>(&statement->what);
+    const bool header = is(scenario::Seed{}, scenario::Nodes{}, scenario::Rules{},
+                           scenario::DiskImages{}, sim::Boot{}) ||
+                        (command != nullptr && std::holds_alternative<sim::SetOption>(*command));
+    if (!header && std::exchange(in_header, false)) text += "```\n\n```raft\n";
+    if (!is(scenario::Say{}, scenario::Bookmark{})) text += std::string(line) + "\n";
+  }
+  return text + "```\n";
+}
+
+class Drafter {
+ public:
+  Drafter(Played& played, const sim::Position& after)
+      : played_(played), after_(after), end_(played.session.position()) {}
+
+  void plan(std::vector<session::Mark> marks) {
+    std::erase_if(marks, [this](const session::Mark& mark) {
+      return mark.kind == session::MarkKind::kExpectation ||
+             (after_ != sim::Position{} && !is_before(after_, mark.at));
+    });
+    if (after_ != sim::Position{}) steps_.push_back({after_});
+    for (std::size_t i = 0; i < marks.size(); ++i)
+      add_mark(marks[i], i + 1 < marks.size() ? marks[i + 1].at : end_);
+    add_bursts(marks.size());
+    const bool quiet = !steps_.empty() && steps_.back().end != after_ &&
+                       !played_.chronicle.stirs({steps_.back().end, end_});
+    if (quiet) steps_.back().end = end_;
+    if (steps_.empty() || steps_.back().end != end_)
+      steps_.push_back({.end = end_, .shown_from = cut_short_ ? end_ : sim::Position{}});
+  }
+
+  Status fill(std::size_t questions) {
+    std::vector<std::vector<Proposal>> offers(steps_.size());
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      RAFT_TRY_ASSIGN(const Told told, tell(played_, span_of(i)));
+      if (steps_[i].title.empty()) steps_[i].title = told.title;
+      if (steps_[i].text.empty()) steps_[i].text = told.text;
+      if (questions == 0) continue;
+      RAFT_TRY_ASSIGN(
+          offers[i], proposals(played_, i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_}));
+    }
+    while (questions-- > 0 && take_best(offers)) {
+    }
+    return ok();
+  }
+
+  Result<std::string> write(const Source& source) {
+    std::vector<Insertion> insertions;
+    Change head{source.steps().front().heading.line,
+                source.steps().front().heading.end,
+                {"## " + as_markdown(steps_.front().title)}};
+    const std::size_t last_line = source.steps().front().end;
+    Change foot{last_line, last_line, ending_of(steps_.back())};
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      RAFT_TRY(add_trims(i, insertions));
+      if (i + 1 == steps_.size()) break;
+      Lines lines = ending_of(steps_[i]);
+      lines.insert(lines.end(), {"", "## " + as_markdown(steps_[i + 1].title)});
+      if (steps_[i].end == sim::Position{}) {
+        // Nothing has run yet, so the step ends after the header.
+        const std::size_t line = source.steps().front().pieces.front().end;
+        early_.push_back({line, line, std::move(lines)});
+        continue;
+      }
+      lines.insert(lines.begin(), "```");
+      lines.insert(lines.end(), {"", "```raft"});
+      insertions.push_back({steps_[i].end, std::move(lines)});
+    }
+    RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(played_, source, insertions));
+    changes.insert(changes.end(), early_.begin(), early_.end());
+    changes.insert(changes.end(), {std::move(head), std::move(foot)});
+    const std::size_t minutes = source.line_of_key("minutes");
+    changes.push_back({minutes, minutes + 1, {"minutes: " + std::to_string(minutes_needed())}});
+    return source.with(std::move(changes));
+  }
+
+ private:
+  Span span_of(std::size_t step) const {
+    return {step == 0 ? sim::Position{} : steps_[step - 1].end, steps_[step].end};
+  }
+
+  DraftStep& step_ending(const sim::Position& at) {
+    const auto step = std::find_if(steps_.begin(), steps_.end(),
+                                   [&](const DraftStep& one) { return !is_before(one.end, at); });
+    return step != steps_.end() && step->end == at ? *step : *steps_.insert(step, {at});
+  }
+
+  void add_mark(const session::Mark& mark, const sim::Position& next) {
+    if (mark.kind == session::MarkKind::kBookmark) {
+      DraftStep& step = step_ending(mark.at);
+      if (session::is_named(mark))
+        step.title = words::Phrase::as_is(mark.text).capitalised().text();
+      return;
+    }
+    // A caption just before a command announces it, so it goes with the command's effect.
+    sim::Position end = mark.at;
+    const auto coming = played_.chronicle.headlines({mark.at, next});
+    if (!coming.empty() && coming.front().commanded && coming.front().at.at == mark.at.at) {
+      for (const Burst& burst : played_.chronicle.bursts()) {
+        if (burst.span.has(coming.front().at)) end = burst.span.to;
+      }
+    }
+    step_ending(is_before(next, end) ? next : end).text += mark.text + "\n";
+  }
+
+  void add_bursts(std::size_t marks) {
+    std::vector<Burst> bursts = played_.chronicle.bursts();
+    std::erase_if(bursts, [this](const Burst& burst) {
+      return burst.news == News::kSetting || !is_before(after_, burst.span.to);
+    });
+    // A few marks say little about a long run.
+    constexpr std::size_t kBurstsForMark = 8;
+    if (marks > 0 && bursts.size() < kBurstsForMark * marks) return;
+    const auto weight = [&](std::size_t first) {
+      const auto stretch = std::span(bursts).subspan(first, kMostDraftSteps - 1);
+      return std::accumulate(stretch.begin(), stretch.end(), 0, [](int sum, const Burst& burst) {
+        return sum + (burst.news == News::kViolation ? 1000 : burst.news >= News::kLeader ? 3 : 1);
+      });
+    };
+    cut_short_ = bursts.size() >= kMostDraftSteps;
+    std::size_t first = 0;
+    for (std::size_t i = 1; cut_short_ && i + kMostDraftSteps - 1 <= bursts.size(); ++i) {
+      if (weight(i) > weight(first)) first = i;
+    }
+    for (std::size_t i = first; i < std::min(bursts.size(), first + kMostDraftSteps - 1); ++i) {
+      DraftStep& step = step_ending(bursts[i].span.to);
+      if (i == first && first > 0) step.shown_from = bursts[i].span.from;
+    }
+    for (DraftStep& step : steps_) {
+      const bool outside =
+          cut_short_ && (is_before(step.end, bursts[first].span.to) ||
+                         is_before(bursts[first + kMostDraftSteps - 2].span.to, step.end));
+      if (outside) step.shown_from = step.end;
+    }
+  }
+
+  // Prefers topics and steps that have no question yet.
+  bool take_best(std::vector<std::vector<Proposal>>& offers) {
+    constexpr int kSameTopic = 4, kSameStep = 8;
+    const auto worth = [this](std::size_t step, const Proposal& offer) {
+      int left = offer.worth - kSameStep * static_cast<int>(steps_[step].questions.size());
+      for (const DraftStep& other : steps_) {
+        for (const Proposal& asked : other.questions)
+          left -= asked.topic == offer.topic ? kSameTopic : 0;
+      }
+      return left;
+    };
+    Proposal* best = nullptr;
+    std::size_t step = 0;
+    for (std::size_t i = 0; i < offers.size(); ++i) {
+      for (Proposal& offer : offers[i]) {
+        if (best != nullptr && worth(i, offer) <= worth(step, *best)) continue;
+        best = &offer;
+        step = i;
+      }
+    }
+    if (best == nullptr) return false;
+    // A question about the present goes first, because its block would decide the open ones.
+    std::vector<Proposal>& asked = steps_[step].questions;
+    asked.insert(best->decided_by.empty() ? asked.end() : asked.begin(), *best);
+    offers[step].erase(offers[step].begin() + (best - offers[step].data()));
+    return true;
+  }
+
+  Status add_trims(std::size_t step, std::vector<Insertion>& insertions) {
+    Span span = span_of(step);
+    if (span.has(steps_[step].shown_from)) {
+      for (Insertion& mark : trim_marks({span.from, steps_[step].shown_from}))
+        insertions.push_back(std::move(mark));
+      span.from = steps_[step].shown_from;
+    }
+    RAFT_TRY_ASSIGN(const std::vector<Insertion> marks, lull_marks(played_, span));
+    insertions.insert(insertions.end(), marks.begin(), marks.end());
+    return ok();
+  }
+
+  static Lines ending_of(const DraftStep& step) {
+    Lines lines = paragraph_lines(step.text);
+    for (const Proposal& question : step.questions) {
+      for (std::string& line : question_lines(question)) lines.push_back(std::move(line));
+    }
+    return lines;
+  }
+
+  std::size_t minutes_needed() const {
+    constexpr std::size_t kSecondsForStep = 20, kSecondsForQuestion = 25;
+    std::size_t seconds = 0;
+    for (const DraftStep& step : steps_)
+      seconds += kSecondsForStep + kSecondsForQuestion * step.questions.size();
+    return std::min<std::size_t>((seconds + 59) / 60, 600);
+  }
+
+  Played& played_;
+  sim::Position after_, end_;
+  std::vector<DraftStep> steps_;
+  std::vector<Change> early_;
+  bool cut_short_ = false;  // the steps cover only a stretch of the run
+};
+
+}  // namespace
+
+Status save(const std::string& path, const std::string& text, const session::DiskImages& images) {
+  const lesson::Parsed parsed = lesson::parse_lesson(text, path);
+  for (std::size_t i = 0; parsed.lesson && parsed.lesson->disk_images && i < images.size(); ++i) {
+    const auto folder = std::filesystem::path(path).parent_path() / *parsed.lesson->disk_images;
+    std::error_code failed;
+    std::filesystem::create_directories(folder, failed);
+    if (failed) return Error{Code::kIo, folder.string() + ": " + failed.message()};
+    RAFT_TRY(
+        files::write_file((folder / (raft::node_name({i + 1}) + ".sqlite")).string(), images[i]));
+  }
+  return files::write_file(path, text);
+}
+
+Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {
+  const std::string folder = images_folder(options.file);
+  RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
+  std::string title = options.title;
+  if (!lesson::trimmed(recording.title).empty()) title = recording.title;
+  const Source source("---\ntitle: " + as_value(title.empty() ? tr("A run") : title) +
+                      "\ngoal: " + as_value(tr("Follow a run of a Raft cluster, step by step.")) +
+                      "\nminutes: 5\nneeds: []\n---\n" + as_one_step(scenario));
+  if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
+  lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
+  if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
+  RAFT_TRY_ASSIGN(Played played, play(*std::move(parsed.lesson), recording.disk_images));
+  if (!played.is_whole()) return Error{Code::kCorruption, played.checked.errors.front()};
+  Drafter drafter(played, options.after);
+  const session::Line line(recording, recording.active);
+  // A lesson plays with the built-in core. If that changes the run, the marks have no place in it.
+  const bool same = played.session.position() == line.end();
+  drafter.plan(same ? line.marks() : std::vector<session::Mark>{});
+  RAFT_TRY(drafter.fill(options.questions));
+  RAFT_TRY_ASSIGN(std::string text, drafter.write(source));
+  if (text.size() > lesson::kMaxLessonBytes) return too_long(text.size());
+  return text;
+}
+
+}  // namespace story

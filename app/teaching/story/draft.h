@@ -1,0 +1,29 @@
+// Turns a run into the first draft of a lesson.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "app/simulation/session/recording.h"
+
+namespace story {
+
+// A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
+inline constexpr std::size_t kMostDraftSteps = 20;
+
+struct DraftOptions {
+  std::size_t questions = 0;  // fewer if the run offers no more
+  std::string title{};        // for a recording without one
+  std::string file{};         // the lesson's path, which names the folder of its databases
+  sim::Position after{};      // if set, the first step ends here
+};
+
+// Writes the active branch as a lesson with the same run, in the current language. Steps end at
+// bookmarks and captions, or else where the effect of each command or election is visible. Errors:
+// those of session::scenario_text(); kInvalidArgument if the run is too long for a lesson.
+Result<std::string> draft(const session::Recording& recording, const DraftOptions& options);
+
+// Writes a lesson. If it boots from databases, writes `images` to the folder that it names.
+Status save(const std::string& path, const std::string& text, const session::DiskImages& images);
+
+}  // namespace story

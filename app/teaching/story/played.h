@@ -1,0 +1,43 @@
+// A lesson that has been played and checked: its run, and where each of its parts lies in the run.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <vector>
+
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/story/chronicle.h"
+
+namespace story {
+
+// Comment lines in a block of commands. Films and pages skip the time between them.
+inline constexpr std::string_view kTrimBegins = "# trim", kTrimEnds = "# end of trim";
+
+struct PlayedStatement {
+  scenario::Statement statement{};
+  Span span{};
+  std::size_t step = 0;
+  lesson::Doing doing = lesson::Doing::kShown;
+};
+
+struct Played {
+  lesson::Lesson lesson;
+  session::Session session;
+  lesson::Checked checked{};
+  Chronicle chronicle{};
+  // For each step that was played to its end: the position before each part, and the end.
+  std::vector<std::vector<sim::Position>> parts{};
+  std::map<std::size_t, PlayedStatement> statements{};  // by line
+  std::map<std::size_t, sim::Position> judged{};        // by Predict::index
+  std::vector<Span> trimmed{};
+
+  bool is_whole() const { return parts.size() == lesson.steps.size(); }
+  // REQUIRES: step < parts.size().
+  Span span_of(std::size_t step) const { return {parts[step].front(), parts[step].back()}; }
+};
+
+// A command that fails ends the run, and is among `checked.errors`. Errors: those of
+// lesson::boot(). If there are `images`, they stand for the lesson's folder of databases.
+Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images = {});
+
+}  // namespace story

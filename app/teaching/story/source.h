@@ -1,0 +1,67 @@
+// The text of a lesson as lines, and where its steps, blocks and paragraphs stand. It needs no
+// valid lesson, and keeps every byte that is not replaced.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace story {
+
+using Lines = std::vector<std::string>;
+
+// Returns a user's text as one line of Markdown that shows exactly this text.
+std::string as_markdown(std::string_view text);
+// Returns a paragraph for each line of the text that is not empty, each after an empty line.
+Lines paragraph_lines(std::string_view text);
+// Returns a user's text as a value of the front matter.
+std::string as_value(std::string_view text);
+
+// Lines count from 1, and `end` is the first line after the piece.
+struct Piece {
+  std::size_t line = 1, end = 1;
+  std::string info{};  // what follows the fence of a block; empty for a paragraph
+  std::string text{};  // of a paragraph, without styles; or the content of a block
+  bool fenced = false;
+  bool plays() const { return info == "raft" || info == "raft do" || info == "raft hidden"; }
+};
+
+struct SourceStep {
+  Piece heading{};  // has no lines for the text before the first heading
+  std::size_t end = 1;
+  std::vector<Piece> pieces{};  // lists, quotes and pictures are left out
+};
+
+// Replaces the lines from `line` to before `end`.
+struct Change {
+  std::size_t line = 1, end = 1;
+  Lines lines{};
+};
+
+class Source {
+ public:
+  explicit Source(std::string text);
+
+  const std::string& text() const { return text_; }
+  const std::string& title() const { return title_; }
+  const std::vector<SourceStep>& steps() const { return steps_; }
+  // Returns the lines without their ends.
+  Lines lines(std::size_t line, std::size_t end) const;
+  // Returns the line of the front matter that has this key, or 0.
+  std::size_t line_of_key(std::string_view key) const;
+  // Returns the changed text. New lines end as the first line does. Changes at one line are made in
+  // their order. REQUIRES: the changes do not overlap.
+  std::string with(std::vector<Change> changes) const;
+
+ private:
+  void find_steps();
+
+  std::string text_;
+  std::vector<std::size_t> starts_;  // where each line begins, and then the size of the text
+  std::string title_;
+  std::size_t front_lines_ = 0;
+  std::vector<SourceStep> steps_;
+};
+
+}  // namespace story

@@ -1,0 +1,279 @@
+#include "app/teaching/story/telling.h"
+
+#include <algorithm>
+
+#include "app/pictures/explain/plain_words.h"
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/why/answer.h"
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/unicode.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+constexpr std::size_t kMostHeadlines = 3;
+
+std::string shortened(const std::string& text) {
+  constexpr std::size_t kMost = 40;
+  return scenario::printable(
+      text.size() <= kMost ? text : std::string(characters::beginning(text, kMost)) + "…");
+}
+
+std::string client_name(std::uint64_t client) { return "c" + std::to_string(client); }
+
+std::string all_but_last(const std::vector<raft::NodeId>& nodes) {
+  std::string text;
+  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    text += (i == 0 ? "" : ", ") + words::names({nodes[i]});
+  return text;
+}
+
+const sim::RequestView* request_of(const Headline& headline, const Moment& now) {
+  const sim::Requests& all = now.view.requests;
+  if (headline.news == News::kAnswer)
+    return &all[static_cast<std::size_t>(headline.fact.message - 1)];
+  for (std::size_t i = all.size(); headline.news == News::kRequest && i-- > 0;) {
+    if (all[i].call_event == headline.at.events) return &all[i];
+  }
+  return nullptr;
+}
+
+Phrase outcome_words(const sim::RequestView& request) {
+  const std::string client = client_name(request.client), name = request_name(request);
+  if (request.outcome == sim::Outcome::kPending)
+    return phrase("{1} has sent “{2}”, and still waits for the answer.", client, name);
+  if (request.outcome == sim::Outcome::kUnknown)
+    return phrase("{1} gives up on “{2}”, and cannot know whether it took effect.", client, name);
+  if (request.outcome != sim::Outcome::kOk)
+    return phrase("{1}'s request “{2}” is refused.", client, name);
+  if (request.request.operation != sim::Operation::kGet)
+    return phrase("{1}'s request “{2}” succeeds.", client, name);
+  return request.output
+             ? phrase("{1} reads {2}.", client,
+                      shortened(request.request.key + "=" + *request.output))
+             : phrase("{1} reads that {2} has no value.", client, shortened(request.request.key));
+}
+
+class Teller {
+ public:
+  Teller(const Played& played, const Span& span, Moment before, Moment now)
+      : played_(played),
+        all_(played.chronicle.headlines(span)),
+        before_(std::move(before)),
+        now_(std::move(now)) {
+    choose();
+  }
+
+  Told told() const {
+    Phrase text;
+    const auto left_out = std::count_if(all_.begin(), all_.end(), [this](const Headline& one) {
+      return one.commanded && std::find(chosen_.begin(), chosen_.end(), &one) == chosen_.end();
+    });
+    for (const Headline* headline : chosen_) text = then(text, sentence(*headline));
+    if (left_out > 1) text = then(text, phrase("{1} more commands run in this step.", left_out));
+    text = then(then(text, leaders_words()), logs_words());
+    return {title().text(), text.text()};
+  }
+
+ private:
+  // Chooses the weightiest of the latest headlines, and tells no request or loss twice.
+  void choose() {
+    constexpr std::size_t kLatest = 8;
+    for (const Headline& one : all_.last(std::min(all_.size(), kLatest))) {
+      const auto same = [&](const Headline* other) {
+        const sim::RequestView* request = request_of(one, now_);
+        return (request != nullptr && request == request_of(*other, now_)) ||
+               sentence(one) == sentence(*other);
+      };
+      if (std::none_of(chosen_.begin(), chosen_.end(), same)) chosen_.push_back(&one);
+    }
+    while (chosen_.size() > kMostHeadlines)
+      chosen_.erase(std::min_element(chosen_.begin(), chosen_.end(), lighter));
+  }
+
+  static bool lighter(const Headline* a, const Headline* b) { return a->news < b->news; }
+
+  // The entry that the node removed first, and all nodes that have done so.
+  OpenEntry loss_of(const Headline& overwrite) const {
+    const auto lost_at = [this](const OpenEntry& old, const Headline& one) {
+      const auto has = [&](const OpenEntry* entry) {
+        return entry != nullptr &&
+               std::count(entry->holders.begin(), entry->holders.end(), one.fact.node) > 0;
+      };
+      return one.news == News::kOverwrite && one.fact.core.index == old.entry->index && has(&old) &&
+             !has(now_.find(*old.entry)) && !now_.is_committed(*old.entry);
+    };
+    for (const OpenEntry& old : before_.open) {
+      if (!lost_at(old, overwrite)) continue;
+      std::set<raft::NodeId> nodes;
+      for (const Headline& one : all_) {
+        if (lost_at(old, one)) nodes.insert(one.fact.node);
+      }
+      return {old.entry, {nodes.begin(), nodes.end()}};
+    }
+    return {};
+  }
+
+  Phrase sentence(const Headline& headline) const {
+    if (const sim::RequestView* request = request_of(headline, now_))
+      return outcome_words(*request);
+    const OpenEntry lost = loss_of(headline);
+    if (lost.entry == nullptr) return deed_words(played_, headline, now_);
+    return phrase("The leader's log has another entry at index {1}, so {2} is removed from {3}.",
+                  lost.entry->index, entry_name(*lost.entry), all_of(lost.holders));
+  }
+
+  bool is_still_shown(const Headline& headline) const {
+    const sim::NodeView* node = now_.view.node(headline.fact.node);
+    const auto undone_by = [&](News news) {
+      return std::any_of(&headline, all_.data() + all_.size(),
+                         [news](const Headline& later) { return later.news == news; });
+    };
+    if (headline.news == News::kCut) return !undone_by(News::kHeal);
+    if (headline.news == News::kHeal) return !undone_by(News::kCut);
+    if (headline.news == News::kCrash) return node->state == sim::NodeState::kDown;
+    if (headline.news == News::kRestart) return node->state == sim::NodeState::kUp;
+    return headline.news != News::kLeader ||
+           (node->role == sim::RoleName::kLeader && node->term == headline.fact.term);
+  }
+
+  static Phrase request_title(const sim::RequestView& request) {
+    const std::string name = request_name(request);
+    if (request.outcome == sim::Outcome::kOk) return phrase("“{1}” succeeds", name);
+    if (request.outcome == sim::Outcome::kPending) return phrase("“{1}” waits", name);
+    return request.outcome == sim::Outcome::kUnknown ? phrase("“{1}” gets no answer", name)
+                                                     : phrase("“{1}” is refused", name);
+  }
+
+  Phrase title_of(const Headline& headline) const {
+    const sim::Fact& fact = headline.fact;
+    if (const sim::RequestView* request = request_of(headline, now_))
+      return request_title(*request);
+    const OpenEntry lost = loss_of(headline);
+    if (lost.entry != nullptr && now_.find(*lost.entry) == nullptr)
+      return phrase("The cluster loses {1}", entry_name(*lost.entry));
+    if (headline.news == News::kOverwrite) return phrase("{1} replaces entries", fact.node);
+    if (headline.news == News::kViolation) return phrase("A property breaks");
+    if (headline.news == News::kLeader) {
+      return now_.leaders().size() == 2 ? phrase("Two leaders")
+                                        : phrase("{1} wins term {2}", fact.node, fact.term);
+    }
+    if (headline.news == News::kCrash) return phrase("{1} crashes", fact.node);
+    if (headline.news == News::kRestart) return phrase("{1} starts again", fact.node);
+    if (headline.news == News::kCut) return phrase("The network is cut");
+    if (headline.news == News::kHeal) return phrase("The network heals");
+    if (headline.news == News::kRetry) return phrase("{1} tries again", client_name(fact.client));
+    if (headline.news == News::kSetting) return Phrase::as_is(shortened(fact.text));
+    if (fact.kind == sim::FactKind::kNote) return phrase("{1} installs a snapshot", fact.node);
+    return explain::plain_words(fact).what.capitalised();
+  }
+
+  Phrase title() const {
+    std::vector<const Headline*> shown(chosen_.rbegin(), chosen_.rend());
+    std::erase_if(shown, [this](const Headline* one) { return !is_still_shown(*one); });
+    if (!shown.empty()) return title_of(**std::max_element(shown.begin(), shown.end(), lighter));
+    return now_.view.position.events == 0 ? phrase("The cluster") : phrase("Time passes");
+  }
+
+  Phrase leaders_words() const {
+    const std::vector<const sim::NodeView*> leaders = now_.leaders();
+    if (leaders.empty()) return phrase("No node leads now.");
+    const sim::NodeView &oldest = *leaders.front(), &newest = *leaders.back();
+    if (oldest.term != newest.term) {
+      return phrase("{1} has not heard of term {2}, and still acts as leader of term {3}.",
+                    oldest.id, newest.term, oldest.term);
+    }
+    if (leaders.size() > 1)
+      return phrase("Both {1} and {2} lead term {3}.", oldest.id, newest.id, newest.term);
+    const bool told = std::any_of(chosen_.begin(), chosen_.end(), [this](const Headline* one) {
+      return one->news == News::kLeader && is_still_shown(*one);
+    });
+    const bool known = before_.view.leader == newest.id && !chosen_.empty();
+    return told || known ? Phrase() : phrase("{1} leads term {2}.", newest.id, newest.term);
+  }
+
+  Phrase logs_words() const {
+    if (!now_.open.empty()) {
+      const OpenEntry& first = now_.open.front();
+      return phrase("{1} is on {2} of {3} disks, and is not committed.", entry_name(*first.entry),
+                    first.disks, now_.view.nodes.size())
+          .capitalised();
+    }
+    const auto agree = [](const Moment& moment) {
+      return std::all_of(moment.view.nodes.begin(), moment.view.nodes.end(), [&](const auto& node) {
+        return node.state != sim::NodeState::kUp || node.commit == moment.view.commit;
+      });
+    };
+    const bool news = now_.view.commit != before_.view.commit || !agree(before_);
+    if (!agree(now_) || !news || now_.view.commit.value == 0) return {};
+    return phrase("All running nodes have committed up to index {1}.", now_.view.commit);
+  }
+
+  const Played& played_;
+  std::span<const Headline> all_;
+  Moment before_, now_;
+  std::vector<const Headline*> chosen_;  // in the order of the run
+};
+
+}  // namespace
+
+Phrase all_of(const std::vector<raft::NodeId>& nodes) {
+  return nodes.size() == 1 ? phrase("{1}", nodes.back())
+                           : phrase("{1} and {2}", all_but_last(nodes), nodes.back());
+}
+
+Phrase one_of(const std::vector<raft::NodeId>& nodes) {
+  return nodes.size() == 1 ? phrase("{1}", nodes.back())
+                           : phrase("{1} or {2}", all_but_last(nodes), nodes.back());
+}
+
+Phrase then(const Phrase& first, const Phrase& second) {
+  if (first.empty() || second.empty()) return first.empty() ? second : first;
+  return phrase("{1} {2}", first, second);
+}
+
+Phrase entry_name(const raft::Entry& entry) {
+  const std::string label = scene::entry_label(entry);
+  return label.find('=') == std::string::npos ? phrase("entry {1}", entry.index)
+                                              : phrase("“{1}”", shortened(label));
+}
+
+std::string request_name(const sim::RequestView& request) {
+  return shortened(sim::describe(request.request));
+}
+
+Phrase deed_words(const Played& played, const Headline& headline, const Moment& after) {
+  const sim::Fact& fact = headline.fact;
+  if (const sim::RequestView* request = request_of(headline, after)) {
+    const std::string client = client_name(request->client), name = request_name(*request);
+    return request->request.via == raft::kNoNode
+               ? phrase("{1} sends “{2}”.", client, name)
+               : phrase("{1} sends “{2}” to {3}.", client, name, request->request.via);
+  }
+  if (headline.news == News::kLeader)
+    return phrase("{1} wins the election of term {2}.", fact.node, fact.term);
+  if (headline.news == News::kCrash) {
+    return headline.was_leader ? phrase("The leader {1} crashes.", fact.node)
+                               : phrase("{1} crashes.", fact.node);
+  }
+  if (headline.news == News::kViolation) return phrase("The property {1} breaks.", fact.text);
+  if (headline.news == News::kHeal && fact.text == "heal") return phrase("The network heals.");
+  constexpr std::string_view kCampaign = "campaign ";
+  if (headline.news == News::kSetting && fact.text.starts_with(kCampaign))
+    return phrase("{1} is told to start an election.", fact.text.substr(kCampaign.size()));
+  if (headline.news == News::kSetting)
+    return phrase("The command “{1}” runs.", shortened(fact.text));
+  const auto network = explain::network_told(played.session.milestones(), headline.at, fact.event);
+  return why::sentence(network ? network->what : explain::plain_words(fact).what);
+}
+
+Result<Told> tell(Played& played, const Span& span) {
+  RAFT_TRY_ASSIGN(Moment before, moment_at(played.session, span.from));
+  RAFT_TRY_ASSIGN(Moment now, moment_at(played.session, span.to));
+  return Teller(played, span, std::move(before), std::move(now)).told();
+}
+
+}  // namespace story

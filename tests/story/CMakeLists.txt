@@ -1,0 +1,5 @@
+raftarium_test(story_tests
+  campaigns_test.cc
+  document_test.cc
+  draft_test.cc
+  LIBS story fuzz)

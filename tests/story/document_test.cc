@@ -1,0 +1,167 @@
+// Edits of a lesson's Markdown.
+#include <random>
+
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/lines.h"
+#include "tests/seeds.h"
+#include "tests/source_tree.h"
+#include "tests/story/runs.h"
+
+namespace story {
+namespace {
+
+// Returns the lines of `after` that lie between what both texts begin and end with.
+std::vector<std::string_view> changed_lines(const std::string& before, const std::string& after) {
+  std::vector<std::string_view> old = lesson::lines_of(before), now = lesson::lines_of(after);
+  while (!old.empty() && !now.empty() && old.back() == now.back()) {
+    old.pop_back();
+    now.pop_back();
+  }
+  return {std::mismatch(old.begin(), old.end(), now.begin(), now.end()).second, now.end()};
+}
+
+TEST(Document, EveryShippedLessonOpensAndKeepsItsBytes) {
+  const auto paths = lesson::lessons_in(in_source_tree("lessons"));
+  ASSERT_GT(paths->size(), 40U);
+  for (const std::string& path : *paths) {
+    const std::string bytes = *files::read_file(path, lesson::kMaxLessonBytes);
+    Document story(bytes, path);
+    ASSERT_FALSE(story.has_errors()) << path << ": " << story.problems().front().text;
+    ASSERT_EQ(story.steps(), story.played()->lesson.steps.size()) << path;
+    for (std::size_t step = 0; step < story.steps(); ++step) {
+      EXPECT_EQ(story.title_of(step), story.played()->lesson.steps[step].title) << path;
+      EXPECT_TRUE(story.set_title_of(step, story.title_of(step)) &&
+                  story.set_text_of(step, story.text_of(step)) &&
+                  story.set_notes_of(step, story.notes_of(step)));
+      ASSERT_EQ(story.text(), bytes) << path << ", step " << step + 1;
+    }
+    const Outline outline = outline_of(*story.played());
+    const auto questions = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps);
+    EXPECT_EQ(outline.scenes.size(), story.steps() + 2 * questions.size()) << path;
+    EXPECT_TRUE(
+        std::is_sorted(outline.scenes.begin(), outline.scenes.end(),
+                       [](const Scene& a, const Scene& b) { return is_before(a.at, b.at); }))
+        << path;
+  }
+}
+
+TEST(Document, AnEditChangesOnlyItsOwnLines) {
+  const std::string head =
+      "\xEF\xBB\xBF---\r\ntitle: T\r\ngoal: G\r\nminutes: 1\r\n---\r\n## One\r\n\r\n";
+  const std::string tail =
+      "\r\n<!-- mine -->\r\n\r\n- a list\r\n\r\n```raft\r\ntick  3  # why\r\n```";
+  Document story(head + "Some *bold*\r\nwords.\r\n\r\nOld." + tail, "f.md");
+  ASSERT_EQ(story.text_of(0), "Some bold words.\nOld.");
+  ASSERT_TRUE(story.set_text_of(0, "First.\nSome bold words.\nNew."));
+  EXPECT_EQ(story.text(), head + "First.\r\n\r\nSome *bold*\r\nwords.\r\n\r\nNew." + tail);
+  ASSERT_TRUE(story.undo() && story.set_text_of(0, "Old."));
+  EXPECT_EQ(story.text(), head + "Old." + tail);
+}
+
+TEST(Document, ATeachersTextStaysText) {
+  const session::Session run = run_of(kLostWrite);
+  Document story = drafted(run);
+  const std::string text = std::string(kNastyText) + "\n## no step\n```raft\n---\n- no item";
+  Proposal question = story.proposals_after(4)->at(0);
+  question.question = question.options[0].text = kNastyText;
+  question.options[1].comment = "holds: leader n1";
+  const std::string before = story.text();
+  ASSERT_TRUE(story.set_title_of(1, kNastyText));
+  EXPECT_EQ(changed_lines(before, story.text()).size(), 1U);
+  ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) &&
+              story.set_notes_of(1, text) && story.ask(4, question));
+  ASSERT_EQ(faults_of(story, run), "");
+  const lesson::Lesson& lesson = story.played()->lesson;
+  EXPECT_EQ(lesson.steps.size(), 6U);
+  EXPECT_EQ(lesson.title, kNastyText);
+  EXPECT_EQ(lesson.steps[1].title, kNastyText);
+  EXPECT_EQ(story.text_of(1), text);
+  EXPECT_EQ(story.notes_of(1), text);
+  const lesson::Predict& asked = *lesson::parts_of<lesson::Predict>(lesson.steps).front();
+  EXPECT_EQ(lesson::plain(asked.question), kNastyText);
+  EXPECT_EQ(lesson::plain(asked.choices[0].text), kNastyText);
+  EXPECT_EQ(lesson::plain(asked.choices[1].comment), "holds: leader n1");
+}
+
+TEST(Document, AnEndThatMovesBeforeTheAnswerMarksTheQuestionsStep) {
+  Document story = drafted(run_of(kLostWrite));
+  ASSERT_TRUE(story.ask(3, story.proposals_after(3)->at(0)));
+  ASSERT_TRUE(story.problems().empty());
+  const sim::Position early = story.played()->span_of(4).from;
+  ASSERT_TRUE(story.played()->session.seek(session::AtTick{early.at + sim::Duration{1100}}));
+  ASSERT_TRUE(story.move_end(4, story.played()->session.position()));
+  ASSERT_TRUE(story.has_errors());
+  EXPECT_EQ(story.problems().front().step, 3U);
+  EXPECT_NE(story.title_of(4), "Two leaders") << "a drafted title follows its step";
+}
+
+TEST(Document, ALessonWithErrorsOpensAndLosesNothing) {
+  const std::string broken =
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\nText.\n\n## Two\n\n```raft\nfly "
+      "n1\n```\n";
+  Document story(broken, "f.md");
+  ASSERT_EQ(story.steps(), 2U);
+  EXPECT_EQ(story.problems().at(0).step, 1U);
+  EXPECT_FALSE(story.trim_lulls());
+  ASSERT_TRUE(story.set_text_of(0, "Other."));
+  EXPECT_EQ(changed_lines(broken, story.text()), std::vector<std::string_view>{"Other."});
+}
+
+TEST(Document, RecordingAgainKeepsTheEarlierSteps) {
+  Document story = drafted(run_of(kLostWrite));
+  ASSERT_TRUE(story.set_title_of(1, "Mine"));
+  Result<session::Session> again = session::Session::replay(
+      story.played()->session.recording(), session::AtPosition{story.played()->span_of(2).from});
+  ASSERT_TRUE(again && again->act(sim::Crash{{2}}));
+  again->tick(sim::ticks(2));
+  ASSERT_TRUE(story.record_again(2, again->recording()));
+  EXPECT_EQ(faults_of(story, *again), "");
+  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 wins term 1", "Mine", "n2 crashes"}));
+}
+
+TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {
+  const session::Session run = run_of(kLostWrite);
+  std::size_t done = 0;
+  for (std::uint64_t seed = 1; seed <= seeds_wanted(6); ++seed) {
+    std::mt19937_64 random(seed);
+    Document story = drafted(run);
+    const std::string first = story.text();
+    for (int edit = 0; edit < 14; ++edit) {
+      const auto somewhere = [&] {
+        session::Session& session = story.played()->session;
+        EXPECT_TRUE(session.seek(session::AtEvent{random() % run.position().events}));
+        return session.position();
+      };
+      const auto step = static_cast<std::size_t>(random() % story.steps());
+      const sim::Position at = somewhere(), other = somewhere();
+      const std::vector<Task> tasks = *tasks_of(*story.played(), step);
+      const std::vector<Span> trims = story.played()->trimmed;
+      const std::vector<std::function<Status()>> edits = {
+          [&] { return story.split(at); },
+          [&] { return story.join_with_next(step); },
+          [&] { return story.move_end(step, at); },
+          [&] {
+            return story.trim({at, other});
+          },
+          [&] { return story.trim_lulls(); },
+          [&] { return trims.empty() ? ok() : story.untrim(trims.front()); },
+          [&] { return step + 1 == story.steps() ? ok() : story.remove(step); },
+          [&] { return tasks.empty() ? ok() : story.make_task(step, tasks.back()); }};
+      const auto which = static_cast<std::size_t>(random() % edits.size());
+      const std::string before = story.text();
+      if (!edits[which]()) {
+        ASSERT_EQ(story.text(), before);
+      }
+      done += story.text() != before ? 1 : 0;
+      ASSERT_EQ(faults_of(story, run), "") << "seed " << seed << ", edit " << which << "\n"
+                                           << before;
+    }
+    while (story.can_undo()) ASSERT_TRUE(story.undo());
+    EXPECT_EQ(story.text(), first);
+  }
+  EXPECT_GE(done, 3 * seeds_wanted(6));
+}
+
+}  // namespace
+}  // namespace story
