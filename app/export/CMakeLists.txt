@@ -6,7 +6,7 @@ else()
 endif()
 
 set(PLAYER ${CMAKE_CURRENT_BINARY_DIR}/player.cc)
-set(PLAYER_FILES player/page.css player/page.html player/page.js)
+set(PLAYER_FILES player/lesson.js player/page.css player/page.html player/page.js)
 list(TRANSFORM PLAYER_FILES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 add_custom_command(OUTPUT ${PLAYER}
   COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/player -DOUT=${PLAYER}
@@ -26,8 +26,11 @@ raftarium_library(exporter
   page_sprites.cc
   picture.cc
   run_json.cc
+  shots.cc
+  slides.cc
   svg.cc
   vector_clocks.cc
+  view_painter.cc
   walk.cc
   ${by_platform}
   ${PLAYER}

@@ -49,6 +49,10 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
   const auto add = [&](std::initializer_list<const char*> more) {
     words.insert(words.end(), more.begin(), more.end());
   };
+  if (!film.chapters.empty()) {
+    const std::string chapters = "file:" + film.chapters;
+    add({"-f", "ffmetadata", "-i", chapters.c_str(), "-map_metadata", "1", "-map_chapters", "1"});
+  }
   // With one palette, a frame holds only what has changed. But ffmpeg then keeps all frames in
   // memory.
   constexpr std::uint64_t kMostKeptPixels = 100'000'000;

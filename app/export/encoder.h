@@ -17,6 +17,7 @@ class Encoder {
     std::uint64_t fps = 25;
     bool gif = false;
     std::uint64_t frames = 0;
+    std::string chapters{};  // the path of a file in ffmpeg's metadata format; empty: none
   };
   // Starts ffmpeg, which writes `path` itself. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);

@@ -3,6 +3,7 @@
 #include "app/export/film.h"
 #include "app/export/page.h"
 #include "app/export/run_json.h"
+#include "app/export/slides.h"
 #include "app/export/still.h"
 #include "app/support/files/whole_file.h"
 
@@ -20,6 +21,8 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
       if (!bytes) return Error{Code::kIo, bytes.error().message};
       return bytes;
     }
+    case Format::kSlides:
+      return slides(session, options, progress);
     case Format::kJson:
       return run_json(session, range, progress);
     case Format::kTrace:

@@ -1,12 +1,17 @@
 #include "app/export/film.h"
 
 #include <cairo.h>
+#include <cstdlib>
+#include <filesystem>
 
 #include "app/export/cairo_back_end.h"
 #include "app/export/encoder.h"
 #include "app/export/picture.h"
+#include "app/export/shots.h"
+#include "app/export/slides.h"
 #include "app/export/walk.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/whole_file.h"
 
 namespace exporter {
 namespace {
@@ -17,7 +22,94 @@ std::uint64_t moving_frames(const Options& options, const Range& range) {
   return (span * options.fps + options.millis_per_second - 1) / options.millis_per_second;
 }
 
+// Runs up to `at`, but not beyond the position `to`. With `all`, it runs the events at `at`, too.
+Status run_on(session::Session& session, sim::Instant at, const sim::Position& to, bool all) {
+  while (session.position().events < to.events) {
+    const auto next = session.next_instant();
+    if (!all && (!next || *next >= at)) break;
+    if (!session.step_event()) break;
+  }
+  if (session.position().at < at) session.run_until(at);
+  return same_run(session);
+}
+
+// Draws frames, and hands them to ffmpeg.
+class Camera {
+ public:
+  Camera(Encoder encoder, FontSet& fonts, int width, int height)
+      : encoder_(std::move(encoder)),
+        fonts_(fonts),
+        canvas_(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height)),
+        size_(static_cast<std::size_t>(cairo_image_surface_get_stride(canvas_.surface)) *
+              static_cast<std::size_t>(height)) {}
+
+  void look_at(const scene::DisplayList& list, double scale) {
+    draw(list, canvas_.to, fonts_, scale, true);
+    cairo_surface_flush(canvas_.surface);
+  }
+  Status shoot() { return encoder_.write(cairo_image_surface_get_data(canvas_.surface), size_); }
+  Status finish() { return encoder_.finish(); }
+
+ private:
+  Encoder encoder_;
+  FontSet& fonts_;
+  Canvas canvas_;
+  std::size_t size_;
+};
+
+Status write_story_film(session::Session& session, const Options& options, FontSet& fonts,
+                        const std::string& path, const session::Progress& progress) {
+  const std::vector<Shot> shots = shots_of(options);
+  const bool gif = options.format == Format::kGif;
+  Encoder::Film film{options.width, options.height, options.fps, gif, shots.back().end()};
+  if (film.width == 0) std::tie(film.width, film.height) = std::pair{1280, 720};
+  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
+  // This file is never finished, so it leaves no trace.
+  RAFT_TRY_ASSIGN(const files::NewFile chapters, files::NewFile::begin(path + ".chapters"));
+  if (!gif) {
+    film.chapters = chapters.place();
+    RAFT_TRY(files::write_file(film.chapters, chapters_text(options, shots)));
+  }
+  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, file.place()));
+  Camera camera(std::move(encoder), fonts, film.width, film.height);
+  const scene::Point pixels{static_cast<float>(film.width), static_cast<float>(film.height)};
+  const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
+  Slides slides(options, {pixels.x / scale, pixels.y / scale});
+  scene::DisplayList list(fonts);
+  for (const Shot& shot : shots) {
+    if (session.position() != shot.span.from) RAFT_TRY(approach(session, shot.span.from));
+    for (std::uint64_t i = 1; i <= shot.frames; ++i) {
+      const sim::Duration passed{(shot.span.to.at - shot.span.from.at).millis * i / shot.frames};
+      RAFT_TRY(run_on(session, shot.span.from.at + passed, shot.span.to, i == shot.frames));
+      if (i == 1 || !shot.held) {
+        slides.draw(list, session, shot.page, shot.held);
+        camera.look_at(list, static_cast<double>(scale));
+      }
+      RAFT_TRY(camera.shoot());
+      if (progress && !progress((shot.first + i) * 1000 / film.frames))
+        return Error{Code::kUnavailable, "cancelled"};
+    }
+  }
+  RAFT_TRY(camera.finish());
+  RAFT_TRY(file.finish());
+  if (gif) return ok();
+  return files::write_file(std::filesystem::path(path).replace_extension(".vtt").string(),
+                           captions_text(options, shots));
+}
+
 }  // namespace
+
+bool can_make_films() {
+  const char* const path = std::getenv("PATH");  // NOLINT(concurrency-mt-unsafe): nothing sets it
+  for (std::string_view rest = path == nullptr ? "" : path; !rest.empty();) {
+    const std::size_t end = std::min(rest.find(':'), rest.size());
+    std::error_code ignored;
+    if (std::filesystem::exists(std::filesystem::path(rest.substr(0, end)) / "ffmpeg", ignored))
+      return true;
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return false;
+}
 
 std::uint64_t film_frames(const Options& options, const Range& range) {
   return moving_frames(options, range) + 1 + options.fps;
@@ -27,6 +119,7 @@ Status write_film(session::Session& session, const Options& options, const Range
                   const std::string& path, const session::Progress& progress) {
   auto fonts = FontSet::load();
   if (!fonts) return Error{Code::kIo, fonts.error().message};
+  if (options.follows_story()) return write_story_film(session, options, **fonts, path, progress);
   Picture picture(**fonts, options, range, session.recording());
   const int width = picture.width(), height = picture.height();
 
@@ -36,32 +129,20 @@ Status write_film(session::Session& session, const Options& options, const Range
                   Encoder::start({width, height, options.fps, options.format == Format::kGif,
                                   film_frames(options, range)},
                                  file.place()));
-  const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height));
-  const auto size = static_cast<std::size_t>(cairo_image_surface_get_stride(canvas.surface)) *
-                    static_cast<std::size_t>(height);
-  const auto write = [&]() -> Status {
-    return encoder.write(cairo_image_surface_get_data(canvas.surface), size);
-  };
+  Camera camera(std::move(encoder), **fonts, width, height);
   RAFT_TRY(approach(session, range.from));
   const std::uint64_t moving = moving_frames(options, range), all = film_frames(options, range);
   for (std::uint64_t i = 0; i <= moving; ++i) {
     const sim::Instant at =
         i == moving ? range.to.at
                     : range.from.at + sim::Duration{i * options.millis_per_second / options.fps};
-    while (session.position().events < range.to.events) {
-      const auto next = session.next_instant();
-      if (i < moving && (i == 0 || !next || *next >= at)) break;
-      if (!session.step_event()) break;
-    }
-    if (session.position().at < at) session.run_until(at);
-    RAFT_TRY(same_run(session));
-    draw(picture.build(session), canvas.to, **fonts, picture.scale(), true);
-    cairo_surface_flush(canvas.surface);
-    RAFT_TRY(write());
+    if (i > 0 || moving == 0) RAFT_TRY(run_on(session, at, range.to, i == moving));
+    camera.look_at(picture.build(session), picture.scale());
+    RAFT_TRY(camera.shoot());
     if (progress && !progress(i * 1000 / all)) return Error{Code::kUnavailable, "cancelled"};
   }
-  for (std::uint64_t i = moving + 1; i < all; ++i) RAFT_TRY(write());
-  RAFT_TRY(encoder.finish());
+  for (std::uint64_t i = moving + 1; i < all; ++i) RAFT_TRY(camera.shoot());
+  RAFT_TRY(camera.finish());
   return file.finish();
 }
 

@@ -8,8 +8,12 @@ namespace exporter {
 // Returns the number of frames for the range, plus one second of frames that repeat the last one.
 std::uint64_t film_frames(const Options& options, const Range& range);
 
-// Writes `path` completely or not at all. Errors: kIo if ffmpeg is missing or fails, or the file
-// cannot be written; kUnavailable if `progress` returns false; those of approach().
+// False if ffmpeg is not installed.
+bool can_make_films();
+
+// Writes `path` completely or not at all. The MP4 of a story gets a .vtt file beside it. Errors:
+// kIo if ffmpeg is missing or fails, or the file cannot be written; kUnavailable if `progress`
+// returns false; those of approach().
 Status write_film(session::Session& session, const Options& options, const Range& range,
                   const std::string& path, const session::Progress& progress);
 

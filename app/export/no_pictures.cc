@@ -20,6 +20,8 @@ Result<std::vector<std::string>> pngs_of(const DrawPictures& /*draw*/) {
   return Error{Code::kUnavailable, "only the desktop program can draw the pictures of this file"};
 }
 
+bool can_make_films() { return false; }
+
 std::uint64_t film_frames(const Options& /*options*/, const Range& /*range*/) { return 0; }
 
 Status write_film(session::Session& /*session*/, const Options& /*options*/, const Range& /*range*/,

@@ -9,14 +9,15 @@
 namespace exporter {
 
 std::string_view format_name(Format format) {
-  constexpr std::string_view kNames[] = {"html", "app", "svg",  "png",  "pdf",
-                                         "gif",  "mp4", "json", "trace"};
+  constexpr std::string_view kNames[] = {"html", "app", "svg",  "png",   "pdf",
+                                         "gif",  "mp4", "json", "trace", "slides"};
   static_assert(std::size(kNames) == std::size(kFormats));
   return kNames[static_cast<std::size_t>(format)];
 }
 
 std::string_view format_ending(Format format) {
   if (format == Format::kApp) return "html";
+  if (format == Format::kSlides) return "pdf";
   return format == Format::kTrace ? "jsonl" : format_name(format);
 }
 
@@ -36,12 +37,14 @@ std::string_view view_name(View view) {
       return "sequence";
     case View::kLogs:
       return "logs";
+    case View::kRingAndLogs:
+      return "ring-and-logs";
   }
   return "";
 }
 
 std::optional<View> find_view(std::string_view name) {
-  for (const View view : {View::kRing, View::kSequence, View::kLogs}) {
+  for (const View view : {View::kRing, View::kSequence, View::kLogs, View::kRingAndLogs}) {
     if (view_name(view) == name) return view;
   }
   return std::nullopt;
@@ -80,6 +83,8 @@ Status check(const Options& options) {
                  " shows one moment: give it with --at; --from and --to are for "
                  "--view sequence, pages and films");
   }
+  if (options.format == Format::kSlides && (ranged || options.at || options.width != 0))
+    return wrong("--slides shows all steps in 16:9: leave out --at, --from, --to and --size");
   if (ranged && options.format == Format::kApp)
     return wrong("--app holds the whole run: use --at to choose the moment at which it opens");
   if (ranged && options.at && !is_page(options.format))

@@ -2,12 +2,17 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "app/export/format.h"
 #include "app/pictures/scene/theme.h"
 #include "app/simulation/session/session.h"
+
+namespace story {
+struct Outline;
+}
 
 namespace exporter {
 
@@ -22,6 +27,11 @@ struct Options {
   const scene::Theme* theme = nullptr;     // null: the format's default
   std::uint64_t fps = 25;                  // frames per second, for films
   std::uint64_t millis_per_second = 1000;  // thousandths of a tick per second of playback
+  std::string name;                        // the title of a page whose run has none
+  // The lesson that the run belongs to, or null. Slides need one. A film or a page follows it,
+  // unless it shows only a part of the run.
+  std::shared_ptr<const story::Outline> story;
+  bool follows_story() const { return story != nullptr && !from && !to; }
 };
 
 // Returns the options of a film that is small enough for a chat or a slide. It shows the last key

@@ -44,7 +44,7 @@ Result<std::string> page(session::Session& session, const Options& options, cons
     if (open == std::string_view::npos) return out;
     const std::size_t close = rest.find("}}", open);
     const std::string_view name = rest.substr(open + 2, close - open - 2);
-    if (name == "title") out += escaped(recording.title.empty() ? "Raftarium" : recording.title);
+    if (name == "title") out += escaped(page_title(recording, options));
     if (name == "style") out += kStyleFile.text;
     if (name == "script") out += kScriptFile.text;
     if (name == "style-hash") out += hash_source(kStyleFile);

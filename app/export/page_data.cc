@@ -12,6 +12,8 @@
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/story/outline.h"
 #include "raft/node_name.h"
 
 namespace exporter {
@@ -97,6 +99,39 @@ bool is_listed(const sim::Fact& fact) {
   }
 }
 
+json::Object story_json(const story::Outline& outline) {
+  using words::tr;
+  json::List scenes, trims;
+  for (const story::Scene& scene : outline.scenes) {
+    json::List text, options;
+    for (const std::string& paragraph : scene.text) text.add(page_string(paragraph));
+    for (const story::Option& option : scene.options) {
+      options.add(json::Object{{"text", page_string(option.text)},
+                               {"comment", page_string(option.comment)},
+                               {"right", option.right}});
+    }
+    scenes.add(json::Object{
+        {"answer", scene.kind == story::SceneKind::kAnswer},
+        {"question", scene.question},
+        {"place", tr("Step {1} of {2}", scene.step + 1, outline.scenes.back().step + 1)},
+        {"moment", scene.at.events},
+        {"at", scene.at.at.millis},
+        {"title", page_string(scene.title)},
+        {"text", text},
+        {"options", options}});
+  }
+  for (const story::Span& trim : outline.trimmed)
+    trims.add(json::List{trim.from.at.millis, trim.to.at.millis});
+  return {{"goal", page_string(outline.goal)},
+          {"scenes", scenes},
+          {"trims", trims},
+          {"words", json::Object{{"back", tr("Back")},
+                                 {"next", tr("Next")},
+                                 {"again", tr("Play again")},
+                                 {"right", tr("Right.")},
+                                 {"wrong", tr("Not quite.")}}}};
+}
+
 class PageData {
  public:
   PageData(const Options& options, const Range& range, const scene::TextMeasure& measure)
@@ -118,6 +153,7 @@ class PageData {
     return {&scene::dark_theme(), &scene::light_theme()};
   }
   void moment(session::Session& session, const std::deque<sim::Fact>& fresh);
+  void take_pictures(session::Session& session, const story::Scene* scene);
   void take_table(const sim::ClusterView& view);
   void take_facts(session::Session& session, const std::deque<sim::Fact>& fresh);
   std::size_t string(std::string_view text) { return strings_.number(page_string(text)); }
@@ -158,10 +194,35 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
   const sim::ClusterView& view = session.view();
   times_.add((view.position.at - before_).millis);
   before_ = view.position.at;
+  // The player never stops in trimmed time, so it needs no pictures there.
+  const story::Scene* scene = nullptr;
+  bool trimmed = false;
+  if (options_.follows_story()) {
+    const std::uint64_t event = view.position.events;
+    for (const story::Scene& one : options_.story->scenes) {
+      if (scene == nullptr && one.at.events >= event) scene = &one;
+    }
+    for (const story::Span& trim : options_.story->trimmed)
+      trimmed = trimmed || (trim.from.events < event && event < trim.to.events);
+    trimmed = trimmed && (scene == nullptr || scene->at.events != event);
+  }
+  if (!trimmed) take_pictures(session, scene);
+  sprites_.add(moments_, session);
+  if (!options_.follows_story()) {
+    take_table(view);
+    take_facts(session, fresh);
+  }
+  ++moments_;
+}
+
+// `scene` is the next one of a story, or null.
+void PageData::take_pictures(session::Session& session, const story::Scene* scene) {
+  stage_.show(session, scene == nullptr ? lesson::Covers{} : scene->covers,
+              presenting::pointed_by(scene == nullptr ? nullptr : &scene->focus));
+  const sim::ClusterView& view = stage_.view();
   // Remove the messages in flight. The page draws them separately, as sprites.
   sim::ClusterView ground = view;
   std::erase_if(ground.messages, [](const auto& message) { return message.due.has_value(); });
-  stage_.show(session);
   // Lost messages are sprites, too. The timers move only with their ticks, which keeps the page
   // small.
   presenting::Marks marks = stage_.marks();
@@ -175,10 +236,6 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
         {list, theme}, view, marks,
         {.box = {0, 0, kLogsWidth, logs_height_}, .upright = true, .legend = true, .notes = false});
   });
-  sprites_.add(moments_, session);
-  take_table(view);
-  take_facts(session, fresh);
-  ++moments_;
 }
 
 void PageData::take_table(const sim::ClusterView& view) {
@@ -273,6 +330,12 @@ std::string PageData::to_json(session::Session& session) {
   explain::TapeBuilder tape;
   tape.update(session.milestones(), range_.to.at, range_.to.at);
   tape.input.box = kTape;
+  tape.input.playhead = false;
+  tape.input.start = range_.from.at;
+  tape.input.least_span = {(range_.to.at - range_.from.at).millis * 21 / 20 + 1000};
+  std::erase_if(tape.input.events, [this](const scene::TapeEvent& event) {
+    return event.at < range_.from.at || range_.to.at < event.at;
+  });
   tape.input.name = recording.branch(recording.active).name;
   const scene::TapeScale scale = scene::tape_scale(tape.input);
   const Ids tape_ids = book_.ids([&](const scene::Theme& theme, scene::DisplayList& list) {
@@ -283,7 +346,7 @@ std::string PageData::to_json(session::Session& session) {
   const auto tenths = [](float value) { return static_cast<long>(value * 10); };
   json::Object out{
       {"version", 1},
-      {"title", page_string(recording.title)},
+      {"title", page_string(page_title(recording, options_))},
       {"author", page_string(recording.author)},
       {"about", page_string("seed " + std::to_string(recording.config.seed) + " · " +
                             std::to_string(recording.config.nodes) + " nodes · branch " +
@@ -311,12 +374,19 @@ std::string PageData::to_json(session::Session& session) {
                                     {"why", event_why_},
                                     {"weight", event_weight_}});
   out.add_line("told", told_).add("summaries", summaries_).add("marks", marks_json(recording));
+  if (options_.follows_story()) out.add_line("story", story_json(*options_.story));
   out.add_line("strings", strings_.list());  // after the marks, which add strings
   book_.add_to(out);
   return out.text();
 }
 
 }  // namespace
+
+std::string page_title(const session::Recording& recording, const Options& options) {
+  if (!recording.title.empty()) return recording.title;
+  return options.name.empty() ? "A Raft run with seed " + std::to_string(recording.config.seed)
+                              : options.name;
+}
 
 Result<std::string> page_data(session::Session& session, const Options& options, const Range& range,
                               const scene::TextMeasure& measure,

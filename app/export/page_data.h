@@ -9,6 +9,8 @@
 
 namespace exporter {
 
+std::string page_title(const session::Recording& recording, const Options& options);
+
 Result<std::string> page_data(session::Session& session, const Options& options, const Range& range,
                               const scene::TextMeasure& measure, const session::Progress& progress);
 

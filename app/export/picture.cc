@@ -3,10 +3,7 @@
 #include <algorithm>
 
 #include "app/pictures/scene/leadership.h"
-#include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/sequence.h"
 #include "app/presenting/caption.h"
-#include "app/presenting/pictures.h"
 #include "app/simulation/session/line.h"
 
 namespace exporter {
@@ -18,11 +15,6 @@ constexpr double kWidth = 1200, kHeight = 750;
 
 const scene::Style kNoteStyle{.size = 17, .weight = 500};
 
-const scene::Theme& theme_of(const Options& options) {
-  if (options.theme != nullptr) return *options.theme;
-  return options.format == Format::kPdf ? scene::light_theme() : scene::dark_theme();
-}
-
 std::pair<int, int> pixels_of(const Options& options) {
   if (options.width != 0) return {options.width, options.height};
   if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 dpi
@@ -31,6 +23,12 @@ std::pair<int, int> pixels_of(const Options& options) {
 }
 
 }  // namespace
+
+const scene::Theme& theme_of(const Options& options) {
+  if (options.theme != nullptr) return *options.theme;
+  const bool printed = options.format == Format::kPdf || options.format == Format::kSlides;
+  return printed ? scene::light_theme() : scene::dark_theme();
+}
 
 std::string summary_of(const sim::ClusterView& view) {
   const std::string leader =
@@ -84,7 +82,7 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
       notes_(session::Line(recording, recording.active).marks()),
       list_(measure) {
   std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
-  if (options.from && !film_) from_ = range.from;
+  if (options.from && !film_) from_ = range.from.at;
   const double natural = std::min(width_ / kWidth, height_ / kHeight);
   // Do not scale down too far, so that the text stays readable.
   scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
@@ -103,62 +101,11 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   const std::size_t lines = film_ && !notes_.empty() ? 2 : note.size();
   const float foot = kFoot + (lines == 0 ? 0 : 8) + kLine * static_cast<float>(lines);
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
-  draw_view(session, stage);
+  painter_.draw({list_, theme_}, session,
+                {.view = view_, .box = stage, .small = small_, .from = from_});
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;
-}
-
-void Picture::draw_view(session::Session& session, const scene::Box& box) {
-  stage_.show(session);
-  const sim::ClusterView& view = stage_.view();
-  const scene::Pen pen{list_, theme_};
-  switch (view_) {
-    case View::kRing:
-      presenting::draw_ring(
-          pen, view, stage_.marks(),
-          {.box = box, .kind = presenting::RingKind::kAlone, .small = small_, .labels = true});
-      return;
-    case View::kSequence:
-      return draw_sequence(session, box);
-    case View::kLogs: {
-      // The rows have a largest height, and the legend should stay near them.
-      const float high = std::min(box.h, 150 + 48 * static_cast<float>(view.nodes.size()));
-      const scene::Box rows{box.x, box.y + (box.h - high) / 2, box.w, high};
-      list_.rect(box, 0, {.fill = theme_.panel});
-      presenting::draw_logs(pen, view, stage_.marks(),
-                            {.box = rows, .small = small_, .legend = true});
-      return;
-    }
-  }
-}
-
-void Picture::draw_sequence(session::Session& session, const scene::Box& box) {
-  const sim::ClusterView& view = session.view();
-  sequence_.update(session.facts());
-  sequence_.add_stopped_nodes(view);
-  const scene::TimeAxis axis(sequence_, view.position.at, true);
-  scene::SequenceInput input;
-  input.stage = box;
-  input.small = small_;
-  input.model = &sequence_;
-  input.facts = &session.facts();
-  input.axis = &axis;
-  for (const sim::NodeView& node : view.nodes) input.nodes.push_back(node.id);
-  input.now = view.position.at;
-  const double wide = static_cast<double>(scene::layout_sequence(input).plot.w);
-  const double now = axis.place_of(input.now);
-  if (from_) {
-    const double first = axis.place_of(from_->at);
-    input.ticks = std::max(0.5, (now - first) * 1.04);
-    input.left = first - (now - first) * 0.01;
-  } else {
-    constexpr double kUnitsPerTick = 84;
-    input.ticks = wide / kUnitsPerTick;
-    input.left = now - input.ticks * 0.94;
-  }
-  std::vector<scene::HitRegion> hits;
-  scene::build_sequence(input, theme_, list_, hits);
 }
 
 void Picture::draw_head(session::Session& session, const scene::Box& box) {

@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "app/export/options.h"
+#include "app/export/view_painter.h"
 #include "app/pictures/scene/display_list.h"
-#include "app/pictures/scene/sequence_model.h"
-#include "app/presenting/stage.h"
 
 namespace exporter {
+
+const scene::Theme& theme_of(const Options& options);
 
 // Returns the headline of a picture or page, such as "term 2 · leader n3 · commit 7".
 std::string summary_of(const sim::ClusterView& view);
@@ -36,8 +37,6 @@ class Picture {
   const scene::DisplayList& build(session::Session& session);
 
  private:
-  void draw_view(session::Session& session, const scene::Box& box);
-  void draw_sequence(session::Session& session, const scene::Box& box);
   void draw_head(session::Session& session, const scene::Box& box);
   void draw_caption(session::Session& session, const scene::Box& box,
                     const std::vector<std::string>& note);
@@ -46,15 +45,14 @@ class Picture {
   bool film_;
   const scene::Theme& theme_;
   int width_, height_;
-  std::string title_;                  // shown above the picture; may be empty
-  std::vector<session::Mark> notes_;   // the author's `say` commands, by position
-  std::optional<sim::Position> from_;  // the start of the sequence view in a still picture
+  std::string title_;                 // shown above the picture; may be empty
+  std::vector<session::Mark> notes_;  // the author's `say` commands, by position
+  std::optional<sim::Instant> from_;  // the start of the sequence view in a still picture
   double scale_ = 1;
   bool small_ = false;
   scene::Box page_;
   scene::DisplayList list_;
-  scene::SequenceModel sequence_;
-  presenting::Stage stage_;
+  ViewPainter painter_;
 };
 
 }  // namespace exporter

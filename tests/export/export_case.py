@@ -23,6 +23,21 @@ def record(folder, scenario=TOUR, name="tour.raftrec"):
     return path
 
 
+NASTY = "a | b ``` ## c --> </script><b>d"
+
+
+def lesson(folder):
+    """A lesson of two steps and a question, whose first text is NASTY."""
+    path = os.path.join(folder, "story.md")
+    escaped = "".join("\\" + letter if letter in "|`#<>" else letter for letter in NASTY)
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(f"""---\ntitle: A story\ngoal: G\nminutes: 1\n---\n## One = 1; two
+```raft\nnodes 3\ncampaign n1\ntick 2\n# trim\ntick 300\n# end of trim\n```\n{escaped}
+```predict\nQ: Is n2 up?\n- [ ] Yes | It crashes. | holds: up n2\n- [x] No | Its power fails. | holds: not up n2\n```
+## Two\n```raft\ncrash n2\ntick 1\n```\nThe end.\n""")
+    return path
+
+
 def state(recording, position):
     return json.loads(call("replay", recording, "--at", position, "--state").stdout)
 

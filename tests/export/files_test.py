@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The files that export writes, read by other programs: pictures, data, films; and what it says when it cannot."""
+import html
 import json
 import os
 import re
@@ -187,7 +188,7 @@ for line in sys.stdin:
         out = self.path("new.png")
         self.refused(1, "give one of --html", "--view", "ring")
         self.refused(1, "one file at a time", "--png", out, "--svg", out)
-        self.refused(1, "--view expects ring, sequence or logs, found 'both'", "--png", out, "--view", "both")
+        self.refused(1, "--view expects ring, sequence, logs or ring-and-logs, found 'both'", "--png", out, "--view", "both")
         self.refused(1, "--theme expects", "--png", out, "--theme", "blue")
         self.refused(1, "--size expects WxH", "--png", out, "--size", "10")
         self.refused(1, "64 to 16384", "--png", out, "--size", "10x10")
@@ -340,6 +341,36 @@ class FilmTest(unittest.TestCase):
                          environment=environment)
         self.assertIn("ffmpeg failed: it cannot", done.stderr.decode())
         self.assertFalse(any("b.gif" in name for name in os.listdir(self.folder.name)))
+
+    def test_slides_have_a_page_for_each_step_and_two_for_each_question(self):
+        case.call("export", case.lesson(self.folder.name), "--slides", self.path("slides.pdf"))
+        with open(self.path("slides.pdf"), "rb") as file:
+            pdf = with_objects_unpacked(file.read())
+        assert re.findall(rb"/MediaBox \[ 0 0 (\d+) (\d+) \]", pdf) == [(b"768", b"432")] * 5
+        assert b"/Subtype /Image" not in pdf
+
+    def test_a_lesson_with_a_wrong_answer_is_refused(self):
+        path = case.lesson(self.folder.name)
+        with open(path, encoding="utf-8") as file:
+            text = file.read()
+        with open(path, "w", encoding="utf-8") as file:
+            file.write(text.replace("crash n2", "crash n3"))
+        assert b"is marked" in case.call("export", path, "--slides", self.path("no.pdf"), expect=7).stderr
+        assert not os.path.exists(self.path("no.pdf"))
+
+    @unittest.skipUnless(shutil.which("ffprobe"), "no ffmpeg")
+    def test_the_film_of_a_lesson_has_chapters_and_captions_and_skips_trims(self):
+        film = self.path("story.mp4")
+        case.call("export", case.lesson(self.folder.name), "--mp4", film, "--size", "320x180", "--fps", "5")
+        probed = json.loads(subprocess.check_output(
+            ["ffprobe", "-v", "error", "-of", "json", "-show_chapters", "-show_format", film]))
+        assert [one["tags"]["title"] for one in probed["chapters"]] == ["A story", "One = 1; two", "Two"]
+        assert 12 < float(probed["format"]["duration"]) < 30
+        with open(self.path("story.vtt"), encoding="utf-8") as file:
+            captions = file.read()
+        assert captions.count("-->") == 5
+        assert html.escape(case.NASTY, quote=False) in captions
+        assert not any("chapters" in name for name in os.listdir(self.folder.name))
 
 
 if __name__ == "__main__":

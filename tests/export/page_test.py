@@ -139,6 +139,21 @@ class PageTest(unittest.TestCase):
                                         for k, v in node["kv"].items()) or "empty"},
                     (moment, node["id"]))
 
+    def test_a_lesson_has_steps_and_questions(self):
+        def scene():
+            self.wait("return document.body.dataset.playing === 'false'")
+            return self.browser.find_element("id", "scene").text.split("\n")
+
+        self.open(self.export(case.lesson(self.folder.name), "story.html"))
+        assert self.browser.title == "A story"
+        assert scene() == ["One = 1; two", case.NASTY]
+        self.browser.find_element("id", "scene-next").click()
+        assert scene() == ["Is n2 up?", "Yes", "No"]
+        self.browser.find_element("css selector", "#scene button").click()
+        assert scene() == ["Two", "The end."]
+        self.browser.find_element("id", "scene-next").click()
+        assert scene()[-2:] == ["Not quite. It crashes.", "Its power fails."]
+
     def test_plays_and_pauses(self):
         self.open(self.page, "#t=1")
         before = self.pixels("ring")

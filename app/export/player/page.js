@@ -1,5 +1,6 @@
 // Plays what the page holds: lists of shapes and texts, and the moments at which they change. It
 // knows nothing of what they mean.
+/* global playLesson */
 (async () => {
   'use strict';
   const el = (id) => document.getElementById(id);
@@ -289,7 +290,7 @@
     });
   }
   const tape = data.tape;
-  const tapeX = (at) => tape.x0 / 10 + (at / tape.span) * ((tape.x1 - tape.x0) / 10);
+  const tapeX = (at) => tape.x0 / 10 + ((at - data.from) / tape.span) * ((tape.x1 - tape.x0) / 10);
   function drawTape() {
     const w = tape.w / 10;
     const c = prepare(el('tape'), w, tape.h / 10);
@@ -317,10 +318,12 @@
     return node;
   };
 
-  const title = data.title || 'A run of Raftarium';
-  put(el('title'), title);
-  document.title = title;
+  put(el('title'), data.title);
+  document.title = data.title;
   put(el('about'), (data.author ? data.author + ' · ' : '') + data.about);
+
+  // Its room is kept from the start, or the controls would jump.
+  el('note').hidden = Boolean(data.story) || !data.marks.some((one) => one[2] === 0);
 
   const cells = new Changing(data.table, applyCells);
   const columns = data.columns.length;
@@ -422,7 +425,6 @@
       if (kind === 0) said = strings[text];
     }
     put(el('note'), said);
-    el('note').hidden = !said;
     const scrub = el('scrub');
     scrub.value = String(Math.round(now.at));
     scrub.setAttribute('aria-valuetext', clock);
@@ -476,7 +478,7 @@
     remember();
   }
   function play() {
-    if (playing) return;
+    if (playing || data.story) return;
     if (now.at >= data.to) goTo(data.from);
     playing = true;
     before = performance.now();
@@ -575,6 +577,7 @@
   ]) {
     el(id).addEventListener('click', act);
   }
+  let lessonKeys = null;
   const KEYS = {
     ' ': toggle,
     ArrowLeft: (e) => (e.shiftKey ? tick(-1) : step(-1)),
@@ -591,7 +594,7 @@
     const on = e.target.tagName;
     // Buttons and lists have their own use for some keys.
     if (on === 'SELECT' || (on === 'BUTTON' && e.key === ' ') || (on === 'A' && e.key === ' ')) return;
-    const act = KEYS[e.key];
+    const act = (lessonKeys || KEYS)[e.key];
     if (!act) return;
     e.preventDefault();
     act(e);
@@ -610,7 +613,7 @@
     const place = (e) => {
       const box = canvas.getBoundingClientRect();
       const x = ((e.clientX - box.left) / box.width) * (tape.w / 10);
-      goTo(Math.round(((x - tape.x0 / 10) / ((tape.x1 - tape.x0) / 10)) * tape.span));
+      goTo(data.from + Math.round(((x - tape.x0 / 10) / ((tape.x1 - tape.x0) / 10)) * tape.span));
     };
     let dragged = false;
     canvas.addEventListener('pointerdown', (e) => {
@@ -712,7 +715,14 @@
   el('message').hidden = true;
   el('main').hidden = false;
   document.body.dataset.playing = 'false';
-  if (!follow_address()) {
+  if (data.story) {
+    const arrive = (scene) => {
+      now.moment = Math.min(scene.moment, lastMoment);
+      now.at = scene.at;
+      draw();
+    };
+    lessonKeys = playLesson(data.story, { el, make, put, goTo, arrive, speed, still });
+  } else if (!follow_address()) {
     now.moment = Math.min(data.at[0], lastMoment);
     now.at = data.at[1];
     draw();

@@ -1,5 +1,7 @@
 // raftarium export: writes a run as a web page, a picture, a film or data.
 
+#include <filesystem>
+
 #include "app/export/export.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -7,9 +9,13 @@
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/pages/page.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/story/draft.h"
+#include "app/teaching/story/outline.h"
+#include "app/teaching/story/played.h"
 
 namespace cli {
 namespace {
@@ -42,9 +48,10 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     RAFT_TRY_ASSIGN(*target,
                     or_usage_error(session::parse_target(*text), std::string(name) + ": "));
   }
+  if (options.format == exporter::Format::kSlides) options.view = exporter::View::kRingAndLogs;
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
-    if (!view) return bad_value("--view", "ring, sequence or logs", *name);
+    if (!view) return bad_value("--view", "ring, sequence, logs or ring-and-logs", *name);
     options.view = *view;
   }
   constexpr std::uint64_t kMostPixels = 100000;
@@ -99,6 +106,47 @@ Result<Exit> export_article(const Arguments& arguments) {
   return written ? Exit::kOk : fail(Exit::kFile, written.error());
 }
 
+// Plays a lesson, and gives `options` its outline. A lesson whose check fails is refused.
+Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
+                  exporter::Options& options) {
+  const auto refuse = [](const std::vector<std::string>& errors, Exit exit) {
+    for (const std::string& error : errors) message(error);
+    return Opened{std::nullopt, exit};
+  };
+  if (!parsed.lesson) return refuse(parsed.errors, Exit::kUsage);
+  Result<story::Played> played = story::play(*std::move(parsed.lesson), images);
+  if (!played) return refuse({played.error().message}, Exit::kFile);
+  if (!played->checked.errors.empty()) return refuse(played->checked.errors, Exit::kFailed);
+  options.story = std::make_shared<story::Outline>(story::outline_of(*played));
+  return {std::move(played->session), Exit::kOk};
+}
+
+// `file` is a recording, a lesson, or the number or name of a lesson that comes with the program.
+Opened open_for_export(const std::string& file, const std::optional<std::string>& lesson_path,
+                       exporter::Options& options) {
+  if (lesson_path) {
+    lesson::Loaded loaded = lesson::load_lesson(*lesson_path);
+    if (loaded.error) return {std::nullopt, fail(Exit::kFile, *loaded.error)};
+    return play_story(std::move(loaded.parsed), {}, options);
+  }
+  options.name = std::filesystem::path(file).stem().string();
+  Opened opened = open_recording(file, session::AtEnd{});
+  if (!opened.session || options.format != exporter::Format::kSlides) return opened;
+  const session::Recording recording = opened.session->recording();
+  const auto text = story::draft(recording, {.title = options.name});
+  if (!text) return {std::nullopt, fail(Exit::kFile, file + ": " + text.error().message)};
+  return play_story(lesson::parse_lesson(*text, file), recording.disk_images, options);
+}
+
+std::optional<std::string> lesson_named(const std::string& file) {
+  std::error_code ignored;
+  if (files::names_lesson(file)) return file;
+  if (std::filesystem::exists(file, ignored) || file.find('.') != std::string::npos)
+    return std::nullopt;
+  const auto path = lesson::find_lesson(file, lesson::lessons_folder());
+  return path ? std::optional(*path) : std::nullopt;
+}
+
 }  // namespace
 
 Result<Exit> export_command(const Arguments& arguments) {
@@ -108,7 +156,11 @@ Result<Exit> export_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(auto options, options_of(arguments, out));
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY(check_writable(out));
-  Opened opened = open_recording(file, session::AtEnd{});
+  const std::optional<std::string> lesson_path = lesson_named(file);
+  const bool chinese = lesson_path && lesson::is_translation(*lesson_path);
+  const words::LanguageScope language(chinese ? words::Language::kChinese
+                                              : words::Language::kEnglish);
+  Opened opened = open_for_export(file, lesson_path, options);
   if (!opened.session) return opened.exit;
   if (arguments.has("--short")) {
     RAFT_TRY(

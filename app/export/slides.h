@@ -1,0 +1,43 @@
+// Draws a story as slides. Page 0 is the title, and each scene has a page after it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/export/options.h"
+#include "app/export/view_painter.h"
+#include "app/teaching/story/outline.h"
+
+namespace exporter {
+
+inline constexpr scene::Point kSlide{1024, 576};
+
+class Slides {
+ public:
+  // REQUIRES: options.story.
+  explicit Slides(const Options& options, scene::Point size = kSlide);
+
+  std::size_t pages() const { return outline_->scenes.size() + 1; }
+  // Moves the session to the page's moment, and draws it. Errors: those of approach().
+  Status show(scene::DisplayList& list, session::Session& session, std::size_t page);
+  // Replaces the list's content. Unless the run has `arrived` at the page's moment, only the title
+  // is written, because the text would tell what is not yet there.
+  void draw(scene::DisplayList& list, session::Session& session, std::size_t page, bool arrived);
+
+ private:
+  std::shared_ptr<const story::Outline> outline_;
+  View view_;
+  const scene::Theme& theme_;
+  scene::Point size_;
+  ViewPainter painter_;
+};
+
+// Returns the paragraphs of a page, for those who cannot see it.
+std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page);
+
+// Returns the PDF. Errors: kInvalidArgument without options.story; kUnavailable if `progress`
+// returns false; kIo for a missing font; those of approach().
+Result<std::string> slides(session::Session& session, const Options& options,
+                           const session::Progress& progress);
+
+}  // namespace exporter

@@ -1,0 +1,91 @@
+#include "app/export/view_painter.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/sequence.h"
+#include "app/presenting/pictures.h"
+
+namespace exporter {
+namespace {
+
+// The rows have a largest height, and the legend should stay near them.
+scene::Box rows_in(const scene::Box& box, std::size_t nodes, float more) {
+  const float high = std::min(box.h, more + 48 * static_cast<float>(nodes));
+  return {box.x, box.y + (box.h - high) / 2, box.w, high};
+}
+
+}  // namespace
+
+void ViewPainter::draw(const scene::Pen& pen, session::Session& session, const ViewLook& look) {
+  stage_.show(session, look.covers, look.pointed);
+  const sim::ClusterView& view = stage_.view();
+  lesson::Covers forecasts;
+  forecasts.add({lesson::Coverable::kForecast, {}});
+  // The sequence cannot hide a value.
+  const bool hides = look.covers.any() && look.covers != forecasts;
+  if (look.view == View::kRingAndLogs || (look.view == View::kSequence && hides))
+    return draw_ring_and_logs(pen, look);
+  if (look.view == View::kSequence) return draw_sequence(pen, session, look);
+  if (look.view == View::kRing) {
+    presenting::draw_ring(pen, view, stage_.marks(),
+                          {.box = look.box,
+                           .kind = presenting::RingKind::kAlone,
+                           .small = look.small,
+                           .labels = !look.plain});
+    return;
+  }
+  if (!look.plain) pen.list.rect(look.box, 0, {.fill = pen.t.panel});
+  presenting::draw_logs(
+      pen, view, stage_.marks(),
+      {.box = rows_in(look.box, view.nodes.size(), 150), .small = look.small, .legend = true});
+}
+
+void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look) const {
+  const sim::ClusterView& view = stage_.view();
+  scene::Box ring = look.box, logs = look.box;
+  if (look.box.w > 1.3F * look.box.h) {
+    ring.w = 0.48F * look.box.w;
+    logs = {ring.right(), logs.y, logs.w - ring.w, logs.h};
+  } else {
+    ring.h = 0.55F * look.box.h;
+    logs = {logs.x, ring.bottom(), logs.w, logs.h - ring.h};
+  }
+  presenting::draw_ring(pen, view, stage_.marks(), {.box = ring});
+  if (!look.plain) pen.list.rect(logs, 0, {.fill = pen.t.panel});
+  presenting::draw_logs(pen, view, stage_.marks(),
+                        {.box = rows_in(logs, view.nodes.size(), 90),
+                         .upright = true,
+                         .legend = true,
+                         .notes = false});
+}
+
+void ViewPainter::draw_sequence(const scene::Pen& pen, session::Session& session,
+                                const ViewLook& look) {
+  const sim::ClusterView& view = session.view();
+  sequence_.update(session.facts());
+  sequence_.add_stopped_nodes(view);
+  const scene::TimeAxis axis(sequence_, view.position.at, true);
+  scene::SequenceInput input;
+  input.stage = look.box;
+  input.small = look.small;
+  input.model = &sequence_;
+  input.facts = &session.facts();
+  input.axis = &axis;
+  for (const sim::NodeView& node : view.nodes) input.nodes.push_back(node.id);
+  input.now = view.position.at;
+  const double wide = static_cast<double>(scene::layout_sequence(input).plot.w);
+  const double now = axis.place_of(input.now);
+  if (look.from) {
+    const double first = axis.place_of(*look.from);
+    input.ticks = std::max(0.5, (now - first) * 1.04);
+    input.left = first - (now - first) * 0.01;
+  } else {
+    constexpr double kUnitsPerTick = 84;
+    input.ticks = wide / kUnitsPerTick;
+    input.left = now - input.ticks * 0.94;
+  }
+  std::vector<scene::HitRegion> hits;
+  scene::build_sequence(input, pen.t, pen.list, hits);
+}
+
+}  // namespace exporter

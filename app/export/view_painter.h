@@ -1,0 +1,35 @@
+// Draws one of the views of a moment into a box. Stills, films and slides share it.
+#pragma once
+
+#include <optional>
+
+#include "app/export/format.h"
+#include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/stage.h"
+
+namespace exporter {
+
+struct ViewLook {
+  View view = View::kRing;
+  scene::Box box{};
+  bool small = false;
+  bool plain = false;  // for slides: no panel behind the logs, and no labels of messages
+  std::optional<sim::Instant> from{};  // where the sequence begins; none: it follows the time
+  lesson::Covers covers{};
+  presenting::Pointed pointed{};
+};
+
+class ViewPainter {
+ public:
+  // Draws the session's current moment. A film calls this in time order.
+  void draw(const scene::Pen& pen, session::Session& session, const ViewLook& look);
+
+ private:
+  void draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look) const;
+  void draw_sequence(const scene::Pen& pen, session::Session& session, const ViewLook& look);
+
+  scene::SequenceModel sequence_;
+  presenting::Stage stage_;
+};
+
+}  // namespace exporter

@@ -1,0 +1,42 @@
+// Times edits and slides of a story with 20 steps and 2,000 ticks, beside playing its run.
+#include <iostream>
+
+#include "app/export/slides.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/teaching/story/document.h"
+#include "app/teaching/story/draft.h"
+#include "tests/bench/cpu_time.h"
+
+int main() {
+  std::string scenario;
+  for (int step = 1; step <= 20; ++step) {
+    const std::string number = std::to_string(step);
+    scenario += "tick 97\nput k " + number + "\ntick 3\nbookmark \"Write " + number + "\"\n";
+  }
+  std::int64_t since = cpu_microseconds(), play = 0;
+  const auto lap = [&](const char* what) {
+    const std::int64_t took = cpu_microseconds() - since;
+    if (play == 0) play = took;
+    std::cout << what << ": " << took / 1000 << " ms, " << took * 100 / play << " % of playing\n";
+    since = cpu_microseconds();
+  };
+  const session::RunOutcome run = session::run_scenario_text(scenario, "bench", {});
+  if (!run.session) return 1;
+  lap("playing the run");
+  const Result<std::string> text = story::draft(run.session->recording(), {});
+  if (!text) return 1;
+  story::Document document(*text, "bench.md");
+  lap("the draft");
+  if (!document.set_text_of(10, "Other words.")) return 1;
+  lap("an edit of a text");
+  if (!document.proposals_after(10)) return 1;
+  lap("the questions of a step");
+  if (!document.join_with_next(10) || !document.undo()) return 1;
+  lap("a join, and its undo");
+  exporter::Options options;
+  options.format = exporter::Format::kSlides;
+  options.view = exporter::View::kRingAndLogs;
+  options.story = std::make_shared<story::Outline>(story::outline_of(*document.played()));
+  if (!exporter::slides(document.played()->session, options, {})) return 1;
+  lap("slides");
+}
