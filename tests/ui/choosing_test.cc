@@ -227,7 +227,7 @@ TEST_F(ChoosingTest, TheWindowCanCloseTheDesktopsDialog) {
 TEST_F(ChoosingTest, ExportAsksTheDesktopLast) {
   with_desktop();
   perform(Action::kExport);
-  click("export.format:JSON");
+  click("share:The run as data");
   click("dialog.yes");
   EXPECT_EQ(asked.name, "run.json");
   reply(FileAnswerKind::kCancelled);

@@ -1,4 +1,4 @@
-// File > Export: the dialog, a file, giving up.
+// File > Share: the dialog, a file, giving up.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -129,6 +129,7 @@ TEST_F(ExportDialog, AsksBeforeItOverwrites) {
 TEST_F(ExportDialog, SaysWhatIsWrongAndStaysOpen) {
   Harness h(with_leader());
   h.app().perform(Action::kExport);
+  h.state().exporting.in_steps = false;
   h.state().exporting.from = "soon";
   h.frame(3);
   h.replace(path("a.html"));

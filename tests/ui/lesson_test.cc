@@ -248,8 +248,11 @@ TEST_F(LessonPaneTest, ARunIsSavedAsALesson) {
   const std::string path = testing::TempDir() + "/saved.md";
   std::filesystem::remove(path);
   next();
-  h.app().perform(Action::kSaveLesson);
+  h.app().perform(Action::kExport);
+  h.frame(3);
+  ASSERT_TRUE(h.click("share:Lesson"));
   h.frame(2);
+  ASSERT_TRUE(h.click("export.path"));
   h.replace(path);
   ASSERT_TRUE(h.click("dialog.yes"));
   h.frame(2);

@@ -99,7 +99,7 @@ class RandomUser {
         Action::kEventBack,    Action::kToStart,          Action::kToTip,
         Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart,
         Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop,
-        Action::kSetUpMode,    Action::kWatchMode};
+        Action::kSetUpMode,    Action::kWatchMode,        Action::kStoryMode};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
@@ -116,6 +116,8 @@ class RandomUser {
     const std::uint64_t kind = rng_.below(20);
     if (h_.state().sets_up && kind < 14) {
       set_up();
+    } else if (h_.state().tells && kind < 14) {
+      tell();
     } else if (kind < 2) {
       const raft::NodeId node = one_of(app.view().nodes).id;
       done_ += "select n" + std::to_string(node.value) + ", ";
@@ -168,6 +170,25 @@ class RandomUser {
     }
   }
 
+  // Clicks something in Story that does not replace the user's run, or presses one of its keys.
+  void tell() {
+    std::vector<std::string> names;
+    const std::string start =
+        one_of<std::string>({"story.step:", "story.add_q", "story.task", "story.join", "story.trim",
+                             "story.quiet", "node:", "key"});
+    for (const auto& [name, place] : h_.app().gui().widgets.all()) {
+      if (name.starts_with(start)) names.push_back(name);
+    }
+    if (names.empty()) {
+      const int code = one_of<int>({'M', key::kLeft, key::kRight, key::kPageDown});
+      done_ += "key " + std::to_string(code) + ", ";
+      return h_.key(code);
+    }
+    const std::string name = one_of(names);
+    done_ += "click " + name + ", ";
+    h_.click(name);
+  }
+
   // The answers belong to the drawing, every proof plays, and the user's run waits unchanged.
   std::string wrong_in_set_up() {
     if (h_.state().notice.starts_with(words::tr("This run cannot be shown: {1}", "")))
@@ -181,7 +202,7 @@ class RandomUser {
     const session::Session* aside = h_.app().files().set_aside();
     const session::Session& own = aside != nullptr ? *aside : h_.session();
     const std::pair now{own.position(), own.work()};
-    const bool waits = aside != nullptr || h_.state().sets_up;
+    const bool waits = aside != nullptr || h_.state().sets_up || h_.state().tells;
     const bool moved = waits && waiting_ && *waiting_ != now;
     waiting_ = waits ? std::optional(now) : std::nullopt;
     return moved ? "the user's run has changed unseen" : "";
@@ -242,7 +263,7 @@ class RandomUser {
     // A trace numbers its events itself.
     const Run& run = h_.app().playback().run();
     const std::uint64_t own = run.lines() && !run.facts().empty() ? run.facts().back().event : 0;
-    if (h_.state().sets_up) return "";
+    if (h_.state().sets_up || h_.state().tells) return "";
     if (h_.state().told.event > std::max(h_.app().view().position.events, own))
       return "the caption is about a later event";
     const LessonRun* lesson = h_.app().guide().lesson();

@@ -213,9 +213,10 @@ class Cases:
         self.line("campaign n1")
         self.line("tick 5")
         before = user.state()["digest"]
-        for form, ending in (("JSON", "json"), ("Program", "html")):
+        for family, form, ending in (("The run as data", "JSON", "json"), ("Web page", "Program", "html")):
             with self.subTest(form):
                 user.press("Control+e")
+                user.click(f"share:{family}")
                 user.click(f"export.format:{form}")
                 user.click("dialog.yes")
                 user.wait("'export.open' in raftarium.places()")

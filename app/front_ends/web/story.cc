@@ -73,10 +73,22 @@ std::string story_of_set_up(ui::App& app) {
       .text();
 }
 
+std::string story_of_document(ui::App& app) {
+  const auto& document = *app.story().document();
+  std::vector<std::string> steps;
+  for (std::size_t step = 0; step < document.steps(); ++step)
+    steps.push_back(document.title_of(step) + ": " + document.text_of(step));
+  return json::Object{{"now", app.story().typed.step_title + " " + app.state().notice},
+                      {"events", steps},
+                      {"nodes", std::vector<std::string>{}}}
+      .text();
+}
+
 }  // namespace
 
 std::string story(ui::App& app) {
   if (app.state().sets_up) return story_of_set_up(app);
+  if (app.state().tells) return story_of_document(app);
   ui::Run& run = app.playback().run();
   const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();

@@ -11,6 +11,7 @@ raftarium_library(ui
   app_actions.cc
   app_keys.cc
   app_requests.cc
+  dialog_actions.cc
   actions/asking.cc
   actions/choosing.cc
   actions/commands.cc
@@ -22,6 +23,7 @@ raftarium_library(ui
   actions/searching.cc
   actions/setting_up.cc
   actions/stepping.cc
+  actions/storytelling.cc
   learning/classroom.cc
   learning/guide.cc
   learning/learning.cc
@@ -46,6 +48,7 @@ raftarium_library(ui
   panels/stage.cc
   panels/stage_head.cc
   panels/story_logs.cc
+  panels/tape_marks.cc
   panels/transport.cc
   panels/waiting.cc
   panels/wall.cc
@@ -71,6 +74,9 @@ raftarium_library(ui
   state/puzzle_run.cc
   state/session_run.cc
   state/settings.cc
+  state/soft_lines.cc
+  state/story_file.cc
+  state/story_view.cc
   state/traced_run.cc
   state/ui_state.cc
   state/violations.cc
@@ -96,6 +102,7 @@ add_subdirectory(panels/dialogs)
 add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
 add_subdirectory(panels/set_up)
+add_subdirectory(panels/story)
 # Compile in two halves, so that two cores can share the work.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
@@ -106,7 +113,7 @@ file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examp
 set(texts app/front_ends/window/state/built_in_texts.h)
 raftarium_embed(example_files.cc HEADER ${texts} FUNCTION ui::example_files FOLDER ${PROJECT_SOURCE_DIR}/assets/examples FILES ${examples})
 raftarium_embed(manual_files.cc HEADER ${texts} FUNCTION ui::manual_files FOLDER ${PROJECT_SOURCE_DIR}/docs
-  FILES guide.md step.md why.md logs.md scenario.md glossary.md)
+  FILES guide.md step.md why.md logs.md story.md scenario.md glossary.md)
 # They have a library of their own, so that a change to the manual compiles little.
 raftarium_library(ui_texts ${CMAKE_CURRENT_BINARY_DIR}/example_files.cc ${CMAKE_CURRENT_BINARY_DIR}/manual_files.cc)
 # These files write tens of thousands of vertices in each frame.

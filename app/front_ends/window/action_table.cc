@@ -4,73 +4,23 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <random>
 #include <utility>
 
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/own_program.h"
-#include "app/support/files/text_file.h"
 
 namespace ui {
 namespace {
 
 // --- Actions on the window that are too long to write inside the table.
-
-void open_dialog(App& app, Dialog dialog) {
-  app.files().stay();
-  show_dialog(app.state(), dialog);
-}
-
-void open_dialog(App& app, Dialog dialog, std::string path) {
-  app.state().dialog.path = std::move(path);
-  open_dialog(app, dialog);
-}
-
-void ask_for_run(App& app) {
-  DialogState& dialog = app.state().dialog;
-  // The user did not choose the cluster of a lesson or a puzzle, so do not offer it again.
-  const bool given = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
-  const sim::ClusterView& view = app.session().view();
-  dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
-  dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
-  app.state().core.go_on = app.cores().runs();
-  open_dialog(app, Dialog::kNew);
-}
-
-void ask_for_file(App& app) {
-  if (pick_file()) return;
-  app.files().stay();
-  const std::string& left = app.files().offered();
-  ask_which_file(app.state(), left);
-  // Show the recovered session in our own dialog, because its folder is hard to find.
-  if (!left.empty()) app.state().dialog.on_desktop = false;
-}
-
-void ask_where_to_save(App& app) {
-  const std::string& file = app.state().file;
-  app.files().stay();
-  const bool recording = files::ending_of(file) == ".raftrec";
-  ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
-}
-
-void ask_what_to_export(App& app) {
-  app.exporting().open_dialog();
-  open_dialog(app, Dialog::kExport);
-}
-
-// The export dialog shows the progress, and the file afterwards.
-void make_short_film(App& app) {
-  open_dialog(app, Dialog::kExport);
-  if (const Status begun = app.exporting().begin_short_film(); !begun)
-    app.state().dialog.error = begun.error().message;
-}
 
 void copy_link(App& app) { copy_link_with(app, ""); }
 void ask_for_link_sentence(App& app) { open_dialog(app, Dialog::kLink, ""); }
@@ -79,11 +29,6 @@ void copy_moves(App& app) {
   const std::string moves = app.puzzling().puzzle()->game().solution();
   ImGui::SetClipboardText(moves.c_str());
   app.state().notice = tr("Copied. Paste the moves into the console to repeat them");
-}
-
-void ask_for_lesson_file(App& app) {
-  app.files().stay();
-  ask_where_to_write(app.state(), Writing::kRun, "lesson.md");
 }
 
 void begin_stepping(App& app) {
@@ -98,12 +43,6 @@ void copy_scenario(App& app) {
   app.state().notice = tr("Copied. Paste it into a scenario or a lesson");
 }
 
-void ask_for_exercises(App& app) {
-  constexpr std::uint64_t kSeeds = 1'000'000;
-  app.state().dialog.seed = std::to_string(std::random_device()() % kSeeds);
-  open_dialog(app, Dialog::kExercises);
-}
-
 // The new run uses the same program as the current one.
 void play_from_here(App& app) {
   app.setting_up().play_from_here(app.cores().runs() ? session::program_of(app.session())->command()
@@ -116,20 +55,6 @@ void ask_when_to_stop(App& app) {
     return open_dialog(app, Dialog::kStops, "");
   begin_stepping(app);
   app.state().step.tab = StepTab::kStops;
-}
-
-void ask_what_to_search(App& app) {
-  app.state().search.told.clear();
-  open_dialog(app, Dialog::kSearch);
-}
-
-void ask_for_core(App& app) {
-  CoreState& core = app.state().core;
-  const auto& program = session::program_of(app.session());
-  if (program != nullptr) core.command = program->command();
-  if (core.command.empty()) core.command = core.started;
-  core.go_on = app.cores().there() && !app.cores().runs();
-  open_dialog(app, Dialog::kOwnCore);
 }
 
 // A recording may name any program, so the user must confirm it in the dialog before it starts.
@@ -150,12 +75,14 @@ void quit(App& app) {
 
 // Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
+  if (app.state().tells) return void(app.story().edit(&story::Document::undo));
   if (app.state().sets_up) return app.setting_up().draft().undo();
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();
 }
 
 void redo(App& app) {
+  if (app.state().tells) return void(app.story().edit(&story::Document::redo));
   if (app.state().sets_up) return app.setting_up().draft().redo();
   app.playback().redo();
 }
@@ -222,11 +149,6 @@ void go_on_with_lesson(App& app) {
 
 void ask_again(App& app) {
   app.files().leave([&app] { return app.learning().ask_again(); });
-}
-
-void ask_what_to_hand_in(App& app) {
-  app.state().dialog.overwrite.clear();
-  open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
 }
 
 void toggle_demo(App& app) {
@@ -380,14 +302,16 @@ std::string why_no_problem(App& app) {
 }
 
 std::string why_no_undo(App& app) {
-  const bool can =
-      app.state().sets_up ? app.setting_up().draft().can_undo() : app.session().can_undo();
+  const bool can = app.state().tells     ? app.story().document()->can_undo()
+                   : app.state().sets_up ? app.setting_up().draft().can_undo()
+                                         : app.session().can_undo();
   return can ? "" : tr("Nothing to undo");
 }
 
 std::string why_no_redo(App& app) {
-  const bool can =
-      app.state().sets_up ? app.setting_up().draft().can_redo() : app.session().can_redo();
+  const bool can = app.state().tells     ? app.story().document()->can_redo()
+                   : app.state().sets_up ? app.setting_up().draft().can_redo()
+                                         : app.session().can_redo();
   return can ? "" : tr("Nothing to redo");
 }
 
@@ -451,10 +375,10 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kExamples, Menu::kFile, "file.examples", "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kExamples); }}},
     {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
-     OnWindow{.act = [](App& app) { if (!app.files().save_again()) ask_where_to_save(app); }, .needs = Needs::kSaving}},
+     OnWindow{.act = save, .needs = Needs::kSaving}},
     {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
      OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving}},
-    {Action::kExport, Menu::kFile, "file.export", "Export…", "Ctrl+E", 'E', true, "Write a page that plays this run, a picture, a film or data", "For those who do not have the program.",
+    {Action::kExport, Menu::kFile, "file.export", "Share…", "Ctrl+E", 'E', true, "Write a lesson, a web page, slides, a film, a picture or data", "Raftarium writes a file. It uploads nothing.",
      OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving}},
     {Action::kShortFilm, Menu::kFile, "file.short_film", "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving}},
@@ -462,8 +386,6 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = copy_link, .needs = Needs::kSaving}},
     {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
      OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving}},
-    {Action::kSaveLesson, Menu::kFile, "file.save_lesson", "Save as lesson…", "", 0, false, "Save this run as the beginning of a lesson", "Each command becomes a step, and bookmarks and notes become text. Finish it in an editor.",
-     OnWindow{.act = ask_for_lesson_file, .needs = Needs::kSaving}},
     {Action::kQuit, Menu::kFile, "file.quit", "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
      OnWindow{.act = quit, .why_off = why_no_quit}, kAfterLine},
     {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
@@ -501,7 +423,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
      OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}, kAfterLine},
     {Action::kCaption, Menu::kSession, "session.caption", "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
-     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
     {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
@@ -587,11 +509,13 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
     {Action::kWatchMode, Menu::kView, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
-     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on && !state.sets_up; }}},
+     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on && !state.sets_up && !state.tells; }}},
     {Action::kStepMode, Menu::kView, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
      OnWindow{.act = begin_stepping, .why_off = [](App& app) { return app.stepping().why_not(); }, .on = [](const UiState& state) { return state.step.on; }}},
     {Action::kSetUpMode, Menu::kView, "view.set_up", "Set up", "Ctrl+3", key::k1 + 2, true, "Draw any logs, see what can become of them, and play from there", "",
      OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .why_off = why_no_set_up, .on = [](const UiState& state) { return state.sets_up; }}},
+    {Action::kStoryMode, Menu::kView, "view.story", "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
+     OnWindow{.act = [](App& app) { app.story().enter(); }, .why_off = [](App& app) { return app.story().why_not(); }, .on = [](const UiState& state) { return state.tells; }}},
     {Action::kStartFrom, Menu::kNone, "set_up.start", "Start from…", "", 0, false, "Figures, random logs, the number of nodes and Raft's options", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kStartFrom); }, .why_off = why_not_editing}},
     {Action::kPasteLogs, Menu::kNone, "set_up.paste", "Paste logs as text", "", 0, false, "Read logs from a text or from a spreadsheet's cells", "",

@@ -83,7 +83,8 @@ App::App(session::Session& session)
       classroom_(session, state_, playback_, guide_, lecture_),
       learning_(state_, guide_, puzzling_),
       setting_up_(session, state_, playback_, files_, learning_.memory()),
-      exporting_(session, state_),
+      story_(session, state_, playback_, files_, guide_),
+      exporting_(session, state_, story_),
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
   imgui::configure();
@@ -104,9 +105,9 @@ Status App::prepare(float width, float height) {
 bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
-  return plays || unshown_ || playback_.busy() || stepping_.busy() || guide_.busy() ||
-         classroom_.busy() || console_fades || state_.alarm > 0 || state_.console.focus ||
-         state_.dialog.fresh || look_.waits();
+  return plays || story_.plays() || unshown_ || playback_.busy() || stepping_.busy() ||
+         guide_.busy() || classroom_.busy() || console_fades || state_.alarm > 0 ||
+         state_.console.focus || state_.dialog.fresh || look_.waits();
 }
 
 std::string App::title() {
@@ -146,6 +147,10 @@ void App::practise(std::uint64_t level) {
 }
 
 void App::open_by_hand(const std::string& path) {
+  // A story does not replace the run.
+  if (state_.tells && files::names_lesson(path) && !files::is_stream(path) &&
+      !Puzzling::takes(path))
+    return close_dialog_if(state_, story_.open(path));
   files_.leave([this, path]() -> Status {
     // Reading from a pipe would freeze the window until the writer closes it.
     if (files::is_stream(path)) {
@@ -182,6 +187,7 @@ void App::frame(double seconds) {
   state_.alarm = std::max(0.0, state_.alarm - seconds);
   show_console(seconds);
   setting_up_.follow();
+  story_.follow(seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   classroom_.play(seconds);
@@ -238,6 +244,7 @@ Status App::complete_frame(float width, float height, const std::function<void()
 
 void App::draw_panels() {
   setting_up_.follow();
+  story_.follow(0);
   stepping_.follow();
   asking_.follow();
   Run& run = playback_.run();
@@ -264,7 +271,7 @@ void App::draw_panels() {
   wishes.logs = state_.logs_open;
   wishes.page = state_.page != Page::kInspector ||
                 state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
-  wishes.banner = setting_up_.proof_title() != nullptr;
+  wishes.banner = setting_up_.proof_title() != nullptr || story_.is_tried();
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
   wishes.step = state_.step.on;
   wishes.script = wishes.step && run.session() != nullptr;
@@ -323,7 +330,9 @@ void App::draw_panels() {
                         &puzzling_.puzzles(),
                         &asking_,
                         &stepping_,
-                        &setting_up_};
+                        &setting_up_,
+                        &story_,
+                        &exporting_};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

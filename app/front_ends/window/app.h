@@ -16,6 +16,7 @@
 #include "app/front_ends/window/actions/searching.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
+#include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/learning.h"
@@ -93,6 +94,7 @@ class App {
   Asking& asking() { return asking_; }
   Stepping& stepping() { return stepping_; }
   SettingUp& setting_up() { return setting_up_; }
+  Storytelling& story() { return story_; }
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
   Files& files() { return files_; }
@@ -108,7 +110,7 @@ class App {
  private:
   std::optional<sim::Command> command_of(Action action);
   std::string why_no_move(Action action);
-  std::string why_not_in_set_up(Action action) const;
+  std::string why_not_in_mode(Action action) const;
   bool wait(const Waiting& waiting);
   void show_console(double seconds);
   void handle_focus();
@@ -134,6 +136,7 @@ class App {
   Classroom classroom_;
   Learning learning_;
   SettingUp setting_up_;
+  Storytelling story_;
   Exporting exporting_;
   Searching searching_;
   OwnCores cores_;

@@ -22,6 +22,12 @@ bool is_edit(Action action) {
   return action == Action::kUndo || action == Action::kRedo || action == Action::kOptions;
 }
 
+// In Story, these work on the story.
+bool is_for_story(Action action) {
+  return action == Action::kUndo || action == Action::kRedo || action == Action::kSave ||
+         action == Action::kExport;
+}
+
 }  // namespace
 
 std::optional<sim::Command> App::command_of(Action action) {
@@ -53,12 +59,12 @@ std::string App::why_no_move(Action action) {
   return can ? "" : can.error().message;
 }
 
-// Set up hides the run, so nothing may act on it or move it unseen.
-std::string App::why_not_in_set_up(Action action) const {
+// Set up and Story hide the run, so nothing may act on it or move it unseen.
+std::string App::why_not_in_mode(Action action) const {
   if (setting_up_.proof_title() != nullptr &&
       (action == Action::kOwnCore || action == Action::kSearch))
     return tr("Keep this run first, or press Esc");
-  if (!state_.sets_up) return "";
+  if (!state_.sets_up && (!state_.tells || is_for_story(action))) return "";
   const ActionInfo& row = info(action);
   const auto* window = std::get_if<OnWindow>(&row.does);
   const bool on_run = window == nullptr || window->needs != Needs::kNothing ||
@@ -68,20 +74,22 @@ std::string App::why_not_in_set_up(Action action) const {
                                       Action::kHistory, Action::kInbox,    Action::kInspector,
                                       Action::kDetails, Action::kLegend,   Action::kTour,
                                       Action::kWelcome, Action::kHealthy,  Action::kBuildAgain};
-  const bool edits = is_edit(action) && setting_up_.practice() == nullptr;
+  const bool edits = state_.sets_up && is_edit(action) && setting_up_.practice() == nullptr;
   const bool turns = action == Action::kNextBookmark && setting_up_.practice() != nullptr;
   const bool off = (on_run && !edits && !turns) ||
                    std::count(kViewsOfRun.begin(), kViewsOfRun.end(), action) > 0;
+  if (off && state_.tells) return tr("Story does not change the run. Go back to Watch for that");
   return off ? tr("Set up has no run yet. Play from here, or go back to Watch") : "";
 }
 
 std::string App::why_off(Action action) {
-  if (std::string why = why_not_in_set_up(action); !why.empty()) return why;
+  if (std::string why = why_not_in_mode(action); !why.empty()) return why;
   if (std::string why = why_no_move(action); !why.empty()) return why;
   const auto& does = info(action).does;
   const auto* window = std::get_if<OnWindow>(&does);
   if (std::string why = playback_.run().why_not(window ? window->needs : Needs::kActing);
-      !why.empty() && !(state_.sets_up && is_edit(action)))
+      !why.empty() && !(state_.sets_up && is_edit(action)) &&
+      !(state_.tells && is_for_story(action)))
     return why;
   if (window != nullptr) return window->why_off == nullptr ? "" : window->why_off(*this);
   if (const auto* row = std::get_if<OnCluster>(&does))

@@ -83,6 +83,7 @@ void App::handle_keys() {
     return perform(Action::kTour);
   const bool free = !typing && state_.dialog.open == Dialog::kNone && !gui_.menu_open;
   if (state_.sets_up && free && !gui_.press && setting_up_.take_keys()) return;
+  if (state_.tells && free && !gui_.press && story_.take_keys()) return;
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
     // Page Up and Page Down work even while typing. A text field does not need them, and a
@@ -117,7 +118,8 @@ void App::handle_keys() {
       perform(Action::kEscape);
     }
   }
-  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.sets_up)
+  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.sets_up &&
+      !state_.tells)
     choose_by_digit(*this);
 }
 

@@ -40,6 +40,10 @@ struct Handler {
     auto& stops = app.session().breakpoints();
     stops.erase(stops.begin() + static_cast<std::ptrdiff_t>(ask.place));
   }
+  void operator()(const ChangeMark& ask) {
+    close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
+  }
+  void operator()(const InStory& ask) { ask.act(app.story()); }
   void operator()(const Unfinished&) const {}
   void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
 
@@ -96,6 +100,8 @@ struct Handler {
         return finish_saving(ask.path, app.classroom().save_tallies(ask.path));
       case Writing::kExercises:
         return finish_saving(ask.path, app.setting_up().write_exercises(ask.path));
+      case Writing::kStory:
+        return finish_saving(ask.path, app.story().save_as(ask.path));
       case Writing::kDatabase:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.files().save_database(dialog.database, ask.path));
@@ -104,8 +110,7 @@ struct Handler {
   void operator()(const BrowseFor& ask) {
     UiState& state = app.state();
     const bool exports = ask.what == Writing::kExport;
-    const std::string ending =
-        exports ? "." + std::string(exporter::format_ending(state.exporting.format)) : ".json";
+    const std::string ending = exports ? state.exporting.ending() : ".json";
     const std::string& typed = exports ? state.exporting.path : state.dialog.path;
     const bool named = !split_path(typed).rest.empty();
     ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));

@@ -28,7 +28,7 @@ std::string Asking::why_not() const {
   const SessionRun& run = playback_.own_run();
   if (run.puzzle != nullptr || (run.lesson != nullptr && !run.lesson->finished()))
     return tr("In a lesson or a puzzle, the answer is yours to find");
-  if (state_.demo.on || state_.presenter.notes || state_.sets_up ||
+  if (state_.demo.on || state_.presenter.notes || state_.sets_up || state_.tells ||
       playback_.comparison() != nullptr)
     return tr("This view has no room for an answer");
   return "";

@@ -2,12 +2,18 @@
 
 #include <filesystem>
 
+#include "app/export/film.h"
 #include "app/export/job.h"
+#include "app/export/page.h"
+#include "app/export/picture.h"
+#include "app/export/slides.h"
 #include "app/front_ends/window/actions/choosing.h"
+#include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/session.h"
 #include "app/support/files/new_file.h"
+#include "app/teaching/story/draft.h"
 
 namespace ui {
 
@@ -25,8 +31,8 @@ Result<std::optional<session::Target>> target_of(const std::string& text, const 
 
 }  // namespace
 
-Exporting::Exporting(session::Session& session, UiState& state)
-    : session_(session), state_(state) {}
+Exporting::Exporting(session::Session& session, UiState& state, Storytelling& storytelling)
+    : session_(session), state_(state), storytelling_(storytelling) {}
 Exporting::~Exporting() = default;
 
 void Exporting::open_dialog() {
@@ -35,30 +41,130 @@ void Exporting::open_dialog() {
   state.overwrite.clear();
   if (state.path.empty()) {
     std::filesystem::path path = state_.file.empty() ? "run" : state_.file;
-    path.replace_extension(exporter::format_ending(state.format));
+    path.replace_extension(state.ending());
     state.path = in_last_folder(state_, path.string());
   }
+  storytelling_.commit();
+  draft_.reset();
+  if (!state_.tells) {
+    auto drafted = draft_of(session_, state_.file.empty() ? state_.opened : state_.file);
+    why_no_draft_ = drafted ? "" : drafted.error().message;
+    if (drafted) draft_ = *std::move(drafted);
+  }
+  const bool sound = story() != nullptr && story()->played() != nullptr && !story()->has_errors();
+  outline_ =
+      sound ? std::make_shared<story::Outline>(story::outline_of(*story()->played())) : nullptr;
+  has_ffmpeg_ = exporter::can_make_films();
+  previewed_.clear();
 }
 
-Status Exporting::begin() {
-  ExportState& state = state_.exporting;
-  if (state.path.empty()) return Error{Code::kInvalidArgument, "type a name for the file"};
+story::Document* Exporting::story() {
+  return state_.tells ? storytelling_.document() : draft_.get();
+}
+
+bool Exporting::follows_story() {
+  const ExportState& state = state_.exporting;
+  const bool plays = state.format == exporter::Format::kHtml || exporter::is_film(state.format);
+  return state.lesson || state.format == exporter::Format::kSlides ||
+         (plays && state.in_steps && story() != nullptr);
+}
+
+session::Session& Exporting::run() {
+  if (story() == nullptr || story()->played() == nullptr) return session_;
+  return state_.tells      ? storytelling_.view().session()
+         : follows_story() ? story()->played()->session
+                           : session_;
+}
+
+std::string Exporting::obstacle() {
+  const ExportState& state = state_.exporting;
+  if (follows_story() && story() == nullptr)
+    return why_no_draft_.empty() ? tr("Close this dialog, and open Share again.") : why_no_draft_;
+  if (state.lesson) return "";
+  if (outline_ == nullptr && (follows_story() || (state_.tells && story()->played() == nullptr)))
+    return tr("The lesson has errors, so it could show a wrong answer. Mend them in Story first.");
+  const bool film = exporter::is_film(state.format);
+  if (kInBrowser &&
+      (film || exporter::is_still(state.format) || state.format == exporter::Format::kSlides))
+    return why_not_here();
+  if (film && !has_ffmpeg_)
+    return tr("Films need the program ffmpeg. Install it, and open Share again.");
+  if (state.format != exporter::Format::kApp || kInBrowser || exporter::has_program_page())
+    return "";
+  return tr(
+      "This needs the browser edition, which is not here. Run scripts/web in the "
+      "source folder, or "
+      "choose Page.");
+}
+
+std::size_t Exporting::preview_pages() {
+  if (follows_story()) return outline_ == nullptr ? 0 : outline_->scenes.size() + 1;
+  return exporter::is_still(state_.exporting.format) && obstacle().empty() ? 1 : 0;
+}
+
+const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) {
+  const ExportState& state = state_.exporting;
+  const std::string wanted = state.ending() + std::string(exporter::format_name(state.format)) +
+                             std::string(exporter::view_name(state.view)) +
+                             std::to_string(state.page);
+  if (preview_ && wanted == previewed_) return *preview_;
+  previewed_ = wanted;
+  preview_.emplace(measure);
+  Result<exporter::Options> chosen = options();
+  if (!chosen || preview_pages() == 0) return *preview_;
+  if (!follows_story()) {
+    exporter::Picture picture(measure, *chosen, {}, run().recording());
+    return preview_.emplace(picture.build(run()));
+  }
+  if (chosen->theme == nullptr && state.format != exporter::Format::kSlides)
+    chosen->theme = state_.theme;
+  if (!exporter::Slides(*chosen).show(*preview_, story()->played()->session, state.page))
+    preview_->clear();
+  return *preview_;
+}
+
+Status Exporting::write_lesson(const std::string& path) {
+  RAFT_TRY(state_.tells ? storytelling_.save_as(path)
+                        : story::save(path, story()->text(), story()->images()));
+  if (!state_.tells) hand_over(path);
+  remember_folder_of(state_, path);
+  state_.exporting.written = path;
+  state_.exporting.overwrite.clear();
+  return ok();
+}
+
+Result<exporter::Options> Exporting::options() {
+  const ExportState& state = state_.exporting;
   exporter::Options options;
   options.format = state.format;
   options.view = state.view;
-  if (exporter::is_still(state.format) || state.format == exporter::Format::kApp) {
-    options.at = session::AtPosition{session_.position()};
+  options.name =
+      std::filesystem::path(state_.file.empty() ? state_.opened : state_.file).stem().string();
+  if (follows_story()) {
+    options.story = outline_;
+  } else if (exporter::is_still(state.format) || state.format == exporter::Format::kApp) {
+    options.at = session::AtPosition{run().position()};
   } else {
     RAFT_TRY_ASSIGN(options.from, target_of(state.from, "From"));
     RAFT_TRY_ASSIGN(options.to, target_of(state.to, "To"));
     // An HTML page of the whole run opens at the current position.
     if (state.format == exporter::Format::kHtml && !options.from && !options.to)
-      options.at = session::AtPosition{session_.position()};
+      options.at = session::AtPosition{run().position()};
   }
   // PDFs are for printing and HTML pages follow the browser's theme, so neither uses the window's
   // theme.
-  if (state.format != exporter::Format::kPdf && !exporter::is_page(state.format))
+  if (state.format != exporter::Format::kPdf && state.format != exporter::Format::kSlides &&
+      !exporter::is_page(state.format))
     options.theme = state_.theme;
+  return options;
+}
+
+Status Exporting::begin() {
+  ExportState& state = state_.exporting;
+  if (state.path.empty()) return Error{Code::kInvalidArgument, "type a name for the file"};
+  if (std::string why = obstacle(); !why.empty())
+    return Error{Code::kInvalidArgument, std::move(why)};
+  RAFT_TRY_ASSIGN(const exporter::Options chosen, options());
   std::error_code error;
   const std::filesystem::path path = std::filesystem::absolute(state.path, error);
   if (!state_.file.empty() && std::filesystem::equivalent(path, state_.file, error))
@@ -67,13 +173,16 @@ Status Exporting::begin() {
     state.overwrite = state.path;
     return Error{Code::kInvalidArgument, state.path + " already exists. Replace it?"};
   }
-  return start(options, path.string());
+  return state.lesson ? write_lesson(path.string()) : start(run(), chosen, path.string());
 }
 
 Status Exporting::begin_short_film() {
   ExportState& state = state_.exporting;
   state.written.clear();
+  state.lesson = false;
   state.format = exporter::Format::kGif;
+  draft_.reset();
+  outline_.reset();
   std::error_code error;
   std::size_t number = 0;
   do {
@@ -82,13 +191,14 @@ Status Exporting::begin_short_film() {
   exporter::Options options;
   options.format = state.format;
   options.theme = state_.theme;
-  return start(exporter::short_film(session_, options), state.path);
+  return start(session_, exporter::short_film(session_, options), state.path);
 }
 
-Status Exporting::start(const exporter::Options& options, const std::string& path) {
+Status Exporting::start(const session::Session& run, const exporter::Options& options,
+                        const std::string& path) {
   ExportState& state = state_.exporting;
   RAFT_TRY(files::check_can_write(path));
-  RAFT_TRY_ASSIGN(exporter::Job job, exporter::Job::start(session_.recording(), options, path));
+  RAFT_TRY_ASSIGN(exporter::Job job, exporter::Job::start(run.recording(), options, path));
   job_ = std::make_unique<exporter::Job>(std::move(job));
   state.running = true;
   state.permille = 0;

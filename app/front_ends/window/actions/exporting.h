@@ -1,9 +1,11 @@
-// Runs the export that the export dialog describes.
+// Previews and runs the export that the dialog Share describes.
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
+#include "app/pictures/scene/display_list.h"
 #include "raft/result.h"
 
 namespace exporter {
@@ -14,17 +16,32 @@ namespace session {
 class Session;
 }
 
+namespace story {
+class Document;
+struct Outline;
+}  // namespace story
+
 namespace ui {
 
+class Storytelling;
 struct UiState;
 
 class Exporting {
  public:
   // The arguments must outlive this object.
-  Exporting(session::Session& session, UiState& state);
+  Exporting(session::Session& session, UiState& state, Storytelling& storytelling);
   ~Exporting();
 
+  // Outside Story, it drafts a story from the run.
   void open_dialog();
+  // Null if the run cannot become a story.
+  story::Document* story();
+  // Returns why the chosen format cannot be written, or an empty string.
+  std::string obstacle();
+  // 0: the chosen format has no preview.
+  std::size_t preview_pages();
+  // The exporter's own picture of ExportState::page.
+  const scene::DisplayList& preview(const scene::TextMeasure& measure);
   // Starts the export. Errors: a field is invalid, or an existing file would be overwritten.
   Status begin();
   // Starts a GIF of the last moments, under a name that no file has.
@@ -32,10 +49,23 @@ class Exporting {
   void follow();  // call once per frame
 
  private:
-  Status start(const exporter::Options& options, const std::string& path);
+  // The run that is shared.
+  session::Session& run();
+  bool follows_story();
+  Result<exporter::Options> options();
+  Status write_lesson(const std::string& path);
+  Status start(const session::Session& run, const exporter::Options& options,
+               const std::string& path);
 
   session::Session& session_;
   UiState& state_;
+  Storytelling& storytelling_;
+  std::unique_ptr<story::Document> draft_;
+  std::string why_no_draft_;
+  std::shared_ptr<const story::Outline> outline_;  // null unless the story is free of errors
+  bool has_ffmpeg_ = true;
+  std::optional<scene::DisplayList> preview_;
+  std::string previewed_;  // what `preview_` shows
   std::unique_ptr<exporter::Job> job_;
 };
 

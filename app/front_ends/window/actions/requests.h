@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -49,6 +50,12 @@ struct StopWhen {
 };
 struct ForgetStop {
   std::size_t place = 0;  // index into Session::breakpoints()
+};
+// See Playback::change_mark().
+struct ChangeMark {
+  session::Mark mark;
+  std::optional<std::string> text{};
+  std::optional<sim::Instant> to{};
 };
 struct CheckHistory {};
 // A panel computes in slices, and needs another frame even if its picture has not changed.
@@ -123,6 +130,12 @@ struct AnswerProblem {
 };
 struct CloseProblem {};
 
+// --- Story
+class Storytelling;
+struct InStory {
+  std::function<void(Storytelling&)> act;
+};
+
 // --- Lessons
 struct AnswerLesson {
   std::size_t choice = 0;
@@ -152,7 +165,8 @@ using Request =
                  CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveRun, StartExport,
                  BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson, GoToStep, HandIn,
                  ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs,
-                 SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem>;
+                 SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem, ChangeMark,
+                 InStory>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -102,8 +102,10 @@ bool shows_modes(const PanelContext& c) { return c.state.sets_up || c.stepping->
 // if it is hidden.
 float draw_modes(PanelContext& c, Surface& s, float left) {
   if (c.layout.narrow || !shows_modes(c)) return left;
-  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"), tr_later("Set up")};
-  constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode};
+  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"), tr_later("Set up"),
+                                          tr_later("Story")};
+  constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode,
+                                   Action::kStoryMode};
   const float wide = segmented_width(s, names);
   const float x = c.layout.tabbed ? left : std::max(left, (s.w() - wide) / 2);
   const int before = static_cast<int>(c.state.mode);
@@ -163,7 +165,7 @@ void draw_header(PanelContext& c) {
                                                                  : 28.0F),
                  gap_between);
   x = draw_modes(c, s, x);
-  if (c.state.sets_up) return;  // the figures are those of a run
+  if (c.state.sets_up || c.state.tells) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
   // name.

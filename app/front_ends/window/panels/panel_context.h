@@ -32,6 +32,7 @@ namespace ui {
 class Asking;
 class Changes;
 class Classroom;
+class Exporting;
 class Learning;
 class Lecture;
 class LessonRun;
@@ -76,6 +77,8 @@ struct PanelContext {
   const Asking* asking = nullptr;                     // never null in the window
   const Stepping* stepping = nullptr;                 // likewise
   SettingUp* setting_up = nullptr;                    // likewise
+  Storytelling* story = nullptr;                      // likewise
+  Exporting* exporting = nullptr;                     // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const {

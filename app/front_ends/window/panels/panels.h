@@ -55,6 +55,10 @@ void draw_wall_head(PanelContext& c, Surface& s);
 // Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
+// Call it before the tape itself takes the mouse.
+void touch_tape_marks(PanelContext& c, Surface& s, const scene::TapeScale& scale);
+// Opens the dialog that edits the bookmark or caption, or that adds one.
+void ask_for_mark(UiState& state, std::optional<session::Mark> mark);
 // Draws the buttons Write, Crash, Partition and Compact, or those of Step. Returns their right
 // edge.
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);

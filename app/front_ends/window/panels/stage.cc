@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -10,6 +11,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/session/bookmark_name.h"
 
 namespace ui {
 namespace {
@@ -126,6 +128,15 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
     // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
+    // Until something else is told, the user's own words for this moment come first.
+    const bool own = c.run.session() != nullptr && c.lesson == nullptr && !state.step.on &&
+                     c.setting_up->proof_title() == nullptr;
+    for (const session::Mark& mark :
+         own ? c.run.session()->marks() : std::vector<session::Mark>{}) {
+      if (mark.kind != session::MarkKind::kExpectation && session::is_named(mark) &&
+          mark.at.events >= state.told.event)
+        look.told = {mark.at.events, words::Phrase::as_is(mark.text), state.told.what};
+    }
   }
   return look;
 }

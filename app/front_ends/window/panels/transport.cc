@@ -207,7 +207,9 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
   }
   if (moments.empty()) {
     return {tr("The run: drag to go to any moment"),
-            tr("Home, End, Left and Right also move in time."), ""};
+            tr("Home, End, Left and Right also move in time. A right-click adds a bookmark or "
+               "caption."),
+            ""};
   }
   Tip tip{moments.front(), "", ""};
   for (std::size_t i = 1; i < std::min(moments.size(), kMost); ++i)
@@ -244,8 +246,11 @@ void draw_time(PanelContext& c) {
   input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad, scene::kTapeHeight};
   scene::build_tape(input, t, s.list());
   const scene::TapeScale scale = scene::tape_scale(input);
+  touch_tape_marks(c, s, scale);
   const Touch tape = s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, 50});
-  if (tape.held) {
+  const bool adds = tape.right_clicked && c.why_off(Action::kCaption).empty();
+  if (adds) ask_for_mark(c.state, std::nullopt);
+  if (tape.held || adds) {
     const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
   }

@@ -2,6 +2,7 @@
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
+#include "app/front_ends/window/panels/story/story.h"
 
 namespace ui {
 
@@ -24,12 +25,13 @@ void draw_window(PanelContext& c) {
     return;
   }
   draw_header(c);
-  if (c.state.sets_up) {
-    draw_set_up(c);
+  if (c.state.sets_up || c.state.tells) {
+    c.state.tells ? draw_story(c) : draw_set_up(c);
     draw_dialogs(c);
     return;
   }
   if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
+  if (c.story->is_tried()) draw_trial_bar(c);
   if (c.layout.notes.w > 0) {
     draw_notes(c);
     draw_time(c);

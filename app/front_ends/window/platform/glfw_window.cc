@@ -391,6 +391,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   auto journal = session::Journal::create(session::journal_folder(), seconds);
   const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
   if (journal) app.files().keep(journal->get());
+  if (journal) app.story().file().keep_in(session::journal_folder() + "/../stories");
   if (file) {
     app.state().pane_open = false;  // a click on a node opens it
     // Open the file first, so that an error is reported before any window appears.

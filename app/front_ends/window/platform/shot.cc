@@ -20,11 +20,11 @@ Status check_options(const ShotOptions& options) {
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is unknown: use dark, light or projector"};
   if (!stage_named(options.view) && options.view != "step" && options.view != "set-up" &&
-      options.view != "demo" && options.view != "notes")
+      options.view != "story" && options.view != "demo" && options.view != "notes")
     return Error{
         Code::kInvalidArgument,
         "view '" + options.view +
-            "' is unknown: use ring, sequence, both, history, step, set-up, demo or notes"};
+            "' is unknown: use ring, sequence, both, history, step, set-up, story, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
     return Error{Code::kInvalidArgument,
@@ -56,6 +56,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().language = *words::find_language(options.language);
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
   app.state().demo.on = options.view == "demo";
+  if (options.view == "story") app.story().enter();
   if (options.view == "step") app.state().mode = Mode::kStep;
   if (options.view == "set-up") {
     if (std::string why = app.setting_up().why_not(); !why.empty())

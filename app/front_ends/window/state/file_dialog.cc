@@ -24,7 +24,7 @@ void begin_choosing(UiState& state, Dialog which, const std::string& proposed) {
 
 std::string choosing_title(const DialogState& dialog) {
   if (dialog.open == Dialog::kOpen) return tr("Open");
-  if (dialog.writing == Writing::kExport) return tr("Export");
+  if (dialog.writing == Writing::kExport) return tr("Share");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
   if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");

@@ -69,6 +69,22 @@ Layout notes_layout(Layout l, const scene::Box& body) {
   return l;
 }
 
+// A lesson without a pane of its own gets a bar above the right pane, or that pane `instead`.
+Layout with_lesson_in_pane(Layout l, const LayoutWishes& wishes, bool instead) {
+  if (wishes.lesson && !l.has_lesson && !instead && l.has_pane) {
+    constexpr float kBar = 40;
+    l.has_lesson_bar = true;
+    l.lesson_bar = {l.pane.x, l.pane.y, l.pane.w, kBar};
+    l.pane.y += kBar;
+    l.pane.h = std::max(1.0f, l.pane.h - kBar);
+  }
+  if (instead) {
+    std::swap(l.has_pane, l.has_lesson);
+    std::swap(l.pane, l.lesson);
+  }
+  return l;
+}
+
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
@@ -164,18 +180,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.logs = lower;
     l.has_logs = true;
   }
-  if (wishes.lesson && !l.has_lesson && !instead && l.has_pane) {
-    constexpr float kBar = 40;
-    l.has_lesson_bar = true;
-    l.lesson_bar = {l.pane.x, l.pane.y, l.pane.w, kBar};
-    l.pane.y += kBar;
-    l.pane.h = std::max(1.0f, l.pane.h - kBar);
-  }
-  if (instead) {
-    std::swap(l.has_pane, l.has_lesson);
-    std::swap(l.pane, l.lesson);
-  }
-  return l;
+  return with_lesson_in_pane(l, wishes, instead);
 }
 
 }  // namespace ui

@@ -10,6 +10,7 @@
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/trace_run.h"
 #include "app/simulation/scenario/impossible.h"
+#include "app/simulation/session/bookmark_name.h"
 
 namespace ui {
 using words::tr;
@@ -181,6 +182,15 @@ void Playback::lay_tape() {
   } else {
     tape.update(run().milestones(), now, futures.tip, futures.known);
   }
+  tape.input.captions.clear();
+  // A lesson's captions could tell what is still to come.
+  if (run().session() != nullptr && own_run_.lesson == nullptr) {
+    for (session::Mark& mark : movement_ ? session_.marks() : session_.all_marks()) {
+      if (mark.kind == session::MarkKind::kNote)
+        tape.input.captions.push_back(
+            {mark.at.at, scene::TapeMark::kCaption, {}, std::move(mark.text)});
+    }
+  }
   tape.input.name = futures.kept.empty() ? "" : std::move(futures.branch);
   // A new run needs room to grow, but an opened one can fill the tape.
   constexpr sim::Duration kOpenedSpan = sim::ticks(8);
@@ -350,9 +360,26 @@ void Playback::arrive() {
 
 void Playback::bookmark() {
   const sim::Instant now = session_.position().at;
-  session_.bookmark("tick " + sim::short_text({now.millis}));
+  session_.bookmark(session::bookmark_name(now));
   readings_.tape = {};
   state_.notice = tr("bookmark at tick {1}", sim::short_text({now.millis}));
+}
+
+Status Playback::change_mark(const session::Mark& mark, const std::optional<std::string>& text,
+                             std::optional<sim::Instant> to) {
+  std::optional<session::Mark> changed;
+  if (text) changed = {mark.kind, mark.at, *text};
+  if (changed && to) {
+    halt();
+    RAFT_TRY(session_.seek(session::AtTick{*to}));
+    arrive();
+    changed->at = session_.position();
+  }
+  const bool unnamed = changed && (changed->text.empty() || (to && !session::is_named(mark)));
+  if (unnamed && mark.kind == session::MarkKind::kBookmark)
+    changed->text = session::bookmark_name(changed->at.at);
+  readings_.tape = {};
+  return session_.change_mark(mark, changed);
 }
 
 Status Playback::stop_when(const std::string& predicate) {

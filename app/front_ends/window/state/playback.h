@@ -104,6 +104,9 @@ class Playback {
   // Drops the data cached from earlier frames. Call it after a jump in time.
   void arrive();
   void bookmark();
+  // Gives the mark another text, and with `to` another moment. Without a text it deletes the mark.
+  Status change_mark(const session::Mark& mark, const std::optional<std::string>& text,
+                     std::optional<sim::Instant> to);
   // Adds the predicate as a breakpoint, and starts playing.
   Status stop_when(const std::string& predicate);
 

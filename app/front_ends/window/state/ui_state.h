@@ -21,6 +21,7 @@
 #include "app/pictures/scene/theme.h"
 #include "app/pictures/step/source.h"
 #include "app/pictures/step/stop_kinds.h"
+#include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"
 #include "raft/result.h"
@@ -130,13 +131,19 @@ struct HistoryState {
 
 struct ExportState {
   exporter::Format format = exporter::Format::kHtml;
-  exporter::View view = exporter::View::kRing;
+  exporter::View view = exporter::View::kRingAndLogs;
+  bool lesson = false;   // write a lesson instead of `format`
+  bool in_steps = true;  // a page or film follows the story
+  std::size_t page = 1;  // of the preview
   std::string from, to;  // positions as on the command line; empty: start and end of the run
   std::string path;
   std::string overwrite;  // an existing file that the user was warned about
   bool running = false;
   std::uint64_t permille = 0;
   std::string written;  // path of the finished export; empty until then
+  std::string ending() const {
+    return lesson ? ".md" : "." + std::string(exporter::format_ending(format));
+  }
 };
 
 struct SearchState {
@@ -162,7 +169,7 @@ struct CoreState {
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
-enum class Mode : std::uint8_t { kWatch, kStep, kSetUp };
+enum class Mode : std::uint8_t { kWatch, kStep, kSetUp, kStory };
 
 // The tabs of Step's pane in a small window.
 enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs };
@@ -178,7 +185,15 @@ struct StepState {
 };
 
 // What the Save dialog is about to write.
-enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies, kDatabase, kExercises };
+enum class Writing : std::uint8_t {
+  kRun,
+  kExport,
+  kAnswers,
+  kTallies,
+  kDatabase,
+  kExercises,
+  kStory
+};
 
 struct DialogState {
   Dialog open = Dialog::kNone;
@@ -216,7 +231,17 @@ struct UiState {
   words::Language language = words::Language::kEnglish;
   Mode mode = Mode::kWatch;
   StepState step;
-  bool sets_up = false;  // Set up is the mode, and no lesson or the like prevents it
+  bool sets_up = false;      // Set up is the mode, and no lesson or the like prevents it
+  bool tells = false;        // the same for Story
+  bool story_steps = true;   // Story's one pane shows the steps, not the questions
+  bool story_notes = false;  // the user has asked for the field of notes
+  std::optional<std::size_t> story_handle;  // the step whose end is being dragged
+  struct Marks {
+    std::optional<session::Mark> edited{};  // in the dialog; none: it adds one
+    bool caption = true;                    // the dialog adds a caption, not a bookmark
+    std::size_t dragged = 0;                // counts the marks on the tape from 1
+  };
+  Marks marks;
   struct Manual {
     std::size_t page = 0, section = 0;
   };

@@ -376,6 +376,17 @@ void draw_centred(Surface& s, float margin, const Column::Content& content) {
   content(column);
 }
 
+scene::Box cut_bottom(scene::Box& rest, float height) {
+  const scene::Box upper = cut_top(rest, std::max(1.0F, rest.h - height));
+  return std::exchange(rest, upper);
+}
+
+scene::Box cut_left(scene::Box& rest, float width) {
+  const scene::Box left{rest.x, rest.y, width, rest.h};
+  rest = {left.right(), rest.y, rest.w - width, rest.h};
+  return left;
+}
+
 scene::Box cut_top(scene::Box& rest, float height) {
   const scene::Box top{rest.x, rest.y, rest.w, height};
   rest.y += height;

@@ -124,5 +124,7 @@ float height_of(Gui& gui, float width, float margin, Gap padding, const Column::
 void draw_centred(Surface& s, float margin, const Column::Content& content);
 // Takes `height` from the top of `rest`, and returns that strip.
 scene::Box cut_top(scene::Box& rest, float height);
+scene::Box cut_bottom(scene::Box& rest, float height);
+scene::Box cut_left(scene::Box& rest, float width);
 
 }  // namespace ui

@@ -1,6 +1,8 @@
-// The dialog File > Export. The user chooses a format, a part of the run, and the file to write.
+// The dialog Share. The user chooses a format, sees a preview, and names the file to write.
 #include "app/export/page.h"
+#include "app/front_ends/window/actions/exporting.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/state/outside.h"
 
 namespace ui {
@@ -9,32 +11,58 @@ namespace {
 using exporter::Format;
 using exporter::View;
 
+struct Family {
+  const char* label = "";
+  const char* what = "";
+  std::optional<Format> first{};  // none: a lesson
+};
+constexpr Family kFamilies[] = {
+    {tr_later("Lesson"), tr_later("plays in Raftarium"), std::nullopt},
+    {tr_later("Web page"), tr_later("one file, works offline"), Format::kHtml},
+    {tr_later("Slides"), tr_later("PDF, a page for each step"), Format::kSlides},
+    {tr_later("Film"), tr_later("MP4 or GIF, with captions"), Format::kMp4},
+    {tr_later("Picture"), tr_later("one moment"), Format::kPng},
+    {tr_later("The run as data"), tr_later("for programs"), Format::kJson},
+};
+
 struct FormatWords {
-  Format format;
+  Format format, family;
   const char* label;
   const char* what;
 };
 constexpr FormatWords kFormatWords[] = {
-    {Format::kHtml, tr_later("Page"),
+    {Format::kHtml, Format::kHtml, tr_later("Page"),
      tr_later("One file that plays the run in any browser, without the network")},
-    {Format::kApp, tr_later("Program"),
+    {Format::kApp, Format::kHtml, tr_later("Program"),
      tr_later("This program as a web page with the run inside, for others to continue")},
-    {Format::kPng, "PNG", tr_later("A picture of this moment")},
-    {Format::kSvg, "SVG", tr_later("A drawing of this moment, sharp at any size")},
-    {Format::kPdf, "PDF", tr_later("This moment on a page to print")},
-    {Format::kGif, "GIF", tr_later("A film that plays everywhere; keep it short (needs ffmpeg)")},
-    {Format::kMp4, "MP4", tr_later("A film with captions (needs ffmpeg)")},
-    {Format::kJson, "JSON", tr_later("Commands, facts and the state as data")},
-    {Format::kTrace, tr_later("Trace"), tr_later("Every fact with its vector clock, a line each")},
+    {Format::kSlides, Format::kSlides, "PDF",
+     tr_later("A page for each step, and two for each question")},
+    {Format::kMp4, Format::kMp4, "MP4", tr_later("A film with captions (needs ffmpeg)")},
+    {Format::kGif, Format::kMp4, "GIF",
+     tr_later("A film that plays everywhere; keep it short (needs ffmpeg)")},
+    {Format::kPng, Format::kPng, "PNG", tr_later("A picture of this moment")},
+    {Format::kSvg, Format::kPng, "SVG", tr_later("A drawing of this moment, sharp at any size")},
+    {Format::kPdf, Format::kPng, "PDF", tr_later("This moment on a page to print")},
+    {Format::kJson, Format::kJson, "JSON", tr_later("Commands, facts and the state as data")},
+    {Format::kTrace, Format::kJson, tr_later("Trace"),
+     tr_later("Every fact with its vector clock, a line each")},
 };
 
-void choose_format(ExportState& state, Format format) {
-  const std::string before = "." + std::string(exporter::format_ending(state.format));
-  const std::string after = "." + std::string(exporter::format_ending(format));
-  std::string& path = state.path;
-  if (path.size() >= before.size() && path.substr(path.size() - before.size()) == before)
-    path.replace(path.size() - before.size(), before.size(), after);
-  state.format = format;
+const FormatWords& words_of(Format format) {
+  return *std::find_if(std::begin(kFormatWords), std::end(kFormatWords),
+                       [format](const FormatWords& words) { return words.format == format; });
+}
+
+void choose_format(ExportState& state, std::optional<Format> format) {
+  const std::string before = state.ending();
+  state.lesson = !format;
+  state.format = format.value_or(state.format);
+  if (state.path.ends_with(before))
+    state.path.replace(state.path.size() - before.size(), before.size(), state.ending());
+}
+
+bool is_chosen(const ExportState& state, const Family& family) {
+  return state.lesson ? !family.first : family.first == words_of(state.format).family;
 }
 
 void draw_export_progress(const ExportState& state, DialogBox& box) {
@@ -47,42 +75,88 @@ void draw_export_progress(const ExportState& state, DialogBox& box) {
 }
 
 void draw_written(PanelContext& c, DialogBox& box) {
+  ExportState& state = c.state.exporting;
   box.line({piece::icon(scene::Icon::kCheck, box.theme().ink),
             piece::label(tr("Written"), box.type().subtitle)});
-  box.paragraph(c.state.exporting.written, box.type().code);
+  box.paragraph(state.written, box.type().code);
   box.error();
-  box.foot(
-      Pieces{piece::fill(), box.close_button(tr("Close")),
-             piece::button("export.open", {.label = tr("Open it"), .kind = ButtonKind::kPrimary},
-                           c.sends(OpenExported{}))});
+  box.foot(Pieces{
+      piece::button("export.more", {.label = tr("Another format")}, c.sends(Action::kExport)),
+      piece::fill(), box.close_button(tr("Close")),
+      state.lesson
+          ? piece::none()
+          : piece::button("export.open", {.label = tr("Open it"), .kind = ButtonKind::kPrimary},
+                          c.sends(OpenExported{}))});
 }
 
-void draw_format_choice(ExportState& state, Column& box) {
-  std::vector<piece::Option> options;
-  std::string about;
-  for (const FormatWords& words : kFormatWords) {
-    const bool chosen = words.format == state.format;
-    options.push_back({words.label, chosen, [&] { choose_format(state, words.format); }});
-    if (chosen) about = tr(words.what);
-  }
-  const bool drawn = exporter::is_still(state.format) || exporter::is_film(state.format);
-  box.line({piece::choice("export.format", std::move(options))});
-  box.paragraph(kInBrowser && drawn ? why_not_here() : about, box.type().small);
+void add_families(ExportState& state, Column& box) {
+  box.grid(
+      std::size(kFamilies), std::size(kFamilies), Cell::kField, [&](Column& cell, std::size_t i) {
+        const Family& family = kFamilies[i];
+        const ItemOptions options{.chosen = is_chosen(state, family), .tip = {tr(family.what)}};
+        const Touch touch = cell.tile(
+            "share:" + std::string(family.label), options,
+            [&](Column& tile) { tile.line({piece::text(tr(family.label), tile.type().heading)}); });
+        if (touch.clicked && !options.chosen) choose_format(state, family.first);
+      });
 }
 
-void draw_view_choice(ExportState& state, Column& box) {
+void add_preview_of(PanelContext& c, Column& box) {
+  ExportState& state = c.state.exporting;
+  const std::size_t pages = c.exporting->preview_pages();
+  if (pages == 0) return;
+  state.page = std::min(state.page, pages - 1);
+  box.gap(Gap::kMedium);
+  box.line({drawing::share_preview(c)});
+  if (pages == 1) return;
+  box.gap(Gap::kSmall);
+  box.line({piece::fill(),
+            drawing::chip("share.previous", {.label = " ‹ ", .enabled = state.page > 0},
+                          [&state] { --state.page; }),
+            piece::label(tr("page {1} of {2}", state.page + 1, pages), box.type().small),
+            drawing::chip("share.next", {.label = " › ", .enabled = state.page + 1 < pages},
+                          [&state] { ++state.page; }),
+            piece::fill()});
+}
+
+Piece view_choice(ExportState& state) {
   const auto option = [&](const char* label, View view) {
     return piece::Option{label, state.view == view, [&state, view] { state.view = view; }};
   };
-  std::vector<piece::Option> options = {option(tr_later("Ring"), View::kRing),
-                                        option(tr_later("Sequence"), View::kSequence)};
-  // An HTML page cannot show the sequence view.
+  std::vector<piece::Option> options = {option(tr_later("Ring and logs"), View::kRingAndLogs),
+                                        option(tr_later("Logs"), View::kLogs)};
+  // An HTML page has only these two.
   if (state.format == Format::kHtml) {
-    options = {option(tr_later("Ring and logs"), View::kRing)};
     options.front().chosen = state.view != View::kLogs;
+  } else {
+    options.push_back(option(tr_later("Ring"), View::kRing));
+    options.push_back(option(tr_later("Sequence"), View::kSequence));
   }
-  options.push_back(option(tr_later("Logs"), View::kLogs));
-  box.flow({piece::choice("export.view", std::move(options))});
+  return piece::choice("export.view", std::move(options));
+}
+
+void add_options(PanelContext& c, Column& box) {
+  ExportState& state = c.state.exporting;
+  const FormatWords& chosen = words_of(state.format);
+  std::vector<piece::Option> formats;
+  for (const FormatWords& words : kFormatWords) {
+    if (words.family == chosen.family)
+      formats.push_back(
+          {words.label, &words == &chosen, [&] { choose_format(state, words.format); }});
+  }
+  const bool data = chosen.family == Format::kJson, whole = state.format == Format::kApp;
+  const bool plays = state.format == Format::kHtml || chosen.family == Format::kMp4;
+  const bool has_story = c.exporting->story() != nullptr;
+  box.flow({formats.size() > 1 ? piece::choice("export.format", formats) : piece::none(),
+            data || whole ? piece::none() : view_choice(state),
+            plays && has_story ? piece::either("export.steps", tr_later("In steps"),
+                                               tr_later("As it ran"), state.in_steps)
+                               : piece::none()});
+  box.text(tr(chosen.what), box.type().small);
+  if (data || (plays && !(has_story && state.in_steps))) {
+    box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
+                {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
+  }
 }
 
 }  // namespace
@@ -91,28 +165,18 @@ void draw_export(PanelContext& c, DialogBox& box) {
   ExportState& state = c.state.exporting;
   if (state.running) return draw_export_progress(state, box);
   if (!state.written.empty()) return draw_written(c, box);
-  draw_format_choice(state, box);
-  const bool whole = state.format == Format::kApp;
-  if (whole && !kInBrowser && !exporter::has_program_page()) {
-    box.paragraph(tr("This needs the browser edition, which is not here. Run scripts/web in the "
-                     "source folder, or "
-                     "choose Page."),
-                  box.type().body);
-    return box.foot(Foot{});
-  }
-  if (!whole && state.format != Format::kJson && state.format != Format::kTrace)
-    draw_view_choice(state, box);
-  if (whole || exporter::is_still(state.format)) {
-    box.paragraph(tr("At the current tick, {1}", sim::screen_text(c.view.position.at)),
-                  box.type().small);
-  } else {
-    box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
-                {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
-  }
+  add_families(state, box);
+  add_preview_of(c, box);
+  if (!state.lesson) add_options(c, box);
+  const std::string obstacle = c.exporting->obstacle();
+  box.paragraph(obstacle, box.type().body);
+  if (!obstacle.empty()) return box.foot(Foot{});
+  if (state.lesson && c.exporting->story()->has_errors())
+    box.paragraph(tr("The lesson has errors. They are marked in red."), box.type().error);
   // The system's file dialog asks for the file later, so no path field is needed.
   if (c.state.desktop_chooses) {
     box.error();
-    return box.foot({.yes = tr("Export…"), .on_yes = c.sends(BrowseFor{Writing::kExport})});
+    return box.foot({.yes = tr("Save…"), .on_yes = c.sends(BrowseFor{Writing::kExport})});
   }
   const auto overwrites = [&] { return !state.overwrite.empty() && state.overwrite == state.path; };
   const std::string before = state.path;
@@ -122,7 +186,7 @@ void draw_export(PanelContext& c, DialogBox& box) {
             }));
   if (state.path != before) state.overwrite.clear();
   box.error();
-  box.foot({.yes = tr(overwrites() ? "Overwrite" : "Export"),
+  box.foot({.yes = tr(overwrites() ? "Overwrite" : "Save"),
             .on_yes = c.sends(StartExport{}),
             .dangerous = overwrites()});
 }

@@ -199,6 +199,7 @@ void draw_overwrite(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   box.line({piece::text(split_path(dialog.path).rest, box.type().code)});
   box.paragraph(tr("already exists. Replace it?"), box.type().soft);
+  if (dialog.writing == Writing::kStory) box.error();
   box.foot({.yes = tr("Overwrite"),
             .on_yes = c.sends(SaveFile{dialog.path, true}),
             .dangerous = true,

@@ -23,7 +23,6 @@ enum Place : std::uint8_t {
   kComparing,
   kLesson,
   kView,
-  kHelp,
   kPlaces,
 };
 
@@ -35,8 +34,7 @@ Place place_of(const ActionInfo& row) {
   if (row.menu == Menu::kFile) return kFile;
   if (row.name.starts_with("view.")) return kView;
   if (row.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
-  if (row.menu == Menu::kLesson) return kLesson;
-  return row.menu == Menu::kView ? kView : kHelp;
+  return row.menu == Menu::kLesson ? kLesson : kView;
 }
 
 std::vector<Group> groups() {
@@ -47,8 +45,7 @@ std::vector<Group> groups() {
                                                      tr("With lecturer's notes, or a room"),
                                                      tr("Comparing"),
                                                      tr("Lesson"),
-                                                     tr("View"),
-                                                     tr("Help")};
+                                                     tr("View and help")};
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});

@@ -80,15 +80,38 @@ void draw_stops(PanelContext& c, DialogBox& box) {
 
 void draw_new_caption(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
-  const Callback add = [&] {
-    if (!dialog.path.empty())
-      c.out.emplace_back(RunLines{{"say " + scenario::in_quotes(dialog.path)}});
+  UiState::Marks& marks = c.state.marks;
+  const Callback done = [&] {
+    if (marks.edited) {
+      const bool gone = marks.caption && dialog.path.empty();
+      c.out.emplace_back(
+          ChangeMark{*marks.edited, gone ? std::nullopt : std::optional(dialog.path)});
+      return;
+    }
+    if (!dialog.path.empty()) {
+      c.out.emplace_back(
+          RunLines{{(marks.caption ? "say " : "bookmark ") + scenario::in_quotes(dialog.path)}});
+    } else if (!marks.caption) {
+      c.out.emplace_back(Action::kBookmark);
+    }
     dialog.open = Dialog::kNone;
   };
+  if (!marks.edited)
+    box.line(
+        {piece::either("caption.kind", tr_later("Caption"), tr_later("Bookmark"), marks.caption)});
   box.field(
-      tr("Demo mode and exports show it at this moment."),
-      {piece::input("caption.text", dialog.path, {.focus = dialog.fresh, .mono = false}, add)});
-  box.foot({.yes = tr("Add"), .on_yes = add, .any_enter = false});
+      marks.caption ? tr("A sentence for this moment. Story makes it the text of a step.")
+                    : tr("A name for this moment. Story makes it the title of a step."),
+      {piece::input("caption.text", dialog.path, {.focus = dialog.fresh, .mono = false}, done)});
+  box.error();
+  box.foot({.yes = marks.edited ? tr("Save") : tr("Add"),
+            .on_yes = done,
+            .any_enter = false,
+            .left = marks.edited
+                        ? piece::button("caption.delete",
+                                        {.label = tr("Delete"), .kind = ButtonKind::kDanger},
+                                        c.sends(ChangeMark{*marks.edited}))
+                        : piece::none()});
 }
 
 void draw_branches(PanelContext& c, DialogBox& box) {

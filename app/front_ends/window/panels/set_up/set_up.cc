@@ -12,25 +12,6 @@ namespace {
 constexpr float kPaneEdge = 1, kStartsWidth = 232, kAnswersWidth = 420, kStartsFrom = 1400,
                 kLeastRing = 210, kLeastAnswers = 120;
 
-scene::Box cut_bottom(scene::Box& rest, float height) {
-  const scene::Box upper = cut_top(rest, std::max(kPaneEdge, rest.h - height));
-  return std::exchange(rest, upper);
-}
-
-scene::Box cut_left(scene::Box& rest, float width) {
-  const scene::Box left{rest.x, rest.y, width, rest.h};
-  rest = {left.right(), rest.y, rest.w - width, rest.h};
-  return left;
-}
-
-// Takes as much from the bottom as the content needs.
-void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content) {
-  const float margin = pane_margin(c.layout);
-  const float height = height_of(c.gui, rest.w, margin, Gap::kMedium, content);
-  Pane s(c.gui, id, cut_bottom(rest, height), c.gui.theme->panel);
-  draw_centred(s, margin, content);
-}
-
 Piece play_button(PanelContext& c) {
   static constexpr scene::Icon kIcon = scene::Icon::kPlay;
   Draft& draft = c.setting_up->draft();
@@ -83,6 +64,13 @@ void draw_answers_pane(PanelContext& c, scene::Box rest) {
 }
 
 }  // namespace
+
+void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content) {
+  const float margin = pane_margin(c.layout);
+  const float height = height_of(c.gui, rest.w, margin, Gap::kMedium, content);
+  Pane s(c.gui, id, cut_bottom(rest, height), c.gui.theme->panel);
+  draw_centred(s, margin, content);
+}
 
 Piece action_button(PanelContext& c, Action action, ButtonOptions options) {
   const ActionInfo& row = info(action);

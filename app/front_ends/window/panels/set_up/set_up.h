@@ -18,6 +18,8 @@ void add_starts(PanelContext& c, Column& page);
 void add_answers(PanelContext& c, Column& page);
 // The dashed box that says what the offered edit would change.
 void add_preview(PanelContext& c, Column& page, const drawn::Edit& edit);
+// Takes as much from the bottom of `rest` as the content needs.
+void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content);
 Piece action_button(PanelContext& c, Action action, ButtonOptions options = {});
 
 namespace drawing {

@@ -1,0 +1,316 @@
+#include "app/front_ends/window/actions/storytelling.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/front_ends/window/learning/guide.h"
+#include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/soft_lines.h"
+#include "app/front_ends/window/widgets/keys.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/draft.h"
+
+namespace ui {
+
+using words::tr;
+
+std::string why_no_story_of(const session::Session& session) {
+  // Each edit plays the whole run.
+  constexpr std::uint64_t kMostEvents = 150'000;
+  if (session.cluster().config().program != nullptr)
+    return tr("A lesson plays with the built-in core, so this run cannot become one");
+  if (session.tip().events <= kMostEvents) return "";
+  return tr("A story has at most {1} events, and this run has more. Record a shorter one",
+            scene::grouped(kMostEvents));
+}
+
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
+                                                  const std::string& name) {
+  if (std::string why = why_no_story_of(session); !why.empty())
+    return Error{Code::kInvalidArgument, std::move(why)};
+  session::Recording recording = session.recording();
+  RAFT_TRY_ASSIGN(std::string text,
+                  story::draft(recording, {.title = std::filesystem::path(name).stem().string()}));
+  return std::make_unique<story::Document>(std::move(text), "lesson.md",
+                                           std::move(recording.disk_images));
+}
+
+Storytelling::Storytelling(session::Session& session, UiState& state, Playback& playback,
+                           Files& files, Guide& guide)
+    : session_(session), state_(state), playback_(playback), files_(files), guide_(guide) {}
+
+std::string Storytelling::why_not() const {
+  if (playback_.own_run().puzzle != nullptr) return tr("Close the lesson or puzzle first");
+  if (state_.demo.on || state_.presenter.notes) return tr("Leave demo mode and the notes first");
+  return playback_.comparison() != nullptr ? tr("two branches are compared: Esc first, then act")
+                                           : "";
+}
+
+bool Storytelling::is_tried() const {
+  return tried_run_ == playback_.runs() && playback_.own_run().lesson != nullptr;
+}
+
+bool Storytelling::run_has_changed() const {
+  return origin_ != Origin{playback_.runs(), session_.work(), session_.tip()};
+}
+
+void Storytelling::enter() {
+  files_.come_back();
+  state_.notice.clear();
+  const LessonRun* lesson = playback_.own_run().lesson.get();
+  if (lesson != nullptr && !is_tried()) {
+    if (const Status done = open(lesson->path()); !done) return show_error(state_, done);
+  } else if (std::exchange(recorded_run_, std::nullopt) == playback_.runs()) {
+    edit([&](story::Document& story) {
+      if (std::string why = why_no_story_of(session_); !why.empty())
+        return Status(Error{Code::kInvalidArgument, why});
+      return story.record_again(std::min(recorded_step_, story.steps() - 1), session_.recording());
+    });
+  } else if (document_ == nullptr || (!is_tried() && !file_.is_unsaved() && run_has_changed())) {
+    draft_again();
+  }
+  if (document_ == nullptr) return;
+  guide_.close();
+  playback_.stand();
+  origin_ = {playback_.runs(), session_.work(), session_.tip()};
+  run_ = playback_.runs();
+  state_.mode = Mode::kStory;
+  state_.playing = state_.welcome_open = state_.lessons_open = state_.puzzles_open = false;
+  state_.tour.reset();
+  state_.console.active = state_.console.focus = state_.console.awaited = false;
+  follow(0);
+}
+
+void Storytelling::draft_again() {
+  commit();
+  const bool trace = playback_.run().session() == nullptr;
+  auto drafted = trace ? Error{Code::kInvalidArgument, tr("A trace cannot become a story")}
+                       : draft_of(session_, state_.file.empty() ? state_.opened : state_.file);
+  if (!drafted) {
+    state_.notice = drafted.error().message;
+    return;
+  }
+  file_.begin((*drafted)->text());
+  take(*std::move(drafted));
+}
+
+Status Storytelling::open(const std::string& path) {
+  commit();
+  RAFT_TRY_ASSIGN(std::string text, file_.read(path));
+  take(std::make_unique<story::Document>(std::move(text), path));
+  return ok();
+}
+
+void Storytelling::take(std::unique_ptr<story::Document> document) {
+  document_ = std::move(document);
+  recorded_run_.reset();
+  step_ = 0;
+  refresh();
+  choose(0);
+}
+
+void Storytelling::refresh() {
+  trim_start_.reset();
+  view_.show(document_->played());
+  show_step(std::min(step_, std::max<std::size_t>(document_->steps(), 1) - 1));
+}
+
+void Storytelling::show_step(std::size_t step) {
+  step_ = step;
+  shown_ = {document_->title()};
+  opened.reset();
+  proposals_.clear();
+  tasks_.clear();
+  if (step < document_->steps()) {
+    shown_ = {document_->title(), document_->title_of(step), with_gaps(document_->text_of(step)),
+              with_gaps(document_->notes_of(step))};
+  }
+  typed = shown_;
+  story::Played* played = document_->played();
+  if (played == nullptr) return;
+  if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
+  if (auto found = story::tasks_of(*played, step)) tasks_ = *std::move(found);
+  if (!proposals_.empty()) open_proposal(0);
+}
+
+void Storytelling::open_proposal(std::size_t proposal) {
+  opened = proposal;
+  reworded = proposals_[proposal];
+}
+
+void Storytelling::add_question() {
+  story::Proposal question = reworded;
+  question.question = unwrapped(question.question);
+  if (edit([&](story::Document& story) { return story.ask(step_, question); })) opened.reset();
+}
+
+void Storytelling::choose(std::size_t step) {
+  commit();
+  show_step(step);
+  if (const story::Played* played = document_->played()) view_.go_to(played->span_of(step).to);
+}
+
+void Storytelling::go_to(const sim::Position& at) {
+  commit();
+  const story::Played* played = document_->played();
+  if (played == nullptr) return;
+  view_.go_to(at);
+  std::size_t step = 0;
+  while (step + 1 < played->parts.size() && story::is_before(played->span_of(step).to, at)) ++step;
+  if (step != step_) show_step(step);
+}
+
+void Storytelling::play_or_pause() {
+  commit();
+  const story::Played* played = document_->played();
+  if (played == nullptr || view_.pause()) return;
+  const story::Span span = played->span_of(step_);
+  if (!span.surrounds(view_.at())) view_.go_to(span.from);
+  view_.play_to(span.to);
+}
+
+void Storytelling::commit() {
+  if (document_ == nullptr) return;
+  const Typed now{typed.title, typed.step_title, unwrapped(typed.text), unwrapped(typed.notes)};
+  const Typed old{shown_.title, shown_.step_title, unwrapped(shown_.text), unwrapped(shown_.notes)};
+  if (now == old) return;
+  typed = shown_;
+  edit([&](story::Document& story) -> Status {
+    if (now.title != old.title) RAFT_TRY(story.set_title(now.title));
+    if (step_ >= story.steps()) return ok();
+    if (now.step_title != old.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
+    if (now.text != old.text) RAFT_TRY(story.set_text_of(step_, now.text));
+    return now.notes != old.notes ? story.set_notes_of(step_, now.notes) : ok();
+  });
+}
+
+bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
+  commit();
+  const Status done = change(*document_);
+  state_.notice = done ? "" : done.error().message;
+  refresh();
+  if (const Status kept = file_.keep(document_->text(), document_->images()); !kept)
+    state_.notice = kept.error().message;
+  return done.has_value();
+}
+
+void Storytelling::end_step_here() {
+  const sim::Position at = view_.at();
+  if (edit([&](story::Document& story) { return story.split(at); })) go_to(at);
+}
+
+void Storytelling::trim_here() {
+  if (!trim_start_) {
+    trim_start_ = view_.at();
+    state_.notice = tr("Go to where the trim ends, and click Trim to here");
+    return;
+  }
+  story::Span span{*trim_start_, view_.at()};
+  if (story::is_before(span.to, span.from)) std::swap(span.from, span.to);
+  edit([&](story::Document& story) { return story.trim(span); });
+}
+
+void Storytelling::toggle_focus(const std::string& item) {
+  edit([&](story::Document& story) {
+    const std::string old = story.focus_of(step_);
+    std::string focus;
+    bool had = false;
+    for (const std::string_view one : lesson::split_at_commas(old)) {
+      had = had || one == item;
+      if (one != item && !one.empty()) focus += (focus.empty() ? "" : ", ") + std::string(one);
+    }
+    if (!had) focus += (focus.empty() ? "" : ", ") + item;
+    return story.set_focus_of(step_, focus);
+  });
+}
+
+void Storytelling::follow(double seconds) {
+  // Another run was opened, and the user wants to see it.
+  if (std::exchange(run_, playback_.runs()) != run_ && state_.mode == Mode::kStory)
+    state_.mode = Mode::kWatch;
+  state_.tells = state_.mode == Mode::kStory && why_not().empty() && !state_.lessons_open &&
+                 !state_.puzzles_open;
+  if (!state_.tells || !ImGui::GetIO().WantTextInput) commit();
+  if (!state_.tells) {
+    view_.pause();
+    return;
+  }
+  state_.playing = false;
+  view_.pass(seconds);
+}
+
+bool Storytelling::take_keys() {
+  if (ImGui::GetIO().KeyCtrl || document_->played() == nullptr) return false;
+  const int by = key_pressed(key::kRight) ? 1 : key_pressed(key::kLeft) ? -1 : 0;
+  if (by != 0) {
+    go_to(view_.event_beside(by));
+  } else if (key_pressed(key::kSpace, false)) {
+    play_or_pause();
+  } else if (key_pressed('M', false)) {
+    end_step_here();
+  } else if (key_pressed(key::kPageDown) && step_ + 1 < document_->steps()) {
+    choose(step_ + 1);
+  } else if (key_pressed(key::kPageUp) && step_ > 0) {
+    choose(step_ - 1);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+void Storytelling::record_again() {
+  commit();
+  if (document_->played() == nullptr) return;
+  files_.leave([this, step = step_]() -> Status {
+    const story::Played& played = *document_->played();
+    RAFT_TRY_ASSIGN(session::Session run,
+                    session::Session::replay(played.session.recording(),
+                                             session::AtPosition{played.span_of(step).from}));
+    RAFT_TRY(run.fork());
+    files_.begin(std::move(run));
+    recorded_run_ = playback_.runs();
+    recorded_step_ = step;
+    state_.file.clear();
+    state_.mode = Mode::kWatch;
+    state_.notice = tr("Play on from step {1}. Then choose Story again", step + 1);
+    return ok();
+  });
+}
+
+void Storytelling::try_as_learner() {
+  commit();
+  files_.leave([this]() -> Status {
+    RAFT_TRY_ASSIGN(const std::string path, file_.to_play(document_->text(), document_->images()));
+    RAFT_TRY(guide_.open(path));
+    tried_run_ = playback_.runs();
+    return ok();
+  });
+}
+
+void Storytelling::save() {
+  commit();
+  const std::string path = file_.path();
+  if (path.empty()) return ask_where_to_write(state_, Writing::kStory, "lesson.md");
+  if (file_.has_changed_on_disk()) {
+    show_dialog(state_, Dialog::kOverwrite);
+    state_.dialog.writing = Writing::kStory;
+    state_.dialog.path = path;
+    state_.dialog.error = tr("Another program has changed the file since you opened it.");
+    return;
+  }
+  const Status saved = save_as(path);
+  state_.notice = saved ? tr("saved {1}", path) : saved.error().message;
+}
+
+Status Storytelling::save_as(const std::string& path) {
+  commit();
+  RAFT_TRY(file_.write(path, document_->text(), document_->images()));
+  hand_over(path);
+  return ok();
+}
+
+}  // namespace ui

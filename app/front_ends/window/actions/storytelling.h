@@ -1,0 +1,125 @@
+// The mode Story. It edits a lesson, which has a run of its own. The user's run waits meanwhile.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/front_ends/window/state/story_file.h"
+#include "app/front_ends/window/state/story_view.h"
+#include "app/teaching/story/document.h"
+
+namespace ui {
+
+class Files;
+class Guide;
+class Playback;
+struct UiState;
+
+// Returns why the session's run cannot become a story, or an empty string.
+std::string why_no_story_of(const session::Session& session);
+// `name` is the title if the run has none.
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
+                                                  const std::string& name);
+
+class Storytelling {
+ public:
+  // The references must outlive this object.
+  Storytelling(session::Session& session, UiState& state, Playback& playback, Files& files,
+               Guide& guide);
+
+  // Returns why the window cannot go to Story now, or an empty string.
+  std::string why_not() const;
+  // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
+  void enter();
+  void draft_again();
+  Status open(const std::string& path);
+  // Call it each frame. `seconds` have passed.
+  void follow(double seconds);
+  // Returns true if it has used a key of this frame.
+  bool take_keys();
+
+  // Null before the first enter().
+  story::Document* document() { return document_.get(); }
+  StoryView& view() { return view_; }
+  StoryFile& file() { return file_; }
+  std::size_t step() const { return step_; }
+  // True once after another step was chosen.
+  bool turned() { return std::exchange(seen_step_, step_) != step_; }
+  // Shows the step's last picture.
+  void choose(std::size_t step);
+  // Shows the position, and chooses the step that it lies in.
+  void go_to(const sim::Position& at);
+  void play_or_pause();
+  bool plays() const { return view_.plays(); }
+
+  // What the user types. It goes into the document when the user leaves the field.
+  struct Typed {
+    std::string title{}, step_title{}, text{}, notes{};
+    bool operator==(const Typed&) const = default;
+  };
+  Typed typed;
+  void commit();
+  // An error appears as a notice. Returns true if there is none.
+  bool edit(const std::function<Status(story::Document&)>& change);
+  void end_step_here();
+  // The first call marks the start, and the second trims.
+  void trim_here();
+  const std::optional<sim::Position>& trim_start() const { return trim_start_; }
+  // Adds the item to the step's focus, or takes it out.
+  void toggle_focus(const std::string& item);
+
+  const std::vector<story::Proposal>& proposals() const { return proposals_; }
+  const std::vector<story::Task>& tasks() const { return tasks_; }
+  // The proposal that the user rewords, if any.
+  std::optional<std::size_t> opened;
+  story::Proposal reworded;
+  void open_proposal(std::size_t proposal);
+  void add_question();
+
+  // These replace the user's run, after asking to save it. enter() returns to the story.
+  void record_again();
+  void try_as_learner();
+  bool is_tried() const;
+
+  // Saves to the story's file. Asks for a path if there is none, and asks before it overwrites
+  // another program's changes.
+  void save();
+  Status save_as(const std::string& path);
+
+ private:
+  void take(std::unique_ptr<story::Document> document);
+  // Brings the fields, the offers and the view in line with the document.
+  void refresh();
+  void show_step(std::size_t step);
+  bool run_has_changed() const;
+
+  session::Session& session_;
+  UiState& state_;
+  Playback& playback_;
+  Files& files_;
+  Guide& guide_;
+  std::unique_ptr<story::Document> document_;
+  StoryView view_;
+  StoryFile file_;
+  std::size_t step_ = 0, seen_step_ = 0;
+  Typed shown_;  // `typed` as the document has it
+  std::vector<story::Proposal> proposals_;
+  std::vector<story::Task> tasks_;
+  std::optional<sim::Position> trim_start_;
+  struct Origin {
+    std::uint64_t run = 0, work = 0;
+    sim::Position tip{};
+    bool operator==(const Origin&) const = default;
+  };
+  Origin origin_;          // the user's run when the story was last shown
+  std::uint64_t run_ = 0;  // Playback::runs() in the last frame
+  std::optional<std::uint64_t> tried_run_, recorded_run_;
+  std::size_t recorded_step_ = 0;
+};
+
+}  // namespace ui

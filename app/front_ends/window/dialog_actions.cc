@@ -1,0 +1,94 @@
+#include "app/front_ends/window/dialog_actions.h"
+
+#include <random>
+#include <utility>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/outside.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/own_program.h"
+#include "app/support/files/text_file.h"
+
+namespace ui {
+
+void open_dialog(App& app, Dialog dialog) {
+  app.files().stay();
+  show_dialog(app.state(), dialog);
+}
+
+void open_dialog(App& app, Dialog dialog, std::string path) {
+  app.state().dialog.path = std::move(path);
+  open_dialog(app, dialog);
+}
+
+void ask_for_run(App& app) {
+  DialogState& dialog = app.state().dialog;
+  // The user did not choose the cluster of a lesson or a puzzle, so do not offer it again.
+  const bool given = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
+  const sim::ClusterView& view = app.session().view();
+  dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
+  dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
+  app.state().core.go_on = app.cores().runs();
+  open_dialog(app, Dialog::kNew);
+}
+
+void ask_for_file(App& app) {
+  if (pick_file()) return;
+  app.files().stay();
+  const std::string& left = app.files().offered();
+  ask_which_file(app.state(), left);
+  // Show the recovered session in our own dialog, because its folder is hard to find.
+  if (!left.empty()) app.state().dialog.on_desktop = false;
+}
+
+void ask_where_to_save(App& app) {
+  const std::string& file = app.state().file;
+  app.files().stay();
+  const bool recording = files::ending_of(file) == ".raftrec";
+  ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
+}
+
+void save(App& app) {
+  if (app.state().tells) return app.story().save();
+  if (!app.files().save_again()) ask_where_to_save(app);
+}
+
+void ask_what_to_export(App& app) {
+  app.exporting().open_dialog();
+  open_dialog(app, Dialog::kExport);
+}
+
+// The export dialog shows the progress, and the file afterwards.
+void make_short_film(App& app) {
+  open_dialog(app, Dialog::kExport);
+  if (const Status begun = app.exporting().begin_short_film(); !begun)
+    app.state().dialog.error = begun.error().message;
+}
+
+void ask_for_exercises(App& app) {
+  constexpr std::uint64_t kSeeds = 1'000'000;
+  app.state().dialog.seed = std::to_string(std::random_device()() % kSeeds);
+  open_dialog(app, Dialog::kExercises);
+}
+
+void ask_what_to_search(App& app) {
+  app.state().search.told.clear();
+  open_dialog(app, Dialog::kSearch);
+}
+
+void ask_for_core(App& app) {
+  CoreState& core = app.state().core;
+  const auto& program = session::program_of(app.session());
+  if (program != nullptr) core.command = program->command();
+  if (core.command.empty()) core.command = core.started;
+  core.go_on = app.cores().there() && !app.cores().runs();
+  open_dialog(app, Dialog::kOwnCore);
+}
+
+void ask_what_to_hand_in(App& app) {
+  app.state().dialog.overwrite.clear();
+  open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
+}
+
+}  // namespace ui

@@ -1,0 +1,7 @@
+target_sources(ui PRIVATE
+  ask.cc
+  steps.cc
+  story.cc
+  drawings/prose_field.cc
+  drawings/story_stage.cc
+  drawings/story_tape.cc)

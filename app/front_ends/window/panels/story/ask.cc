@@ -1,0 +1,72 @@
+// Ask here: the questions and tasks that the run offers at the chosen step.
+#include <algorithm>
+
+#include "app/front_ends/window/panels/story/story.h"
+
+namespace ui {
+namespace {
+
+void add_open_proposal(PanelContext& c, Column& page) {
+  story::Proposal& proposal = c.story->reworded;
+  page.line({drawing::prose_field("story.question", proposal.question, 3)});
+  for (std::size_t i = 0; i < proposal.options.size(); ++i) {
+    story::Option& option = proposal.options[i];
+    const Piece mark = piece::icon(scene::Icon::kCheck, page.theme().ink);
+    page.gap(Gap::kSmall);
+    page.line(
+        {option.right ? mark : piece::blank(mark),
+         piece::input("story.option:" + std::to_string(i + 1), option.text, {.mono = false})});
+    page.between({piece::blank(mark)},
+                 [&](Column& rest) { rest.text(option.comment, rest.type().faint); });
+  }
+  page.flow({piece::button("story.add_question", {.label = tr("Add this question")},
+                           tells(c, &Storytelling::add_question))},
+            Gap::kSmall);
+}
+
+void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
+  const story::Proposal& proposal = c.story->proposals()[number];
+  const auto right = std::find_if(proposal.options.begin(), proposal.options.end(),
+                                  [](const story::Option& option) { return option.right; });
+  const Touch touch =
+      page.item("story.proposal:" + std::to_string(number + 1), {}, [&](Column& row) {
+        row.text(proposal.question, row.type().body);
+        row.line({piece::text(right->text, row.type().faint)});
+      });
+  if (touch.clicked) c.story->open_proposal(number);
+}
+
+}  // namespace
+
+void add_ask(PanelContext& c, Column& page) {
+  Storytelling& story = *c.story;
+  const std::size_t step = story.step();
+  if (!c.layout.tabbed) page.line({piece::label(tr("Ask here"), page.type().subtitle)});
+  page.text(story.proposals().empty() ? tr("The run offers no question after step {1}. Choose a "
+                                           "step before something is decided.",
+                                           step + 1)
+                                      : tr("Learners answer after step {1}. You can change the "
+                                           "words, but the run decides what is right.",
+                                           step + 1),
+            page.type().small);
+  for (std::size_t i = 0; i < story.proposals().size(); ++i) {
+    page.gap(Gap::kMedium);
+    if (story.opened == i) {
+      page.accented([&](Column& open) { add_open_proposal(c, open); });
+    } else {
+      add_closed_proposal(c, page, i);
+    }
+  }
+  if (story.tasks().empty()) return;
+  page.rule();
+  page.heading(tr("Let the learner do this"));
+  for (std::size_t i = 0; i < story.tasks().size(); ++i) {
+    const story::Task& task = story.tasks()[i];
+    const auto make = [step, task](story::Document& all) { return all.make_task(step, task); };
+    page.row(task.command, tr("Task, until {1}", task.goal),
+             {piece::button("story.task:" + std::to_string(i + 1), {.label = tr("Make a task")},
+                            edits(c, make))});
+  }
+}
+
+}  // namespace ui

@@ -1,0 +1,132 @@
+// The list of a story's steps. The chosen one is edited in place.
+#include <algorithm>
+
+#include "app/front_ends/window/panels/story/story.h"
+#include "app/teaching/lesson/lines.h"
+
+namespace ui {
+namespace {
+
+void add_problems(const story::Document& document, std::optional<std::size_t> step, Column& page) {
+  for (const story::Problem& problem : document.problems()) {
+    if (problem.step == step)
+      page.paragraph(problem.text, problem.warning ? page.type().small : page.type().error);
+  }
+}
+
+std::string place_of(const story::Document& document, std::size_t step) {
+  const story::Played* played = document.played();
+  return played == nullptr ? tr("step {1}", step + 1)
+                           : tr("step {1} · to tick {2}", step + 1,
+                                sim::screen_text(played->span_of(step).to.at));
+}
+
+void add_chosen_step(PanelContext& c, Column& page) {
+  Storytelling& story = *c.story;
+  const story::Document& document = *story.document();
+  const std::size_t step = story.step();
+  page.line({piece::input("story.step_title", story.typed.step_title, {.mono = false})});
+  page.line({piece::text(place_of(document, step), page.type().faint)});
+  page.gap(Gap::kTight);
+  page.line({drawing::prose_field("story.text", story.typed.text, 5)});
+  const bool noted = c.state.story_notes || !story.typed.notes.empty();
+  if (noted)
+    page.field(tr("Notes for the lecturer"),
+               {drawing::prose_field("story.notes", story.typed.notes, 3)});
+  add_problems(document, step, page);
+  const bool last = step + 1 == document.steps();
+  page.flow(
+      {story_link(page, "again", tr("Record again"),
+                  {tr("Play on from this step's start. It and all later steps are replaced")},
+                  tells(c, &Storytelling::record_again)),
+       last ? piece::none()
+            : story_link(
+                  page, "join", tr("Join with step {1}", step + 2), {},
+                  edits(c, [step](story::Document& all) { return all.join_with_next(step); })),
+       noted ? piece::none()
+             : story_link(page, "add_notes", tr("Add notes"), {tr("Notes for the lecturer")},
+                          [&state = c.state] { state.story_notes = true; }),
+       story_link(page, "remove", tr("Remove"),
+                  {last ? tr("The story then ends earlier") : tr("Its time is trimmed")},
+                  edits(c, [step](story::Document& all) { return all.remove(step); }))},
+      Gap::kSmall);
+}
+
+void add_other_step(PanelContext& c, Column& page, std::size_t step) {
+  const story::Document& document = *c.story->document();
+  const bool wrong = std::any_of(
+      document.problems().begin(), document.problems().end(),
+      [step](const story::Problem& problem) { return problem.step == step && !problem.warning; });
+  const Touch touch = page.item("story.step:" + std::to_string(step + 1), {}, [&](Column& row) {
+    row.line({piece::text(document.title_of(step),
+                          colored(row.type().body, wrong ? row.theme().danger : row.theme().ink))});
+    row.line({piece::text(place_of(document, step), row.type().faint)});
+  });
+  if (touch.clicked) tells(c, [step](Storytelling& story) { story.choose(step); })();
+}
+
+void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
+  const story::Played* played = c.story->document()->played();
+  if (played == nullptr) return;
+  const lesson::Step& parts = played->lesson.steps[step];
+  const scene::Paint dashed = page.surface().pen().dashed(page.theme().control, 1,
+                                                          length(Gap::kTight), length(Gap::kTight));
+  if (parts.goal() != nullptr) {
+    page.card(dashed, [&](Column& card) {
+      card.text(tr("Task, until {1}", std::string(lesson::trimmed(parts.goal()->source))),
+                card.type().small);
+    });
+  }
+  std::size_t number = 0;
+  for (const lesson::Predict* question : lesson::parts_of<lesson::Predict>(parts)) {
+    const auto remove = [step, number](story::Document& all) {
+      return all.remove_question(step, number);
+    };
+    const std::string name = "remove_question:" + std::to_string(question->index + 1);
+    page.card(dashed, [&](Column& card) {
+      card.between(
+          {piece::label("?", card.type().heading)},
+          [&](Column& words) { words.text(lesson::plain(question->question), words.type().small); },
+          {story_link(card, name, tr("Remove"), {}, edits(c, remove))});
+    });
+    ++number;
+  }
+}
+
+}  // namespace
+
+void add_steps(PanelContext& c, Column& page) {
+  Storytelling& story = *c.story;
+  const story::Document& document = *story.document();
+  page.line({piece::input("story.title", story.typed.title,
+                          {.hint = tr("The story's title"), .mono = false})});
+  const std::string name = split_path(story.file().path()).rest;
+  page.line(
+      {piece::text(story.file().is_unsaved() ? tr("not saved") : name, page.type().faint),
+       piece::fill(),
+       story_link(page, "draft", tr("Draft again"), {tr("Begin a new story from the run of Watch")},
+                  tells(c, &Storytelling::draft_again))});
+  if (!story.file().left_behind().empty()) {
+    const auto open = [&state = c.state,
+                       path = story.file().left_behind().front()](Storytelling& all) {
+      if (const Status done = all.open(path); !done) state.notice = done.error().message;
+    };
+    page.line({story_link(page, "recover", tr("Open an earlier story that was not saved"), {},
+                          tells(c, open))});
+  }
+  add_problems(document, std::nullopt, page);
+  for (std::size_t step = 0; step < document.steps(); ++step) {
+    page.gap(step == story.step() ? Gap::kMedium : Gap::kTight);
+    if (step == story.step()) {
+      const scene::Box box = page.padded(0, Gap::kNone, [&](Column& all) {
+        all.accented([&](Column& chosen) { add_chosen_step(c, chosen); });
+      });
+      if (story.turned() && step > 0) page.surface().scroll_into_sight(box);
+    } else {
+      add_other_step(c, page, step);
+    }
+    add_questions_of(c, page, step);
+  }
+}
+
+}  // namespace ui

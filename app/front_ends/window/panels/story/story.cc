@@ -1,0 +1,156 @@
+// Arranges the panes of Story. In a smaller window, the steps and the questions share one pane.
+#include "app/front_ends/window/panels/story/story.h"
+
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/set_up/set_up.h"
+#include "app/front_ends/window/state/soft_lines.h"
+#include "app/pictures/scene/story_logs.h"
+#include "app/support/characters/unicode.h"
+
+namespace ui {
+namespace {
+
+constexpr float kStoryEdge = 1, kStepsWidth = 336, kAskWidth = 360, kThreePanesFrom = 1200,
+                kLeastStoryRing = 190;
+
+Piece story_button(const std::string& name, ButtonOptions options, Callback on_click) {
+  return piece::button("story." + name, std::move(options), std::move(on_click));
+}
+
+void add_transport(PanelContext& c, Column& bar) {
+  static constexpr scene::Icon kPlay = scene::Icon::kPlay, kPause = scene::Icon::kPause;
+  Storytelling& story = *c.story;
+  const bool runs = story.document()->played() != nullptr, tight = c.layout.tabbed;
+  Pieces pieces{
+      story_button("play",
+                   {.icon = story.view().plays() ? &kPause : &kPlay,
+                    .enabled = runs,
+                    .tip = {tr("Play this step") + " [Space]"}},
+                   tells(c, &Storytelling::play_or_pause)),
+      story_button("split",
+                   {.label = tr("End a step here"),
+                    .key = tight ? "" : "M",
+                    .enabled = runs,
+                    .tip = {tr("Drag on the tape to a moment inside a step first")}},
+                   tells(c, &Storytelling::end_step_here)),
+      story_button("trim",
+                   {.label = story.trim_start() ? tr("Trim to here") : tr("Trim from here"),
+                    .enabled = runs,
+                    .tip = {tr("Trimmed time still happens, but films and pages skip it")}},
+                   tells(c, &Storytelling::trim_here))};
+  if (!c.layout.narrow) {
+    pieces.insert(pieces.end(),
+                  {story_button("quiet", {.label = tr("Trim quiet parts"), .enabled = runs},
+                                edits(c, &story::Document::trim_lulls)),
+                   action_button(c, Action::kUndo)});
+  }
+  if (!tight) {
+    pieces.insert(
+        pieces.end(),
+        {piece::space(Gap::kSmall), piece::text(c.state.notice, bar.type().body), piece::fill(),
+         piece::label(tr("tick {1}", sim::screen_text(story.view().at().at)),
+                      bar.type().small_code)});
+  }
+  if (tight) bar.text(c.state.notice, bar.type().small);
+  bar.line(pieces);
+  if (runs) bar.line({drawing::story_tape(c)});
+}
+
+void add_ending(PanelContext& c, Column& foot) {
+  const story::Document& document = *c.story->document();
+  const bool wrong = document.has_errors();
+  if (wrong || !c.layout.tabbed) {
+    foot.line({piece::icon(wrong ? scene::Icon::kCross : scene::Icon::kCheck,
+                           wrong ? foot.theme().danger : foot.theme().ink2),
+               piece::text(wrong ? tr("The lesson has errors. They are marked in red.")
+                                 : tr("Every answer agrees with the run."),
+                           wrong ? foot.type().error : foot.type().small)});
+    foot.gap(Gap::kSmall);
+  }
+  foot.line({piece::grown(story_button(
+                 "try", {.label = tr("Try as a learner"), .enabled = document.played() != nullptr},
+                 tells(c, &Storytelling::try_as_learner))),
+             piece::grown(action_button(c, Action::kExport, {.kind = ButtonKind::kPrimary}))});
+}
+
+// The step's words below the ring, as they are typed.
+void add_step_words(PanelContext& c, Column& words) {
+  constexpr std::size_t kMostBytes = 280;
+  std::string text = unwrapped(c.story->typed.text);
+  text = text.substr(0, text.find('\n'));
+  if (text.size() > kMostBytes) text = std::string(characters::beginning(text, kMostBytes)) + "…";
+  words.line({piece::text(c.story->typed.step_title, words.type().subtitle)});
+  if (!c.layout.small) words.text(text, words.type().soft);
+}
+
+void draw_middle(PanelContext& c, scene::Box rest) {
+  story::Played* played = c.story->document()->played();
+  if (played == nullptr) {
+    Pane s(c.gui, "###stage", rest, c.gui.theme->canvas);
+    return draw_centred(s, pane_margin(c.layout), [](Column& middle) {
+      middle.text(tr("The lesson does not play to its end. Mend the marked error first."),
+                  middle.type().soft);
+    });
+  }
+  const std::size_t nodes = c.story->view().session().view().nodes.size();
+  const float logs = scene::compact_logs_height(nodes, c.layout.small) + scene::island_gap();
+  if (rest.h - logs >= kLeastStoryRing) drawing::draw_story_cards(c, cut_bottom(rest, logs));
+  if (rest.h >= 1.5F * kLeastStoryRing)
+    draw_foot(c, "###story_words", rest, [&](Column& words) { add_step_words(c, words); });
+  drawing::draw_story_ring(c, rest);
+}
+
+}  // namespace
+
+Callback tells(PanelContext& c, std::function<void(Storytelling&)> act) {
+  return c.sends(InStory{std::move(act)});
+}
+
+Callback edits(PanelContext& c, std::function<Status(story::Document&)> change) {
+  return tells(c, [change = std::move(change)](Storytelling& story) { story.edit(change); });
+}
+
+Piece story_link(const Column& page, const std::string& name, const std::string& label, Tip tip,
+                 Callback on_click) {
+  return piece::touchable("story." + name, drawing::link(piece::label(label, page.type().small)),
+                          std::move(tip), std::move(on_click));
+}
+
+void draw_story(PanelContext& c) {
+  scene::Box rest{0, c.layout.header.bottom(), c.layout.w, c.layout.h - c.layout.header.bottom()};
+  draw_foot(c, "###story_time", rest, [&](Column& bar) { add_transport(c, bar); });
+  drawing::draw_edge(c, "###story_lower_edge", cut_bottom(rest, kStoryEdge));
+  const bool three = c.layout.w >= kThreePanesFrom;
+  if (three) {
+    draw_scrolling(c, "story_steps", cut_left(rest, kStepsWidth), add_steps);
+    drawing::draw_edge(c, "###story_left_edge", cut_left(rest, kStoryEdge));
+  }
+  draw_middle(c, c.layout.narrow ? cut_top(rest, rest.h / 3) : cut_left(rest, rest.w - kAskWidth));
+  if (!c.layout.narrow) drawing::draw_edge(c, "###story_edge", cut_left(rest, kStoryEdge));
+  draw_foot(c, "###story_share", rest, [&](Column& foot) { add_ending(c, foot); });
+  if (!three) {
+    const auto tabs = [&](Column& head) {
+      head.line(
+          {piece::either("story.tab", tr_later("Steps"), tr_later("Ask"), c.state.story_steps)});
+    };
+    const float margin = pane_margin(c.layout);
+    Pane s(c.gui, "###story_tabs",
+           cut_top(rest, height_of(c.gui, rest.w, margin, Gap::kSmall, tabs)), c.gui.theme->panel);
+    draw_centred(s, margin, tabs);
+  }
+  if (!three && c.state.story_steps) return draw_scrolling(c, "story_steps", rest, add_steps);
+  draw_scrolling(c, "story_ask", rest, add_ask);
+}
+
+void draw_trial_bar(PanelContext& c) {
+  Pane s(c.gui, "###proof", c.layout.banner, c.gui.theme->select);
+  draw_centred(s, pane_margin(c.layout), [&](Column& bar) {
+    bar.line({piece::text(tr("You see your story as a learner does."), bar.type().body),
+              piece::fill(),
+              action_button(c, Action::kStoryMode,
+                            {.label = tr("Back to the story"), .kind = ButtonKind::kPrimary})});
+  });
+}
+
+}  // namespace ui

@@ -1,0 +1,34 @@
+// The panels of the mode Story.
+#pragma once
+
+#include "app/front_ends/window/actions/storytelling.h"
+#include "app/front_ends/window/panels/panels.h"
+
+namespace ui {
+
+// Fills the window below the header.
+void draw_story(PanelContext& c);
+// The strip above a story that is tried as a learner.
+void draw_trial_bar(PanelContext& c);
+
+void add_steps(PanelContext& c, Column& page);
+void add_ask(PanelContext& c, Column& page);
+
+// Callbacks for a button. They run after the frame.
+Callback tells(PanelContext& c, std::function<void(Storytelling&)> act);
+Callback edits(PanelContext& c, std::function<Status(story::Document&)> change);
+Piece story_link(const Column& page, const std::string& name, const std::string& label, Tip tip,
+                 Callback on_click);
+
+namespace drawing {
+
+// A field of several lines that wraps its text (state/soft_lines.h).
+Piece prose_field(std::string name, std::string& text, std::size_t lines);
+// All three REQUIRE: the story plays to its end.
+void draw_story_ring(PanelContext& c, const scene::Box& box);
+void draw_story_cards(PanelContext& c, const scene::Box& box);
+// The steps above the tape, with a handle at each end, and the trimmed parts.
+Piece story_tape(PanelContext& c);
+
+}  // namespace drawing
+}  // namespace ui

@@ -1,0 +1,73 @@
+#include "app/front_ends/window/state/story_view.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ui {
+
+void StoryView::show(story::Played* played) {
+  played_ = played;
+  tape_ = {};
+  if (played == nullptr) return void(pause());
+  const sim::Position end = played->parts.back().back();
+  tape_.update(played->session.milestones(), end.at, end.at);
+  tape_.input.least_span = {end.at.millis * 21 / 20 + 1000};
+  tape_.input.known = end.at;
+  go_to(story::is_before(end, at_) ? end : at_);
+}
+
+void StoryView::go_to(const sim::Position& at) {
+  pause();
+  at_ = at;
+  stage_.arrive();
+}
+
+session::Session& StoryView::session() {
+  session::Session& session = played_->session;
+  // An edit may have changed the run, so that the position is no longer in it.
+  if (session.position() != at_ && !session.seek(session::AtPosition{at_}))
+    at_ = session.position();
+  return session;
+}
+
+void StoryView::pass(double seconds) {
+  constexpr double kMillisInSecond = 1500;
+  if (!goal_ || played_ == nullptr) return;
+  const sim::Position goal = *goal_;
+  for (const story::Span& trim : played_->trimmed) {
+    if (trim.from != at_ && !trim.surrounds(at_)) continue;
+    go_to(trim.to);
+    goal_ = goal;
+  }
+  const sim::Instant next =
+      at_.at + sim::Duration{static_cast<std::uint64_t>(std::ceil(seconds * kMillisInSecond))};
+  if (next >= goal.at) {
+    at_ = goal;
+    goal_.reset();
+    return;
+  }
+  session().run_until(next);
+  at_ = played_->session.position();
+}
+
+sim::Position StoryView::event_beside(int by) {
+  const std::uint64_t event = by > 0 ? at_.events + 1 : std::max<std::uint64_t>(at_.events, 1) - 1;
+  if (event > played_->parts.back().back().events) return played_->parts.back().back();
+  return played_->session.seek(session::AtEvent{event}) ? played_->session.position() : at_;
+}
+
+sim::Position StoryView::event_at(sim::Instant at) {
+  session::Session& session = played_->session;
+  const sim::Position end = played_->parts.back().back();
+  if (at >= end.at || !session.seek(session::AtTick{at})) return end;
+  return session.seek(session::AtEvent{session.position().events}) ? session.position() : at_;
+}
+
+const presenting::Stage& StoryView::stage(const lesson::Covers& covers,
+                                          presenting::Pointed pointed) {
+  stage_.show(session(), covers, std::move(pointed));
+  tape_.input.now = at_.at;
+  return stage_;
+}
+
+}  // namespace ui

@@ -1,0 +1,43 @@
+// The moment of a story's run that the mode Story shows, and playing from it.
+#pragma once
+
+#include <optional>
+
+#include "app/pictures/explain/run_words.h"
+#include "app/presenting/stage.h"
+#include "app/teaching/story/played.h"
+
+namespace ui {
+
+class StoryView {
+ public:
+  // Call it whenever the story was played again. `played` may be null.
+  void show(story::Played* played);
+  const sim::Position& at() const { return at_; }
+  void go_to(const sim::Position& at);
+  // Plays on until `to`, and skips what is trimmed.
+  void play_to(const sim::Position& to) { goal_ = to; }
+  bool plays() const { return goal_.has_value(); }
+  // Returns false if it did not play.
+  bool pause() { return std::exchange(goal_, std::nullopt).has_value(); }
+  void pass(double seconds);
+
+  // All that follow REQUIRE: there is a run.
+  // The position after the next or the previous event.
+  sim::Position event_beside(int by);
+  // The position after the last event before the instant.
+  sim::Position event_at(sim::Instant at);
+  // The session, at the shown moment.
+  session::Session& session();
+  const presenting::Stage& stage(const lesson::Covers& covers, presenting::Pointed pointed);
+  scene::TapeInput& tape() { return tape_.input; }
+
+ private:
+  story::Played* played_ = nullptr;
+  sim::Position at_;
+  std::optional<sim::Position> goal_;
+  presenting::Stage stage_;
+  explain::TapeBuilder tape_;
+};
+
+}  // namespace ui

@@ -1,0 +1,241 @@
+// The mode Story, Share, and marks on the tape.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <thread>
+
+#include "app/front_ends/window/state/soft_lines.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/library.h"
+#include "tests/source_tree.h"
+#include "tests/ui/every_size.h"
+
+namespace ui {
+namespace {
+
+class StoryMode : public ::testing::Test {
+ protected:
+  StoryMode() {
+    std::filesystem::remove_all(folder);
+    std::filesystem::create_directories(folder);
+    h.state().folder = folder;
+    h.frame(2);
+  }
+
+  void press(const std::vector<std::string>& widgets) {
+    for (const std::string& widget : widgets) {
+      h.frame(3);
+      ASSERT_TRUE(h.click(widget)) << widget;
+      ++clicks;
+    }
+    h.frame(3);
+  }
+  void enter(const std::vector<std::string>& lines) {
+    for (const std::string& line : lines) {
+      h.key('/');
+      h.frame(2);
+      h.replace(line);
+      h.key(key::kEnter);
+      h.key(key::kEscape);
+      h.frame(2);
+      ASSERT_EQ(h.state().console.error, "") << line;
+    }
+  }
+  void play_lost_write() {
+    enter({"campaign n1", "tick 8", "partition {n1 n2} {n3 n4 n5}", "tick 3", "put x 2 via n1",
+           "tick 4", "campaign n3", "tick 9", "heal", "tick 6"});
+  }
+  void share(const std::string& family) {
+    press({"share:" + family, "dialog.yes"});
+    while (h.state().exporting.running) {
+      h.frame();
+      std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    ASSERT_EQ(h.state().dialog.error, "") << family;
+    press({"export.more"});
+  }
+  ImVec2 centre(const std::string& name) {
+    const auto place = h.app().gui().widgets.find(name).value_or(WidgetRegistry::Place{});
+    return {(place.min.x + place.max.x) / 2, (place.min.y + place.max.y) / 2};
+  }
+  story::Document& document() { return *h.app().story().document(); }
+  std::string bytes_of(const std::string& name) const {
+    const auto bytes = files::read_file(folder + "/" + name, 50'000'000);
+    return bytes ? *bytes : "";
+  }
+
+  const std::string folder =
+      testing::TempDir() + "story-" + testing::UnitTest::GetInstance()->current_test_info()->name();
+  Harness h{started(), 1440, 900};
+  std::size_t clicks = 0;
+};
+
+TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
+  play_lost_write();
+  const auto digest = h.session().cluster().digest();
+  press({"mode:Story"});
+  ASSERT_EQ(document().steps(), 5U) << document().text();
+  press({"story.step:3", "story.add_question", "story.step:4", "story.step_title"});
+  h.replace("两个 | leaders");
+  press({"story.add_question", "story.step:5", "story.task:1"});
+  EXPECT_EQ(document().title_of(3), "两个 | leaders");
+  EXPECT_TRUE(h.draws("Every answer agrees with the run."));
+  press({"button.file.export"});
+  const bool films = std::system("command -v ffmpeg >/dev/null") == 0;
+  for (const char* family : {"Lesson", "Web page", "Slides", "Picture"}) share(family);
+  EXPECT_TRUE(bytes_of("run.pdf").starts_with("%PDF"));
+  EXPECT_TRUE(bytes_of("run.png").starts_with("\x89PNG"));
+  EXPECT_NE(bytes_of("run.html").find("<title>A run</title>"), std::string::npos);
+  const lesson::Loaded saved = lesson::load_lesson(folder + "/run.md");
+  ASSERT_TRUE(saved.parsed.lesson);
+  EXPECT_EQ(lesson::check_run(*saved.parsed.lesson).errors, std::vector<std::string>{});
+  EXPECT_EQ(lesson::parts_of<lesson::Predict>(saved.parsed.lesson->steps).size(), 2U);
+  EXPECT_EQ(lesson::parts_of<lesson::Goal>(saved.parsed.lesson->steps).size(), 1U);
+  EXPECT_EQ(h.session().cluster().digest(), digest);
+  if (!films) GTEST_SKIP() << "no ffmpeg, so the film is not checked";
+  share("Film");
+  EXPECT_NE(bytes_of("run.vtt").find("两个 | leaders"), std::string::npos);
+  EXPECT_NE(bytes_of("run.mp4").find("两个 | leaders"), std::string::npos) << "a chapter";
+  EXPECT_EQ(clicks, 24U);
+}
+
+TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
+  play_lost_write();
+  press({"mode:Story"});
+  const std::string first = document().text();
+  const sim::Position end = document().played()->span_of(3).to;
+  h.drag(centre("story.end:4"), centre("story.span:4"));
+  h.frame(3);
+  EXPECT_TRUE(story::is_before(document().played()->span_of(3).to, end)) << h.state().notice;
+  h.click_at({centre("story.span:1").x, centre("tape").y});
+  h.frame(2);
+  h.key('M');
+  EXPECT_EQ(document().steps(), 6U) << h.state().notice;
+  press({"node:n3", "story.trim", "story.span:2", "story.trim"});
+  EXPECT_EQ(document().focus_of(0), "node n3");
+  EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
+  for (int i = 0; i < 4; ++i) h.key('Z', true);
+  EXPECT_EQ(document().text(), first);
+}
+
+TEST_F(StoryMode, TypedTextWrapsAndKeepsItsParagraphs) {
+  play_lost_write();
+  press({"mode:Story", "story.text"});
+  const std::string sentence =
+      "A sentence that is much too long for one line of this narrow field, 也有中文。";
+  h.replace(sentence);
+  h.key(key::kEnter);
+  h.type("## second");
+  h.frame(2);
+  EXPECT_GT(std::count(h.app().story().typed.text.begin(), h.app().story().typed.text.end(), '\n'),
+            2);
+  press({"story.step:2"});
+  EXPECT_EQ(document().text_of(0), sentence + "\n## second");
+}
+
+TEST_F(StoryMode, SavingKeepsTheBytesAndAsksIfTheFileHasChanged) {
+  const std::string path = folder + "/mine.md";
+  const std::string bytes =
+      "\xEF\xBB\xBF" + *files::read_file(in_source_tree("lessons/07-heal.md"), 99'999);
+  ASSERT_TRUE(files::write_file(path, bytes) && h.app().open_file(path));
+  h.frame(2);
+  h.key('4', true);
+  ASSERT_TRUE(h.state().tells);
+  h.key('S', true);
+  EXPECT_EQ(bytes_of("mine.md"), bytes);
+  ASSERT_TRUE(files::write_file(path, "theirs"));
+  h.key('S', true);
+  h.frame(3);
+  EXPECT_TRUE(h.draws("Another program has changed the file since you opened it."));
+  EXPECT_EQ(bytes_of("mine.md"), "theirs");
+  press({"dialog.yes"});
+  EXPECT_EQ(bytes_of("mine.md"), bytes);
+}
+
+TEST_F(StoryMode, AnUnsavedStoryIsOfferedAtTheNextStart) {
+  h.app().story().file().keep_in(folder);
+  play_lost_write();
+  press({"mode:Story", "story.step_title"});
+  h.replace("Kept");
+  press({"story.step:2"});
+  StoryFile next_start;
+  next_start.keep_in(folder);
+  ASSERT_EQ(next_start.left_behind().size(), 1U);
+  EXPECT_EQ(*next_start.read(next_start.left_behind().front()), document().text());
+  press({"story.draft"});
+  EXPECT_NE(document().title_of(0), "Kept");
+  press({"story.recover"});
+  EXPECT_EQ(document().title_of(0), "Kept");
+}
+
+TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
+  h.app().story().file().keep_in(folder);
+  play_lost_write();
+  h.app().files().forgive();
+  press({"mode:Story", "story.step_title"});
+  h.replace("Mine");
+  press({"story.try"});
+  ASSERT_NE(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().guide().lesson()->walk().lesson().steps[0].title, "Mine");
+  press({"button.view.story", "story.step:2"});
+  h.app().files().forgive();
+  press({"story.again"});
+  enter({"crash n2", "tick 2"});
+  press({"mode:Story"});
+  ASSERT_EQ(document().steps(), 2U) << h.state().notice;
+  EXPECT_EQ(document().title_of(0) + ", " + document().title_of(1), "Mine, n2 crashes");
+}
+
+TEST_F(StoryMode, MarksAreMadeNamedMovedAndDeletedByMouse) {
+  play_lost_write();
+  const auto digest = h.session().cluster().digest();
+  ASSERT_TRUE(h.right_click("tape"));
+  h.settle();
+  press({"caption.kind:Bookmark", "dialog.yes"});
+  ASSERT_TRUE(h.right_click("mark:1"));
+  h.frame(3);
+  h.replace("Look here");
+  press({"dialog.yes"});
+  const session::Mark named = h.session().all_marks().at(0);
+  EXPECT_EQ(named.text, "Look here");
+  const ImVec2 place = centre("mark:1");
+  h.drag(place, {place.x - 200, place.y});
+  h.settle();
+  EXPECT_LT(h.session().all_marks().at(0).at.at, named.at.at);
+  ASSERT_TRUE(h.right_click("mark:1"));
+  press({"caption.delete"});
+  EXPECT_TRUE(h.session().all_marks().empty());
+  h.key('Z', true);
+  h.key('Z', true);
+  EXPECT_EQ(h.session().all_marks(), std::vector{named});
+  EXPECT_EQ(h.session().branches(), 1U);
+  ASSERT_TRUE(h.session().seek(session::AtEnd{}));
+  EXPECT_EQ(h.session().cluster().digest(), digest);
+}
+
+TEST(StoryFits, StepsAndQuestions) {
+  for (const bool steps : {true, false}) {
+    expect_fits_everywhere([] { return two_futures(); },
+                           [steps](Harness& h) {
+                             h.app().story().enter();
+                             h.state().story_steps = steps;
+                             return steps ? "###story_steps" : "###story_ask";
+                           });
+  }
+}
+
+TEST(SoftLines, WrappingKeepsTheTextAndTheCaret) {
+  const auto width_of = [](const std::string& line) { return static_cast<float>(line.size()); };
+  const std::string text = "one two  three\n\n中文中文中文 four";
+  for (std::size_t caret = 0; caret <= text.size(); ++caret) {
+    std::size_t moved = caret;
+    const std::string lines = rewrapped(text, 8, width_of, moved);
+    EXPECT_EQ(with_gaps(unwrapped(lines)), text);
+    EXPECT_GT(lines.size(), text.size());
+    EXPECT_EQ(rewrapped(lines, 99, width_of, moved), text);
+    EXPECT_EQ(moved, caret);
+  }
+}
+
+}  // namespace
+}  // namespace ui
