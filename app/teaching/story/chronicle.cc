@@ -117,7 +117,8 @@ std::span<const Headline> Chronicle::headlines(const Span& span) const {
     return std::partition_point(headlines_.begin(), headlines_.end(),
                                 [&](const Headline& one) { return one.at.events <= at.events; });
   };
-  return {after(span.from), after(span.to)};
+  return {headlines_.data() + (after(span.from) - headlines_.begin()),
+          static_cast<std::size_t>(after(span.to) - after(span.from))};
 }
 
 std::vector<const sim::Fact*> Chronicle::votes(const Span& span) const {

@@ -183,10 +183,12 @@ class Asker {
                      : phrase("It is still on {1} of {2} disks, and no leader has committed it.",
                               later->disks, after_.view.nodes.size());
       const std::string committed = "committed " + open.id(), disks = "disks " + open.id();
+      // That nothing happens teaches something only while a node leads.
+      const int if_it_stays = after_.view.leader == raft::kNoNode ? 2 : 6;
       add(Topic::kEntry,
           replaced  ? 10
           : commits ? 4
-                    : 6,
+                    : if_it_stays,
           phrase("What happens to {1} in the next step?", entry_name(entry)),
           {option(phrase("It gets committed"),
                   commits ? fate : then(phrase("Being in a log is not enough."), fate), committed),
@@ -254,7 +256,11 @@ class Asker {
             ? phrase("It gives up, and cannot know whether the write took effect.")
             : phrase("The request is refused, and has no effect.");
     const Phrase rule = phrase("A leader answers a write only when it is committed and applied.");
-    add(Topic::kClient, done ? 3 : 6,
+    const bool of_user = request.client < sim::kFirstWorkloadClient;
+    add(Topic::kClient,
+        !of_user ? 1
+        : done   ? 3
+                 : 6,
         phrase("What does {1} get for “{2}” in the next step?", client, request_name(request)),
         {option(phrase("The answer that it is done"), done ? outcome : then(rule, outcome),
                 result + "ok"),

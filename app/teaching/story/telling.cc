@@ -79,7 +79,7 @@ class Teller {
   }
 
  private:
-  // Chooses the weightiest of the latest headlines, and tells no request or loss twice.
+  // Chooses the weightiest of the latest headlines, and of two that read the same, the later one.
   void choose() {
     constexpr std::size_t kLatest = 8;
     for (const Headline& one : all_.last(std::min(all_.size(), kLatest))) {
@@ -88,7 +88,8 @@ class Teller {
         return (request != nullptr && request == request_of(*other, now_)) ||
                sentence(one) == sentence(*other);
       };
-      if (std::none_of(chosen_.begin(), chosen_.end(), same)) chosen_.push_back(&one);
+      std::erase_if(chosen_, same);
+      chosen_.push_back(&one);
     }
     while (chosen_.size() > kMostHeadlines)
       chosen_.erase(std::min_element(chosen_.begin(), chosen_.end(), lighter));
@@ -164,7 +165,8 @@ class Teller {
     if (headline.news == News::kCrash) return phrase("{1} crashes", fact.node);
     if (headline.news == News::kRestart) return phrase("{1} starts again", fact.node);
     if (headline.news == News::kCut) return phrase("The network is cut");
-    if (headline.news == News::kHeal) return phrase("The network heals");
+    if (headline.news == News::kHeal)
+      return fact.text == "heal" ? phrase("The network heals") : phrase("A link is restored");
     if (headline.news == News::kRetry) return phrase("{1} tries again", client_name(fact.client));
     if (headline.news == News::kSetting) return Phrase::as_is(shortened(fact.text));
     if (fact.kind == sim::FactKind::kNote) return phrase("{1} installs a snapshot", fact.node);
