@@ -123,7 +123,7 @@ if(CMAKE_UNITY_BUILD)
 endif()
 target_link_libraries(ui
   PUBLIC drawn explore exporter explain why step host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
-  PRIVATE os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
+  PRIVATE exercise_files os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
   # GLFW 3.3 does not pass on all that X reports about keys.
