@@ -412,6 +412,17 @@ class Manners(unittest.TestCase):
         user.click("button.proof.back")
         user.wait("raftarium.state().digest === arguments[0]", digest)
 
+    def test_story_adds_a_question_and_plays_as_a_lesson(self) -> None:
+        user = self.open_link_to("assets/demo.scenario")
+        for name in ("mode:Story", "story.add_question"):
+            user.click(name)
+        user.wait("'story.remove_question:1' in raftarium.places()")
+        user.click("story.try")
+        user.wait("'button.view.story' in raftarium.places()")
+        user.picture(PICTURES / "story-tried.png")
+        user.click("button.view.story")
+        user.wait("'story.remove_question:1' in raftarium.places()")
+
     def test_a_key_with_cmd_works_each_time(self) -> None:
         user = self.paused()
         for node in ("n1", "n2"):
