@@ -3,8 +3,9 @@
 namespace presenting {
 
 Result<Proof> play_proof(std::string_view scenario, session::Listener* listener) {
-  session::RunOutcome outcome =
-      session::run_scenario_text(scenario, "proof", {.listener = listener});
+  session::RunOptions options;
+  options.listener = listener;
+  session::RunOutcome outcome = session::run_scenario_text(scenario, "proof", options);
   if (outcome.exit != session::Exit::kOk || !outcome.session)
     return Error{Code::kInvalidArgument, outcome.message};
   session::Session& run = *outcome.session;

@@ -1,5 +1,7 @@
 #include "app/front_ends/pages/practising.h"
 
+#include <limits>
+
 #include "app/checking/drawn/starts.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"

@@ -4,6 +4,7 @@
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/teaching/story/document.h"
 
 namespace ui {
 namespace {

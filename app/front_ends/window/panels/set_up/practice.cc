@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/teaching/exercises/sheets.h"
 

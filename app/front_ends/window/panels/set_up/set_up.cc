@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/presenting/proof.h"
 
 namespace ui {
