@@ -115,6 +115,20 @@ TEST(Truth, TheHeadlineNamesNoLeaderThatCannotCommit) {
   EXPECT_EQ(headline(kOtherLeader), "n3");
 }
 
+TEST(Truth, ALeaderThatHasHandedOverIsNotSaidToKeepLeadership) {
+  const auto told = [](const std::string& commands) {
+    session::Session session = run_of("campaign n1\nuntil converged within 30\n" + commands);
+    std::string all;
+    for (const sim::Fact& fact : session.facts()) all += words::narrate(fact).what.english() + "|";
+    return all;
+  };
+  const std::string worked = told("transfer n2\nuntil leader n2 and converged within 30\n");
+  EXPECT_EQ(worked.find("keeps leadership"), std::string::npos);
+  EXPECT_NE(worked.find("n1 stops handing over"), std::string::npos);
+  EXPECT_NE(told("crash n2\ntransfer n2\ntick 30\n").find("n1 keeps leadership"),
+            std::string::npos);
+}
+
 TEST(Truth, ThePaperIsCitedOnlyForWhatItSays) {
   const auto caption = [](const std::string& options) {
     session::Session session = run_of(options + kOtherLeader + "mend n1->n4\ntick 2\n");

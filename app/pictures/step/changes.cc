@@ -64,6 +64,11 @@ void compare_keys(const kv::Rows& before, const kv::Rows& after, std::vector<Cha
   }
 }
 
+// RaftLog moves this marker to a snapshot at once, before the snapshot is on the disk.
+raft::Index stabled_of(const sim::NodeView& node) {
+  return std::max(node.durable, node.snapshot_index);
+}
+
 }  // namespace
 
 NodeValues values_of(const sim::NodeView& node) {
@@ -79,7 +84,7 @@ NodeValues values_of(const sim::NodeView& node) {
   add("vote", Value::of(node.vote), unknown.vote);
   add("leader", Value::of(node.leader), unknown.leader);
   add("last", Value::of(node.last), unknown.last);
-  add("stabled", Value::of(node.durable), unknown.durable);
+  add("stabled", Value::of(stabled_of(node)), unknown.durable);
   add("commit", Value::of(node.commit), unknown.commit);
   add("applied", Value::of(node.applied), unknown.applied);
   add("snapshot", Value::of(node.snapshot_index));
@@ -147,7 +152,7 @@ LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
                node.snapshot_term,
                told(node.applied, unknown.applied),
                told(node.commit, unknown.commit),
-               told(node.durable, unknown.durable),
+               told(stabled_of(node), unknown.durable),
                told(node.last, unknown.last),
                {},
                false};
