@@ -31,7 +31,8 @@ void ViewPainter::draw(const scene::Pen& pen, session::Session& session, const V
                           {.box = look.box,
                            .kind = presenting::RingKind::kAlone,
                            .small = look.small,
-                           .labels = !look.plain});
+                           .labels = !look.plain,
+                           .clients = look.plain});
     return;
   }
   if (!look.plain) pen.list.rect(look.box, 0, {.fill = pen.t.panel});
@@ -50,7 +51,7 @@ void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look
     ring.h = 0.55F * look.box.h;
     logs = {logs.x, ring.bottom(), logs.w, logs.h - ring.h};
   }
-  presenting::draw_ring(pen, view, stage_.marks(), {.box = ring});
+  presenting::draw_ring(pen, view, stage_.marks(), {.box = ring, .clients = look.plain});
   if (!look.plain) pen.list.rect(logs, 0, {.fill = pen.t.panel});
   presenting::draw_logs(pen, view, stage_.marks(),
                         {.box = rows_in(logs, view.nodes.size(), 90),

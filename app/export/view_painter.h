@@ -13,7 +13,7 @@ struct ViewLook {
   View view = View::kRing;
   scene::Box box{};
   bool small = false;
-  bool plain = false;  // for slides: no panel behind the logs, and no labels of messages
+  bool plain = false;  // for slides: clients, but no labels of messages and no panel
   std::optional<sim::Instant> from{};  // where the sequence begins; none: it follows the time
   lesson::Covers covers{};
   presenting::Pointed pointed{};

@@ -138,6 +138,20 @@ TEST(Seats, OnlyVotersThatTheLeaderReachesCountAndAProposedRemovalLeaves) {
                 {{2}, true}, {{3}, true}, {{1}}, {{4}}, {{5}, false, scene::Seat::Move::kLeaves}}));
 }
 
+TEST(Seats, TheWallSaysWhatTheyCount) {
+  session::Session session = *session::Session::start({});
+  const scene::RoughMeasure measure;
+  const auto caption = [&] {
+    scene::DisplayList list(measure);
+    draw_foot({list, scene::projector_theme()}, {0, 0, 600, 66}, session.view(), {}, 30);
+    return texts_of(list).front().first;
+  };
+  ASSERT_TRUE(session.act(sim::Campaign{{2}}));
+  EXPECT_EQ(caption(), "Votes. A majority is 3");
+  session.tick(sim::ticks(5));
+  EXPECT_EQ(caption(), "Connected. A majority is 3");
+}
+
 TEST(SnapshotOnItsWay, NamesTheEntriesThatItReplaces) {
   const scene::RoughMeasure measure;
   bool seen = false;

@@ -38,6 +38,15 @@ void lay_high(float w, float h, const Wishes& wishes, Layout& l) {
   l.stage = {0, 0, w, l.foot.y};
 }
 
+// Says what a filled seat means, and how many a majority takes.
+std::string seats_caption(const scene::Seats& seats) {
+  if (seats.rows.empty()) return "";
+  const std::string filled = seats.election ? words::tr("Votes") : words::tr("Connected");
+  if (!seats.majority) return filled;
+  if (seats.rows.size() > 1) return words::tr("{1}. Both majorities are needed", filled);
+  return words::tr("{1}. A majority is {2}", filled, seats.rows.front().size() / 2 + 1);
+}
+
 }  // namespace
 
 Wishes wishes_of(const presenting::Stage& stage, const presenting::Board& board,
@@ -112,10 +121,14 @@ void draw_foot(const scene::Pen& pen, const scene::Box& box, const sim::ClusterV
                const scene::Told& told, float name_size) {
   const scene::Seats seats = scene::seats_of(view);
   const float room = box.w - 2 * kWallMargin;
-  scene::SeatStyle style{.r = box.h > 60 ? 15.5F : 13.5F, .stacked = false};
+  scene::SeatStyle style{.r = box.h > 60 ? 15.5F : 11.0F, .stacked = false};
   style.r *= std::min(1.0F, room / std::max(1.0F, scene::seats_size(seats, style).x));
   const scene::Point size = scene::seats_size(seats, style);
-  scene::draw_seats(pen, seats, {box.x + kWallMargin - 4, box.y + (box.h - size.y) / 2 - 2}, style);
+  const scene::Style small{.size = box.h > 60 ? 13.0F : 11.5F, .color = pen.t.ink2};
+  const float top = box.y + (box.h - size.y + small.size) / 2 - 2;
+  if (const std::string caption = seats_caption(seats); pen.list.width(caption, small) <= size.x)
+    pen.list.text(box.x + kWallMargin, top, caption, small);
+  scene::draw_seats(pen, seats, {box.x + kWallMargin - 4, top}, style);
   const float x = box.x + kWallMargin + size.x + 8, wide = box.right() - 8 - x;
   const std::string state = explain::cluster_sentence(view), event = told.what.capitalised().text();
   scene::Style first{.size = std::min(box.h > 60 ? 19.0F : 16.0F, name_size - 1),

@@ -16,6 +16,8 @@ using words::tr;
 
 // The size of a question, which the other sizes follow.
 constexpr float kLargestWords = 22.5F, kReadableWords = 17.5F, kLeastWords = 10;
+// A step without a question has only a sentence or two.
+constexpr float kLargestProse = 27;
 
 struct Fit {
   float size = kLargestWords;
@@ -74,7 +76,8 @@ class WordsWriter {
   void write_prose() {
     sheet_.text(words_.heading, sized(1, 600));
     sheet_.gap(0.5F * fit_.size);
-    sheet_.prose(fit_.prose, sized(0.84F), words_, places_);
+    const bool alone = words_.prose.size() == 1 && words_.question.predict == nullptr;
+    sheet_.prose(fit_.prose, sized(alone ? 1 : 0.84F), words_, places_);
     // The vote is closed, and the run has not decided it yet.
     if (words_.question.predict == nullptr) return;
     sheet_.gap(0.7F * fit_.size);
@@ -254,7 +257,10 @@ bool give_way(const lesson::ClassQuestion& question, Fit& fit) {
 }  // namespace
 
 Places draw_words(const scene::Pen& pen, const Box& box, const Words& words) {
-  const float largest = std::clamp(words.name_size - 1, kLeastWords, kLargestWords);
+  const bool only_prose =
+      words.question.predict == nullptr && (words.host == nullptr || words.host->game() == nullptr);
+  const float largest =
+      std::clamp(words.name_size - 1, kLeastWords, only_prose ? kLargestProse : kLargestWords);
   scene::DisplayList scratch(pen.list.measure());
   Fit fit{std::min(largest, kReadableWords), words.prose};
   const auto fits = [&] {

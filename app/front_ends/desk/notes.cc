@@ -4,6 +4,7 @@
 #include "app/front_ends/desk/talk.h"
 #include "app/front_ends/pages/html.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
 
 namespace desk {
 namespace {
@@ -53,8 +54,12 @@ std::string script_html(const Talk& talk) {
               walk->lesson().title + " · " +
                   tr("step {1} of {2}", walk->step() + 1, walk->lesson().steps.size())) +
       text_in("h1", "", step.title) + pages::prose_html(step.notes, walk->lesson().file);
-  for (const lesson::Prose* prose : lesson::parts_of<lesson::Prose>(step))
-    html += pages::prose_html(prose->blocks, walk->lesson().file);
+  for (const lesson::Prose* prose : lesson::parts_of<lesson::Prose>(step)) {
+    std::vector<lesson::Block> blocks = prose->blocks;
+    // The desk has none of the window's keys and panes.
+    std::erase_if(blocks, [](const lesson::Block& block) { return block.at_desk; });
+    html += pages::prose_html(blocks, walk->lesson().file);
+  }
   return html;
 }
 
@@ -93,15 +98,20 @@ std::string room_html(const host::Host& host) {
          orders_html(homes) + addresses_html(host.report());
 }
 
-std::string scenes_html(const Talk& talk) {
+// The notes call a lesson by its own number, so its button does too.
+std::string scene_label(const lesson::Scene& scene, std::size_t place) {
   constexpr std::size_t kLongestLabel = 40;
+  const bool fits = scene.title.size() <= kLongestLabel;
+  const auto number = lesson::number_of(scene.file);
+  if (number) return fits ? std::to_string(*number) + " " + scene.title : tr("Lesson {1}", *number);
+  return fits ? scene.title : tr("Scene {1}", place + 1);
+}
+
+std::string scenes_html(const Talk& talk) {
   std::string buttons;
   for (std::size_t i = 0; i < talk.playlist().scenes.size(); ++i) {
-    const std::string& title = talk.playlist().scenes[i].title;
-    buttons +=
-        order_button("scene " + std::to_string(i),
-                     std::to_string(i + 1) + (title.size() > kLongestLabel ? "" : " " + title),
-                     i != talk.scene());
+    buttons += order_button("scene " + std::to_string(i), scene_label(talk.playlist().scenes[i], i),
+                            i != talk.scene());
   }
   return text_in("h2", "",
                  talk.playlist().title + " · " +

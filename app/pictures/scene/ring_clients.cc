@@ -12,10 +12,6 @@ constexpr std::uint64_t kAnswerStays = 8000;  // thousandths of a tick
 // Older requests are not looked at, so that a long run draws as fast as a short one.
 constexpr std::size_t kNewestRequests = 64;
 
-bool client_boxes_meet(const Box& a, const Box& b) {
-  return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
-}
-
 // Returns the newest request that each node has been asked, unless it ended long ago. An answer
 // stays as long as an earlier request waits, so that the two can be compared.
 std::map<NodeId, const sim::RequestView*> newest_requests(const sim::ClusterView& view) {
@@ -69,8 +65,7 @@ std::optional<Box> free_client_box(const RingContext& c, NodeId node, std::vecto
       const float y = p.y + std::sin(angle) * (reach + h / 2) - h / 2;
       const Box box{std::max(stage.x + 1, std::min(x, stage.right() - w - 1)),
                     std::max(stage.y + 1, std::min(y, stage.bottom() - h - 1)), w, h};
-      const auto meets = [&box](const Box& other) { return client_boxes_meet(box, other); };
-      if (!covers_node(c, box) && std::none_of(taken.begin(), taken.end(), meets)) return box;
+      if (!covers_node(c, box) && !overlaps_any(box, taken)) return box;
     }
   }
   return std::nullopt;

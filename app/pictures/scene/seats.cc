@@ -13,14 +13,19 @@ using Move = Seat::Move;
 // In radii.
 constexpr float kSeatStep = 2.7F, kSeatHeight = 3, kMajorityBar = 0.7F, kBetweenRows = 1.6F;
 
-// Returns the nodes that count for a majority now.
-std::vector<NodeId> counting(const sim::ClusterView& view) {
+// Returns the candidate of the highest term. Returns null if there is none, or if a node leads.
+const sim::NodeView* seeking_votes(const sim::ClusterView& view) {
   const sim::NodeView* asking = nullptr;
   for (const sim::NodeView& node : view.nodes) {
     const bool asks = node.state == sim::NodeState::kUp && node.role == sim::RoleName::kCandidate;
     if (asks && (asking == nullptr || node.term > asking->term)) asking = &node;
   }
-  if (view.leader == raft::kNoNode && asking != nullptr) return asking->votes.granted;
+  return view.leader == raft::kNoNode ? asking : nullptr;
+}
+
+// Returns the nodes that count for a majority now.
+std::vector<NodeId> counting(const sim::ClusterView& view) {
+  if (const sim::NodeView* asking = seeking_votes(view)) return asking->votes.granted;
   std::vector<NodeId> nodes;
   for (const std::vector<NodeId>& island : islands_of(view)) {
     if (view.leader == raft::kNoNode ? island.size() > nodes.size() : holds(island, view.leader))
@@ -118,7 +123,10 @@ Seats seats_of(const sim::ClusterView& view) {
     });
   };
   const bool joint = !members->outgoing.empty();
-  Seats seats{.rows = {}, .standing = {}, .majority = !covers_majority(view)};
+  Seats seats{.rows = {},
+              .standing = {},
+              .majority = !covers_majority(view),
+              .election = seeking_votes(view) != nullptr};
   for (const std::vector<NodeId>* voters : {&members->outgoing, &members->voters}) {
     if (voters->empty()) continue;
     std::vector<Seat>& row = seats.rows.emplace_back();

@@ -23,6 +23,7 @@ struct Seats {
   std::vector<std::vector<Seat>> rows;  // the old voters first; in each, those that count first
   std::vector<Seat> standing;           // learners, and nodes that wait for a seat
   bool majority = true;                 // false: a lesson hides the bar
+  bool election = false;                // the seats that count are a candidate's votes
 };
 Seats seats_of(const sim::ClusterView& view);
 
