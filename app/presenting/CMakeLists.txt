@@ -10,5 +10,6 @@ raftarium_library(presenting
   pictures.cc
   proof.cc
   stage.cc
+  way_in.cc
 )
-target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session story)
+target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session step story)

@@ -69,6 +69,33 @@ class Explain(CliCase):
         self.assertEqual((account["rules"], account["sql"], account["log"]["snapshot"]), ([], [], None))
         self.assertEqual([rule["outcome"] for rule in account["reference"] if rule["decides"]], ["refuses"])
 
+    def lesson_with(self, lines):
+        with open(os.path.join(ROOT, "tests", "lesson", "lessons", "01-tiny.md"), "rb") as tiny:
+            self.write("01-inside.md", tiny.read() + f"\n```raft step\n{lines}\nLook.\n```\n".encode())
+        return self.path("01-inside.md")
+
+    def test_a_lesson_opens_at_the_hit_that_it_names(self):
+        lesson = self.lesson_with("stop: commit")
+        hits = [hit["event"] for hit in self.account(lesson, "--hits", "commit")["hits"]]
+        self.assertGreater(len(hits), 1)
+        self.assertEqual(self.account(lesson)["event"], hits[-1])
+        self.assertEqual(self.account(lesson, "--at", "event:3")["event"], 3)
+        self.assertEqual(self.account(self.lesson_with("stop: commit\nhit: 1"))["event"], hits[0])
+
+    def test_the_check_of_a_lesson_finds_a_hit_that_its_run_lacks(self):
+        for lines, words in (("stop: snapshot", "never hits the stop snapshot"), ("stop: leader\nhit: 2", "there is no hit 2"),
+                             ("stop: refusals", "explain --help")):
+            result = self.run_cli("lesson", "check", self.lesson_with(lines))
+            self.assertEqual(result.exit, 7, lines)
+            self.assertRegex(result.out + result.err, r"01-inside.md:\d+: .*" + words)
+
+    def test_a_snapshot_moves_stabled(self):
+        lesson = os.path.join(ROOT, "lessons", "15-compaction-and-catch-up.md")
+        event = self.account(lesson, "--hits", "snapshot")["hits"][-1]["event"]
+        log = self.account(lesson, "--at", f"event:{event}")["log"]
+        self.assertGreater(log["snapshot"], 0)
+        self.assertEqual(log["stabled"], log["snapshot"])
+
     def test_bad_input_says_what_to_do(self):
         for options, words in ((("--at", "event:0"), "nothing has happened yet"), (("--at", "event:9999"), "past the end"),
                                (("--hits", "refusals"), "explain --help")):

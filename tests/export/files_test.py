@@ -358,6 +358,10 @@ class FilmTest(unittest.TestCase):
             assert len(re.findall(rb"/MediaBox", with_objects_unpacked(file.read()))) == 1 + 5 + 5
         assert b"only become slides" in case.call("export", self.path("monday.playlist"), "--png", self.path("no.png"), expect=1).stderr
 
+    def test_a_built_in_playlist_is_found_by_its_name(self):
+        assert b"only become slides" in case.call("export", "zh/lecture", "--png", self.path("no.png"), expect=1).stderr
+        assert b"cannot be opened" in case.call("export", "lectures", "--png", self.path("no.png"), expect=2).stderr
+
     def test_a_lesson_with_a_wrong_answer_is_refused(self):
         path = case.lesson(self.folder.name)
         with open(path, encoding="utf-8") as file:

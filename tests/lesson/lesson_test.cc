@@ -52,6 +52,32 @@ std::string compared(const std::string& original, const std::string& translation
   return found.empty() ? "" : found.front();
 }
 
+TEST(Lesson, AWayIntoStepNeedsAStopAndASentenceAndIsTheSameInATranslation) {
+  const auto way = [](const std::string& lines) {
+    return small("```raft step\n" + lines + "```\n");
+  };
+  const std::string good = way("stop: commit n1 = 2\nhit: 3\nWatch **n1**\nnow.\n");
+  const WayIn read = parse_lesson(good, "f.md").lesson.value().way_in.value();
+  EXPECT_EQ(read.stop, "commit n1 = 2");
+  EXPECT_EQ(read.hit, 3U);
+  EXPECT_EQ(plain(read.text), "Watch n1 now.");
+  EXPECT_TRUE(first_error(way("Watch.\n")).starts_with("f.md:8: `raft step` needs a line"));
+  EXPECT_TRUE(first_error(way("stop: commit\n")).starts_with("f.md:8: `raft step` needs a line"));
+  EXPECT_EQ(first_error(way("stop: term\nhit: 0\nW.\n")), "f.md:10: hit: needs a number from 1 on");
+  EXPECT_NE(first_error(way("stop: term\n" + std::string(301, 'w') + "\n")), "");
+  EXPECT_EQ(compared(good, with(good, "Watch", "看")), "");
+  EXPECT_NE(compared(good, with(good, "hit: 3", "hit: 2")), "");
+  EXPECT_NE(compared(good, small("Text.\n")), "");
+}
+
+TEST(Lesson, EachBuiltInLessonButTheFrontDoorLeadsIntoStep) {
+  const std::vector<std::string> paths = *lessons_in(in_source_tree("lessons"));
+  ASSERT_FALSE(paths.empty());
+  for (const std::string& path : paths)
+    EXPECT_EQ(load_lesson(path).parsed.lesson.value().way_in.has_value(), number_of(path) != 0U)
+        << path;
+}
+
 TEST(Lesson, ABlockThatIsOnlyAlmostOneIsNoted) {
   for (const char* info : {"raft;", "{raft}", "Goal:"}) {
     const Parsed parsed =
@@ -148,7 +174,8 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {"---\ntitle: x\ngoal: y\nminutes: 1\nneeds: 3\n---\n## S\n", "f.md:5: needs expects"},
       {"---\ntitle: x\ngoal: y\nminutes: 1\n---\nprose\n", "f.md:1: a lesson has steps"},
       {small("```raft later\ntick\n```\n"),
-       "f.md:8: expected nothing, do, hidden, notes, wall, window, page or opening after raft, "
+       "f.md:8: expected nothing, do, hidden, notes, wall, window, page, opening or step after "
+       "raft, "
        "found "
        "'later'"},
       {small("```raft do hidden\ntick\n```\n"), "f.md:8: expected nothing, do, hidden, notes"},

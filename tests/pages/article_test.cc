@@ -3,6 +3,7 @@
 #include <fstream>
 
 #include "app/front_ends/pages/html.h"
+#include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/pages/reader.h"
@@ -90,6 +91,25 @@ TEST(Article, HasThePagesProseAndTheWindowHasItsOwn) {
   ASSERT_EQ(prose.size(), 1U);
   ASSERT_EQ(prose[0]->blocks.size(), 2U);
   EXPECT_EQ(lesson::plain(prose[0]->blocks[1].text), "Right-click.");
+}
+
+TEST(Article, EndsWithALinkIntoStepAtTheLessonsEvent) {
+  const auto page = page_of(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\n```raft\ncampaign n3\ntick 5\n```\n"
+      "```raft step\nstop: leader\nCount the *votes*.\n```\n");
+  ASSERT_TRUE(page) << page.error().message;
+  const std::size_t begin = page->body.find("#r=");
+  ASSERT_NE(begin, std::string::npos);
+  std::string link = page->body.substr(begin, page->body.find('"', begin) - begin);
+  for (std::size_t at = link.find("&amp;"); at != std::string::npos; at = link.find("&amp;"))
+    link.erase(at + 1, 4);
+  const session::LinkedRun linked = must(session::read_link(link));
+  EXPECT_TRUE(linked.into_step);
+  EXPECT_EQ(linked.sentence, "Count the votes.");
+  session::Session run = must(session::Session::replay(linked.recording, linked.target));
+  EXPECT_EQ(run.view().leader, raft::NodeId{3});
+  ASSERT_TRUE(run.seek(session::AtEvent{run.position().events - 1}));
+  EXPECT_EQ(run.view().leader, raft::kNoNode);
 }
 
 TEST(Article, AMistakeInTheLessonIsNamedWithItsLine) {

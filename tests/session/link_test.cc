@@ -77,6 +77,15 @@ TEST(Link, CarriesASentence) {
   EXPECT_FALSE(check_sentence(std::string(kMostSentenceBytes + 1, 'a')));
 }
 
+TEST(Link, CanLeadIntoStep) {
+  const Session session = finished_run();
+  const std::string link = link_to(kPage, session.recording(), session.position(), "Watch n3");
+  EXPECT_FALSE(read_link(link)->into_step);
+  const auto stepping = read_link(link + std::string(kLinkIntoStep) + ").");
+  EXPECT_TRUE(stepping->into_step);
+  EXPECT_EQ(stepping->sentence, "Watch n3");
+}
+
 TEST(Link, WhatIsNoLinkIsNone) {
   for (const std::string_view text :
        {"run.raftrec", "odd#r=1.raftrec", "a#b.scenario", "https://example.org/", "r"})

@@ -49,6 +49,8 @@ def take(step, info, lines, line):
         step.words += len(" ".join(itertools.takewhile(str.strip, lines)).split())  # its sentence
     elif info == "raft window":
         step.words += len(" ".join(lines).split())
+    elif info == "raft step":
+        step.words += len(" ".join(text for text in lines if not text.startswith(("stop:", "hit:"))).split())
     elif info not in ("raft", "raft do", "raft hidden", "raft notes", "raft wall", "raft page", "raft opening", "goal", "hint", "focus"):
         step.words += len(" ".join(lines).split())
         step.cut += [line + i for i, code in enumerate(lines, 1) if width(code) > CODE_COLUMNS]

@@ -203,6 +203,36 @@ TEST_F(LessonPaneTest, OpensFromTheListAndCloses) {
   EXPECT_EQ(h.app().why_off(Action::kLessonNext), "No lesson is open");
 }
 
+TEST_F(LessonPaneTest, AWrongAnswerAlsoGetsTheReasonOfTheRightOne) {
+  to_the_question();
+  ASSERT_TRUE(h.click("lesson.choice:1"));
+  h.frame(3);
+  EXPECT_FALSE(h.draws("Why the right answer is right")) << "the run has not decided yet";
+  next();
+  EXPECT_TRUE(h.draws("Why the right answer is right"));
+}
+
+TEST_F(LessonPaneTest, ItsEndOpensStepAtTheEventThatItNames) {
+  const std::string path = testing::TempDir() + "/01-inside.md";
+  std::ofstream(path) << std::ifstream(kTiny).rdbuf()
+                      << "\n```raft step\nstop: leader\nCount the votes.\n```\n";
+  ASSERT_TRUE(h.app().open_file(path));
+  h.frame(3);
+  EXPECT_NE(h.app().why_off(Action::kLessonInside), "");
+  EXPECT_FALSE(h.has("lesson.inside"));
+  while (!walk().finished()) next();
+  ASSERT_TRUE(h.click("lesson.inside"));
+  h.frame(3);
+  EXPECT_EQ(h.app().guide().lesson(), nullptr);
+  EXPECT_TRUE(h.state().step.on);
+  EXPECT_TRUE(h.draws("Count the votes."));
+  EXPECT_EQ(h.session().view().leader, raft::NodeId{3});
+  EXPECT_LT(h.session().position().events, h.session().tip().events);
+  h.key(key::kLeft);
+  h.frame(3);
+  EXPECT_EQ(h.session().view().leader, raft::kNoNode);
+}
+
 TEST_F(LessonPaneTest, WhatIsNoLessonChangesNothing) {
   const std::string path = testing::TempDir() + "/no_lesson.md";
   std::ofstream(path) << "# nothing\n";

@@ -95,10 +95,17 @@ TEST(GuideFits, AnswerGoalAndHint) {
 TEST(GuideFits, Summary) {
   expect_panel_fits("###lesson", [](Harness& h) {
     open_lesson_with(h,
-                     std::string("```raft hidden\nmistake vote-twice on\n```\n\n") + kLongQuestion);
+                     std::string("```raft hidden\nmistake vote-twice on\n```\n\n") + kLongQuestion +
+                         "```raft step\nstop: term\nSee which rule makes n1 take the term.\n```\n");
     h.app().guide().answer(1);
     back_to_the_top(h);
     EXPECT_TRUE(h.app().guide().lesson()->finished());
+  });
+}
+
+TEST(GuideFits, LastFooter) {
+  expect_strip_fits("###lesson_footer", "###lesson", [](Harness& h) {
+    open_lesson_with(h, "Text.\n\n```raft step\nstop: term\nSee the rule.\n```\n");
   });
 }
 

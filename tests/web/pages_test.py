@@ -320,6 +320,18 @@ class Pages(Visit):
         self.user.ready()
         self.assertEqual(self.user.state()["digest"], digest)
 
+    def test_a_lessons_end_opens_step_at_its_event(self) -> None:
+        self.visit(f"{SERVER}/lessons/34-lab-messages-to-oneself.html")
+        while self.user.get("document.querySelector('.veiled') !== null"):
+            self.use("Skip")
+        self.use("Look inside")
+        self.user.wait("document.documentElement.classList.contains('window')")
+        self.user.ready()
+        self.user.wait("'stops.more' in raftarium.places()")
+        self.show("inside")
+        event = json.loads(run_program("explain", "lessons/34-lab-messages-to-oneself.md", "--json"))["event"]
+        self.assertEqual(self.user.state()["event"], event)
+
     def test_a_phone_shows_the_sentence_of_a_link(self) -> None:
         recording = str(self.folder / "demo.raftrec")
         run_program("run", "assets/demo.scenario", "--record", recording)

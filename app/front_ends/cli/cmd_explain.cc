@@ -8,10 +8,12 @@
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/step/account.h"
 #include "app/pictures/step/stops.h"
-#include "app/simulation/scenario/impossible.h"
+#include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
 
 namespace cli {
 namespace {
@@ -257,26 +259,20 @@ Result<Exit> show_account(const Arguments& arguments, const Result<step::Account
 
 Result<Exit> list_hits(const Arguments& arguments, const session::Session& session,
                        const std::string& stop) {
-  step::Stops stops;
-  std::vector<scenario::Predicate> predicates;
-  for (std::size_t i = 0; i < step::kStopKinds; ++i)
-    stops.kinds[i] = step::stop_kinds()[i].name == stop;
-  if (stops.kinds.none()) {
-    RAFT_TRY_ASSIGN(predicates.emplace_back(),
-                    or_usage_error(scenario::parse_goal(stop),
-                                   "--hits takes a stop from explain --help, or a predicate: "));
-  }
+  RAFT_TRY_ASSIGN(const step::NamedStop named,
+                  or_usage_error(step::find_stop(stop),
+                                 "--hits takes a stop from explain --help, or a predicate: "));
   step::HitFinder finder;
   StatusLine status;
   const session::Progress progress = status.percent("searching");
   do {
-    finder.follow(session, predicates, [] { return false; });
+    finder.follow(session, named.predicates, [] { return false; });
   } while (progress(finder.permille()) && !finder.done());
   status.hide();
   if (finder.failed()) return fail(Exit::kReplay, "the run cannot be played again");
   json::List all;
   for (const step::Hit& hit : finder.hits()) {
-    if (!hit.counts_for(stops)) continue;
+    if (!hit.counts_for(named.stops)) continue;
     all.add(json::Object{{"event", hit.at.events},
                          {"tick", json::thousandths(hit.at.at.millis)},
                          {"node", value_json(step::Value::of(hit.node))}});
@@ -301,17 +297,38 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
   return show_account(arguments, step::latest_line(trace));
 }
 
+Result<Exit> explain_run(const Arguments& arguments, const session::Session& session) {
+  if (const auto stop = arguments.value("--hits")) return list_hits(arguments, session, *stop);
+  return show_account(arguments, step::Accountant().latest(session));
+}
+
+// Without a position, it explains the event that the lesson's block `raft step` names.
+Result<Exit> explain_lesson(const Arguments& arguments, const std::string& file,
+                            const session::Target& target) {
+  if (arguments.has("--core")) return usage_error("--core needs a recording or a scenario");
+  const lesson::Loaded loaded = lesson::load_lesson(file);
+  if (loaded.error) return fail(Exit::kFile, *loaded.error);
+  if (!loaded.parsed.lesson) return fail(Exit::kUsage, loaded.parsed.errors.front());
+  const lesson::Lesson& lesson = *loaded.parsed.lesson;
+  if (lesson.way_in && !arguments.has("--at") && !arguments.has("--hits")) {
+    const Result<presenting::Inside> inside = presenting::look_inside(lesson);
+    return inside ? explain_run(arguments, inside->session) : fail(Exit::kUsage, inside.error());
+  }
+  Result<session::Session> run = lesson::play_own_run(lesson);
+  const Status there = run ? run->seek(target) : Status(run.error());
+  return there ? explain_run(arguments, *run) : fail(Exit::kUsage, there.error());
+}
+
 }  // namespace
 
 Result<Exit> explain_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (files::ending_of(file) == ".jsonl") return explain_trace(arguments, file, target);
+  if (files::names_lesson(file)) return explain_lesson(arguments, file, target);
   Opened opened = open_run(file, target, arguments.value("--core").value_or(""));
   if (!opened.session) return opened.exit;
-  if (const auto stop = arguments.value("--hits"))
-    return list_hits(arguments, *opened.session, *stop);
-  return show_account(arguments, step::Accountant().latest(*opened.session));
+  return explain_run(arguments, *opened.session);
 }
 
 }  // namespace cli

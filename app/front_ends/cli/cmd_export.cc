@@ -205,6 +205,11 @@ Result<Exit> export_command(const Arguments& arguments) {
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY(check_writable(out));
   if (files::ending_of(file) == ".playlist") return export_playlist(file, options, out);
+  // A download has its playlists inside, so they need a name: "lecture" or "zh/lecture".
+  const std::string built_in = lesson::lessons_folder() + "/" + file + ".playlist";
+  if (std::error_code ignored;
+      !std::filesystem::exists(file, ignored) && std::filesystem::exists(built_in, ignored))
+    return export_playlist(built_in, options, out);
   const std::optional<std::string> lesson_path = lesson_named(file);
   const bool chinese = lesson_path && lesson::is_translation(*lesson_path);
   const words::LanguageScope language(chinese ? words::Language::kChinese

@@ -7,6 +7,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
@@ -101,6 +102,9 @@ void examine_lesson(lesson::Parsed parsed, Verdict& out) {
   lesson::Checked run = lesson::check_run(*out.read);
   out.errors = std::move(run.errors);
   out.notes = std::move(run.notes);
+  if (!out.errors.empty() || !out.read->way_in) return;
+  if (const auto inside = presenting::look_inside(*out.read); !inside)
+    out.errors.push_back(inside.error().message);
 }
 
 Verdict examine(const std::string& path) {

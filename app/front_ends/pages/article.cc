@@ -9,7 +9,9 @@
 #include "app/front_ends/pages/solving.h"
 #include "app/front_ends/pages/tables.h"
 #include "app/pictures/explain/sentences.h"
+#include "app/presenting/way_in.h"
 #include "app/simulation/own_core/base64.h"
+#include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -47,6 +49,21 @@ std::string cluster_html(const std::string& still, const std::string& sentence_h
 std::string moment_html(const Site& site) {
   return element("a", link_to(site.root, "start") + R"( class="moment" data-moment)",
                  escaped(tr("Open this moment in the program")));
+}
+
+// Step is a mode of the window, so this link opens the window even on a phone.
+Result<std::string> way_in_html(const lesson::Lesson& lesson, const Site& site) {
+  if (!lesson.way_in) return std::string();
+  RAFT_TRY_ASSIGN(presenting::Inside inside, presenting::look_inside(lesson));
+  const session::Recording recording = inside.session.recording();
+  if (!session::check_for_link(recording)) return std::string();
+  const std::string run = session::link_to("", recording, inside.session.position(),
+                                           lesson::plain(lesson.way_in->text));
+  const std::string link =
+      link_to(site.root, "start", "&window" + run + std::string(session::kLinkIntoStep));
+  return element("p", attribute("class", "inside"),
+                 element("a", link, escaped(tr("Look inside with Step"))) + " " +
+                     inline_html(lesson.way_in->text));
 }
 
 // A link to the next file of the site's folder, or to its list.
@@ -183,8 +200,9 @@ Result<Page> lesson_page(std::string_view text, const std::string& path, const S
     html += section;
     if (outline->sections[i].step + 1 == lesson.card.step) pictured = &outline->sections[i];
   }
-  html +=
-      element("footer", "", next_html(path, site) + ways_on_html(path, site) + moment_html(site));
+  RAFT_TRY_ASSIGN(const std::string way_in, way_in_html(lesson, site));
+  html += element("footer", "",
+                  way_in + next_html(path, site) + ways_on_html(path, site) + moment_html(site));
   const Section& first = outline->sections.front();
   RAFT_TRY(first.run->seek(session::AtPosition{first.rest}));
   const std::string still =

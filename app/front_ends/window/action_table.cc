@@ -633,6 +633,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.guide().return_to_lesson(); }, .why_off = why_no_lesson}},
     {Action::kLessonOwnRun, Menu::kLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
      OnWindow{.act = [](App& app) { app.guide().own_run(); }, .why_off = why_no_lesson}},
+    {Action::kLessonInside, Menu::kLesson, "lesson.menu_inside", "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
+     OnWindow{.act = [](App& app) { app.guide().look_inside(); }, .why_off = [](App& app) { return app.guide().why_not_inside(); }}},
     {Action::kLessonClose, Menu::kLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
      OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kAfterLine},
     {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/scenario/impossible.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -98,6 +99,14 @@ bool any_fact(const session::Session& session, std::uint64_t event, const Test& 
 }  // namespace
 
 std::span<const StopKind, kStopKinds> stop_kinds() { return kKinds; }
+
+Result<NamedStop> find_stop(std::string_view text) {
+  NamedStop stop;
+  for (std::size_t i = 0; i < kStopKinds; ++i) stop.stops.kinds[i] = kKinds[i].name == text;
+  if (stop.stops.kinds.any()) return stop;
+  RAFT_TRY_ASSIGN(stop.predicates.emplace_back(), scenario::parse_goal(text));
+  return stop;
+}
 
 bool Hit::counts_for(const Stops& stops) const {
   if (stop >= kStopKinds) return true;

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/pictures/step/rerun.h"
@@ -20,6 +21,14 @@ struct Hit {
 
   bool counts_for(const Stops& stops) const;
 };
+
+// One stop, as a user writes it: the name of a kind, or else a predicate.
+struct NamedStop {
+  Stops stops;
+  std::vector<scenario::Predicate> predicates;  // none or one
+};
+// Errors: those of the predicate.
+Result<NamedStop> find_stop(std::string_view text);
 
 // Finds all hits of all kinds and predicates on the active branch, a slice at a time. Always use it
 // with the same session.

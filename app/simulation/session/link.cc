@@ -90,6 +90,7 @@ Result<LinkedRun> read_link(std::string_view text) {
     const auto sentence = own::from_base64(said->substr(0, said->find_first_of(".,;:!?)]>\"' ")));
     if (sentence && check_sentence(*sentence)) linked.sentence = *sentence;
   }
+  linked.into_step = field(rest, "mode").value_or("").starts_with("step");
   // Some programs write ':' as %3A.
   if (const auto at = field(rest, "at")) {
     std::string words(*at);

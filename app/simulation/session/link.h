@@ -28,6 +28,8 @@ std::string link_fragment(const Recording& recording, const sim::Position& at);
 // `address` is the page's URL, with or without a '#'. `sentence` says what to look at.
 std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at,
                     std::string_view sentence = {});
+// Append it to a link, and the window opens the run in Step.
+inline constexpr std::string_view kLinkIntoStep = "&mode=step";
 // Errors: kInvalidArgument if the sentence is too long.
 Status check_sentence(std::string_view sentence);
 
@@ -38,6 +40,7 @@ struct LinkedRun {
   Recording recording;
   Target target;
   std::string sentence{};  // a stranger's bytes; may be empty
+  bool into_step = false;
 };
 // Errors: kCorruption (cut or damaged), kVersion (made by a newer program), or kInvalidArgument
 // (too long, an impossible position, or refused by check_for_link()).

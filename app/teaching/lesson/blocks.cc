@@ -7,6 +7,7 @@
 
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/lines.h"
@@ -428,6 +429,34 @@ Opening read_opening(const Block& block, const std::string& file,
   opening.config = script->config;
   opening.commands = {Doing::kByHand, lines_before, source, std::move(script->statements)};
   return opening;
+}
+
+WayIn read_way_in(const Block& block, const std::string& file, std::vector<Complaint>& complaints) {
+  WayIn way{block.line, {}, 0, {}};
+  const std::string source = characters::with_plain_blanks(block.code);
+  std::string sentence;
+  std::size_t number = block.line;
+  for (const std::string_view line : lines_of(source)) {
+    ++number;
+    std::string_view text = trimmed(line);
+    if (characters::take_label(text, "stop")) {
+      way.stop = trimmed(text);
+    } else if (characters::take_label(text, "hit")) {
+      way.hit = scenario::to_number(trimmed(text)).value_or(0);
+      if (way.hit == 0) complaints.emplace_back(number, "hit: needs a number from 1 on");
+    } else {
+      sentence.append(text).append("\n");
+    }
+  }
+  if (auto text = parse_inline(trimmed(sentence), file, block.line)) way.text = *std::move(text);
+  if (way.stop.empty() || way.text.empty()) {
+    complaints.emplace_back(block.line,
+                            "`raft step` needs a line such as stop: commit, and a sentence that "
+                            "says what to look at");
+  }
+  if (const Status fits = session::check_sentence(plain(way.text)); !fits)
+    complaints.emplace_back(block.line, fits.error().message);
+  return way;
 }
 
 }  // namespace lesson

@@ -25,6 +25,7 @@ Cover read_cover(const Block& block, std::vector<Complaint>& complaints);
 Hint read_hint(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 Opening read_opening(const Block& block, const std::string& file,
                      std::vector<Complaint>& complaints);
+WayIn read_way_in(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 
 // Prints the item as it is written in a `cover` block: "vote n2", "checks".
 std::string print(const CoverItem& item);

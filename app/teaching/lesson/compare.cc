@@ -69,6 +69,7 @@ class Comparison {
                                                    " steps, " + original_.file + " has " +
                                                    std::to_string(original_.steps.size()));
     }
+    compare_ways_in();
     return std::move(errors_);
   }
 
@@ -77,6 +78,15 @@ class Comparison {
 
   void complain(std::size_t line, const std::string& what) {
     errors_.push_back(at_line(translation_.file, line, what));
+  }
+
+  void compare_ways_in() {
+    const std::optional<WayIn>&theirs = original_.way_in, &ours = translation_.way_in;
+    if (theirs && !ours) {
+      complain(1, "the block `raft step` of " + place(theirs->line) + " is missing");
+    } else if (ours && (!theirs || theirs->stop != ours->stop || theirs->hit != ours->hit)) {
+      complain(ours->line, "this block `raft step` names another event than " + original_.file);
+    }
   }
 
   // Reports the differences between two blocks. Returns false if they are of different kinds or in

@@ -141,6 +141,14 @@ struct Opening {
   Commands commands;
 };
 
+// `raft step`: the event of the lesson's own run that the learner can open in Step afterwards.
+struct WayIn {
+  std::size_t line = 1;
+  std::string stop;       // a stop's name or a predicate, as written
+  std::uint64_t hit = 0;  // counted from 1; 0: the last one
+  Text text;              // what to look at
+};
+
 // Where a lesson is read. The prose of `raft window` and `raft page` blocks appears in one of them.
 enum class Medium : std::uint8_t { kWindow, kPage };
 
@@ -153,6 +161,7 @@ struct Lesson {
   std::vector<Step> steps;  // one or more
   Card card;
   std::optional<Opening> opening;
+  std::optional<WayIn> way_in;
 
   // These three fields come from header lines, such as `nodes 3`, in the first block of commands.
   sim::ClusterConfig config;

@@ -126,6 +126,11 @@ class LessonReader {
       lesson_.opening = read_opening(block, file_, complaints_);
       return true;
     }
+    if (word == "raft" && rest == "step") {
+      if (lesson_.way_in) complain(block.line, "the lesson has a block `raft step` already");
+      lesson_.way_in = read_way_in(block, file_, complaints_);
+      return true;
+    }
     Step& to = step(block.line);
     if (word == "raft") {
       take_commands(block, rest, to);
@@ -173,10 +178,10 @@ class LessonReader {
     } else if (how == "hidden") {
       commands.doing = Doing::kHidden;
     } else if (!how.empty()) {
-      return complain(
-          block.line,
-          "expected nothing, do, hidden, notes, wall, window, page or opening after raft, found '" +
-              std::string(how.substr(0, 40)) + "'");
+      return complain(block.line,
+                      "expected nothing, do, hidden, notes, wall, window, page, opening or step "
+                      "after raft, found '" +
+                          std::string(how.substr(0, 40)) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
     if (by_hand && to.by_hand())

@@ -7,6 +7,7 @@
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/given_away.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/watched_check.h"
 
 namespace lesson {
@@ -147,6 +148,14 @@ Result<session::Session> boot(const Lesson& lesson) {
   }
   auto session = session::Session::start(config, std::move(images));
   if (!session) return Error{session.error().code, lesson.file + ": " + session.error().message};
+  return session;
+}
+
+Result<session::Session> play_own_run(const Lesson& lesson) {
+  RAFT_TRY_ASSIGN(session::Session session, boot(lesson));
+  Walkthrough walk(lesson);
+  RAFT_TRY(walk.begin(session));
+  while (!walk.finished()) RAFT_TRY(walk.go_on(session));
   return session;
 }
 

@@ -11,6 +11,8 @@ namespace lesson {
 
 // Starts the cluster that the lesson's header describes. Errors name the lesson's file.
 Result<session::Session> boot(const Lesson& lesson);
+// Plays the whole lesson with its model answers.
+Result<session::Session> play_own_run(const Lesson& lesson);
 
 // Runs the commands until one fails. The error begins with that command's file and line.
 Status play(session::Session& session, const Commands& commands);

@@ -278,6 +278,10 @@ class TextPlayer {
       for (const std::string_view text : lines_of(commands->source))
         line("    " + std::string(text));
     }
+    if (const std::optional<WayIn>& way = walk_.lesson().way_in) {
+      prose(words::tr("Look inside:") + " " + for_terminal(way->text));
+      line("    raftarium explain " + walk_.lesson().file);
+    }
     prose(words_.over);
     const Score score = walk_.score();
     if (score.asked == 0) return;

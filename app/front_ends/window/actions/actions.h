@@ -71,6 +71,7 @@ enum class Action : std::uint8_t {
   kLessonHint,
   kLessonReturn,
   kLessonOwnRun,
+  kLessonInside,
   kLessonClose,
   kPuzzles,
   kPuzzleNext,

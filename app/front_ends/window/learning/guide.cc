@@ -8,6 +8,7 @@
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/way_in.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/library.h"
 
@@ -375,6 +376,31 @@ void Guide::close() {
   stop_at_goal();
   files_.come_back();
   state_.pane_open = true;
+}
+
+std::string Guide::why_not_inside() {
+  if (lesson() == nullptr) return tr("No lesson is open");
+  if (!lesson()->walk().lesson().way_in) return tr("This lesson names no event to look at");
+  if (!lesson()->finished()) return tr("Step would give answers away. Finish the lesson first");
+  if (lesson()->is_on_trial()) return tr("This works when you open the saved lesson");
+  return state_.demo.on || state_.presenter.notes ? tr("Leave demo mode and the notes first") : "";
+}
+
+void Guide::look_inside() {
+  if (!why_not_inside().empty()) return;
+  files_.leave([this, read = lesson()->walk().lesson()]() -> Status {
+    RAFT_TRY_ASSIGN(presenting::Inside inside, presenting::look_inside(read));
+    files_.begin(std::move(inside.session));
+    stop_.clear();
+    state_.file.clear();
+    state_.look_at = {lesson::plain(read.way_in->text), read.title};
+    state_.mode = Mode::kStep;
+    state_.step.stops = inside.stops;
+    state_.step.tab = StepTab::kStep;
+    state_.pane_open = true;
+    state_.playing = false;
+    return ok();
+  });
 }
 
 void Guide::answer(std::size_t choice) {

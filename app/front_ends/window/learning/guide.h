@@ -68,6 +68,10 @@ class Guide {
   void own_run();
   void toggle_hint();
   void close();
+  // Replaces the lesson with its own run, in Step at the event of its block `raft step`.
+  void look_inside();
+  // Returns why look_inside() does nothing now, or an empty string.
+  std::string why_not_inside();
   void answer(std::size_t choice);
   void go_to_step(std::size_t step);
 

@@ -1,5 +1,5 @@
-// A notice above the stage about the user's own core. It says where the core first differs from
-// Raft's rules, or that the user must start the core.
+// A notice above the stage. It says where the user's own core first differs from Raft's rules, that
+// the user must start the core, or what a link or a lesson asks the user to look at.
 
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/moments.h"
@@ -18,6 +18,13 @@ struct Sentence {
 Sentence about_end() {
   return {tr("The recording ends here, and your program does not run"), tr("Start it to continue."),
           "", tr("Start it…"), false};
+}
+
+Sentence about_look(const LookAt& look) {
+  return {scene::printable(look.sentence),
+          look.lesson.empty() ? tr("The link that you opened says this.")
+                              : tr("From the lesson “{1}”", look.lesson),
+          "", ""};
 }
 
 Sentence about_difference(const session::Milestone& first, const sim::Position& now) {
@@ -53,9 +60,8 @@ const session::Milestone* told_difference(const PanelContext& c) {
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   const session::Milestone* first = told_difference(c);
   const bool linked = !c.state.core.asked && first == nullptr;
-  if (linked && c.state.link_sentence.empty()) return 0;
-  const Sentence sentence = linked               ? Sentence{scene::printable(c.state.link_sentence),
-                                              tr("The link that you opened says this."), "", ""}
+  if (linked && c.state.look_at.sentence.empty()) return 0;
+  const Sentence sentence = linked               ? about_look(c.state.look_at)
                             : c.state.core.asked ? about_end()
                                                  : about_difference(*first, c.view.position);
 
@@ -69,7 +75,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   scene::Style title{.size = small ? 15.0f : 20.0f, .color = t.ink, .weight = 600};
   if (s.list().width(sentence.what, title) > room) title.size = small ? 14.0f : 16.0f;
   std::vector<std::string> lines = wrapped(s.list().measure(), sentence.what, room, title);
-  if (lines.size() > 2) lines.resize(2);
+  lines.resize(std::min<std::size_t>(lines.size(), linked ? 4 : 2));
   const float step = title.size + 5;
   const bool reason = !small || lines.size() == 1;
   box.h = 20 + step * static_cast<float>(lines.size()) + (reason ? 20.0f : 0.0f);
@@ -99,7 +105,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   s.tip("core.close", closing, {tr("Put this away"), "", ""});
   if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
   scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
-  if (closing.clicked && linked) c.state.link_sentence.clear();
+  if (closing.clicked && linked) c.state.look_at = {};
   if (closing.clicked && !linked)
     (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
   // Leave extra room, because the top node has a crown above it when it is the leader.

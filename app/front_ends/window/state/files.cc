@@ -49,7 +49,8 @@ struct Files::Aside {
   session::Session session;
   Playback::Belongings belongings;
   std::optional<std::uint64_t> saved_work;
-  std::string file, opened, link_sentence;
+  std::string file, opened;
+  LookAt look_at;
 };
 
 Files::Files(session::Session& session, UiState& state, Playback& playback)
@@ -60,15 +61,15 @@ Files::~Files() = default;
 void Files::visit(session::Session run) {
   if (aside_ == nullptr) {
     session_.cancel_seek();
-    aside_ = std::make_unique<Aside>(Aside{unsaved(), std::move(session_),
-                                           playback_.take_belongings(), saved_work_, state_.file,
-                                           state_.opened, state_.link_sentence});
+    aside_ =
+        std::make_unique<Aside>(Aside{unsaved(), std::move(session_), playback_.take_belongings(),
+                                      saved_work_, state_.file, state_.opened, state_.look_at});
   }
   session_ = std::move(run);
   playback_.begin();
   forget_run(state_);
   state_.file.clear();
-  state_.link_sentence.clear();
+  state_.look_at = {};
 }
 
 void Files::come_back() {
@@ -81,7 +82,7 @@ void Files::come_back() {
   saved_work_ = aside->saved_work;
   state_.file = aside->file;
   state_.opened = aside->opened;
-  state_.link_sentence = aside->link_sentence;
+  state_.look_at = aside->look_at;
 }
 
 const session::Session* Files::set_aside() const {
@@ -102,7 +103,7 @@ void Files::settle() {
   if (playback_.own_run().puzzle != nullptr) state_.inbox = false;
   playback_.own_run().puzzle.reset();
   forget_run(state_);
-  state_.link_sentence.clear();
+  state_.look_at = {};
   forgive();
   if (journal_ != nullptr) session_.set_journal(journal_);
 }
@@ -173,7 +174,8 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   state_.notice = opened->note.empty() ? loaded.note : name + ": " + opened->note;
   if (session::is_link(path)) {
     RAFT_TRY_ASSIGN(const session::LinkedRun linked, session::read_link(path));
-    state_.link_sentence = linked.sentence;
+    state_.look_at = {linked.sentence, ""};
+    if (linked.into_step) state_.mode = Mode::kStep;
   }
   // A recovered session is now in our own journal, so delete its old file. Keep that file if part
   // of it could not be replayed.

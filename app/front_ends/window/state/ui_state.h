@@ -188,6 +188,12 @@ struct StepState {
   std::optional<std::size_t> scrolled_to;  // the scenario's line that was last brought into sight
 };
 
+// What a link or a lesson asks the user to look at in the run that it has opened.
+struct LookAt {
+  std::string sentence;
+  std::string lesson;  // its title; empty for a link
+};
+
 // What the Save dialog is about to write.
 enum class Writing : std::uint8_t {
   kRun,
@@ -303,8 +309,8 @@ struct UiState {
     raft::Term term;
   };
   std::optional<LogEntry> menu_entry;  // if set, the open context menu is about this entry
-  std::string link_sentence;  // what the maker of the opened link wants the user to look at
-  bool hurried = false;       // time passes faster than the chosen speed, until there is a leader
+  LookAt look_at;
+  bool hurried = false;  // time passes faster than the chosen speed, until there is a leader
   bool context_asked = false;
   bool go_to_asked = false;  // open the menu of moves in time
   ConsoleState console;

@@ -71,7 +71,10 @@ class LessonPane {
       if (const auto* hint = std::get_if<lesson::Hint>(&parts[i])) add_hint(*hint);
     }
     if (!run_.error.empty()) add_error();
-    if (run_.finished()) add_summary();
+    if (run_.finished()) {
+      add_way_in();
+      add_summary();
+    }
     run_.spare = column_.surface().h() - column_.used().bottom() - length(Gap::kMedium);
     scroll(newest_top);
   }
@@ -187,6 +190,15 @@ class LessonPane {
                                 c_.sends(Action::kLessonOwnRun))});
   }
 
+  void add_way_in() {
+    const std::optional<lesson::WayIn>& way = walk_.lesson().way_in;
+    if (!way) return;
+    lesson::Text text = way->text;
+    text.insert(text.begin(), {.text = tr("Look inside:") + " ", .strong = true, .link = ""});
+    column_.gap(Gap::kSmall);
+    add_text(column_, text, guide_.prose);
+  }
+
   void add_summary() {
     const lesson::Score score = walk_.score();
     column_.rule();
@@ -284,6 +296,15 @@ Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
               tr("Close the lesson; the run stays"), "");
 }
 
+Piece lesson_inside_button(const PanelContext& c, const LessonRun& run) {
+  if (!run.finished() || !run.walk().lesson().way_in) return piece::none();
+  return footer_button(c, "lesson.inside",
+                       {.label = tr("Look inside"),
+                        .tip = {tr("Open the event that the lesson was about"),
+                                tr("This closes the lesson, and opens its own run."), ""}},
+                       Action::kLessonInside);
+}
+
 GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
   const bool first = walk.step() == 0;
@@ -306,7 +327,7 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
       c, "###lesson_footer",
       {footer_button(c, "lesson.back", back, Action::kLessonBack),
        offered ? footer_button(c, "lesson.hint", hint, Action::kLessonHint) : piece::none(),
-       piece::fill(), lesson_next_button(c, run)});
+       piece::fill(), lesson_inside_button(c, run), lesson_next_button(c, run)});
 }
 
 }  // namespace

@@ -68,16 +68,20 @@ class PredictionCard {
     if (touch.clicked) c_.out.emplace_back(AnswerLesson{i});
   }
 
-  // Adds the lesson's comment on the learner's answer. If the learner skipped the question, adds
-  // the comment on the correct answer.
+  // Adds the lesson's comment on the learner's answer, and then that on the right one.
   void add_comment(Column& card) const {
     const auto& choices = predict_.choices;
     const auto is_right = [](const lesson::Choice& choice) { return choice.right; };
-    const auto choice = answer_ ? choices.begin() + static_cast<std::ptrdiff_t>(*answer_)
-                                : std::find_if(choices.begin(), choices.end(), is_right);
-    if (choice != choices.end() && !choice->comment.empty()) {
+    if (answer_ && !choices[*answer_].comment.empty()) {
       card.rule();
-      add_text(card, choice->comment, guide_.remark);
+      add_text(card, choices[*answer_].comment, guide_.remark);
+    }
+    const auto right = std::find_if(choices.begin(), choices.end(), is_right);
+    const bool knew = answer_ && choices[*answer_].right;
+    if (!knew && right != choices.end() && !right->comment.empty()) {
+      card.rule();
+      if (answer_) card.text(tr("Why the right answer is right"), bold(card.type().small));
+      add_text(card, right->comment, guide_.remark);
     }
     if (const std::string remark = lesson::contradiction(predict_); !remark.empty()) {
       card.rule();

@@ -107,9 +107,10 @@ scene::Box welcome_room(const Layout& l) {
   constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40, kLeastRing = 140;
   constexpr float kEdge = length(Gap::kSmall);
   if (!l.tabbed) {
-    const float right = l.has_pane ? l.pane.x : l.w,
+    // In a small window the card lies over the label of the checks, and must cover all of it.
+    const float right = (l.has_pane ? l.pane.x : l.w) - (l.small ? kEdge : kAround),
                 top = l.stage.y + kEdge + (l.small ? 0 : kAround);
-    return {right - kAround - kWidthBeside, top, kWidthBeside, l.h - top - kEdge};
+    return {right - kWidthBeside, top, kWidthBeside, l.h - top - kEdge};
   }
   const float below_ring = l.narrow || l.has_logs
                                ? l.stage.bottom()
