@@ -38,13 +38,17 @@ void lay_high(float w, float h, const Wishes& wishes, Layout& l) {
   l.stage = {0, 0, w, l.foot.y};
 }
 
-// Says what a filled seat means, and how many a majority takes.
-std::string seats_caption(const scene::Seats& seats) {
+// Says what a filled seat means, and how many a majority takes if that fits into `room`.
+std::string seats_caption(const scene::Pen& pen, const scene::Seats& seats,
+                          const scene::Style& style, float room) {
   if (seats.rows.empty()) return "";
   const std::string filled = seats.election ? words::tr("Votes") : words::tr("Connected");
-  if (!seats.majority) return filled;
-  if (seats.rows.size() > 1) return words::tr("{1}. Both majorities are needed", filled);
-  return words::tr("{1}. A majority is {2}", filled, seats.rows.front().size() / 2 + 1);
+  const std::string whole =
+      seats.rows.size() > 1
+          ? words::tr("{1}. Both majorities are needed", filled)
+          : words::tr("{1}. A majority is {2}", filled, seats.rows.front().size() / 2 + 1);
+  if (seats.majority && pen.list.width(whole, style) <= room) return whole;
+  return pen.list.width(filled, style) <= room ? filled : "";
 }
 
 }  // namespace
@@ -126,7 +130,7 @@ void draw_foot(const scene::Pen& pen, const scene::Box& box, const sim::ClusterV
   const scene::Point size = scene::seats_size(seats, style);
   const scene::Style small{.size = box.h > 60 ? 13.0F : 11.5F, .color = pen.t.ink2};
   const float top = box.y + (box.h - size.y + small.size) / 2 - 2;
-  if (const std::string caption = seats_caption(seats); pen.list.width(caption, small) <= size.x)
+  if (const std::string caption = seats_caption(pen, seats, small, size.x); !caption.empty())
     pen.list.text(box.x + kWallMargin, top, caption, small);
   scene::draw_seats(pen, seats, {box.x + kWallMargin - 4, top}, style);
   const float x = box.x + kWallMargin + size.x + 8, wide = box.right() - 8 - x;
