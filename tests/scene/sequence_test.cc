@@ -93,6 +93,32 @@ TEST(SequenceModel, TakesOverPieceByPieceWhatItTakesAtOnce) {
   EXPECT_EQ(pieces.arrows().size(), 1u);
 }
 
+TEST(SequenceModel, ANodeThatNeverRanHasTheSameLineWhicheverWayTheFactsCame) {
+  sim::ClusterView view;
+  sim::NodeView& halted = view.nodes.emplace_back();
+  halted.id = {4};
+  halted.term = {4};
+  halted.state = sim::NodeState::kHalted;
+  Facts f = story();
+  SequenceModel whole, pieces;
+  pieces.update(f.facts);
+  pieces.add_stopped_nodes(view);
+  EXPECT_EQ(pieces.lines().at({4}).back().state, sim::NodeState::kHalted);
+  f.add(FactKind::kHalt, 4, 3000).term = {};
+  pieces.update(f.facts);
+  whole.update(f.facts);
+  EXPECT_EQ(pieces.lines().at({4}).back().term, whole.lines().at({4}).back().term);
+}
+
+TEST(SequenceModel, AMessageThatIsLostAtANodeDoesNotMakeItRun) {
+  Facts f = story();
+  f.add(FactKind::kDrop, 4, 3000);
+  f.add(FactKind::kRestart, 4, 4000);
+  SequenceModel model;
+  model.update(f.facts);
+  EXPECT_EQ(model.lines().at({4}).front().state, sim::NodeState::kDown);
+}
+
 TEST(SequenceModel, AnArrowHasTheSignOfItsSend) {
   Facts f;
   std::uint64_t id = 0;

@@ -1,6 +1,7 @@
 #include "app/pictures/scene/sequence_model.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/pictures/scene/fact_sign.h"
 
@@ -104,6 +105,8 @@ void SequenceModel::take(const sim::Fact& fact) {
     busy_.push_back(fact.at);
   }
   if (fact.node.value == 0) return;
+  // A lost message does not say whether its node runs.
+  if (fact.kind == FactKind::kDrop && !lines_.contains(fact.node)) return;
 
   std::vector<LineState>& line = lines_[fact.node];
   // The node has stopped before the oldest fact, and now continues.
@@ -181,6 +184,10 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
 
 void SequenceModel::update(const std::deque<sim::Fact>& facts) {
   if (facts.empty() || facts.back().id < last_ || facts.front().id > last_ + 1) *this = {};
+  for (auto& [node, line] : std::exchange(replaced_, {})) {
+    lines_.erase(node);
+    if (!line.empty()) lines_.emplace(node, std::move(line));
+  }
   if (facts.empty()) return;
   first_ = facts.front().at;
   for (auto fact = fact_after(facts, last_); fact != facts.end(); ++fact) take(*fact);
@@ -191,10 +198,11 @@ void SequenceModel::update(const std::deque<sim::Fact>& facts) {
 void SequenceModel::add_stopped_nodes(const sim::ClusterView& view) {
   for (const sim::NodeView& node : view.nodes) {
     if (node.state == sim::NodeState::kUp) continue;
-    // A message that is lost at a stopped node may have started a line, as if the node ran.
+    // A fact about a stopped node's disk may have started a line, as if the node ran.
     std::vector<LineState>& line = lines_[node.id];
     if (!line.empty() && line.back().state != sim::NodeState::kUp) continue;
     const bool leads = node.role == sim::RoleName::kLeader;
+    replaced_.emplace(node.id, line);
     line = {{first_, node.term, leads ? raft::Role::kLeader : raft::Role::kFollower, node.state}};
   }
 }

@@ -56,6 +56,7 @@ class SequenceModel {
   // Adds the new facts, and forgets those that `facts` no longer holds. Starts over after a rewind.
   void update(const std::deque<sim::Fact>& facts);
   // Call after update(). Adds the line of each node that has not run since before the oldest fact.
+  // The next update() takes these lines back, so that the model does not depend on earlier views.
   void add_stopped_nodes(const sim::ClusterView& view);
 
   const std::map<NodeId, std::vector<LineState>>& lines() const { return lines_; }
@@ -80,6 +81,7 @@ class SequenceModel {
   void forget(const std::deque<sim::Fact>& facts);
 
   std::map<NodeId, std::vector<LineState>> lines_;
+  std::map<NodeId, std::vector<LineState>> replaced_;  // by add_stopped_nodes(); may be empty lines
   // This is a vector because each frame reads hundreds of arrows. The first `arrows_old_` arrows
   // are no longer needed. They are erased once they make up more than half of the vector.
   std::vector<Arrow> arrows_;
