@@ -105,6 +105,18 @@ TEST(Document, AnEndThatMovesBeforeTheAnswerMarksTheQuestionsStep) {
   EXPECT_NE(story.title_of(4), "Two leaders") << "a drafted title follows its step";
 }
 
+TEST(Document, AWayIntoStepThatTheRunLacksMarksItsStep) {
+  const std::string text = drafted(run_of(kLostWrite)).text();
+  const auto with_stop = [&](const std::string& stop) {
+    return Document(text + "\n```raft step\nstop: " + stop + "\nLook.\n```\n", "f.md");
+  };
+  EXPECT_FALSE(with_stop("commit").has_errors());
+  const Document story = with_stop("snapshot");
+  ASSERT_TRUE(story.has_errors());
+  EXPECT_EQ(story.problems().back().step, story.steps() - 1);
+  EXPECT_TRUE(story.problems().back().text.ends_with("never hits the stop snapshot"));
+}
+
 TEST(Document, ALessonWithErrorsOpensAndLosesNothing) {
   const std::string broken =
       "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\nText.\n\n## Two\n\n```raft\nfly "

@@ -53,7 +53,7 @@ SEES = {
     "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),
     "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
-    "story": (*SESSION, "lesson", "scene", "explain", "why"),
+    "story": (*SESSION, "lesson", "scene", "explain", "why", "step"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),

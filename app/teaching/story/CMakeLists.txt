@@ -13,5 +13,6 @@ raftarium_library(story COLD
   questions.cc
   source.cc
   tasks.cc
-  telling.cc)
-target_link_libraries(story PUBLIC lesson PRIVATE explain why)
+  telling.cc
+  way_in.cc)
+target_link_libraries(story PUBLIC lesson step PRIVATE explain why)

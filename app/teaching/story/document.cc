@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/way_in.h"
 
 namespace story {
 namespace {
@@ -32,6 +33,9 @@ void Document::read(std::string text) {
   played_ = std::make_unique<Played>(*std::move(played));
   for (const std::string& error : played_->checked.errors) add_problem(error, false);
   for (const std::string& note : played_->checked.notes) add_problem(note, true);
+  if (has_errors() || !played_->lesson.way_in) return;
+  if (const Result<WayIn> way = find_way_in(played_->lesson, played_->session); !way)
+    add_problem(way.error().message, false);
 }
 
 // The message begins with "FILE:LINE:".
