@@ -45,6 +45,19 @@ class Lessons(CliCase):
         self.assertEqual(lines, [{"lesson": self.english, "ok": True, "errors": []},
                                  {"lesson": self.chinese, "ok": True, "errors": []}])
 
+    def test_the_way_inside_can_be_pasted_into_a_shell(self):
+        with open(self.english, encoding="utf-8") as file:
+            text = file.read() + "\n```raft step\nstop: commit\nLook.\n```\n"
+        for name in ("plain", "my lessons", "Ann's", "Ann's $HOME"):
+            os.mkdir(self.path(name))
+            path = self.path(f"{name}/01-tiny.md")
+            with open(path, "w", encoding="utf-8") as file:
+                file.write(text)
+            _, out, _ = self.play("\n\nb\n\n\n", path, "--text")
+            command = next(line for line in out.splitlines() if "raftarium explain" in line)
+            words = subprocess.run(["sh", "-c", f"printf '%s\\n' {command}"], capture_output=True, text=True, check=True)
+            self.assertEqual(words.stdout.splitlines(), ["raftarium", "explain", path])
+
     def test_a_lesson_is_checked_by_its_number(self):
         for number in ("01", "1"):
             result = self.run_cli("lesson", "check", number)

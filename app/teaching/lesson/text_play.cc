@@ -19,6 +19,15 @@
 namespace lesson {
 namespace {
 
+// Quotes a path that a shell would split or expand. Windows' cmd knows only double quotes.
+std::string as_argument(const std::string& path) {
+  if (path.find_first_of(" \t'&;|<>()*?[]{}#$`\"!") == std::string::npos) return path;
+  if (path.find_first_of("$`\"!") == std::string::npos) return '"' + path + '"';
+  std::string quoted = "'";
+  for (const char c : path) quoted += c == '\'' ? std::string(R"('\'')") : std::string(1, c);
+  return quoted + "'";
+}
+
 // The prompts in one language. {1}, {2}, … are placeholders.
 struct Words {
   std::string_view title, heading, goal, reached, choose, right, wrong, right_is, go_on, task, hint,
@@ -280,7 +289,7 @@ class TextPlayer {
     }
     if (const std::optional<WayIn>& way = walk_.lesson().way_in) {
       prose(words::tr("Look inside:") + " " + for_terminal(way->text));
-      line("    raftarium explain " + walk_.lesson().file);
+      line("    raftarium explain " + as_argument(walk_.lesson().file));
     }
     prose(words_.over);
     const Score score = walk_.score();
