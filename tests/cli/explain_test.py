@@ -82,6 +82,16 @@ class Explain(CliCase):
         self.assertEqual(self.account(lesson, "--at", "event:3")["event"], 3)
         self.assertEqual(self.account(self.lesson_with("stop: commit\nhit: 1"))["event"], hits[0])
 
+    def test_a_built_in_lesson_ends_with_a_command_that_names_it_as_the_user_did(self):
+        account = self.account(os.path.join(ROOT, "lessons", "01-first-election.md"))
+        for name in ("1", "01-first-election"):
+            self.assertIn(f"\n    raftarium explain {name}\n", self.run_cli("lesson", "play", name, "--text").out)
+            self.assertEqual(self.account(name), account)
+
+    def test_a_file_that_is_called_like_a_lesson_is_that_file(self):
+        self.write("1", "nodes 3\nstep 2\n")
+        self.assertEqual(json.loads(self.run_cli("explain", "1", "--json", cwd=self.folder.name).out)["event"], 2)
+
     def test_the_check_of_a_lesson_finds_a_hit_that_its_run_lacks(self):
         for lines, words in (("stop: snapshot", "never hits the stop snapshot"), ("stop: leader\nhit: 2", "there is no hit 2"),
                              ("stop: refusals", "explain --help")):

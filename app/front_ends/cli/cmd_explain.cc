@@ -326,6 +326,10 @@ Result<Exit> explain_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (files::ending_of(file) == ".jsonl") return explain_trace(arguments, file, target);
   if (files::names_lesson(file)) return explain_lesson(arguments, file, target);
+  // A number or a name means a built-in lesson, unless a file is called so.
+  if (const Result<std::string> named = lesson::find_lesson(file, lesson::lessons_folder());
+      named && *named != file)
+    return explain_lesson(arguments, *named, target);
   Opened opened = open_run(file, target, arguments.value("--core").value_or(""));
   if (!opened.session) return opened.exit;
   return explain_run(arguments, *opened.session);

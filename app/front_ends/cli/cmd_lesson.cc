@@ -321,8 +321,8 @@ Result<Exit> lesson_play_command(const Arguments& arguments) {
     return Exit::kUsage;
   }
   if (!arguments.has("--text")) return lesson_window(path, arguments.value("--lang"));
-  const Status played =
-      lesson::play_as_text(*parsed.lesson, std::cin, print_line_now, {language, 78});
+  const Status played = lesson::play_as_text(*parsed.lesson, std::cin, print_line_now,
+                                             {language, 78, arguments.rest().front()});
   return played ? Exit::kOk : fail(Exit::kFailed, played.error());
 }
 

@@ -100,6 +100,7 @@ class TextPlayer {
         in_(in),
         out_(out),
         width_(options.width),
+        name_(options.name.empty() ? lesson.file : options.name),
         teller_(out) {
     session_.set_listener(&teller_);
     walk_.on_block = [this](const Commands* block) {
@@ -289,7 +290,7 @@ class TextPlayer {
     }
     if (const std::optional<WayIn>& way = walk_.lesson().way_in) {
       prose(words::tr("Look inside:") + " " + for_terminal(way->text));
-      line("    raftarium explain " + as_argument(walk_.lesson().file));
+      line("    raftarium explain " + as_argument(name_));
     }
     prose(words_.over);
     const Score score = walk_.score();
@@ -303,6 +304,7 @@ class TextPlayer {
   Typed in_;
   const std::function<void(std::string_view)>& out_;
   std::size_t width_;
+  std::string name_;
   Teller teller_;
   struct Answered {
     const Predict* predict = nullptr;  // points into the lesson of `walk_`

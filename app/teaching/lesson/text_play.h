@@ -13,6 +13,7 @@ namespace lesson {
 struct TextOptions {
   std::string language = "en";  // language of the prompts: "en" or "zh"
   std::size_t width = 78;
+  std::string name{};  // the lesson in commands that the user may paste; if empty, its path
 };
 
 // `out` is called with one whole line at a time, even for a prompt. After `in` ends, questions are
