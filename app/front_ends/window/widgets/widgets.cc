@@ -192,8 +192,10 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
     const clipboard::InField in_field;
     if (several) {
       // Pasted cells keep their tabs, but the Tab key still leaves the field.
+      // ImGui 1.90 does not give the focus to a field that takes tabs, so that starts afterwards.
+      const bool typing = ImGui::GetIO().WantTextInput && gui.edited == name;
       const ImGuiInputTextFlags tabs =
-          key_pressed(key::kTab) ? 0 : ImGuiInputTextFlags_AllowTabInput;
+          typing && !key_pressed(key::kTab) ? ImGuiInputTextFlags_AllowTabInput : 0;
       ImGui::InputTextMultiline(id.c_str(), &shown.text, {(box.w - 8) * k, box.h * k}, flags | tabs,
                                 options.callback, options.user);
     } else {
