@@ -28,6 +28,10 @@ TEST_P(DrawnText, StandsOutFromWhatItIsDrawnOn) {
     ASSERT_TRUE(h.session().execute(*scenario::parse_statement(line, "t"))) << line;
   h.state().faults_open = true;
   h.key('0' + static_cast<int>(h.view().leader.value));
+  // On their way to the two sides, the nodes pass under the caption.
+  h.frame();
+  ASSERT_TRUE(
+      h.frames_until(600, [&] { return !h.app().playback().readings().motion[0].moving(); }));
   std::set<std::string> told;
   std::size_t looked = 0;
   for (const Page page :
