@@ -2,6 +2,7 @@
 package raftstore
 
 import (
+	"sort"
 	"time"
 
 	"github.com/Connor1996/badger"
@@ -94,6 +95,8 @@ func (d *peerMsgHandler) HandleMsg(m message.Msg) {
 	case *message.MsgRaftCmd:
 		if index, term := d.RaftGroup.Raft.Propose([]byte(data.Request.Requests[0].Key)); index > 0 {
 			d.proposals = append(d.proposals, proposal{index, term, data.Callback})
+			// A peer that leads again may still wait for higher indexes, whose entries were replaced.
+			sort.SliceStable(d.proposals, func(a, b int) bool { return d.proposals[a].index < d.proposals[b].index })
 		} else {
 			data.Callback.Done(&raft_cmdpb.RaftCmdResponse{Problem: "not the leader"})
 		}
