@@ -192,7 +192,7 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
     const clipboard::InField in_field;
     if (several) {
       // Pasted cells keep their tabs, but the Tab key still leaves the field.
-      // ImGui 1.90 does not give the focus to a field that takes tabs, so that starts afterwards.
+      // ImGui 1.90 cannot focus a field that takes tabs, so allow them only once it has the focus.
       const bool typing = ImGui::GetIO().WantTextInput && gui.edited == name;
       const ImGuiInputTextFlags tabs =
           typing && !key_pressed(key::kTab) ? ImGuiInputTextFlags_AllowTabInput : 0;
