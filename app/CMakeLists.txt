@@ -1,9 +1,10 @@
 set(folders
   support/characters support/files support/words
-  simulation/own_core simulation/cluster simulation/checks simulation/scenario simulation/session simulation/bench
+  simulation/own_core simulation/cluster simulation/fact_words simulation/checks simulation/scenario simulation/session simulation/bench
   checking/readers checking/interact checking/explore checking/fuzz checking/core_check checking/drawn
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
-  pictures/scene pictures/explain pictures/why pictures/step
+  pictures/scene
+  explaining/explain explaining/why explaining/step
   presenting export
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/cli)

@@ -61,7 +61,7 @@ set(cold_parts bench/bench.cc session/difference.cc session/disk_images.cc sessi
 bundle(cold_bundle COLD ${cold_parts} files own scenario interact core_check fuzz lesson progress puzzle room host pages desk
   raftarium_cli)
 bundle(simulation_bundle HOT characters sim check session explore bench readers/plain_json.cc readers/trace_lines.cc)
-bundle(pictures_bundle WARM words readers scene explain presenting exporter ui/widgets)
+bundle(pictures_bundle WARM words fact_words readers scene explain presenting exporter ui/widgets)
 bundle(window_bundle COLD ui ui_window wall)
 # The linker keeps the first copy of a template that it finds, so the hot bundle comes first.
 set(RAFTARIUM_BUNDLE_TARGETS simulation_bundle pictures_bundle window_bundle cold_bundle)

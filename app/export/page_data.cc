@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "app/explaining/explain/run_words.h"
 #include "app/export/page_sprites.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"

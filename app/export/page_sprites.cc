@@ -4,7 +4,7 @@
 #include <cmath>
 #include <functional>
 
-#include "app/pictures/explain/run_words.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/presenting/pictures.h"
 
 namespace exporter {

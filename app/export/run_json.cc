@@ -6,11 +6,11 @@
 #include "app/export/vector_clocks.h"
 #include "app/export/walk.h"
 #include "app/simulation/checks/trace.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
 #include "app/simulation/session/world.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/words/narrate.h"
 
 namespace exporter {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "app/pictures/explain/answers.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
+#include "app/explaining/explain/answers.h"
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace presenting {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/pictures/scene/target.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"
-#include "app/support/words/narrate.h"
 #include "app/teaching/lesson/cover.h"
 
 namespace presenting {

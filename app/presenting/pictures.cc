@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "app/pictures/explain/compare.h"
-#include "app/pictures/explain/row_note.h"
+#include "app/explaining/explain/compare.h"
+#include "app/explaining/explain/row_note.h"
 
 namespace presenting {
 namespace {

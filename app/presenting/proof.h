@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/pictures/explain/pace.h"
+#include "app/explaining/explain/pace.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace presenting {

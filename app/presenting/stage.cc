@@ -3,7 +3,7 @@
 #include <utility>
 
 #include <algorithm>
-#include "app/pictures/explain/run_words.h"
+#include "app/explaining/explain/run_words.h"
 
 namespace presenting {
 

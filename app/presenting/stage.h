@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "app/pictures/explain/gone_entries.h"
+#include "app/explaining/explain/gone_entries.h"
 #include "app/pictures/scene/tick_shares.h"
 #include "app/presenting/marks.h"
 #include "app/simulation/session/session.h"

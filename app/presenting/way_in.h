@@ -2,7 +2,7 @@
 // button, the link on a lesson's page and `raftarium explain` all lead there.
 #pragma once
 
-#include "app/pictures/step/stop_kinds.h"
+#include "app/explaining/step/stop_kinds.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/lesson.h"
 

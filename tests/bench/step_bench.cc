@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "app/pictures/step/account.h"
-#include "app/pictures/step/stops.h"
+#include "app/explaining/step/account.h"
+#include "app/explaining/step/stops.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"

@@ -2,7 +2,7 @@
 #include <cstdio>
 #include <string>
 
-#include "app/pictures/why/way_on.h"
+#include "app/explaining/why/way_on.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"

@@ -1,7 +1,7 @@
 // Runs that start from `boot` lines, with the features that take a run.
 #include <gmock/gmock.h>
 
-#include "app/pictures/why/answer.h"
+#include "app/explaining/why/answer.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/scenario_text.h"
 #include "tests/drawn/drawings.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "app/pictures/explain/answers.h"
-#include "app/pictures/explain/checks.h"
+#include "app/explaining/explain/answers.h"
+#include "app/explaining/explain/checks.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/run_scenario.h"
 

@@ -1,5 +1,5 @@
 // What the inspector says a receiver will do is what it does: forecasts against deliveries.
-#include "app/pictures/explain/forecast.h"
+#include "app/explaining/explain/forecast.h"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/pictures/explain/trace_run.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/session/session.h"

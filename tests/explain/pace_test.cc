@@ -1,11 +1,11 @@
 // How a stretch of a run is shown: slow where something happens, quick where nothing does.
-#include "app/pictures/explain/pace.h"
+#include "app/explaining/explain/pace.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "app/pictures/explain/run_words.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace explain {

@@ -1,8 +1,8 @@
-#include "app/pictures/explain/printed_log.h"
+#include "app/explaining/explain/printed_log.h"
 
 #include <gtest/gtest.h>
 
-#include "app/support/words/note.h"
+#include "app/simulation/fact_words/note.h"
 
 namespace explain {
 namespace {

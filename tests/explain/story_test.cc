@@ -4,10 +4,10 @@
 #include <cmath>
 #include <tuple>
 
-#include "app/pictures/explain/gone_entries.h"
-#include "app/pictures/explain/moments.h"
-#include "app/pictures/explain/row_note.h"
-#include "app/pictures/explain/trace_run.h"
+#include "app/explaining/explain/gone_entries.h"
+#include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/row_note.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"

@@ -1,13 +1,13 @@
 // What the picture claims is so: doomed entries, counted votes, the headline, old terms.
 #include <gtest/gtest.h>
 
-#include "app/pictures/explain/row_note.h"
-#include "app/pictures/explain/trace_run.h"
+#include "app/explaining/explain/row_note.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
-#include "app/support/words/narrate.h"
 
 namespace explain {
 namespace {

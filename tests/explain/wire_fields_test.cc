@@ -1,4 +1,4 @@
-#include "app/pictures/explain/wire_fields.h"
+#include "app/explaining/explain/wire_fields.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

@@ -1,5 +1,5 @@
 // The program on a phone.
-#include "app/pictures/explain/sentences.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/simulation/session/link.h"
 #include "tests/pages/reader.h"
 

@@ -5,7 +5,7 @@
 #include <deque>
 #include <tuple>
 
-#include "app/support/words/narrate.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "tests/session/jumps.h"
 #include "tests/session/session_test.h"
 

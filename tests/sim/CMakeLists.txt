@@ -9,4 +9,4 @@ raftarium_test(sim_tests
   faults_test.cc
   quick_map_test.cc
   snapshots_test.cc
-  LIBS sim words)
+  LIBS sim fact_words)

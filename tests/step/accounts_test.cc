@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "app/pictures/explain/trace_run.h"
-#include "app/pictures/step/account.h"
+#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/step/account.h"
 #include "tests/step/runs.h"
 
 namespace step {

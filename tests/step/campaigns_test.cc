@@ -9,7 +9,7 @@
 #include <set>
 
 #include "app/checking/fuzz/campaign.h"
-#include "app/pictures/step/account.h"
+#include "app/explaining/step/account.h"
 #include "tests/step/runs.h"
 
 namespace step {

@@ -1,6 +1,6 @@
-#include "app/pictures/step/stops.h"
+#include "app/explaining/step/stops.h"
 
-#include "app/pictures/step/script.h"
+#include "app/explaining/step/script.h"
 #include "app/simulation/scenario/impossible.h"
 #include "tests/step/runs.h"
 

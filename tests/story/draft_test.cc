@@ -1,5 +1,5 @@
 // From a run to the draft of a lesson, and its outline.
-#include "app/pictures/explain/pace.h"
+#include "app/explaining/explain/pace.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/story/moment.h"
 #include "tests/story/runs.h"

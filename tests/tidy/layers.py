@@ -7,10 +7,11 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
+    "simulation": ("own_core", "cluster", "fact_words", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
-    "pictures": ("scene", "explain", "why", "step"),
+    "pictures": ("scene",),
+    "explaining": ("explain", "why", "step"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
@@ -19,7 +20,8 @@ PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, n
 PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
-SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
+FACT_WORDS = (*CLUSTER, "words", "fact_words")
+SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
 PRESENTING = (*SESSION, "drawn", "lesson", "scene", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
@@ -35,20 +37,21 @@ SEES = {
     "interact": ("raft", "characters"),
     "own_core": ("raft", "kv", "os", "characters"),
     "cluster": (*CORE, "own_core"),
-    "words": CLUSTER,
-    "checks": (*CLUSTER, "words"),
-    "readers": (*CLUSTER, "words", "checks"),
-    "scenario": (*CLUSTER, "words", "checks"),
+    "words": ("raft", "characters"),
+    "fact_words": FACT_WORDS,
+    "checks": FACT_WORDS,
+    "readers": (*FACT_WORDS, "checks"),
+    "scenario": (*FACT_WORDS, "checks"),
     "session": SIMULATION,
     "bench": SIMULATION,
     "core_check": SESSION,
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),
-    "drawn": (*CLUSTER, "words", "checks", "scenario"),
+    "drawn": (*FACT_WORDS, "checks", "scenario"),
     "lesson": SESSION,
     "progress": (*SESSION, "lesson"),
     "puzzle": (*SESSION, "explore", "lesson"),
-    "scene": (*CLUSTER, "words"),
+    "scene": FACT_WORDS,
     "explain": (*SESSION, "scene"),
     "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),
@@ -73,7 +76,7 @@ MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEE
 WINDOW_ORDER = ("widgets", "state", "learning", "actions", "panels", "App", "platform")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
-VALUES_ONLY = {PATH[name] for name in ("words", "checks", "readers", "scene")}
+VALUES_ONLY = {PATH[name] for name in ("fact_words", "checks", "readers", "scene")}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
 

@@ -203,6 +203,7 @@ class Layers(TreeTest):
                 ("app/teaching/lesson/a.cc", "app/front_ends/window/window.h"), ("app/pictures/scene/a.cc", "app/simulation/session/session.h"),
                 ("app/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
                 ("app/simulation/session/a.cc", "app/checking/readers/json_lines.h"),
+                ("app/support/words/a.h", "app/simulation/cluster/fact.h"),
                 ("raft/a.cc", "tests/raft/cluster.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "app/pictures/explain/causes.h"
+#include "app/explaining/explain/causes.h"
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"

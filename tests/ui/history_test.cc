@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "app/pictures/explain/run_figures.h"
+#include "app/explaining/explain/run_figures.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"

@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "app/checking/readers/trace_runs.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/explain/trace_run.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -6,8 +6,8 @@
 #include <regex>
 #include <set>
 
+#include "app/explaining/explain/plain_words.h"
 #include "app/front_ends/window/widgets/widgets.h"
-#include "app/pictures/explain/plain_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/run_scenario.h"

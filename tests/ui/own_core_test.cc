@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
-#include "app/pictures/explain/forecast.h"
-#include "app/pictures/explain/moments.h"
+#include "app/explaining/explain/forecast.h"
+#include "app/explaining/explain/moments.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"

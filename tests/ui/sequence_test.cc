@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/pictures/explain/causes.h"
+#include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "tests/ui/harness.h"
 

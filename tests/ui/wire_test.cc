@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/explain/wire_fields.h"
+#include "app/explaining/explain/wire_fields.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 

@@ -1,7 +1,7 @@
 // The answers for small runs whose cause is known.
 #include <gtest/gtest.h>
 
-#include "app/pictures/why/run_file.h"
+#include "app/explaining/why/run_file.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/words/tr.h"
 

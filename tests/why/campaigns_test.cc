@@ -8,7 +8,7 @@
 
 #include "app/checking/fuzz/campaign.h"
 #include "app/checking/fuzz/healing.h"
-#include "app/pictures/why/run_file.h"
+#include "app/explaining/why/run_file.h"
 #include "app/simulation/scenario/print.h"
 #include "raft/rng.h"
 

@@ -5,8 +5,8 @@
 
 #include <set>
 
-#include "app/support/words/narrate.h"
-#include "app/support/words/note.h"
+#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
 namespace words {

@@ -4,10 +4,10 @@
 #include <string_view>
 #include <utility>
 
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
-#include "app/support/words/narrate.h"
 
 namespace core_check {
 namespace {

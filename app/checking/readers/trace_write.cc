@@ -1,8 +1,8 @@
 
 #include "app/checking/readers/trace_file.h"
 #include "app/simulation/checks/model.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/words/narrate.h"
 #include "kv/command.h"
 
 namespace check {

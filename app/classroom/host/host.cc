@@ -7,8 +7,8 @@
 
 #include "app/classroom/room/limits.h"
 #include "app/classroom/room/wire.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/presenting/drawn_logs.h"
 #include "app/presenting/pictures.h"
 #include "app/support/words/tr.h"

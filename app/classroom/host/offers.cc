@@ -3,7 +3,7 @@
 #include <set>
 #include <utility>
 
-#include "app/pictures/explain/sentences.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/scenario/print.h"

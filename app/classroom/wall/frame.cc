@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "app/classroom/wall/sheet.h"
-#include "app/pictures/explain/sentences.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/seats.h"

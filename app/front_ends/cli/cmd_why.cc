@@ -1,8 +1,8 @@
 // raftarium why: answers a question about one moment of a run.
+#include "app/explaining/why/run_file.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/pictures/why/run_file.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/characters/json_writer.h"
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "app/pictures/explain/sentences.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"

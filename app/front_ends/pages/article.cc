@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/reading.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/front_ends/pages/slider.h"
 #include "app/front_ends/pages/solving.h"
 #include "app/front_ends/pages/tables.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/link.h"

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include "app/explaining/explain/answers.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/support/words/tr.h"
 

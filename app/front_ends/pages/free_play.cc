@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/first_start.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/node_sheet.h"
-#include "app/pictures/explain/first_start.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"

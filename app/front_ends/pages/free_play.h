@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/pages/live.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/teaching/progress/memory.h"
 
 namespace pages {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/run_words.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/scenario/print.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/pictures/explain/sentences.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/pictures/scene/logs.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"

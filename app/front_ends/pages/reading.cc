@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/tables.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/verdict.h"

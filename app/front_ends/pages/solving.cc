@@ -4,11 +4,11 @@
 #include <cmath>
 #include <utility>
 
+#include "app/explaining/explain/move_words.h"
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/explain/move_words.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/pictures/scene/logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/reason.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "app/explaining/explain/answers.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/support/words/tr.h"
 

@@ -6,12 +6,12 @@
 #include <map>
 #include <utility>
 
+#include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/state/outside.h"
-#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/link.h"

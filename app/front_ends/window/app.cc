@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
-#include "app/pictures/explain/first_start.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 

@@ -36,4 +36,4 @@ raftarium_library(scene
   theme.cc
   tick_shares.cc
 )
-target_link_libraries(scene PUBLIC words sim raft PRIVATE characters)
+target_link_libraries(scene PUBLIC fact_words sim raft PRIVATE characters)

@@ -4,8 +4,8 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
-#include "app/support/words/narrate.h"
-#include "app/support/words/note.h"
+#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
 namespace scene {

@@ -5,7 +5,7 @@
 
 #include "app/pictures/scene/ring_parts.h"
 
-#include "app/support/words/note.h"
+#include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
 namespace scene {

@@ -30,4 +30,4 @@ raftarium_library(check
   trace_seen.cc
   violation.cc
 )
-target_link_libraries(check PUBLIC words sim kv raft PRIVATE characters)
+target_link_libraries(check PUBLIC fact_words sim kv raft PRIVATE characters)

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/support/words/narrate.h"
+#include "app/simulation/fact_words/narrate.h"
 
 namespace check {
 

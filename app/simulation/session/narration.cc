@@ -1,8 +1,8 @@
 #include "app/simulation/session/narration.h"
 
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
-#include "app/support/words/narrate.h"
 
 namespace session {
 namespace {

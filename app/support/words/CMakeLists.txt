@@ -1,7 +1,4 @@
 raftarium_library(words
-  difference.cc
-  narrate.cc
-  note.cc
   phrase.cc
   reason.cc
   server_names.cc
@@ -13,4 +10,4 @@ add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/zh.cc
   COMMAND ${CMAKE_COMMAND} -DIN=${CMAKE_CURRENT_SOURCE_DIR}/zh.txt
           -DOUT=${CMAKE_CURRENT_BINARY_DIR}/zh.cc -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
   DEPENDS zh.txt embed.cmake VERBATIM)
-target_link_libraries(words PUBLIC sim raft)
+target_link_libraries(words PUBLIC raft)

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/checking/drawn/fates.h"
-#include "app/pictures/step/rules.h"
+#include "app/explaining/step/rules.h"
 #include "app/teaching/exercises/makers.h"
 #include "raft/assert.h"
 #include "raft/memory_storage.h"

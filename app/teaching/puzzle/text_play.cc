@@ -3,11 +3,11 @@
 #include <string>
 #include <utility>
 
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/characters/meant.h"
-#include "app/support/words/narrate.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/typed.h"

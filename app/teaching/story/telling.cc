@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/pictures/explain/plain_words.h"
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/why/answer.h"
 #include "app/pictures/scene/entry_label.h"
-#include "app/pictures/why/answer.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/story/command_words.h"
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "app/pictures/step/stops.h"
+#include "app/explaining/step/stops.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/lesson.h"
 

@@ -3,10 +3,10 @@
 #include <chrono>
 #include <utility>
 
+#include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/why/way_on.h"
 
 namespace ui {
 

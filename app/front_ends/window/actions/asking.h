@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "app/explaining/why/answer.h"
 #include "app/front_ends/window/actions/own_cores.h"
-#include "app/pictures/why/answer.h"
 
 namespace ui {
 

@@ -4,10 +4,10 @@
 #include <chrono>
 #include <filesystem>
 
+#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/explain/moments.h"
 #include "raft/assert.h"
 
 namespace ui {

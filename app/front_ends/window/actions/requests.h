@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
+#include "app/explaining/why/question.h"
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/why/question.h"
 #include "app/simulation/cluster/command.h"
 #include "app/teaching/exercises/problem.h"
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/step/account.h"
+#include "app/explaining/step/script.h"
+#include "app/explaining/step/stops.h"
 #include "app/pictures/scene/tape.h"
 #include "app/pictures/scene/target.h"
-#include "app/pictures/step/account.h"
-#include "app/pictures/step/script.h"
-#include "app/pictures/step/stops.h"
 
 namespace ui {
 

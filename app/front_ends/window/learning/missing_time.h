@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/pictures/explain/pace.h"
+#include "app/explaining/explain/pace.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/time_alone.h"

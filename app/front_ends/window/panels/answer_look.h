@@ -1,7 +1,7 @@
 // The colour and sign for the verdict on a client's answer.
 #pragma once
 
-#include "app/pictures/explain/answers.h"
+#include "app/explaining/explain/answers.h"
 #include "app/pictures/scene/answer_sign.h"
 
 namespace ui {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/explaining/explain/compare.h"
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/compare.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 

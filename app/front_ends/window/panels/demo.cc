@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "app/classroom/wall/wall.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/term_mark.h"

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/explaining/explain/run_figures.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/run_figures.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/chart.h"
 #include "app/pictures/scene/ring.h"
 

@@ -1,10 +1,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/entry_words.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/pictures/explain/entry_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"

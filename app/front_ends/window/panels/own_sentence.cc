@@ -1,10 +1,10 @@
 // A notice above the stage. It says where the user's own core first differs from Raft's rules, that
 // the user must start the core, or what a link or a lesson asks the user to look at.
 
+#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/moments.h"
+#include "app/simulation/fact_words/difference.h"
 #include "app/simulation/session/session.h"
-#include "app/support/words/difference.h"
 
 namespace ui {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/sequence_model.h"

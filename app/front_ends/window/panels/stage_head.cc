@@ -4,10 +4,10 @@
 #include <cmath>
 #include <set>
 
+#include "app/explaining/explain/checks.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
-#include "app/pictures/explain/checks.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/own_core/program.h"

@@ -2,9 +2,9 @@
 // detailed view.
 #include "app/pictures/scene/story_logs.h"
 
+#include "app/explaining/explain/row_note.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/row_note.h"
 #include "app/pictures/scene/story_columns.h"
 #include "app/presenting/stage.h"
 

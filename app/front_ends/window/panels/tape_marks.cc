@@ -2,8 +2,8 @@
 // or deletes it.
 #include "app/pictures/scene/tape_marks.h"
 
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/simulation/session/bookmark_name.h"
 #include "app/simulation/session/session.h"
 

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/moments.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/tape.h"
 #include "app/simulation/session/session.h"
 

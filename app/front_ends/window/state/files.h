@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "app/pictures/explain/trace_run.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/simulation/session/session.h"
 
 namespace session {

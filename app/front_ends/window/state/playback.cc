@@ -5,10 +5,10 @@
 
 #include <limits>
 #include "app/checking/drawn/occurrence.h"
+#include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/explain/moments.h"
-#include "app/pictures/explain/trace_run.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
 

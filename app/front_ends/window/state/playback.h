@@ -6,15 +6,15 @@
 #include <memory>
 #include <string>
 
+#include "app/explaining/explain/compare.h"
+#include "app/explaining/explain/event_log.h"
+#include "app/explaining/explain/printed_log.h"
+#include "app/explaining/explain/run_figures.h"
+#include "app/explaining/explain/run_words.h"
+#include "app/explaining/step/script.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/explain/compare.h"
-#include "app/pictures/explain/event_log.h"
-#include "app/pictures/explain/printed_log.h"
-#include "app/pictures/explain/run_figures.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/sequence_model.h"
-#include "app/pictures/step/script.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"

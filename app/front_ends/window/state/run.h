@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/checks.h"
+#include "app/explaining/explain/forecast.h"
+#include "app/explaining/step/stop_kinds.h"
 #include "app/front_ends/window/state/shown_run.h"
-#include "app/pictures/explain/checks.h"
-#include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/tape.h"
-#include "app/pictures/step/stop_kinds.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/session/session.h"

@@ -2,13 +2,13 @@
 #include <chrono>
 #include <iterator>
 
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/step/stops.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/step/stops.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"
 

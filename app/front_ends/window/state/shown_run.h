@@ -11,7 +11,7 @@
 #include "app/front_ends/window/state/needs.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/view.h"
-#include "app/support/words/narrate.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/teaching/lesson/cover.h"
 #include "storage/database_tables.h"
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/pictures/explain/run_words.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/presenting/stage.h"
 #include "app/teaching/story/played.h"
 

@@ -1,10 +1,10 @@
 // Shows a trace file as a run.
 #include <algorithm>
 
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/run_words.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
-#include "app/pictures/explain/trace_run.h"
 #include "app/support/words/tr.h"
 
 namespace ui {

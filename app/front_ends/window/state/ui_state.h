@@ -12,15 +12,15 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/checks.h"
+#include "app/explaining/explain/event_filter.h"
+#include "app/explaining/step/source.h"
+#include "app/explaining/step/stop_kinds.h"
 #include "app/export/format.h"
 #include "app/front_ends/window/state/folder.h"
 #include "app/front_ends/window/state/pages.h"
-#include "app/pictures/explain/checks.h"
-#include "app/pictures/explain/event_filter.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
-#include "app/pictures/step/source.h"
-#include "app/pictures/step/stop_kinds.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"

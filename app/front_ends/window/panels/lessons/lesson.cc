@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
@@ -10,7 +11,6 @@
 #include "app/front_ends/window/panels/lessons/prediction.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
-#include "app/pictures/explain/sentences.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/move_words.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
-#include "app/pictures/explain/move_words.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/reason.h"
 #include "app/teaching/puzzle/standing.h"

@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <vector>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/state/lesson_run.h"
-#include "app/pictures/explain/first_start.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {

@@ -1,10 +1,10 @@
 // The page "Checks": which properties hold, which broke, and what led to a violation.
 #include <algorithm>
 
+#include "app/explaining/explain/answers.h"
+#include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/answers.h"
-#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"

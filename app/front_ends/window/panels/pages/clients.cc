@@ -1,9 +1,9 @@
 // The page "Clients": each request, its answer, and whether that answer is right.
+#include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/answer_look.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"

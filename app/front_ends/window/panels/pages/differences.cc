@@ -1,7 +1,7 @@
 // The pane that says where two branches first differ, and how they differ now.
+#include "app/explaining/explain/compare.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/compare.h"
-#include "app/pictures/explain/run_words.h"
 
 namespace ui {
 namespace {

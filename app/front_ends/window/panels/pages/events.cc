@@ -1,10 +1,10 @@
 // The page "Events": every fact of the run, newest first, below a filter.
 #include <iterator>
 
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/causes.h"
-#include "app/pictures/explain/event_log.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 

@@ -1,9 +1,9 @@
 // The inspector of a fact: what happened, its causes and its effects.
 #include <algorithm>
 
+#include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 

@@ -1,11 +1,11 @@
 // The inspector, and its page for a node: state, votes, and the reasons for its last decisions.
 #include <algorithm>
 
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/pictures/explain/causes.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"

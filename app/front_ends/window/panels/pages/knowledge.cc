@@ -1,5 +1,5 @@
 // What the sender and the receiver of a message knew, in the inspector of a trace.
-#include "app/pictures/explain/knowledge.h"
+#include "app/explaining/explain/knowledge.h"
 
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"

@@ -1,9 +1,9 @@
 // The inspector of a message: its fields, why it was sent, and what its receiver will do with it.
 #include <algorithm>
 
+#include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {

@@ -1,5 +1,5 @@
 // The page "Moments": the turning points of the run, newest first. A click goes to one.
-#include "app/pictures/explain/moments.h"
+#include "app/explaining/explain/moments.h"
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"

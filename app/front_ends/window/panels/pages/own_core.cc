@@ -2,15 +2,15 @@
 // printed at each event.
 #include <algorithm>
 
+#include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/moments.h"
-#include "app/pictures/explain/printed_log.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/difference.h"
+#include "app/simulation/fact_words/note.h"
 #include "app/simulation/session/session.h"
-#include "app/support/words/difference.h"
-#include "app/support/words/note.h"
 
 namespace ui {
 namespace {

@@ -2,10 +2,10 @@
 // is highlighted in both places.
 #include <optional>
 
+#include "app/explaining/explain/entry_words.h"
+#include "app/explaining/explain/wire_fields.h"
 #include "app/front_ends/window/panels/pages/drawings/byte_dump.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/explain/entry_words.h"
-#include "app/pictures/explain/wire_fields.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/explaining/explain/wire_fields.h"
 #include "app/front_ends/window/widgets/column.h"
-#include "app/pictures/explain/wire_fields.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
+#include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/explain/answers.h"
 
 namespace scene {
 struct VotePips;

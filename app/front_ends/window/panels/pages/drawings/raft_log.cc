@@ -1,10 +1,10 @@
 // A node's RaftLog: its snapshot and its newest entries, with the markers below them.
 #include <algorithm>
 
+#include "app/explaining/step/account.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
-#include "app/pictures/step/account.h"
 
 namespace ui::drawing {
 namespace {

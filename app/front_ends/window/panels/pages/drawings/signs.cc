@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/panels/answer_look.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
-#include "app/pictures/explain/moments.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"

@@ -1,0 +1,176 @@
+#include "app/explaining/explain/pace.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "app/explaining/explain/run_words.h"
+#include "app/pictures/scene/islands.h"
+
+namespace explain {
+namespace {
+
+// The playback time of one tick at normal speed.
+constexpr double kSecondsPerTick = 0.7;
+// Playback runs at normal speed around a notable event. kBefore and kBehind are the times before
+// and after the event, in thousandths of a tick. The quiet time between two events plays in at most
+// kRush seconds.
+constexpr std::uint64_t kBefore = 1200, kBehind = 600;
+constexpr double kRush = 0.5;
+// An initial pause in seconds, so that the user can look at the picture before it changes.
+constexpr double kFirstLook = 0.3;
+
+double moment_of(int weight) {
+  if (weight >= 7) return 0.8;
+  if (weight >= 4) return 0.45;
+  return weight >= 2 ? 0.2 : 0;
+}
+
+int weight_here(const sim::Fact& fact) {
+  // Setting an option changes nothing on the screen.
+  if (fact.kind == sim::FactKind::kCommand && fact.text.starts_with("set ")) return 0;
+  // weight() ignores messages that arrive, but the user can see them in the picture.
+  const bool heartbeat = fact.message_type.starts_with("heartbeat");
+  if (fact.kind == sim::FactKind::kReceive && !heartbeat) return 2;
+  return weight(fact);
+}
+
+bool is_earlier(const sim::Position& a, const sim::Position& b) {
+  return a.at != b.at ? a.at < b.at : a.events < b.events;
+}
+
+double even(std::uint64_t millis) { return static_cast<double>(millis) / 1000 * kSecondsPerTick; }
+
+}  // namespace
+
+Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to) {
+  // If playback is too long, pause for fewer events. If needed, speed it up to fit in kMost
+  // seconds.
+  bool much = false;
+  for (const int least : {2, 4, 6}) {
+    lay(facts, from, to, least);
+    if (seconds() <= kMost) break;
+    much = true;
+  }
+  constexpr double kSeen = 0.5;
+  const double whole = seconds();
+  double scale = 1;
+  if (much) scale = kMost / whole;
+  if (!much && whole < kLeast) scale = whole < kFirstLook + kSeen ? 0 : kLeast / whole;
+  for (Key& key : keys_) key.second *= scale;
+}
+
+Pace::Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>& stations,
+           double most)
+    : keys_{{0, stations.front()}} {
+  constexpr double kReading = 1.2;
+  for (std::size_t i = 1; i < stations.size(); ++i) {
+    if (stations[i] == stations[i - 1]) continue;
+    stay(kReading);
+    const Pace part(facts, stations[i - 1], stations[i]);
+    const double begun = seconds(), scale = part.seconds() > most ? most / part.seconds() : 1;
+    for (const Key& key : part.keys_) keys_.push_back({begun + key.second * scale, key.at});
+  }
+}
+
+void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
+               const sim::Position& to, int least_weight) {
+  keys_ = {{0, from}};
+  stay(kFirstLook);
+  for (auto fact = facts.begin(); fact != facts.end();) {
+    const sim::Position at{fact->at, fact->event};
+    int most = 0;
+    for (; fact != facts.end() && fact->event == at.events; ++fact)
+      most = std::max(most, weight_here(*fact));
+    if (at.events <= from.events || at.events > to.events || most < least_weight) continue;
+    pass(at);
+    stay(moment_of(most));
+  }
+  pass(to);
+}
+
+void Pace::stay(double seconds) {
+  if (seconds > 0) keys_.push_back({keys_.back().second + seconds, keys_.back().at});
+}
+
+void Pace::pass(const sim::Position& to) {
+  const Key last = keys_.back();
+  const std::uint64_t span = to.at.millis - std::min(last.at.at.millis, to.at.millis);
+  if (span <= kBehind + kBefore) {
+    keys_.push_back({last.second + even(span), to});
+    return;
+  }
+  const std::uint64_t quiet = span - kBehind - kBefore;
+  double second = last.second + even(kBehind);
+  sim::Position at = last.at;
+  at.at = at.at + sim::Duration{kBehind};
+  keys_.push_back({second, at});
+  second += std::min(kRush, even(quiet));
+  at.at = at.at + sim::Duration{quiet};
+  keys_.push_back({second, at});
+  keys_.push_back({second + even(kBefore), to});
+}
+
+double Pace::second_of(const sim::Position& at) const {
+  const auto next = std::find_if(keys_.begin(), keys_.end(),
+                                 [&](const Key& key) { return !is_earlier(key.at, at); });
+  if (next == keys_.begin() || next == keys_.end()) return next == keys_.end() ? seconds() : 0;
+  const Key& before = *std::prev(next);
+  const auto span = static_cast<double>(next->at.at.millis - before.at.at.millis);
+  const auto part = static_cast<double>(at.at.millis - before.at.at.millis);
+  return before.second + (span == 0 ? 1 : part / span) * (next->second - before.second);
+}
+
+void Pace::skip(const sim::Position& from, const sim::Position& to) {
+  const sim::Position first = std::max(from, keys_.front().at, is_earlier);
+  const sim::Position last = std::min(to, end(), is_earlier);
+  if (!is_earlier(first, last)) return;
+  const double begins = second_of(first), saved = second_of(last) - begins;
+  std::vector<Key> keys;
+  std::copy_if(keys_.begin(), keys_.end(), std::back_inserter(keys),
+               [&](const Key& key) { return is_earlier(key.at, first); });
+  keys.insert(keys.end(), {{begins, first}, {begins, last}});
+  for (const Key& key : keys_) {
+    if (!is_earlier(key.at, last)) keys.push_back({std::max(begins, key.second - saved), key.at});
+  }
+  keys_ = std::move(keys);
+}
+
+sim::Position Pace::at(double second) const {
+  if (second >= seconds()) return end();
+  const auto next = std::upper_bound(keys_.begin(), keys_.end(), second,
+                                     [](double now, const Key& key) { return now < key.second; });
+  if (next == keys_.begin()) return keys_.front().at;
+  const Key& before = *std::prev(next);
+  const double share = (second - before.second) / (next->second - before.second);
+  const auto span = static_cast<double>(next->at.at.millis - before.at.at.millis);
+  sim::Position at = before.at;
+  at.at.millis += static_cast<std::uint64_t>(share * span);
+  return at;
+}
+
+double least_speed(const sim::ClusterView& view) {
+  constexpr double kWaiting = 14, kVoting = 1.2;
+  // With held links or somebody's own program, an election may never end.
+  const auto held = [](const sim::LinkView& link) { return link.held; };
+  if (view.config.program != nullptr || std::any_of(view.links.begin(), view.links.end(), held))
+    return 0;
+  for (const std::vector<raft::NodeId>& island : scene::islands_of(view)) {
+    const auto leads = [&](raft::NodeId id) {
+      const sim::NodeView& node = *view.node(id);
+      return node.state == sim::NodeState::kUp && node.role == sim::RoleName::kLeader;
+    };
+    if (std::any_of(island.begin(), island.end(), leads) ||
+        !scene::strength_of(view, island).majority)
+      continue;
+    const bool voting =
+        std::any_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
+          return message.type.find("vote") != std::string_view::npos &&
+                 std::count(island.begin(), island.end(), message.from.node) > 0 &&
+                 std::count(island.begin(), island.end(), message.to.node) > 0;
+        });
+    return voting ? kVoting : kWaiting;
+  }
+  return 0;
+}
+
+}  // namespace explain

@@ -1,0 +1,231 @@
+#include "app/explaining/explain/run_words.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/scenario/parser.h"
+
+namespace explain {
+
+namespace {
+
+int weight_of(const kv::Note& note) {
+  if (note.difference) return 9;
+  const bool moment =
+      note.kind == kv::NoteKind::kCompacted || note.kind == kv::NoteKind::kSendsSnapshot;
+  return moment ? 6 : 0;
+}
+
+}  // namespace
+
+int weight(const sim::Fact& fact) {
+  using sim::FactKind;
+  switch (fact.kind) {
+    case FactKind::kHalt:
+      return 10;
+    case FactKind::kCrash:
+    case FactKind::kRestart:
+    case FactKind::kPause:
+    case FactKind::kResume:
+      return 9;
+    case FactKind::kRole:
+      if (fact.core.reason == raft::Reason::kDiskStalled) return 8;
+      return fact.core.role == raft::Role::kLeader     ? 8
+             : fact.core.role == raft::Role::kFollower ? 3
+                                                       : 7;
+    case FactKind::kTruncate:
+    case FactKind::kSnapshot:
+      return 7;
+    case FactKind::kCommand:
+    case FactKind::kVote:
+      return 6;
+    case FactKind::kCommit:
+    case FactKind::kAppend:
+      return 5;
+    case FactKind::kDrop:
+      return scene::is_heartbeat_type(fact.message_type) ? 0 : 4;
+    case FactKind::kApply:
+    case FactKind::kTerm:
+      return 2;
+    case FactKind::kConfig:
+      return 1;
+    case FactKind::kNote:
+      // A refused request is important, unless the refusal is a repeat.
+      if (words::is_refusal(fact)) return words::is_repeated(fact) ? 0 : 8;
+      if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return weight_of(*note);
+      if (!fact.has_core) return 0;
+      switch (fact.core.kind) {
+        case raft::EventKind::kTransferStarted:
+          return 7;
+        case raft::EventKind::kTransferAborted:
+          // That a leader steps down says more.
+          return fact.core.reason == raft::Reason::kHigherTermSeen ? 0 : 7;
+        case raft::EventKind::kAppendRefused:
+        case raft::EventKind::kCommitHeld:
+        case raft::EventKind::kProposalDropped:
+          return 5;
+        default:
+          return 0;
+      }
+    case FactKind::kRequest:
+      return 3;
+    case FactKind::kReceive:
+      return std::holds_alternative<sim::AsksAgain>(fact.detail) ? 7 : 0;
+    case FactKind::kSend:
+      if (!std::holds_alternative<sim::TriesAgain>(fact.detail)) return 0;
+      return fact.client < sim::kFirstWorkloadClient ? 7 : 3;
+    case FactKind::kStart:
+    case FactKind::kDurable:
+    case FactKind::kDuplicate:
+      return 0;
+  }
+  return 0;
+}
+
+scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
+                      const std::function<bool(const sim::Fact&)>& hides) {
+  constexpr std::size_t kLooked = 6000;
+  // Find the latest event with a notable fact, and take its fact with the highest weight.
+  const sim::Fact* best = nullptr;
+  std::size_t looked = 0;
+  for (auto fact = facts.rbegin(); fact != facts.rend(); ++fact) {
+    if (best != nullptr && fact->event != best->event) break;
+    if (hides && looked++ > kLooked) break;
+    if (hides && hides(*fact)) continue;
+    const int now = weight(*fact);
+    if (now > 0 && (best == nullptr || now > weight(*best))) best = &*fact;
+  }
+  if (best == nullptr) return {};
+  const words::Narration told = words_of(*best);
+  return {best->event, told.what, told.reason};
+}
+
+bool is_routine_note(const sim::Fact& fact) {
+  return fact.kind == sim::FactKind::kNote &&
+         (fact.core.kind == raft::EventKind::kProgressChanged ||
+          fact.core.kind == raft::EventKind::kReadConfirmed ||
+          fact.core.reason == raft::Reason::kStaleReply);
+}
+
+std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId node,
+                               std::size_t most, const Words& words_of) {
+  std::vector<Reasoned> out;
+  std::size_t looked = 0;
+  for (auto fact = facts.rbegin(); fact != facts.rend() && out.size() < most && looked < 6000;
+       ++fact, ++looked) {
+    if (fact->node != node) continue;
+    using sim::FactKind;
+    if (fact->kind == FactKind::kSend || fact->kind == FactKind::kReceive ||
+        fact->kind == FactKind::kDurable)
+      continue;
+    if (is_routine_note(*fact)) continue;
+    const words::Narration told = words_of(*fact);
+    out.push_back({fact->id, fact->at, told.did.empty() ? told.what : told.did.capitalised(),
+                   told.reason, told.rule});
+  }
+  return out;
+}
+
+std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts,
+                                              sim::Instant now) {
+  std::vector<scene::LostMessage> out;
+  for (auto fact = facts.rbegin(); fact != facts.rend() && out.size() < 12; ++fact) {
+    if (fact->at.millis + 1000 < now.millis) break;
+    if (fact->kind != sim::FactKind::kDrop || fact->message_type == "heartbeat-reply") continue;
+    scene::LostMessage lost{
+        fact->message, std::string(fact->message_type), fact->from, fact->to, {}};
+    if (const auto* why = std::get_if<sim::Loss>(&fact->detail)) lost.why = *why;
+    if (const sim::Fact* sent = scene::find_fact(facts, fact->cause)) lost.term = sent->term;
+    out.push_back(std::move(lost));
+  }
+  return out;
+}
+
+namespace {
+
+constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
+    {session::MilestoneKind::kCrash, scene::TapeMark::kCrash},
+    {session::MilestoneKind::kHalt, scene::TapeMark::kHalt},
+    {session::MilestoneKind::kRestart, scene::TapeMark::kRestart},
+    {session::MilestoneKind::kPause, scene::TapeMark::kPause},
+    {session::MilestoneKind::kResume, scene::TapeMark::kResume},
+    {session::MilestoneKind::kCut, scene::TapeMark::kCut},
+    {session::MilestoneKind::kHeal, scene::TapeMark::kHeal},
+    {session::MilestoneKind::kWrite, scene::TapeMark::kWrite},
+    {session::MilestoneKind::kBookmark, scene::TapeMark::kBookmark},
+    {session::MilestoneKind::kViolation, scene::TapeMark::kViolation},
+    {session::MilestoneKind::kCompaction, scene::TapeMark::kCompaction},
+    {session::MilestoneKind::kSnapshotSent, scene::TapeMark::kSnapshotSent},
+    {session::MilestoneKind::kSnapshotInstalled, scene::TapeMark::kSnapshotInstalled},
+    {session::MilestoneKind::kRetry, scene::TapeMark::kRetry}};
+
+// Returns the node that the command separates from all others, if it does only that.
+raft::NodeId node_cut_off(const std::string& line) {
+  const auto command = scenario::parse_command(line);
+  const auto* const partition = command ? std::get_if<sim::Partition>(&*command) : nullptr;
+  if (partition == nullptr || partition->groups.size() > 2) return raft::kNoNode;
+  for (const std::vector<raft::NodeId>& group : partition->groups) {
+    if (group.size() == 1) return group.front();
+  }
+  return raft::kNoNode;
+}
+
+scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark mark) {
+  using scene::TapeMark;
+  const sim::Instant at = milestone.at.at;
+  if (mark == TapeMark::kWrite) return {at, mark};
+  if (mark == TapeMark::kCut) return {at, mark, node_cut_off(milestone.text)};
+  return {at, mark, mark == TapeMark::kSnapshotSent ? milestone.peer : milestone.node,
+          milestone.text};
+}
+
+// Returns true if a violation was found late and inserted among the milestones already processed.
+bool lacks_violation(const std::vector<session::Milestone>& milestones, std::size_t seen,
+                     const scene::TapeInput& input) {
+  if (seen >= milestones.size()) return false;
+  const auto told =
+      std::count_if(milestones.begin(), milestones.begin() + static_cast<std::ptrdiff_t>(seen),
+                    [](const auto& one) { return one.kind == session::MilestoneKind::kViolation; });
+  return told != std::count_if(input.events.begin(), input.events.end(), [](const auto& one) {
+           return one.mark == scene::TapeMark::kViolation;
+         });
+}
+
+}  // namespace
+
+void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim::Instant now,
+                         sim::Instant tip, std::optional<sim::Instant> known) {
+  if (milestones.size() < seen_ || lacks_violation(milestones, seen_, input)) {
+    seen_ = 0;
+    open_ = false;
+    input = {};
+  }
+  using session::MilestoneKind;
+  for (; seen_ < milestones.size(); ++seen_) {
+    const session::Milestone& milestone = milestones[seen_];
+    const sim::Instant at = milestone.at.at;
+    const bool elected = milestone.kind == MilestoneKind::kLeader;
+    const bool stops = milestone.kind == MilestoneKind::kStepDown ||
+                       milestone.kind == MilestoneKind::kCrash ||
+                       milestone.kind == MilestoneKind::kHalt;
+    if (open_ && (elected || (stops && input.bands.back().leader == milestone.node))) {
+      input.bands.back().to = at;
+      open_ = false;
+    }
+    if (elected) {
+      input.bands.push_back({at, at, milestone.term, milestone.node});
+      open_ = true;
+    }
+    for (const auto& [kind, mark] : kTapeMarks) {
+      if (kind == milestone.kind) input.events.push_back(tape_event(milestone, mark));
+    }
+  }
+  input.now = now;
+  input.tip = std::max(now, tip);
+  input.known = known ? std::max(now, std::min(*known, input.tip)) : input.tip;
+  if (open_) input.bands.back().to = input.known;
+}
+
+}  // namespace explain

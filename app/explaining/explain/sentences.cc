@@ -1,0 +1,188 @@
+#include "app/explaining/explain/sentences.h"
+
+#include <algorithm>
+#include <variant>
+#include <vector>
+
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/logs.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/words/tr.h"
+
+namespace explain {
+namespace {
+
+using scene::node_label;
+using sim::NodeState;
+using sim::RoleName;
+using words::tr;
+using NodeList = std::vector<const sim::NodeView*>;
+
+std::string term_of(const sim::NodeView& node) {
+  return scene::figure_text(node.term.value, node.unknown.term);
+}
+
+std::string names(const NodeList& nodes) {
+  std::string before;
+  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    before += (i == 0 ? "" : ", ") + node_label(nodes[i]->id);
+  const std::string last = node_label(nodes.back()->id);
+  return before.empty() ? last : tr("{1} and {2}", before, last);
+}
+
+NodeList running_as(const sim::ClusterView& view, RoleName role) {
+  NodeList out;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state == NodeState::kUp && node.role == role) out.push_back(&node);
+  }
+  return out;
+}
+
+std::string missing_sentence(const sim::ClusterView& view) {
+  NodeList missing;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state != NodeState::kUp) missing.push_back(&node);
+  }
+  if (missing.empty()) return "";
+  if (missing.size() > 1) return tr("{1} do not run.", missing.size());
+  return tr(missing[0]->state == NodeState::kPaused   ? "{1} is paused."
+            : missing[0]->state == NodeState::kHalted ? "{1} has halted."
+                                                      : "{1} is down.",
+            names(missing));
+}
+
+std::string both(const std::string& first, const std::string& second) {
+  return first + (first.empty() || second.empty() ? "" : " ") + second;
+}
+
+std::string leaders_sentence(const sim::ClusterView& view, const NodeList& leaders) {
+  const sim::NodeView& one = *leaders.front();
+  if (leaders.size() == 1) {
+    if (scene::leads_in_vain(view, one)) return tr("{1} leads without a majority.", names(leaders));
+    return both(tr("{1} leads term {2}.", names(leaders), term_of(one)), missing_sentence(view));
+  }
+  const sim::NodeView& other = *leaders.back();
+  if (leaders.size() > 2 || one.unknown.term || other.unknown.term)
+    return tr("{1} wear a crown.", names(leaders));
+  if (one.term == other.term) return tr("{1} both lead term {2}.", names(leaders), term_of(one));
+  return tr("{1} leads term {2}, {3} term {4}.", node_label(one.id), term_of(one),
+            node_label(other.id), term_of(other));
+}
+
+struct Label {
+  std::string operator()(const sim::Crash& command) const {
+    return tr("Crash {1}", node_label(command.node));
+  }
+  std::string operator()(const sim::Restart& command) const {
+    return tr("Restart {1}", node_label(command.node));
+  }
+  std::string operator()(const sim::Pause& command) const {
+    return tr("Pause {1}", node_label(command.node));
+  }
+  std::string operator()(const sim::Resume& command) const {
+    return tr("Resume {1}", node_label(command.node));
+  }
+  std::string operator()(const sim::Campaign& command) const {
+    return tr("Let {1} ask for votes", node_label(command.node));
+  }
+  std::string operator()(const sim::Compact& command) const {
+    if (command.node == raft::kNoNode) return tr("Compact the leader's log");
+    return tr("Compact the log at {1}", node_label(command.node));
+  }
+  std::string operator()(const sim::Heal&) const { return tr("Restore all links"); }
+  std::string operator()(const sim::Partition&) const { return tr("Cut the network"); }
+  std::string operator()(const sim::Release&) const { return tr("Release the held messages"); }
+  std::string operator()(const sim::Deliver& command) const {
+    const sim::MessageSelector& message = command.message;
+    if (message.from == sim::Endpoint{} || message.to == sim::Endpoint{})
+      return tr("Deliver a message");
+    return tr("Deliver {1}'s message to {2}", scene::endpoint_name(message.from),
+              scene::endpoint_name(message.to));
+  }
+  std::string operator()(const sim::Request& command) const {
+    if (command.operation != sim::Operation::kPut && command.operation != sim::Operation::kGet)
+      return "";
+    const std::string what = command.operation == sim::Operation::kPut
+                                 ? tr("Write {1}", command.key + "=" + command.value)
+                                 : tr("Read {1}", command.key);
+    return command.via == raft::kNoNode ? what : tr("{1} at {2}", what, node_label(command.via));
+  }
+  std::string operator()(const sim::Change& command) const {
+    if (command.change.changes.size() != 1) return tr("Change the members");
+    const raft::ConfChangeSingle& change = command.change.changes.front();
+    return tr(change.type == raft::ConfChangeType::kRemoveNode ? "Remove {1}"
+              : change.type == raft::ConfChangeType::kAddNode  ? "Make {1} a voter"
+                                                               : "Make {1} a learner",
+              node_label(change.node));
+  }
+  template <class Other>
+  std::string operator()(const Other&) const {
+    return "";
+  }
+};
+
+}  // namespace
+
+std::string cluster_sentence(const sim::ClusterView& view) {
+  const NodeList leaders = running_as(view, RoleName::kLeader),
+                 candidates = running_as(view, RoleName::kCandidate),
+                 asking = running_as(view, RoleName::kPreCandidate);
+  if (leaders.size() == 1 && candidates.size() == 1)
+    return tr("{1} leads. {2} asks for votes.", names(leaders), names(candidates));
+  if (!leaders.empty()) return leaders_sentence(view, leaders);
+  if (!candidates.empty())
+    return tr(candidates.size() == 1 ? "{1} asks for votes." : "{1} ask for votes.",
+              names(candidates));
+  if (!asking.empty())
+    return tr(asking.size() == 1 ? "{1} asks for pre-votes." : "{1} ask for pre-votes.",
+              names(asking));
+  return both(missing_sentence(view), tr("Nobody leads."));
+}
+
+std::string node_standing(const sim::ClusterView& view, const sim::NodeView& node) {
+  if (node.state != NodeState::kUp || node.role == RoleName::kLearner ||
+      node.role == RoleName::kNone)
+    return scene::role_label(node);
+  if (node.role == RoleName::kLeader)
+    return tr(scene::leads_in_vain(view, node) ? "leads without a majority" : "leads");
+  if (node.role != RoleName::kFollower) return tr("asks for votes");
+  return node.leader == raft::kNoNode ? tr("knows no leader")
+                                      : tr("follows {1}", node_label(node.leader));
+}
+
+const sim::NodeView* newest_log(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  return leader != nullptr ? leader : scene::longest_log(view);
+}
+
+EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView& node,
+                               std::uint64_t index) {
+  const auto hidden = [](const sim::NodeView& one) {
+    return one.unknown.last || one.unknown.commit;
+  };
+  if (node.log == nullptr || index < node.first.value || index > node.last.value ||
+      std::any_of(view.nodes.begin(), view.nodes.end(), hidden))
+    return {};
+  const raft::EntryPtr entry = node.log->entry({index});
+  if (entry == nullptr) return {};
+  const std::string name = scene::entry_label(*entry);
+  const raft::Term committed = scenario::committed_term(view, {index});
+  const std::uint64_t disks = scenario::disks_with(view, {index}, entry->term);
+  if (committed == entry->term)
+    return {tr("{1} is committed.", name),
+            tr("It is on {1} of {2} disks.", disks, view.nodes.size())};
+  return {tr("{1} is on {2} of {3} disks.", name, disks, view.nodes.size()),
+          tr(committed.value == 0 ? "It is not committed, so it may still be lost."
+                                  : "Another entry is committed in its place.")};
+}
+
+std::string command_words(const sim::Command& command) { return std::visit(Label{}, command); }
+
+std::string command_label(const sim::Command& command) {
+  const std::string label = command_words(command);
+  return label.empty() ? tr("Run: {1}", scenario::print(command)) : label;
+}
+
+}  // namespace explain

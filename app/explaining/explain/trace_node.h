@@ -1,0 +1,55 @@
+// The state of one node at a line of a trace. It holds only what the trace has reported.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "app/explaining/explain/knowledge.h"
+#include "app/simulation/checks/trace.h"
+#include "app/simulation/cluster/view.h"
+
+namespace explain {
+
+raft::EntryPtr entry_of(const check::TraceEntry& told);
+
+// The log entries that the trace has reported, without gaps.
+class TraceLog final : public sim::LogView {
+ public:
+  raft::EntryPtr entry(raft::Index index) const override;
+
+  // Stores each entry at its index, and removes the old entries from that index on. Ignores entries
+  // that would leave a gap.
+  void put(const std::vector<check::TraceEntry>& entries);
+  void cut_from(std::uint64_t index);
+  void compact_to(std::uint64_t index);
+  void clear();
+  bool empty() const { return entries_.empty(); }
+  std::uint64_t first() const { return first_; }
+  std::uint64_t last() const { return first_ + entries_.size() - 1; }
+
+ private:
+  std::uint64_t first_ = 1;
+  std::vector<raft::EntryPtr> entries_;  // shared between copies
+};
+
+struct TraceNode {
+  sim::NodeState state = sim::NodeState::kUp;
+  bool has_term = false;  // the trace has given `term`, and no election has outdated it
+  raft::Term term;
+  std::optional<sim::RoleName> role;
+  sim::Instant role_since;
+  std::optional<raft::NodeId> vote;
+  std::optional<std::uint64_t> commit, applied, last, durable;
+  std::uint64_t snapshot_index = 0;
+  raft::Term snapshot_term;
+  TraceLog log;
+  std::set<raft::NodeId> answered;  // the nodes whose vote replies arrived in this term
+
+  void take(const check::TraceRecord& record);
+  // The view points into this node, and is valid until the next take().
+  sim::NodeView view(raft::NodeId id);
+  Knowledge knowledge(raft::NodeId id);
+};
+
+}  // namespace explain

@@ -1,0 +1,514 @@
+#include "app/explaining/explain/trace_run.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "app/checking/readers/trace_runs.h"
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/trace_node.h"
+#include "app/explaining/explain/trace_words.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/milestones.h"
+#include "app/support/files/text_file.h"
+
+namespace explain {
+namespace {
+
+using check::TraceRecord;
+using sim::FactKind;
+using Nodes = std::map<raft::NodeId, TraceNode>;
+
+// The number of evenly spaced copies of the state. A seek replays from the nearest copy.
+constexpr std::size_t kCheckpoints = 16;
+
+std::optional<raft::Role> core_role(const TraceRecord& record) {
+  if (!record.role) return std::nullopt;
+  if (*record.role == "leader") return raft::Role::kLeader;
+  if (*record.role == "candidate") return raft::Role::kCandidate;
+  if (*record.role == "pre-candidate") return raft::Role::kPreCandidate;
+  return raft::Role::kFollower;
+}
+
+// Rebuilds a request message, if the trace has all its fields (docs/trace-your-own.md).
+std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::MessageView& flight) {
+  raft::Message out;
+  out.from = flight.from.node;
+  out.to = flight.to.node;
+  out.term = flight.term;
+  if (flight.type == "vote") {
+    out.type = raft::MessageType::kVote;
+  } else if (flight.type == "pre-vote") {
+    out.type = raft::MessageType::kPreVote;
+  } else if (flight.type == "append") {
+    out.type = raft::MessageType::kAppend;
+  } else if (flight.type == "heartbeat") {
+    out.type = raft::MessageType::kHeartbeat;
+  } else {
+    return std::nullopt;
+  }
+  if (!sent.message_term && !check::is_term_certain(sent)) return std::nullopt;
+  const bool leads = flight.type == "append" || flight.type == "heartbeat";
+  if (leads && !sent.leader_commit) return std::nullopt;
+  if (flight.type != "heartbeat" && !(sent.index && sent.entry_term)) return std::nullopt;
+  out.index = sent.index.value_or(raft::Index{});
+  out.log_term = sent.entry_term.value_or(raft::Term{});
+  out.commit = sent.leader_commit.value_or(raft::Index{});
+  for (const check::TraceEntry& told : sent.entries) out.entries.push_back(entry_of(told));
+  return out;
+}
+
+}  // namespace
+
+struct TraceRun::State {
+  std::string name;
+  std::vector<TraceRecord> records;
+  std::vector<std::uint64_t> causes;                   // each record's cause, as a fact id, or 0
+  std::set<std::string> types;                         // owns the strings that facts point to
+  std::vector<session::Milestone> milestones, passed;  // `passed` has only those up to `now`
+  check::TraceReport report;
+  std::size_t every = 1;  // lines between checkpoints
+  std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
+  bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
+  std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
+  std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
+  std::map<std::size_t, const check::TraceCuts*> cuts;  // by the record that states them
+  std::optional<std::uint64_t> first_server;
+
+  std::size_t done = 0;
+  sim::Instant now;
+  Nodes nodes;
+  sim::CommittedTerms committed;
+  std::map<std::uint64_t, std::size_t> flying;  // message id -> its send record
+  std::deque<sim::Fact> facts;
+  std::optional<sim::ClusterView> view;
+  std::map<std::uint64_t, raft::Message> contents;  // the view's messages, rebuilt from records
+  std::map<std::uint64_t, Forecast> forecasts;      // cached by message id
+  std::map<std::uint64_t, sim::Fact> old_facts;     // those that fact() was asked for
+  std::optional<std::pair<std::uint64_t, MessageKnowledge>> knowledge;  // cached, with its message
+
+  sim::Fact fact_of(std::size_t place) const;
+  void find_links();
+  void find_milestones();
+  void add_actions_of_tester();
+  Knowledge known_before(std::size_t place, raft::NodeId id) const;
+  void name_facts();
+  void apply(std::size_t place);
+  void keep_facts();
+  std::uint64_t votes_arrived(raft::NodeId leader) const;
+  void build_view();
+};
+
+// Converts a record to a fact, filling the fields that narration and pictures read.
+sim::Fact TraceRun::State::fact_of(std::size_t place) const {
+  const TraceRecord& record = records[place];
+  sim::Fact fact;
+  fact.id = place + 1;
+  fact.cause = causes[place];
+  fact.event = record.event.value_or(record.line);
+  fact.at = record.at;
+  fact.node = record.node;
+  fact.kind = record.known.value_or(FactKind::kNote);
+  fact.term = record.term;
+  fact.core.term = record.term;
+  fact.core.peer = record.candidate.value_or(raft::NodeId{});
+  fact.core.kind =
+      record.granted == false ? raft::EventKind::kVoteRefused : raft::EventKind::kVoteGranted;
+  if (const auto role = core_role(record)) fact.role = fact.core.role = *role;
+  fact.commit = record.commit.value_or(raft::Index{});
+  fact.applied = record.applied.value_or(raft::Index{});
+  fact.last = record.last.value_or(raft::Index{});
+  if (!record.entries.empty()) {
+    fact.core.index = record.entries.front().index;
+    fact.core.other_index = record.entries.back().index;
+  }
+  if (fact.kind == FactKind::kCommit) fact.core.index = fact.commit;
+  if (fact.kind == FactKind::kDurable) fact.core.index = fact.last;
+  if (fact.kind == FactKind::kTruncate) fact.core.index = record.from_index.value_or(raft::Index{});
+  if (fact.kind == FactKind::kSnapshot) {
+    fact.core.index = record.index.value_or(raft::Index{});
+    fact.core.term = record.entry_term.value_or(raft::Term{});
+  }
+  if (!is_about_message(fact.kind)) return fact;
+  fact.message = record.message.value_or(0);
+  const auto type = types.find(record.type);
+  if (type != types.end()) fact.message_type = *type;
+  fact.core.term = record.message_term.value_or(record.term);
+  fact.core.granted = !record.reject.value_or(false);
+  fact.has_core = record.reject.has_value();
+  const bool arrives = fact.kind == FactKind::kReceive;
+  const sim::Endpoint here{record.node, 0};
+  fact.from = record.from.value_or(arrives ? sim::Endpoint{} : here);
+  fact.to = record.to.value_or(arrives ? here : sim::Endpoint{});
+  return fact;
+}
+
+// Links each record to its cause. The trace uses its own ids, while our ids are record numbers. A
+// receive or drop record without a cause is linked to the send record with the same message number.
+void TraceRun::State::find_links() {
+  std::map<std::uint64_t, std::size_t> told;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    const TraceRecord& record = records[i];
+    types.insert(record.type);
+    if (record.cuts) cuts.emplace(i, &*record.cuts);
+    if (record.known == FactKind::kReceive && record.type == "vote-reply") {
+      vote_replies_arrive = true;
+    }
+    if (record.id) told.try_emplace(*record.id, i);
+    std::uint64_t cause = 0;
+    if (record.cause) {
+      const auto found = told.find(*record.cause);
+      if (found != told.end() && found->second < i) cause = found->second + 1;
+    }
+    if (record.message && record.known) {
+      if (record.known == FactKind::kSend) sends.try_emplace(*record.message, i);
+      if (record.known == FactKind::kReceive || record.known == FactKind::kDrop) {
+        const auto send = sends.find(*record.message);
+        if (send != sends.end()) {
+          if (cause == 0) cause = send->second + 1;
+          arrivals.try_emplace(*record.message, i);
+        }
+      }
+    }
+    causes.push_back(cause);
+  }
+}
+
+void TraceRun::State::find_milestones() {
+  session::MilestoneFinder finder;
+  raft::Term highest;
+  std::map<raft::NodeId, raft::Role> roles;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    sim::Fact fact = fact_of(i);
+    if (!records[i].known || fact.node.value == 0) continue;
+    // A trace may have no lines of kind "term", so any line with a higher term starts that term.
+    if (fact.term > highest && fact.kind != FactKind::kTerm) {
+      sim::Fact risen = fact;
+      risen.kind = FactKind::kTerm;
+      finder.see(risen);
+    }
+    highest = std::max(highest, fact.term);
+    if (fact.kind == FactKind::kRole && !records[i].role) continue;
+    // Few traces repeat the role in every line. Keep the last known role, because it is needed to
+    // find the milestone of a leader's first commit.
+    raft::Role& role = roles[fact.node];
+    if (records[i].role) role = fact.role;
+    fact.role = role;
+    finder.see(fact);
+  }
+  for (const check::Violation& violation : report.violations) finder.see(violation);
+  milestones = finder.list();
+  add_actions_of_tester();
+}
+
+void TraceRun::State::add_actions_of_tester() {
+  using session::MilestoneKind;
+  const auto of_servers = static_cast<std::ptrdiff_t>(milestones.size());
+  std::set<check::TraceCuts::value_type> cut;
+  for (const TraceRecord& record : records) {
+    if (!record.of_tester) continue;
+    MilestoneKind kind = record.bookmark ? MilestoneKind::kBookmark : MilestoneKind::kWrite;
+    if (const auto& now_cut = record.cuts) {
+      const bool more = std::any_of(now_cut->begin(), now_cut->end(),
+                                    [&cut](const auto& link) { return !cut.contains(link); });
+      kind = more ? MilestoneKind::kCut : MilestoneKind::kHeal;
+      cut = {now_cut->begin(), now_cut->end()};
+    }
+    milestones.push_back({kind, {record.at, record.line}, {}, {}, record.reason});
+  }
+  std::inplace_merge(milestones.begin(), milestones.begin() + of_servers, milestones.end(),
+                     [](const auto& a, const auto& b) { return session::is_before(a.at, b.at); });
+}
+
+Knowledge TraceRun::State::known_before(std::size_t place, raft::NodeId id) const {
+  const std::size_t checkpoint = place / every;
+  TraceNode node = checkpoints[checkpoint].first.at(id);
+  for (std::size_t i = checkpoint * every; i < place; ++i) {
+    if (records[i].node == id) node.take(records[i]);
+  }
+  return node.knowledge(id);
+}
+
+void TraceRun::State::name_facts() {
+  std::map<std::uint64_t, std::uint64_t> ours;
+  for (std::size_t i = 0; i < records.size(); ++i)
+    ours.try_emplace(records[i].id.value_or(records[i].line), i + 1);
+  const auto name_of = [&](check::FactNote& note) {
+    const auto found = ours.find(note.id);
+    note.id = found == ours.end() ? 0 : found->second;
+  };
+  for (check::Violation& violation : report.violations) {
+    name_of(violation.earlier);
+    name_of(violation.later);
+  }
+}
+
+void TraceRun::State::apply(std::size_t place) {
+  const TraceRecord& record = records[place];
+  now = std::max(now, record.at);
+  if (record.node.value != 0) {
+    TraceNode& node = nodes[record.node];
+    node.take(record);
+    if (node.commit && !node.log.empty()) {
+      committed.learn(node.log, {node.log.first()}, {std::min(*node.commit, node.log.last())});
+    }
+  }
+  if (!record.message || !record.known) return;
+  if (record.known == FactKind::kSend && arrivals.count(*record.message) > 0 &&
+      arrivals.at(*record.message) > place)
+    flying[*record.message] = place;
+  if (record.known == FactKind::kReceive || record.known == FactKind::kDrop)
+    flying.erase(*record.message);
+}
+
+// Updates `facts` to hold the latest facts up to the current position.
+void TraceRun::State::keep_facts() {
+  const std::size_t first = done > session::kFactWindow ? done - session::kFactWindow : 0;
+  if (!facts.empty() && (facts.back().id < first + 1 || facts.front().id > done)) facts.clear();
+  while (!facts.empty() && facts.back().id > done) facts.pop_back();
+  while (!facts.empty() && facts.front().id < first + 1) facts.pop_front();
+  if (!facts.empty() && facts.front().id > first + 1) {
+    for (std::size_t i = static_cast<std::size_t>(facts.front().id) - 1; i-- > first;)
+      facts.push_front(fact_of(i));
+  }
+  for (std::size_t i = facts.empty() ? first : static_cast<std::size_t>(facts.back().id); i < done;
+       ++i)
+    facts.push_back(fact_of(i));
+}
+
+// Counts the votes that have reached the leader. If the trace never reports that a vote reply was
+// received, all granted votes count.
+std::uint64_t TraceRun::State::votes_arrived(raft::NodeId leader) const {
+  const TraceNode& elected = nodes.at(leader);
+  std::uint64_t votes = 1;  // the leader's own vote
+  if (!elected.has_term) return votes;
+  for (const auto& [id, voter] : nodes) {
+    const bool arrived = !vote_replies_arrive || elected.answered.contains(id);
+    if (id != leader && arrived && voter.term == elected.term && voter.vote == leader) ++votes;
+  }
+  return votes;
+}
+
+void TraceRun::State::build_view() {
+  contents.clear();
+  forecasts.clear();
+  sim::ClusterView out;
+  out.position = {now, done};
+  for (auto& [id, node] : nodes) {
+    out.nodes.push_back(node.view(id));
+    sim::NodeView& made = out.nodes.back();
+    made.committed = &committed;
+    if (made.role == sim::RoleName::kLeader) made.votes_arrived = votes_arrived(id);
+    const bool runs = made.state == sim::NodeState::kUp || made.state == sim::NodeState::kPaused;
+    out.term = std::max(out.term, made.term);
+    if (runs) out.commit = std::max(out.commit, made.commit);
+    if (!runs || made.role != sim::RoleName::kLeader) continue;
+    const sim::NodeView* before = out.node(out.leader);
+    // If a term is unknown, the leader that was elected later counts.
+    const bool newer = before == nullptr || (before->unknown.term || made.unknown.term
+                                                 ? before->role_since < made.role_since
+                                                 : before->term < made.term);
+    if (newer) out.leader = id;
+  }
+  if (const auto later = cuts.lower_bound(done); later != cuts.begin()) {
+    for (const auto& [from, to] : *std::prev(later)->second) {
+      if (from == to || !nodes.contains(from) || !nodes.contains(to)) continue;
+      out.links.push_back({{from, 0}, {to, 0}, true, false, {}});
+    }
+  }
+  for (const auto& [message, place] : flying) {
+    const sim::Fact sent = fact_of(place);
+    const TraceRecord& end = records[arrivals.at(message)];
+    sim::MessageView flight;
+    flight.id = message;
+    flight.type = sent.message_type;
+    flight.from = sent.from;
+    flight.to = sent.to;
+    if (flight.to == sim::Endpoint{} && end.known == FactKind::kReceive) flight.to = {end.node, 0};
+    flight.term = sent.core.term;
+    flight.sent = sent.at;
+    flight.due = end.at;
+    flight.cause = sent.id;
+    flight.refusal = !sent.core.granted;
+    flight.answer_unknown = scene::is_reply_type(flight.type) && !sent.has_core;
+    if (flight.answer_unknown) flight.text = "its answer is not told";
+    if (end.known == FactKind::kDrop) flight.fate = sim::Fate::kLostOnWay;
+    if (auto content = content_of(records[place], flight))
+      flight.message = &contents.insert_or_assign(message, *std::move(content)).first->second;
+    out.messages.push_back(flight);
+  }
+  view = std::move(out);
+}
+
+Result<TraceRun> TraceRun::open(const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
+  return read(text, path);
+}
+
+Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) {
+  RAFT_TRY_ASSIGN(auto runs, check::read_traces({{name, std::string(text)}}));
+  if (runs.empty()) return Error{Code::kCorruption, name + ": there is no line in this trace"};
+  check::ToldRun& run = runs.back();
+  auto state = std::make_unique<State>();
+  state->name = name;
+  state->report = check::check_trace(run.records);
+  state->records = std::move(run.records);
+  state->first_server = check::first_server_of(state->records);
+  auto& remarks = state->report.remarks;
+  remarks.insert(remarks.begin(), run.remarks.begin(), run.remarks.end());
+  if (runs.size() > 1) {
+    remarks.insert(remarks.begin(), "this is the last of " + std::to_string(runs.size()) +
+                                        " runs; raftarium view --run N shows another");
+  }
+  state->find_links();
+  state->find_milestones();
+  state->name_facts();
+  // Show every node from the start, although nothing is known about it before its first line.
+  for (const TraceRecord& record : state->records) {
+    if (record.node.value != 0) state->nodes[record.node];
+    for (const auto& end : {record.from, record.to}) {
+      if (end && end->node.value != 0) state->nodes[end->node];
+    }
+  }
+  const std::size_t lines = state->records.size();
+  state->every = std::max<std::size_t>(1000, lines / kCheckpoints + 1);
+  for (std::size_t i = 0; i < lines; ++i) {
+    if (i % state->every == 0) state->checkpoints.emplace_back(state->nodes, state->committed);
+    state->apply(i);
+    ++state->done;
+  }
+  state->keep_facts();
+  return TraceRun(std::move(state));
+}
+
+TraceRun::TraceRun(std::unique_ptr<State> state) : state_(std::move(state)) {}
+TraceRun::TraceRun(TraceRun&&) noexcept = default;
+TraceRun& TraceRun::operator=(TraceRun&&) noexcept = default;
+TraceRun::~TraceRun() = default;
+
+std::size_t TraceRun::lines() const { return state_->records.size(); }
+std::size_t TraceRun::position() const { return state_->done; }
+sim::Instant TraceRun::now() const { return state_->now; }
+
+sim::Instant TraceRun::end() const {
+  sim::Instant end;
+  for (const TraceRecord& record : state_->records) end = std::max(end, record.at);
+  return end;
+}
+
+void TraceRun::seek(std::size_t lines) {
+  State& s = *state_;
+  lines = std::min(lines, s.records.size());
+  s.view.reset();
+  if (lines < s.done || lines / s.every > s.done / s.every) {
+    const std::size_t place = std::min(lines / s.every, s.checkpoints.size() - 1);
+    std::tie(s.nodes, s.committed) = s.checkpoints[place];
+    s.done = place * s.every;
+    s.flying.clear();
+    for (std::size_t i = 0; i < s.done; ++i) {
+      const TraceRecord& record = s.records[i];
+      if (record.known != FactKind::kSend || !record.message) continue;
+      const auto end = s.arrivals.find(*record.message);
+      if (end != s.arrivals.end() && end->second >= s.done && end->second > i)
+        s.flying[*record.message] = i;
+    }
+  }
+  // run_until() may have stopped between two lines. Go back to the time of the last played line.
+  s.now = {};
+  if (s.done > 0) s.now = s.records[s.done - 1].at;
+  for (; s.done < lines; ++s.done) s.apply(s.done);
+  s.keep_facts();
+}
+
+void TraceRun::run_until(sim::Instant at) {
+  State& s = *state_;
+  s.view.reset();
+  while (s.done < s.records.size() && s.records[s.done].at < at) {
+    s.apply(s.done);
+    ++s.done;
+  }
+  if (s.done < s.records.size()) s.now = std::max(s.now, at);
+  s.keep_facts();
+}
+
+Status TraceRun::go_to(const session::Target& target) {
+  const auto no = [&](const std::string& why) {
+    return Error{Code::kInvalidArgument, state_->name + ": " + why};
+  };
+  if (const auto* tick = std::get_if<session::AtTick>(&target)) {
+    if (tick->at > end()) return no("the trace ends at tick " + sim::short_text({end().millis}));
+    seek(0);
+    run_until(tick->at);
+  } else if (const auto* line = std::get_if<session::AtEvent>(&target)) {
+    if (line->event > lines()) return no("the trace has " + std::to_string(lines()) + " lines");
+    seek(static_cast<std::size_t>(line->event));
+  } else if (const auto* bookmark = std::get_if<session::AtBookmark>(&target)) {
+    const auto& records = state_->records;
+    const auto found = std::find_if(records.begin(), records.end(), [&](const TraceRecord& one) {
+      return one.bookmark && one.reason.starts_with(bookmark->text);
+    });
+    if (found == records.end()) return no("no bookmark begins with '" + bookmark->text + "'");
+    seek(static_cast<std::size_t>(found - records.begin()) + 1);
+  } else {
+    seek(lines());
+  }
+  return ok();
+}
+
+const std::deque<sim::Fact>& TraceRun::facts() const { return state_->facts; }
+std::optional<std::uint64_t> TraceRun::first_server() const { return state_->first_server; }
+
+const sim::Fact* TraceRun::fact(std::uint64_t id) const {
+  State& s = *state_;
+  if (id == 0 || id > s.done) return nullptr;
+  const auto [place, added] = s.old_facts.try_emplace(id);
+  if (added) place->second = s.fact_of(static_cast<std::size_t>(id - 1));
+  return &place->second;
+}
+
+const MessageKnowledge* TraceRun::knowledge(std::uint64_t message) const {
+  State& s = *state_;
+  const auto send = s.sends.find(message), end = s.arrivals.find(message);
+  if (send == s.sends.end() || send->second >= s.done) return nullptr;
+  const bool arrived = end != s.arrivals.end() && end->second < s.done &&
+                       s.records[end->second].known == FactKind::kReceive;
+  if (s.knowledge && s.knowledge->first == message && s.knowledge->second.arrived == arrived) {
+    return &s.knowledge->second;
+  }
+  const TraceRecord& sent = s.records[send->second];
+  const raft::NodeId to =
+      arrived ? s.records[end->second].node : sent.to.value_or(sim::Endpoint{}).node;
+  if (sent.node == raft::kNoNode || to == raft::kNoNode) return nullptr;
+  MessageKnowledge known{sent.source, s.known_before(send->second, sent.node),
+                         s.known_before(arrived ? end->second : send->second, to), arrived};
+  return &s.knowledge.emplace(message, std::move(known)).second;
+}
+
+const std::vector<session::Milestone>& TraceRun::milestones() const {
+  const auto& all = state_->milestones;
+  const auto end = std::find_if(all.begin(), all.end(), [&](const session::Milestone& milestone) {
+    return milestone.at.at > state_->now;
+  });
+  state_->passed.assign(all.begin(), end);
+  return state_->passed;
+}
+const check::TraceReport& TraceRun::report() const { return state_->report; }
+const std::string& TraceRun::name() const { return state_->name; }
+
+const sim::ClusterView& TraceRun::view() const {
+  if (!state_->view) state_->build_view();
+  return *state_->view;
+}
+
+const Forecast& TraceRun::forecast(const sim::MessageView& message) const {
+  auto& known = state_->forecasts;
+  const auto found = known.find(message.id);
+  if (found != known.end()) return found->second;
+  return known.emplace(message.id, explain::forecast(view(), message)).first->second;
+}
+
+words::Narration TraceRun::words(const sim::Fact& fact) const {
+  if (fact.id == 0 || fact.id > state_->records.size()) return words::narrate(fact);
+  return trace_words(state_->records[static_cast<std::size_t>(fact.id) - 1], fact);
+}
+
+}  // namespace explain

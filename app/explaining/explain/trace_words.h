@@ -1,0 +1,13 @@
+// Describes a line of a trace in a sentence. The line may have less data than a simulated fact.
+#pragma once
+
+#include "app/simulation/checks/trace.h"
+#include "app/simulation/cluster/fact.h"
+#include "app/simulation/fact_words/narrate.h"
+
+namespace explain {
+
+// `fact` is the fact that was built from `record`.
+words::Narration trace_words(const check::TraceRecord& record, const sim::Fact& fact);
+
+}  // namespace explain

@@ -1,0 +1,25 @@
+raftarium_library(step COLD
+  PRECOMPILED app/simulation/session/session.h
+  account.cc
+  changes.cc
+  input.cc
+  ready_words.cc
+  recorder.cc
+  reference.cc
+  rerun.cc
+  rule_table.cc
+  rule_values.cc
+  rules.cc
+  script.cc
+  source.cc
+  stops.cc
+  ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc
+)
+target_link_libraries(step PUBLIC explain words session scenario sim)
+
+# The files that check rules become a part of the program, so that Step can show them.
+set(shown
+  raft/raft.cc raft/raft_election.cc raft/raft_follower.cc raft/raft_leader.cc raft/raft_membership.cc raft/raft_read.cc
+  raft/raft_ready.cc raft/raft_replication.cc raft/raft_transfer.cc
+  kv/log_gc.cc kv/server.cc kv/server_reads.cc kv/server_snapshot.cc)
+raftarium_embed(source_files.cc HEADER app/explaining/step/source.h FUNCTION step::source_files FOLDER ${PROJECT_SOURCE_DIR} FILES ${shown})

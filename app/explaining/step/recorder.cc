@@ -1,0 +1,125 @@
+#include <algorithm>
+#include <array>
+
+#include "app/explaining/step/parts.h"
+
+namespace step {
+namespace {
+
+When open_if(bool needed) { return {needed ? When::Kind::kNotSoon : When::Kind::kNotNeeded}; }
+
+bool is_open(const When& when) { return when.kind == When::Kind::kNotSoon; }
+
+// A snapshot leaves in chunks.
+bool sends_one_of(const sim::Fact& fact, const std::vector<raft::Message>& messages) {
+  return fact.kind == sim::FactKind::kSend &&
+         std::any_of(messages.begin(), messages.end(), [&](const raft::Message& message) {
+           const bool same = fact.content ? fact.content->type == message.type
+                                          : fact.chunks > 0 && message.snapshot;
+           return same && fact.to.node == message.to;
+         });
+}
+
+template <class Taken>
+auto parts_of(Taken& taken) {
+  return std::array{&taken.durable, &taken.applied, &taken.sent, &taken.sent_after_sync};
+}
+
+}  // namespace
+
+Recorder::Recorder(sim::Cluster& cluster, std::uint64_t end) : cluster_(cluster), end_(end) {
+  cluster.watch(*this);
+  cluster.set_fact_sink(this);
+}
+
+sim::NodeWatcher& Recorder::of(raft::NodeId node) {
+  return nodes_.try_emplace(node, *this).first->second;
+}
+
+void Recorder::close() { closed_ = true; }
+
+void Recorder::settle(When& when, const sim::Position& at) const {
+  if (is_open(when)) when = {at.events > end_ ? When::Kind::kExpected : When::Kind::kAt, at};
+}
+
+void Recorder::on_fact(const sim::Fact& fact) {
+  using sim::FactKind;
+  if (!closed_) facts_.push_back(fact);
+  const auto node = nodes_.find(fact.node);
+  if (node == nodes_.end()) return;
+  const sim::Position at{fact.at, fact.event};
+  for (TakenReady& taken : node->second.readies) {
+    if (sends_one_of(fact, taken.ready.messages)) settle(taken.sent, at);
+    // A node can still stop between the end of its write and sending.
+    if (taken.round <= node->second.finished_round &&
+        sends_one_of(fact, taken.ready.messages_after_sync))
+      settle(taken.sent_after_sync, at);
+    const auto& committed = taken.ready.committed_entries;
+    if (fact.kind == FactKind::kApply && !committed.empty() &&
+        fact.core.other_index >= committed.back()->index)
+      settle(taken.applied, at);
+    if (fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt) continue;
+    for (When* part : parts_of(taken)) {
+      if (is_open(*part)) *part = {When::Kind::kNever, at};
+    }
+  }
+}
+
+// A paused node learns of a finished write only when it resumes, so look at the disk itself.
+void Recorder::expect(const sim::Due& due) {
+  const auto node = nodes_.find({due.subject});
+  if (due.phase != sim::Phase::kSync || node == nodes_.end()) return;
+  for (TakenReady& taken : node->second.readies) {
+    if (taken.round <= due.round)
+      settle(taken.durable, {cluster_.next_instant(), cluster_.position().events + 1});
+  }
+}
+
+bool Recorder::waits() const {
+  for (const auto& [id, node] : nodes_) {
+    for (const TakenReady& taken : node.readies) {
+      const auto parts = parts_of(taken);
+      if (std::any_of(parts.begin(), parts.end(), [](const When* part) { return is_open(*part); }))
+        return true;
+    }
+  }
+  return false;
+}
+
+NodeAccount Recorder::account_of(raft::NodeId id, const raft::Message* input) const {
+  const auto found = nodes_.find(id);
+  if (found == nodes_.end()) return {id};
+  const Node& node = found->second;
+  return {id, node.rules.finished(input), {}, node.readies, node.transactions};
+}
+
+void Recorder::Node::checked(const raft::RuleCheck& check) {
+  if (!recorder.closed_) rules.add(check);
+}
+
+void Recorder::Node::checked(const kv::RuleCheck& check) {
+  if (!recorder.closed_) rules.add(check);
+}
+
+void Recorder::Node::took(const raft::Ready& ready, std::uint64_t round) {
+  const bool empty = !ready.soft_state && !ready.hard_state && ready.read_states.empty() &&
+                     ready.entries.empty() && !ready.snapshot && ready.committed_entries.empty() &&
+                     ready.messages.empty() && ready.messages_after_sync.empty();
+  if (recorder.closed_ || empty) return;
+  readies.push_back({ready, round, open_if(ready.must_sync || ready.snapshot),
+                     open_if(!ready.committed_entries.empty()), open_if(!ready.messages.empty()),
+                     open_if(!ready.messages_after_sync.empty())});
+}
+
+void Recorder::Node::finished(std::uint64_t round) {
+  finished_round = round;
+  for (TakenReady& taken : readies) {
+    if (taken.round == round) recorder.settle(taken.durable, recorder.cluster_.position());
+  }
+}
+
+void Recorder::Node::ran(storage::Transaction transaction) {
+  if (!recorder.closed_) transactions.push_back(std::move(transaction));
+}
+
+}  // namespace step

@@ -1,0 +1,51 @@
+#include "app/explaining/step/rerun.h"
+
+#include "app/simulation/scenario/parser.h"
+#include "app/support/words/tr.h"
+
+namespace step {
+
+bool play_next(const session::Session& session, sim::Cluster& copy) {
+  const session::RecordedCommand* const recorded = session.command_at(copy.position().events + 1);
+  if (recorded == nullptr) {
+    if (!copy.has_next()) return false;
+    copy.step();
+    return true;
+  }
+  // Only a damaged recording has a command after an event that it lacks.
+  if (copy.has_next() && copy.next_instant() < recorded->at.at) return false;
+  const auto command = scenario::parse_command(recorded->line);
+  copy.advance_clock(recorded->at.at);
+  return command && copy.execute(*command);
+}
+
+bool may_play_next(const session::Session& session, const sim::Cluster& copy) {
+  return copy.config().program == nullptr || copy.position().events < session.tip().events;
+}
+
+BranchId active_branch(const session::Session& session) {
+  const session::Branch& branch = session.branch(session.active_branch());
+  return {branch.name, branch.fork ? branch.fork->at : sim::Position{}};
+}
+
+Status Rerun::go_to(const session::Session& session, std::uint64_t events) {
+  const sim::Cluster* const kept = session.checkpoint(events);
+  if (kept == nullptr) {
+    return Error{Code::kUnavailable,
+                 words::tr("a run on plain files cannot be played again; use simulated disks")};
+  }
+  const BranchId branch = active_branch(session);
+  const bool usable = copy_ && branch == branch_ && copy_->position().events <= events &&
+                      copy_->position().events >= kept->position().events;
+  if (!usable) copy_ = kept->clone();
+  branch_ = branch;
+  while (copy_->position().events < events) {
+    if (play_next(session, *copy_)) continue;
+    copy_.reset();
+    return Error{Code::kCorruption,
+                 words::tr("the run cannot be played again up to event {1}", events)};
+  }
+  return ok();
+}
+
+}  // namespace step

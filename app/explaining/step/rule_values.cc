@@ -1,0 +1,393 @@
+// The values behind each check of a rule. They are read from the core or the server at that moment.
+#include <algorithm>
+
+#include "app/explaining/step/rules.h"
+#include "kv/server.h"
+#include "raft/raft.h"
+
+namespace step {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+std::string compared(std::uint64_t left, std::uint64_t right) {
+  const char* const sign = left < right ? " < " : left > right ? " > " : " = ";
+  return std::to_string(left) + sign + std::to_string(right);
+}
+
+// The parts of a check, under short names.
+struct Seen {
+  explicit Seen(const raft::RuleCheck& check)
+      : core(check.core),
+        log(check.core.log()),
+        node(check.core.config().id),
+        message(check.subject.message),
+        number(check.subject.number) {}
+
+  raft::Index match_of(raft::NodeId peer) const {
+    return find_progress(core.progress(), peer)->match;
+  }
+
+  const raft::Raft& core;
+  const raft::RaftLog& log;
+  raft::NodeId node;
+  const raft::Message* message;  // null unless the rule is about one
+  std::uint64_t number;
+};
+
+Values terms(const Seen& seen) {
+  const raft::Term own = seen.core.term(), theirs = seen.message->term;
+  return {phrase("The message has term {1}. {2} has term {3}.", theirs, seen.node, own),
+          compared(theirs.value, own.value)};
+}
+
+Values election_timer(const Seen& seen) {
+  const raft::Timer timer = seen.core.status().timer;
+  return {phrase("{1} has waited {2} of {3} ticks.", seen.node, timer.elapsed, timer.limit),
+          compared(timer.elapsed, timer.limit)};
+}
+
+Values why_may_not_lead(const Seen& seen) {
+  if (!is_voter(seen.core.members(), seen.node)) return {phrase("{1} is no voter.", seen.node)};
+  if (seen.log.damaged()) return {phrase("{1}'s log is damaged.", seen.node)};
+  if (seen.log.pending_snapshot()) return {phrase("{1} is installing a snapshot.", seen.node)};
+  return {phrase("{1}'s disk is full or hangs.", seen.node)};
+}
+
+Values heard_from(const Seen& seen) {
+  std::vector<raft::NodeId> active;
+  for (const auto& [id, peer] : seen.core.progress()) {
+    if (peer.recently_active && id != seen.node) active.push_back(id);
+  }
+  if (active.empty()) return {phrase("Nobody has answered since the last check.")};
+  return {phrase("Answers since the last check: {1}.", words::names(active))};
+}
+
+Values own_vote(const Seen& seen) {
+  const raft::Raft& core = seen.core;
+  if (seen.message->type == raft::MessageType::kPreVote && seen.message->term > core.term())
+    return {phrase("A pre-vote for a later term binds nobody.")};
+  if (core.vote() != raft::kNoNode)
+    return {phrase("{1} has voted for {2} in term {3}.", seen.node, core.vote(), core.term())};
+  if (core.leader() != raft::kNoNode)
+    return {phrase("{1} follows {2} in term {3}.", seen.node, core.leader(), core.term())};
+  return {phrase("{1} has not voted in term {2}.", seen.node, core.term())};
+}
+
+Values last_entries(const Seen& seen) {
+  const raft::Message& request = *seen.message;
+  if (seen.log.damaged())
+    return {phrase("{1}'s log is damaged, so it compares with the log that it had.", seen.node)};
+  const raft::Term term = seen.log.last_term();
+  return {
+      phrase("{1}'s log ends with index {2}, term {3}. {4}'s ends with index {5}, term {6}.",
+             request.from, request.index, request.log_term, seen.node, seen.log.last_index(), term),
+      request.log_term != term ? compared(request.log_term.value, term.value)
+                               : compared(request.index.value, seen.log.last_index().value)};
+}
+
+Values tally(const Seen& seen, bool granted) {
+  std::vector<raft::NodeId> voters;
+  for (const auto& [voter, vote] : seen.core.votes()) {
+    if (vote == granted && is_voter(seen.core.members(), voter)) voters.push_back(voter);
+  }
+  const raft::ConfState& members = seen.core.members();
+  const std::string names = words::names(voters);
+  if (!granted) return {phrase("Refusals: {1}.", names)};
+  if (voters.empty()) return {phrase("No vote counts yet.")};
+  if (!members.outgoing.empty())
+    return {phrase("Votes: {1}. It needs a majority of the old and of the new voters.", names)};
+  const std::uint64_t needed = raft::majority_of(members.voters.size());
+  return {phrase("Votes: {1}. It needs {2}.", names, needed), compared(voters.size(), needed)};
+}
+
+Values previous_entry(const Seen& seen) {
+  const raft::Message& append = *seen.message;
+  if (append.index.value == 0) return {phrase("The append starts at the beginning of the log.")};
+  if (append.index > seen.log.last_index()) {
+    return {phrase("{1} expects term {2} at index {3}. {4}'s log ends at {5}.", append.from,
+                   append.log_term, append.index, seen.node, seen.log.last_index())};
+  }
+  const raft::Term own = seen.log.term_or_zero(append.index);
+  return {phrase("{1} expects term {2} at index {3}. {4} has term {5} there.", append.from,
+                 append.log_term, append.index, seen.node, own),
+          compared(append.log_term.value, own.value)};
+}
+
+// Returns the append's first entry that the log lacks, or null.
+const raft::Entry* first_new(const Seen& seen) {
+  for (const raft::EntryPtr& entry : seen.message->entries) {
+    if (!seen.log.matches(entry->index, entry->term)) return entry.get();
+  }
+  return nullptr;
+}
+
+Values conflict(const Seen& seen) {
+  const raft::Entry* const theirs = first_new(seen);
+  if (theirs == nullptr || theirs->index > seen.log.last_index()) return {};
+  return {phrase("Entry {1} has term {2} on {3}, but term {4} on {5}.", theirs->index,
+                 seen.log.term_or_zero(theirs->index), seen.node, theirs->term,
+                 seen.message->from)};
+}
+
+Values new_entries(const Seen& seen) {
+  if (seen.message->entries.empty()) return {phrase("The append has no entries.")};
+  const raft::Entry* const first = first_new(seen);
+  if (first == nullptr) return {phrase("{1} has all of them.", seen.node)};
+  const raft::Index last = seen.message->entries.back()->index;
+  if (first->index == last) return {phrase("Entry {1} is new.", last)};
+  return {phrase("Entries {1} to {2} are new.", first->index, last)};
+}
+
+Values acknowledged(const Seen& seen) {
+  const raft::Message& reply = *seen.message;
+  const raft::Index match = seen.match_of(reply.from);
+  return {
+      phrase("{1} holds the log up to {2}. Its matchIndex is {3}.", reply.from, reply.index, match),
+      compared(reply.index.value, match.value)};
+}
+
+Values majority(const Seen& seen) {
+  std::string matches;
+  for (const auto& [id, peer] : seen.core.progress()) {
+    if (!is_voter(seen.core.members(), id)) continue;
+    matches +=
+        (matches.empty() ? "" : ", ") + words::names({id}) + " " + std::to_string(peer.match.value);
+  }
+  return {phrase("matchIndex: {1}. A majority holds {2}, and the commit index is {3}.", matches,
+                 seen.number, seen.log.committed()),
+          compared(seen.number, seen.log.committed().value)};
+}
+
+Values term_of_entry(const Seen& seen, raft::Index index) {
+  const raft::Term term = seen.log.term_or_zero(index), current = seen.core.term();
+  return {phrase("Entry {1} has term {2}. The current term is {3}.", index, term, current),
+          compared(term.value, current.value)};
+}
+
+Values peer_and_last(const Seen& seen) {
+  const raft::NodeId peer{seen.number};
+  return {phrase("{1}'s matchIndex is {2}. The log ends at {3}.", peer, seen.match_of(peer),
+                 seen.log.last_index()),
+          compared(seen.match_of(peer).value, seen.log.last_index().value)};
+}
+
+Values snapshot_and_commit(raft::NodeId node, std::uint64_t snapshot, raft::Index commit) {
+  return {phrase("The snapshot ends at {1}. {2}'s commit index is {3}.", snapshot, node, commit),
+          compared(snapshot, commit.value)};
+}
+
+Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
+  using enum raft::Rule;
+  const raft::Raft& core = seen.core;
+  switch (rule) {
+    case kTermNotStarted:
+    case kHigherTerm:
+    case kOlderTerm:
+    case kAnswersOlderTerm:
+    case kIgnoresOlderTerm:
+      return terms(seen);
+    case kLeaderRecentlyHeard:
+      if (core.leader() == raft::kNoNode)
+        return {
+            phrase("{1} knows no leader, but assumes one for an election timeout after a restart.",
+                   seen.node)};
+      return {phrase("{1}'s timer was reset {2} ticks ago, and the election timeout is {3}.",
+                     seen.node, core.status().timer.elapsed, core.config().election_tick)};
+    case kElectionTimeout:
+      return election_timer(seen);
+    case kTimeoutWithoutRight:
+    case kMayNotLead:
+      return why_may_not_lead(seen);
+    case kQuorumLost:
+      return heard_from(seen);
+    case kTransferTimeout:
+    case kTransferRuns:
+      return {phrase("The target is {1}.", core.transferee())};
+    case kHeartbeatDue:
+      return {phrase("{1} has waited {2} of {3} ticks.", seen.node, seen.number,
+                     core.config().heartbeat_tick),
+              compared(seen.number, core.config().heartbeat_tick)};
+    case kStartsPreVote:
+    case kStartsElection:
+      return {phrase("The election is for term {1}.", core.term().value + 1)};
+    case kVoteTaken:
+      return own_vote(seen);
+    case kLogOlder:
+      return last_entries(seen);
+    case kGrantsVote:
+      return {phrase("It goes to {1}, for term {2}.", seen.message->from, seen.message->term)};
+    case kMajorityGranted:
+    case kMajorityRefused:
+      return tally(seen, rule == kMajorityGranted);
+    default:
+      return {};
+  }
+}
+
+Values of_follower(raft::Rule rule, const Seen& seen) {
+  using enum raft::Rule;
+  const raft::Message* const message = seen.message;
+  const raft::Index commit = seen.log.committed();
+  switch (rule) {
+    case kBelowCommit:
+      return {phrase("prevLogIndex is {1}. {2}'s commit index is {3}.", message->index, seen.node,
+                     commit),
+              compared(message->index.value, commit.value)};
+    case kPreviousDiffers:
+      return previous_entry(seen);
+    case kConflict:
+      return conflict(seen);
+    case kNewEntries:
+      return new_entries(seen);
+    case kLeaderCommit:
+      return {phrase("The message allows {1}. {2}'s commit index is {3}.", seen.number, seen.node,
+                     commit),
+              compared(seen.number, commit.value)};
+    case kAcknowledges:
+      return {phrase("The logs match up to {1}.", message->index.value + message->entries.size())};
+    case kCommitBeyondLog:
+      return {phrase("leaderCommit is {1}. {2}'s log ends at {3}.", message->commit, seen.node,
+                     seen.log.last_index())};
+    case kAnswersHeartbeat:
+      return {phrase("{1} follows {2} in term {3}.", seen.node, message->from, seen.core.term())};
+    case kSnapshotOld:
+      return snapshot_and_commit(seen.node, message->snapshot->index.value, seen.log.held_commit());
+    case kSnapshotInLog:
+    case kInstallsSnapshot:
+      return {phrase("The snapshot ends with index {1}, term {2}. {3}'s log ends at {4}.",
+                     message->snapshot->index, message->snapshot->term, seen.node,
+                     seen.log.last_index())};
+    case kReadIndexArrives:
+      return {phrase("The read index is {1}.", message->index)};
+    case kWriteOfOlderTerm:
+      return {phrase("The write began in term {1}. The current term is {2}.", seen.number,
+                     seen.core.term())};
+    case kStable:
+      return {phrase("The log is on the disk up to {1}.", seen.number)};
+    default:
+      return of_timers_and_elections(rule, seen);
+  }
+}
+
+Values of_leader(raft::Rule rule, const Seen& seen) {
+  using enum raft::Rule;
+  const raft::Raft& core = seen.core;
+  const raft::Message* const message = seen.message;
+  switch (rule) {
+    case kTooMuchUncommitted:
+      return {phrase("{1} bytes would wait. The limit is {2}.", seen.number,
+                     core.config().max_uncommitted_size),
+              compared(seen.number, core.config().max_uncommitted_size)};
+    case kAppendsOwn:
+      return {phrase("It becomes entry {1}, of term {2}.", seen.number, core.term())};
+    case kMatchRises:
+      return acknowledged(seen);
+    case kEntriesLost:
+      return {phrase("{1} holds the log up to {2}. Its matchIndex is {3}.", message->from,
+                     message->reject_hint, seen.match_of(message->from))};
+    case kRefusalOutdated:
+    case kLowersNext:
+      return {phrase("{1} has refused the append after entry {2}. Its nextIndex is now {3}.",
+                     message->from, message->index,
+                     find_progress(core.progress(), message->from)->next)};
+    case kFollowerLags:
+    case kTargetCaughtUp:
+    case kTargetHasCaughtUp:
+      return peer_and_last(seen);
+    case kOnMajority:
+      return majority(seen);
+    case kFormerLease:
+    case kTransferDuringLease:
+      return {phrase("Ticks left: {1}.", seen.number)};
+    case kOwnTerm:
+      return term_of_entry(seen, {seen.number});
+    case kNeedsSnapshot:
+      return {phrase("{1} needs entry {2}. The log begins at {3}.", raft::NodeId{seen.number},
+                     find_progress(core.progress(), {seen.number})->next, seen.log.first_index())};
+    case kChangePending:
+      return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
+                     seen.log.applied()),
+              compared(seen.number, seen.log.applied().value)};
+    case kSwitchesMembers:
+      return {phrase("The voters are {1}.", words::names(voter_ids(core.members())))};
+    case kTargetNoVoter:
+    case kTargetUnchanged:
+      return {phrase("The target is {1}.", raft::NodeId{seen.number})};
+    case kNoCommitInTerm:
+      if (seen.log.committed().value == 0) return {phrase("No entry is committed.")};
+      return term_of_entry(seen, seen.log.committed());
+    case kAsksForConfirmation:
+      return {phrase("The read index is {1}.", seen.log.committed())};
+    case kConfirmsRead:
+      return {phrase("The read index is {1}.", seen.number)};
+    default:
+      return of_follower(rule, seen);
+  }
+}
+
+Values standing(const kv::Core& core) {
+  const raft::NodeId node = core.id();
+  if (core.role() == raft::Role::kLeader) return {phrase("{1} leads term {2}.", node, core.term())};
+  if (core.leader() == raft::kNoNode) return {phrase("{1} knows no leader.", node)};
+  return {phrase("{1} follows {2} in term {3}.", node, core.leader(), core.term())};
+}
+
+}  // namespace
+
+Values values_of(const raft::RuleCheck& check) { return of_leader(check.rule, Seen(check)); }
+
+Values values_of(const kv::RuleCheck& check) {
+  using enum kv::Rule;
+  const kv::Core& core = check.server.raft();
+  const std::uint64_t first = check.first, second = check.second;
+  switch (check.rule) {
+    case kStarts:
+      return {phrase("It starts in term {1}. Its log ends at {2}, and is applied up to {3}.",
+                     core.term(), core.last_index(), check.server.applied())};
+    case kOtherStore:
+      return {phrase("The request names {1}.", raft::NodeId{first})};
+    case kNotLeader:
+    case kNoLeaderToAsk:
+    case kChangeAtFollower:
+    case kCompactionAtFollower:
+      return standing(core);
+    case kStaleHeader:
+    case kChunkStale:
+      return {phrase("The message has term {1}. {2} has term {3}.", first, core.id(), core.term()),
+              compared(first, core.term().value)};
+    case kOtherConfig:
+      return {phrase("The request names version {1} of the members. The current one is {2}.", first,
+                     check.server.store().conf_version())};
+    case kReadIndexApplied:
+      return {phrase("The read index is {1}. The log is applied up to {2}.", first,
+                     check.server.applied()),
+              compared(first, check.server.applied().value)};
+    case kApplies:
+      if (first == second) return {phrase("That is entry {1}.", first)};
+      return {phrase("These are entries {1} to {2}.", first, second)};
+    case kRepeatedRequest:
+      return {phrase("Entry {1} repeats a request of c{2}.", first, second)};
+    case kProposalReplaced:
+      return {phrase("It was entry {1}, of term {2}.", first, second)};
+    case kLogTooLong:
+      return {phrase("It has {1} applied entries. Those up to {2} are to go.", first, second)};
+    case kCompactedAlready:
+    case kDropsKeptEntries:
+      return {phrase("These are the entries up to {1}.", first)};
+    case kDeletesRows:
+      return {phrase("Rows left: {1}.", first)};
+    case kSnapshotNotNeeded:
+      return snapshot_and_commit(core.id(), first, std::min(core.commit(), core.last_index()));
+    case kStoresChunk:
+      return {phrase("It is chunk {1} of {2}.", first, second)};
+    case kSnapshotWhole:
+      return {phrase("The disk has {1} of {2} chunks without a gap.", first, second),
+              compared(first, second)};
+    default:
+      return {};
+  }
+}
+
+}  // namespace step

@@ -1,0 +1,106 @@
+#include "app/explaining/step/rules.h"
+
+#include <algorithm>
+
+#include "kv/server.h"
+#include "raft/raft.h"
+
+namespace step {
+namespace {
+
+// Returns the rules that the paper has for the receiver of this message, in their order.
+std::vector<raft::Rule> receiver_rules(const raft::Message& message) {
+  using enum raft::Rule;
+  using raft::MessageType;
+  const MessageType type = message.type;
+  if (type == MessageType::kAppend)
+    return {kPreviousDiffers, kConflict, kNewEntries, kLeaderCommit};
+  if (type == MessageType::kHeartbeat) return {kLeaderCommit};
+  if (type == MessageType::kVote || type == MessageType::kPreVote) return {kVoteTaken, kLogOlder};
+  if (type == MessageType::kVoteReply || type == MessageType::kPreVoteReply)
+    return {kMajorityGranted};
+  if (type == MessageType::kAppendReply && !message.reject)
+    return {kMatchRises, kOnMajority, kOwnTerm};
+  return {};
+}
+
+Effect effect_of(const CheckedRule& rule) {
+  if (!rule.answer) return {};
+  return *rule.answer ? rule.info->yes : rule.info->no;
+}
+
+}  // namespace
+
+std::string_view outcome_name(Outcome outcome) {
+  constexpr std::string_view kNames[] = {"goes-on", "waits", "ignores", "refuses",
+                                         "accepts", "acts",  "halts"};
+  return kNames[static_cast<std::size_t>(outcome)];
+}
+
+words::Phrase CheckedRule::answer_words() const {
+  if (!answer) return words::phrase("not reached");
+  if (info->listing == Listing::kDeed || info->listing == Listing::kIfMistaken) return {};
+  const words::Phrase word = *answer ? words::phrase("yes") : words::phrase("no");
+  return values.brief.empty() || decides ? word : words::phrase("{1}, {2}", values.brief, word);
+}
+
+words::Phrase mistake_words(raft::Mistake mistake) {
+  return words::phrase("The mistake {1} is on: {2}.", raft::mistake_name(mistake),
+                       words::Phrase::of_key(std::string(raft::mistake_rule(mistake))));
+}
+
+words::Phrase CheckedRule::differs() const {
+  if (info->differs == nullptr || answer != true) return {};
+  return words::Phrase::of_key(info->differs);
+}
+
+Outcome CheckedRule::outcome() const { return effect_of(*this).outcome; }
+
+Source CheckedRule::source() const {
+  return source_of(std::holds_alternative<raft::Rule>(info->rule) ? "raft" : "kv", info->name);
+}
+
+CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes) {
+  CheckedRule checked{&info_of(rule), answer};
+  for (const raft::Mistake mistake : mistakes.list()) {
+    if (rule_broken_by(mistake) == rule) checked.mistakes.push_back(mistake);
+  }
+  const Listing listing = checked.info->listing;
+  const bool hidden = listing == Listing::kIfMistaken || (listing == Listing::kIfYes && !answer);
+  if (hidden && checked.mistakes.empty()) return nullptr;
+  return &rules_.emplace_back(std::move(checked));
+}
+
+void RuleList::add(const raft::RuleCheck& check) {
+  if (CheckedRule* rule = listed(check.rule, check.answer, check.core.config().mistakes))
+    rule->values = values_of(check);
+}
+
+void RuleList::add(const kv::RuleCheck& check) {
+  if (CheckedRule* rule = listed(check.rule, check.answer, check.server.raft().mistakes()))
+    rule->values = values_of(check);
+}
+
+std::vector<CheckedRule> RuleList::finished(const raft::Message* input) const {
+  std::vector<CheckedRule> rules = rules_;
+  if (rules.empty()) return rules;
+  // max_element finds the first of equals, so search from the end.
+  std::max_element(rules.rbegin(), rules.rend(), [](const CheckedRule& a, const CheckedRule& b) {
+    return effect_of(a).rank < effect_of(b).rank;
+  })->decides = true;
+  if (input == nullptr) return rules;
+  for (const raft::Rule rule : receiver_rules(*input)) {
+    const RuleInfo* const info = &info_of(rule);
+    const auto is_it = [info](const CheckedRule& one) { return one.info == info; };
+    if (std::none_of(rules_.begin(), rules_.end(), is_it)) rules.push_back({info, std::nullopt});
+  }
+  return rules;
+}
+
+const CheckedRule* deciding(const std::vector<CheckedRule>& rules) {
+  const auto found =
+      std::find_if(rules.begin(), rules.end(), [](const CheckedRule& one) { return one.decides; });
+  return found == rules.end() ? nullptr : &*found;
+}
+
+}  // namespace step

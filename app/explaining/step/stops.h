@@ -1,0 +1,82 @@
+// Stops: the events at which stepping or playing halts. The user chooses kinds of events from a
+// list, or types predicates, which are the session's breakpoints.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/explaining/step/rerun.h"
+#include "app/explaining/step/stop_kinds.h"
+#include "app/support/words/phrase.h"
+
+namespace step {
+
+struct Hit {
+  sim::Position at;      // just after the event
+  std::size_t stop = 0;  // a place in stop_kinds(), or kStopKinds plus a place in the predicates
+  raft::NodeId node;
+
+  bool counts_for(const Stops& stops) const;
+};
+
+// One stop, as a user writes it: the name of a kind, or else a predicate.
+struct NamedStop {
+  Stops stops;
+  std::vector<scenario::Predicate> predicates;  // none or one
+};
+// Errors: those of the predicate.
+Result<NamedStop> find_stop(std::string_view text);
+
+// Finds all hits of all kinds and predicates on the active branch, a slice at a time. Always use it
+// with the same session.
+class HitFinder {
+ public:
+  // Goes on while `more` returns true. Starts again if the branch or the predicates have changed.
+  void follow(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
+              const std::function<bool()>& more);
+  // How much of the branch has been searched, in thousandths.
+  std::uint64_t permille() const { return permille_; }
+  bool done() const { return permille_ == 1000; }
+  // True if the run cannot be played again, so that nothing is known about its hits.
+  bool failed() const { return failed_; }
+  const std::vector<Hit>& hits() const { return hits_; }
+  std::size_t count(std::size_t stop, raft::NodeId node) const;
+  // Returns a few words for the hit's mark on the tape.
+  std::string words(const Hit& hit) const;
+
+  std::optional<Hit> previous(const Stops& stops, std::uint64_t event) const;
+  std::optional<Hit> next(const Stops& stops, std::uint64_t event) const;
+  // Looks for a hit after the end of the branch, up to kLookedAhead later. REQUIRES: done().
+  std::optional<Hit> after_end(const session::Session& session, const Stops& stops) const;
+  static constexpr sim::Duration kLookedAhead = sim::ticks(500);
+
+ private:
+  // Runs one event of the copy, and adds its hits. `held` says which predicates held before it.
+  bool search_event(const session::Session& session, sim::Cluster& copy, std::vector<bool>& held,
+                    std::vector<Hit>& hits) const;
+  void start(const session::Session& session);
+
+  std::optional<sim::Cluster> copy_;
+  BranchId branch_;
+  std::vector<scenario::Predicate> predicates_;
+  std::vector<std::string> texts_;
+  std::vector<bool> held_;
+  std::vector<Hit> hits_;
+  std::uint64_t permille_ = 0;
+  bool failed_ = false;
+};
+
+// Runs the session until `at`, or until a stop is hit. Returns the stop's text then.
+std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops& stops,
+                                         sim::Instant at);
+
+// False for an event that only moves a timer or a disk on, and for a heartbeat's reply that has no
+// effect. `event` must not lie after the session's position.
+bool changes_something(const session::Session& session, std::uint64_t event);
+// True if the session's latest event has a fact at the node.
+bool happens_at(const session::Session& session, raft::NodeId node);
+
+}  // namespace step

@@ -1,0 +1,79 @@
+// The answer to a question. It reads the state of the cluster and the latest facts, and changes
+// nothing. way_on.h searches for a run in which the missing thing happens.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "app/explaining/why/question.h"
+#include "app/simulation/scenario/predicate.h"
+#include "app/simulation/session/session.h"
+
+namespace why {
+
+// An event that an answer rests on. The user can go there.
+struct Cause {
+  sim::Position at;
+  std::uint64_t fact = 0;
+  words::Phrase text;  // what happened: "n3 crashes"
+};
+
+// Where an entry, a vote or a request stands at one node. The first are the nearest to done.
+enum class Standing : std::uint8_t {
+  kHasIt,
+  kVoted,
+  kAnswerOnItsWay,
+  kWritesIt,
+  kOnItsWay,
+  kHeld,
+  kDiskStalled,
+  kLost,
+  kRefused,
+  kNotSentYet,
+  kLacksIt,  // no leader is known to be sending it
+  kPaused,
+  kHalted,
+  kDown,
+  kWaits,  // no entry and no vote is asked of it
+};
+// Returns the name in JSON, such as "answer-on-its-way".
+std::string_view standing_name(Standing standing);
+
+// All texts but Condition::text are clauses, in lower case and without a period, so that one
+// answer can quote another. sentence() makes a sentence of a clause.
+struct NodeLine {
+  raft::NodeId node;
+  Standing standing = Standing::kWaits;
+  words::Phrase text;  // it names the node
+  std::optional<Cause> cause{};
+};
+
+// The conditions of an answer are in the order in which they are checked. Only the last can fail.
+struct Condition {
+  words::Phrase text;
+  bool holds = false;
+};
+
+struct Answer {
+  Question question{};  // with the term of the entry that the answer is about
+  bool holds = true;    // false: the question's premise is false, and `reason` says what is so
+  words::Phrase reason{};
+  std::vector<words::Phrase> more{};
+  std::vector<Condition> conditions{};
+  std::vector<NodeLine> nodes{};
+  std::vector<Cause> events{};  // those of `nodes` too; oldest first
+  // It holds once the missing thing has happened. A question about a value has none.
+  std::optional<scenario::Predicate> goal{};
+  bool never = false;  // no run can reach the goal, for the reason given
+};
+
+// Errors: kNotFound if the node, entry or request does not exist. The message names those that do.
+Result<Answer> answer(session::Session& session, const Question& question);
+
+words::Phrase sentence(const words::Phrase& clause);
+// Returns `reason` and `more` as sentences.
+words::Phrase text_of(const Answer& answer);
+
+}  // namespace why

@@ -1,0 +1,262 @@
+#include "app/explaining/why/copies.h"
+
+#include "raft/quorum.h"
+
+namespace why {
+namespace {
+
+using raft::MessageType;
+
+bool carries(const raft::Message* message, EntryId entry) {
+  if (message == nullptr || message->type != MessageType::kAppend) return false;
+  return message->index < entry.index &&
+         entry.index.value <= message->index.value + message->entries.size();
+}
+
+bool confirms(const raft::Message* message, EntryId entry) {
+  return message != nullptr && message->type == MessageType::kAppendReply && !message->reject &&
+         message->index >= entry.index;
+}
+
+// Follows one entry from the leader to one other node.
+class Delivery {
+ public:
+  Delivery(const Moment& moment, const NodeView& leader, const NodeView& node, EntryId entry)
+      : moment_(moment), leader_(leader), node_(node), entry_(entry) {}
+
+  NodeLine line() const {
+    if (counts_copy(leader_, node_.id, entry_.index)) return counted();
+    const sim::MessageView* answer = moment_.message([this](const sim::MessageView& one) {
+      return comes_back(one) && confirms(one.message, entry_);
+    });
+    if (answer != nullptr) {
+      NodeLine line = travelling(moment_, node_.id, *answer);
+      line.text = phrase("{1} has stored entry {2}, and {3}", node_.id, entry_.index, line.text);
+      return line;
+    }
+    if (auto line = not_running(moment_, node_)) return *line;
+    if (node_.term > leader_.term) return in_newer_term();
+    if (!raft::is_member(leader_.config, node_.id)) {
+      return say(Standing::kWaits,
+                 phrase("{1} is not a member, so {2} sends it nothing", node_.id, leader_.id));
+    }
+    if (!has_entry(moment_, node_, entry_)) return not_arrived();
+    if (node_.durable < entry_.index)
+      return writing(moment_, node_, phrase("entry {1}", entry_.index));
+    return not_confirmed();
+  }
+
+ private:
+  NodeLine say(Standing standing, const Phrase& text, const Fact* fact = nullptr) const {
+    return {node_.id, standing, text, cause_of(fact)};
+  }
+  bool goes_out(const sim::MessageView& one) const {
+    return goes(one, leader_.id, node_.id) && one.term == leader_.term;
+  }
+  bool comes_back(const sim::MessageView& one) const {
+    return goes(one, node_.id, leader_.id) && one.term == leader_.term;
+  }
+
+  NodeLine counted() const {
+    // The first answer that covered the entry is the one that counted.
+    const Fact* first = nullptr;
+    for (const Fact& fact : moment_.facts) {
+      if (fact.node == leader_.id && fact.term == leader_.term && fact.has_core &&
+          fact.core.kind == raft::EventKind::kProgressChanged && fact.core.peer == node_.id &&
+          fact.core.index >= entry_.index) {
+        first = &fact;
+        break;
+      }
+    }
+    // A disk that cannot be read says nothing either way.
+    const bool readable = node_.state == sim::NodeState::kUp || node_.reason.empty();
+    if (readable && !has_entry(moment_, node_, entry_)) {
+      return say(Standing::kLacksIt,
+                 phrase("{1} counts {2}'s copy of entry {3}, although {2} does not have it",
+                        leader_.id, node_.id, entry_.index),
+                 first);
+    }
+    return say(Standing::kHasIt,
+               phrase("{1} knows that {2} has entry {3}", leader_.id, node_.id, entry_.index),
+               first);
+  }
+
+  NodeLine in_newer_term() const {
+    return say(Standing::kRefused,
+               phrase("{1} is in term {2}, and accepts nothing from a leader of term {3}", node_.id,
+                      node_.term, leader_.term),
+               moment_.latest(node_.id, FactKind::kTerm));
+  }
+
+  // The node has the entry on its disk, and no message in flight says so.
+  NodeLine not_confirmed() const {
+    const Fact* drop = moment_.latest([this](const Fact& fact) {
+      return fact.kind == FactKind::kDrop && goes(fact, node_.id, leader_.id) &&
+             confirms(fact.content.get(), entry_) && fact.content->term == leader_.term;
+    });
+    std::optional<NodeLine> line = blocked(moment_, node_.id, leader_.id);
+    if (!line && drop != nullptr) line = lost(node_.id, *drop);
+    if (!line) {
+      const sim::MessageView* append = moment_.message(
+          [this](const sim::MessageView& one) { return goes_out(one) && one.type == "append"; });
+      if (append != nullptr) line = travelling(moment_, node_.id, *append);
+    }
+    // An answer waits for all earlier writes, such as that of the leader's term.
+    if (!line && node_.pending_epochs > 0 && node_.term == leader_.term)
+      line = writing(moment_, node_, phrase("its latest changes"));
+    if (!line) line = say(Standing::kNotSentYet, phrase("it has not told {1} yet", leader_.id));
+    line->text = phrase("{1} has entry {2}, but {3}", node_.id, entry_.index, line->text);
+    return *line;
+  }
+
+  // Returns the loss of the latest message that carried the entry, or null if that arrived.
+  const Fact* last_loss() const {
+    const Fact* last = moment_.latest([this](const Fact& fact) {
+      return (fact.kind == FactKind::kDrop || fact.kind == FactKind::kReceive) &&
+             goes(fact, leader_.id, node_.id) && carries(fact.content.get(), entry_) &&
+             fact.content->term == leader_.term;
+    });
+    return last != nullptr && last->kind == FactKind::kDrop ? last : nullptr;
+  }
+
+  NodeLine not_arrived() const {
+    const sim::LinkView* link = moment_.link({leader_.id}, {node_.id});
+    const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
+      return goes_out(one) && carries(one.message, entry_);
+    });
+    const Fact* loss = last_loss();
+    if (carrier != nullptr && !link->cut) {
+      NodeLine line = travelling(moment_, node_.id, *carrier);
+      if (loss == nullptr) return line;
+      return say(line.standing, phrase("{1}, and now {2}", lost(node_.id, *loss).text, line.text),
+                 loss);
+    }
+    if (auto line = blocked(moment_, node_.id, leader_.id)) {
+      if (loss != nullptr) line->cause = cause_of(loss);
+      return *line;
+    }
+    const raft::Progress* progress = progress_of(leader_, node_.id);
+    const bool needs_snapshot =
+        progress != nullptr && (progress->state == raft::ProgressState::kSnapshot ||
+                                progress->next <= leader_.snapshot_index);
+    if (needs_snapshot) return snapshot();
+    // A loss comes first, because the node then refuses later appends, too.
+    if (loss != nullptr) return lost(node_.id, *loss);
+    const Fact* refusal = moment_.latest([this](const Fact& fact) {
+      return fact.node == node_.id && fact.term == leader_.term && fact.has_core &&
+             fact.core.kind == raft::EventKind::kAppendRefused && fact.core.peer == leader_.id &&
+             fact.core.reason != raft::Reason::kTermOlder;
+    });
+    const EntryId previous = refusal ? EntryId{refusal->core.index, refusal->core.term} : EntryId{};
+    if (refusal == nullptr || has_entry(moment_, node_, previous)) return not_sent(progress);
+    return say(Standing::kRefused,
+               phrase("{1} refused {2}'s append, because it lacks entry {3}", node_.id, leader_.id,
+                      print(previous)),
+               refusal);
+  }
+
+  NodeLine snapshot() const {
+    const Phrase needs = phrase("{1} needs a snapshot, because {2} has compacted entries 1–{3}",
+                                node_.id, leader_.id, leader_.snapshot_index);
+    const Fact* compaction = moment_.latest([this](const Fact& fact) {
+      const auto* note = std::get_if<kv::Note>(&fact.detail);
+      return fact.node == leader_.id && note != nullptr && note->kind == kv::NoteKind::kCompacted;
+    });
+    for (const kv::TransferStatus& transfer : leader_.transfers) {
+      if (transfer.to != node_.id || transfer.waiting) continue;
+      return say(
+          Standing::kOnItsWay,
+          phrase("{1}; it has confirmed {2} of {3} chunks", needs, transfer.acked, transfer.count),
+          compaction);
+    }
+    return say(Standing::kNotSentYet, needs, compaction);
+  }
+
+  NodeLine not_sent(const raft::Progress* progress) const {
+    if (progress != nullptr && progress->state == raft::ProgressState::kProbe) {
+      return say(
+          Standing::kNotSentYet,
+          phrase("{1} is still finding out where {2}'s log matches its own", leader_.id, node_.id));
+    }
+    if (progress != nullptr && progress->next <= entry_.index) {
+      return say(Standing::kNotSentYet,
+                 phrase("{1} waits until {2} has confirmed earlier entries", leader_.id, node_.id));
+    }
+    return say(
+        Standing::kNotSentYet,
+        phrase("{1} lacks entry {2}, and no message in flight carries it", node_.id, entry_.index));
+  }
+
+  const Moment& moment_;
+  const NodeView& leader_;
+  const NodeView& node_;
+  EntryId entry_;
+};
+
+// Describes what the node itself holds, whatever a leader knows.
+NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
+  const bool has = has_entry(moment, node, entry);
+  const bool stored = has && node.durable >= entry.index;
+  if (auto line = not_running(moment, node)) {
+    if (stored) line->text = phrase("{1}; its disk has entry {2}", line->text, print(entry));
+    return *line;
+  }
+  if (stored) {
+    return {node.id, Standing::kHasIt,
+            entry.index < node.first
+                ? phrase("{1} has entry {2} in its snapshot", node.id, print(entry))
+                : phrase("{1} has entry {2} on its disk", node.id, print(entry))};
+  }
+  if (has) return writing(moment, node, phrase("entry {1}", entry.index));
+  const raft::Term other = term_at(moment, node, entry.index);
+  return {node.id, Standing::kLacksIt,
+          other.value == 0
+              ? phrase("{1}'s log ends at index {2}", node.id, node.last)
+              : phrase("{1} has entry {2} instead", node.id, print({entry.index, other}))};
+}
+
+}  // namespace
+
+raft::Term term_at(const Moment& moment, const NodeView& node, raft::Index index) {
+  if (index > node.last || index.value == 0) return {};
+  if (index < node.first) return scenario::committed_term(moment.view, index);
+  const raft::EntryPtr entry = node.log->entry(index);
+  return entry ? entry->term : raft::Term{};
+}
+
+bool has_entry(const Moment& moment, const NodeView& node, EntryId entry) {
+  // A node that booted from a snapshot knows no terms of the entries in it.
+  if (entry.term.value == 0) return entry.index <= node.last && entry.index <= node.commit;
+  return term_at(moment, node, entry.index) == entry.term;
+}
+
+const raft::Progress* progress_of(const NodeView& leader, NodeId node) {
+  for (const sim::ProgressView& peer : leader.progress) {
+    if (peer.node == node) return &peer.progress;
+  }
+  return nullptr;
+}
+
+bool counts_copy(const NodeView& leader, NodeId node, raft::Index index) {
+  if (node == leader.id)
+    return leader.durable >= index || leader.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
+  const raft::Progress* progress = progress_of(leader, node);
+  return progress != nullptr && progress->match >= index;
+}
+
+NodeLine copy_line(const Moment& moment, const NodeView* leader, const NodeView& node,
+                   EntryId entry) {
+  // The user's own core may not report what it knows of its followers.
+  if (leader == nullptr || leader->id == node.id || leader->progress.empty())
+    return own_copy(moment, node, entry);
+  return Delivery(moment, *leader, node, entry).line();
+}
+
+std::vector<NodeLine> copy_lines(const Moment& moment, const NodeView* leader, EntryId entry) {
+  std::vector<NodeLine> lines;
+  for (const NodeView& node : moment.view.nodes)
+    lines.push_back(copy_line(moment, leader, node, entry));
+  return lines;
+}
+
+}  // namespace why

@@ -1,0 +1,277 @@
+#include "app/explaining/why/elections.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "app/explaining/why/ballots.h"
+#include "app/explaining/why/copies.h"
+#include "app/simulation/fact_words/narrate.h"
+#include "raft/quorum.h"
+
+namespace why {
+namespace {
+
+bool is_candidate(const NodeView& node) {
+  return is_up(node) &&
+         (node.role == sim::RoleName::kCandidate || node.role == sim::RoleName::kPreCandidate);
+}
+
+// Says why the node starts no election, whatever its timer does.
+std::optional<NodeLine> may_not_lead(const Moment& moment, const NodeView& node) {
+  if (auto line = not_running(moment, node)) return line;
+  if (!raft::is_voter(node.config, node.id))
+    return NodeLine{node.id, Standing::kWaits, phrase("{1} is not a voter", node.id)};
+  if (node.reason.empty()) return std::nullopt;
+  return NodeLine{node.id, node.damage ? Standing::kWaits : Standing::kDiskStalled,
+                  phrase("{1} may not lead: {2}", node.id, words::trouble(node))};
+}
+
+// Counts the voters that run. With `from`, only those that can exchange messages with that node.
+std::optional<Shortfall> too_few(const Moment& moment, const raft::ConfState& members,
+                                 NodeId from = {}) {
+  return shortfall(members, [&](NodeId id) {
+    const NodeView* node = moment.view.node(id);
+    return node != nullptr && is_up(*node) && (from == raft::kNoNode || moment.connected(from, id));
+  });
+}
+
+std::uint64_t ticks_left(const NodeView& node) {
+  if (!node.timer) return UINT64_MAX;
+  return node.timer->elapsed < node.timer->limit ? node.timer->limit - node.timer->elapsed : 1;
+}
+
+Phrase timer_words(const NodeView& node) {
+  if (!node.timer) return phrase("{1} does not report its election timer", node.id);
+  if (node.role == sim::RoleName::kLeader) return phrase("{1} leads term {2}", node.id, node.term);
+  if (ticks_left(node) == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
+  return phrase("{1}'s election timer has {2} ticks left", node.id, ticks_left(node));
+}
+
+std::vector<NodeLine> timer_lines(const Moment& moment) {
+  std::vector<NodeLine> lines;
+  for (const NodeView& node : moment.view.nodes) {
+    lines.push_back(may_not_lead(moment, node)
+                        .value_or(NodeLine{node.id, Standing::kWaits, timer_words(node)}));
+  }
+  return lines;
+}
+
+Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
+  const Fact* won = election_of(moment, leader);
+  Answer answer{.holds = false,
+                .reason = since(phrase("{1} leads term {2}", leader.id, leader.term), won),
+                .goal = scenario::Predicate{scenario::LeaderIs{goal}}};
+  add_event(answer, won);
+  if (const auto paused = not_running(moment, leader)) answer.more.push_back(paused->text);
+  for (const NodeView& node : moment.view.nodes) {
+    if (node.term <= leader.term) continue;
+    answer.more.push_back(phrase("{1} is already in term {2}", node.id, node.term));
+    break;
+  }
+  return answer;
+}
+
+// Explains an election that the node runs, or has just lost.
+void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
+  const Election election(moment, node);
+  answer.nodes = election.lines();
+  add_event(answer, election.start());
+  const auto missing = shortfall(node.config, [&](NodeId id) { return election.has_vote(id); });
+  if (!require(answer, phrase("The candidate has the votes of a majority (§5.2)."), !missing)) {
+    answer.reason = election.is_pre_vote()
+                        ? phrase("{1} has {2} of the {3} pre-votes that it needs to start term {4}",
+                                 node.id, missing->have, missing->need, election.term())
+                        : phrase("{1} has {2} of the {3} votes that it needs in term {4}", node.id,
+                                 missing->have, missing->need, election.term());
+    return name_the_missing(answer, *missing);
+  }
+  answer.reason = phrase("{1} has the votes of a majority, but has not become leader", node.id);
+}
+
+// If several nodes have voted for themselves in the newest term, and none of them can get a
+// majority from the nodes that run, says how the votes fell.
+std::optional<Phrase> split_vote(const Moment& moment) {
+  const raft::Term term = moment.view.term;
+  std::vector<Phrase> shares;
+  std::uint64_t need = 0;
+  for (const NodeView& node : moment.view.nodes) {
+    if (node.term != term || node.vote != node.id) continue;
+    std::vector<NodeId> voters;
+    const auto missing = shortfall(node.config, [&](NodeId id) {
+      const NodeView* voter = moment.view.node(id);
+      if (voter == nullptr) return false;
+      if (voter->term < term || voter->vote == raft::kNoNode) return is_up(*voter);
+      if (voter->vote == node.id && std::count(voters.begin(), voters.end(), id) == 0)
+        voters.push_back(id);
+      return voter->vote == node.id;
+    });
+    if (!missing) return std::nullopt;
+    need = missing->need;
+    shares.push_back(phrase("{1} for {2}", voters.size(), node.id));
+  }
+  if (shares.size() < 2) return std::nullopt;
+  Phrase list = shares.front();
+  for (std::size_t i = 1; i < shares.size(); ++i) list = phrase("{1}, {2}", list, shares[i]);
+  return phrase("the votes of term {1} are split ({2}), and a leader needs {3}", term, list, need);
+}
+
+// The event that ended the latest leadership, or null.
+const Fact* end_of_last_leader(const Moment& moment) {
+  const Fact* led = moment.latest([](const Fact& fact) {
+    return fact.node != raft::kNoNode && fact.role == raft::Role::kLeader;
+  });
+  if (led == nullptr) return nullptr;
+  for (const Fact& fact : moment.facts) {
+    const bool ends = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt ||
+                      (fact.kind == FactKind::kRole && fact.core.role != raft::Role::kLeader);
+    if (fact.id >= led->id && fact.node == led->node && ends) return &fact;
+  }
+  return nullptr;
+}
+
+Phrase last_leader_words(const Fact& end) {
+  const std::string tick = tick_text(end.at);
+  if (end.kind == FactKind::kCrash)
+    return phrase("the last leader, {1}, crashed at tick {2}", end.node, tick);
+  if (end.kind == FactKind::kHalt)
+    return phrase("the last leader, {1}, halted at tick {2}", end.node, tick);
+  return phrase("the last leader, {1}, stepped down at tick {2}", end.node, tick);
+}
+
+void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& missing,
+                   Answer& answer) {
+  answer.reason = phrase("{1} reaches only {2} of the {3} voters that it needs, itself included",
+                         node.id, missing.have, missing.need);
+  answer.nodes.clear();
+  for (const NodeView& other : moment.view.nodes) {
+    std::optional<NodeLine> line = not_running(moment, other);
+    if (!line) line = blocked(moment, other.id, node.id);
+    answer.nodes.push_back(line.value_or(NodeLine{other.id, Standing::kWaits, timer_words(other)}));
+  }
+  name_the_missing(answer, missing);
+}
+
+// Adds the nodes that would refuse the node's request for a vote, if they are enough to stop it.
+void warn_of_old_log(const Moment& moment, const NodeView& node, Answer& answer) {
+  const auto end_of = [&](const NodeView& one) {
+    return std::pair(term_at(moment, one, one.last), one.last);
+  };
+  std::vector<NodeId> newer;
+  for (const NodeView& other : moment.view.nodes) {
+    if (raft::is_voter(node.config, other.id) && end_of(other) > end_of(node))
+      newer.push_back(other.id);
+  }
+  const auto missing = shortfall(
+      node.config, [&](NodeId id) { return std::count(newer.begin(), newer.end(), id) == 0; });
+  if (!missing || !moment.keeps_rules) return;
+  answer.more.push_back(phrase("{1} could not win now, because {2} have newer logs (§5.4.1)",
+                               node.id, words::names(newer)));
+}
+
+}  // namespace
+
+const Fact* election_of(const Moment& moment, const NodeView& leader) {
+  return moment.latest([&](const Fact& fact) {
+    return fact.node == leader.id && fact.kind == FactKind::kRole && fact.term == leader.term &&
+           fact.core.role == raft::Role::kLeader;
+  });
+}
+
+Answer no_leader(const Moment& moment) {
+  if (const NodeView* leader = moment.view.node(moment.view.leader))
+    return is_leader(moment, *leader, {});
+  Answer answer{.nodes = timer_lines(moment), .goal = scenario::Predicate{scenario::LeaderIs{}}};
+  const Fact* end = end_of_last_leader(moment);
+  add_event(answer, end);
+  // Each node counts by its own configuration. Take the one that is nearest to winning.
+  const NodeView* best = nullptr;
+  const auto rank = [&](const NodeView& node) {
+    const auto unreached = too_few(moment, node.config, node.id);
+    const bool stands = is_candidate(node);
+    return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
+                      stands, stands ? node.term : raft::Term{}, node.votes.granted.size(),
+                      UINT64_MAX - ticks_left(node));
+  };
+  for (const NodeView& node : moment.view.nodes) {
+    if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;
+  }
+  const auto down = too_few(moment, best != nullptr ? best->config : *moment.view.members());
+  if (!require(answer, phrase("A majority of the voters runs."), !down)) {
+    answer.reason = phrase("a leader needs {1} votes, and only {2} of the {3} voters can vote",
+                           down->need, down->have, down->voters.size());
+    name_the_missing(answer, *down);
+    return answer;
+  }
+  if (!require(answer, phrase("A node may start an election."), best != nullptr)) {
+    answer.reason = phrase("no node that runs may start an election");
+    for (const NodeLine& line : answer.nodes) answer.more.push_back(line.text);
+    return answer;
+  }
+  const auto unreached = too_few(moment, best->config, best->id);
+  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+    explain_reach(moment, *best, *unreached, answer);
+    answer.more.insert(answer.more.begin(), answer.reason);
+    answer.reason = phrase("no node that may lead can reach a majority");
+    return answer;
+  }
+  const auto split = split_vote(moment);
+  if (require(answer, phrase("It has started an election."), is_candidate(*best))) {
+    count_votes(moment, *best, answer);
+  } else {
+    const bool elsewhere =
+        std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), is_candidate);
+    answer.reason = elsewhere
+                        ? phrase("no candidate can reach a majority, and {1}", timer_words(*best))
+                        : phrase("no election is running, and {1}", timer_words(*best));
+    if (end != nullptr) answer.more.push_back(last_leader_words(*end));
+  }
+  // A pre-vote already asks for the next term.
+  if (split && best->role != sim::RoleName::kPreCandidate) {
+    answer.reason = *split;
+    answer.more = {phrase("a new election begins when a timer fires")};
+  }
+  return answer;
+}
+
+Answer not_leader(const Moment& moment, const NodeView& node) {
+  const bool runs = is_up(node) || node.state == sim::NodeState::kPaused;
+  if (runs && node.role == sim::RoleName::kLeader) return is_leader(moment, node, node.id);
+  Answer answer{.nodes = timer_lines(moment),
+                .goal = scenario::Predicate{scenario::LeaderIs{node.id}}};
+  const auto obstacle = may_not_lead(moment, node);
+  if (!require(answer, phrase("The node runs, and may lead."), !obstacle)) {
+    answer.reason = obstacle->text;
+    return answer;
+  }
+  const auto unreached = too_few(moment, node.config, node.id);
+  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+    explain_reach(moment, node, *unreached, answer);
+    return answer;
+  }
+  const Fact* change = moment.latest([&](const Fact& fact) {
+    return fact.node == node.id &&
+           (fact.kind == FactKind::kRole || fact.kind == FactKind::kRestart);
+  });
+  const bool has_lost = change != nullptr && change->term == node.term &&
+                        change->core.reason == raft::Reason::kLostElection;
+  if (require(answer, phrase("It has started an election."), is_candidate(node) || has_lost)) {
+    count_votes(moment, node, answer);
+    if (has_lost) answer.reason = phrase("the election is lost: {1}", answer.reason);
+    return answer;
+  }
+  add_event(answer, change);
+  const NodeView* leader = moment.view.node(node.leader);
+  if (leader != nullptr && is_up(*leader) && leader->role == sim::RoleName::kLeader &&
+      leader->term == node.term && moment.connected(node.id, leader->id)) {
+    answer.reason = phrase("{1} leads term {2}, and each heartbeat resets {3}'s election timer",
+                           leader->id, leader->term, node.id);
+    add_event(answer, election_of(moment, *leader));
+  } else {
+    answer.reason = phrase("{1} has not started an election; {2}", node.id, timer_words(node));
+  }
+  warn_of_old_log(moment, node, answer);
+  return answer;
+}
+
+}  // namespace why

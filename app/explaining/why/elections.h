@@ -1,0 +1,14 @@
+// Answers about leaders: why there is none, and why a node is not the one.
+#pragma once
+
+#include "app/explaining/why/moment.h"
+
+namespace why {
+
+Answer no_leader(const Moment& moment);
+Answer not_leader(const Moment& moment, const NodeView& node);
+
+// Returns the fact in which the node became the leader of its term, or null.
+const Fact* election_of(const Moment& moment, const NodeView& leader);
+
+}  // namespace why

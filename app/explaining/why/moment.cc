@@ -1,0 +1,223 @@
+#include "app/explaining/why/moment.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/scenario/print.h"
+#include "raft/quorum.h"
+
+namespace why {
+namespace {
+
+// Says why a message was lost, in the past tense: the link may be restored by now.
+Phrase loss_reason(const Fact& drop) {
+  const auto* loss = std::get_if<sim::Loss>(&drop.detail);
+  if (loss == nullptr) return {};
+  switch (*loss) {
+    case sim::Loss::kCut:
+    case sim::Loss::kCutMeanwhile:
+      return phrase("the link was cut");
+    case sim::Loss::kReceiverDown:
+    case sim::Loss::kReceiverCrashed:
+      return phrase("{1} was down", drop.to.node);
+    case sim::Loss::kReceiverHalted:
+      return phrase("{1} was halted", drop.to.node);
+    case sim::Loss::kByHand:
+      return phrase("you dropped it");
+    case sim::Loss::kOnTheWay:
+    case sim::Loss::kCopyOfEnded:
+    case sim::Loss::kCopyOfOpen:
+      break;
+  }
+  return {};
+}
+
+}  // namespace
+
+const Fact* Moment::latest(const std::function<bool(const Fact&)>& fits, std::uint64_t from) const {
+  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->id >= from; ++fact) {
+    if (fits(*fact)) return &*fact;
+  }
+  return nullptr;
+}
+
+const Fact* Moment::latest(NodeId node, FactKind kind) const {
+  return latest([&](const Fact& fact) { return fact.node == node && fact.kind == kind; });
+}
+
+const sim::MessageView* Moment::message(
+    const std::function<bool(const sim::MessageView&)>& fits) const {
+  const sim::MessageView* first = nullptr;
+  for (const sim::MessageView& one : view.messages) {
+    if (!fits(one)) continue;
+    if (first == nullptr || (one.due && (!first->due || *one.due < *first->due))) first = &one;
+  }
+  return first;
+}
+
+const sim::LinkView* Moment::link(sim::Endpoint from, sim::Endpoint to) const {
+  for (const sim::LinkView& one : view.links) {
+    if (one.from == from && one.to == to) return &one;
+  }
+  return nullptr;
+}
+
+bool Moment::connected(NodeId a, NodeId b) const {
+  const auto is_open = [this](NodeId from, NodeId to) {
+    const sim::LinkView* one = link({from}, {to});
+    return one != nullptr && !one->cut && !one->held;
+  };
+  return a == b || (is_open(a, b) && is_open(b, a));
+}
+
+std::string tick_text(sim::Instant at) { return sim::short_text({at.millis}); }
+
+std::optional<Cause> cause_of(const Fact* fact) {
+  if (fact == nullptr) return std::nullopt;
+  return Cause{{fact->at, fact->event}, fact->id, words::narrate(*fact).what};
+}
+
+Phrase since(const Phrase& clause, const Fact* fact) {
+  return fact == nullptr ? clause : phrase("{1}, since tick {2}", clause, tick_text(fact->at));
+}
+
+void add_event(Answer& answer, const Fact* fact) {
+  if (auto cause = cause_of(fact)) answer.events.push_back(*std::move(cause));
+}
+
+bool require(Answer& answer, const Phrase& condition, bool holds) {
+  answer.conditions.push_back({condition, holds});
+  return holds;
+}
+
+void take_details(Answer& answer, Answer inner) {
+  answer.more.insert(answer.more.end(), inner.more.begin(), inner.more.end());
+  answer.events.insert(answer.events.end(), inner.events.begin(), inner.events.end());
+  if (answer.nodes.empty()) answer.nodes = std::move(inner.nodes);
+}
+
+Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id) {
+  const std::string sender = scenario::print(from);
+  if (type == "vote") return phrase("{1}'s vote request m{2}", sender, id);
+  if (type == "pre-vote") return phrase("{1}'s pre-vote request m{2}", sender, id);
+  return phrase("{1}'s {2} m{3}", sender, type, id);
+}
+
+bool is_up(const NodeView& node) { return node.state == sim::NodeState::kUp; }
+
+bool goes(const sim::MessageView& message, NodeId from, NodeId to) {
+  return message.from.node == from && message.to.node == to;
+}
+
+bool goes(const Fact& fact, NodeId from, NodeId to) {
+  return fact.from.node == from && fact.to.node == to;
+}
+
+std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) {
+  const auto line = [&](Standing standing, const Phrase& text, FactKind kind) {
+    const Fact* fact = moment.latest(node.id, kind);
+    return NodeLine{node.id, standing, since(text, fact), cause_of(fact)};
+  };
+  switch (node.state) {
+    case sim::NodeState::kUp:
+      break;
+    case sim::NodeState::kDown:
+      return line(Standing::kDown, phrase("{1} is down", node.id), FactKind::kCrash);
+    case sim::NodeState::kPaused:
+      return line(Standing::kPaused, phrase("{1} is paused", node.id), FactKind::kPause);
+    case sim::NodeState::kHalted:
+      return line(Standing::kHalted, phrase("{1} is halted ({2})", node.id, words::trouble(node)),
+                  FactKind::kHalt);
+  }
+  return std::nullopt;
+}
+
+std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other) {
+  for (const sim::LinkView* link : {moment.link({other}, {node}), moment.link({node}, {other})}) {
+    if (link == nullptr) continue;
+    const NodeId from = link->from.node, to = link->to.node;
+    if (link->cut) {
+      const Fact* drop = moment.latest(
+          [&](const Fact& fact) { return fact.kind == FactKind::kDrop && goes(fact, from, to); });
+      return NodeLine{node, Standing::kLost, phrase("the link from {1} to {2} is cut", from, to),
+                      cause_of(drop)};
+    }
+    if (link->held)
+      return NodeLine{node, Standing::kHeld, phrase("the link from {1} to {2} is held", from, to)};
+  }
+  return std::nullopt;
+}
+
+NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what) {
+  if (node.disk_full) {
+    return {node.id, Standing::kDiskStalled,
+            phrase("{1} cannot store {2}, because its disk is full", node.id, what)};
+  }
+  const bool slow = node.options.sync_latency > sim::kHealthyDelay ||
+                    node.disk_busy_until > moment.view.position.at + sim::kHealthyDelay;
+  if (slow && node.pending_epochs > 0) {
+    return {node.id, Standing::kDiskStalled,
+            phrase("{1} has not stored {2}, because its disk is stalled until tick {3}", node.id,
+                   what, tick_text(node.disk_busy_until))};
+  }
+  return {node.id, Standing::kWritesIt, phrase("{1} is writing {2} to its disk", node.id, what)};
+}
+
+NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& message) {
+  const bool is_answer = message.from.node == node;
+  const std::string to = scenario::print(message.to);
+  const Phrase name = is_answer ? phrase("its answer m{1}", message.id)
+                                : message_name(message.from, message.type, message.id);
+  if (message.unwritten) {
+    return {node, Standing::kNotSentYet,
+            phrase("{1} to {2} waits for its sender's disk", name, to)};
+  }
+  const auto sent = cause_of(scene::find_fact(moment.facts, message.cause));
+  if (!message.due) return {node, Standing::kHeld, phrase("{1} to {2} is held", name, to), sent};
+  const NodeView* receiver = moment.view.node(message.to.node);
+  const bool waits = receiver != nullptr && receiver->state == sim::NodeState::kPaused;
+  return {node, is_answer ? Standing::kAnswerOnItsWay : Standing::kOnItsWay,
+          waits ? phrase("{1} waits until {2} is resumed", name, to)
+                : phrase("{1} is on its way to {2}", name, to),
+          sent};
+}
+
+NodeLine lost(NodeId node, const Fact& drop) {
+  Phrase text = phrase("m{1} from {2} to {3} was lost at tick {4}", drop.message,
+                       scenario::print(drop.from), scenario::print(drop.to), tick_text(drop.at));
+  if (const Phrase reason = loss_reason(drop); !reason.empty())
+    text = phrase("{1}, because {2}", text, reason);
+  return {node, Standing::kLost, text, cause_of(&drop)};
+}
+
+std::optional<Shortfall> shortfall(const raft::ConfState& members,
+                                   const std::function<bool(NodeId)>& counts) {
+  for (const std::vector<NodeId>* voters : {&members.voters, &members.outgoing}) {
+    const auto have =
+        static_cast<std::uint64_t>(std::count_if(voters->begin(), voters->end(), counts));
+    const std::uint64_t need = raft::majority_of(voters->size());
+    if (!voters->empty() && have < need)
+      return Shortfall{have, need, *voters, !members.outgoing.empty()};
+  }
+  return std::nullopt;
+}
+
+void name_the_missing(Answer& answer, const Shortfall& shortfall) {
+  if (shortfall.joint) {
+    answer.more.push_back(phrase("the members are changing, and this is the count among {1}",
+                                 words::names(shortfall.voters)));
+  }
+  std::vector<const NodeLine*> missing;
+  for (const NodeLine& line : answer.nodes) {
+    const bool votes = std::count(shortfall.voters.begin(), shortfall.voters.end(), line.node) != 0;
+    if (votes && line.standing > Standing::kVoted) missing.push_back(&line);
+  }
+  std::stable_sort(missing.begin(), missing.end(),
+                   [](const NodeLine* a, const NodeLine* b) { return a->standing < b->standing; });
+  for (std::size_t i = 0; i < missing.size() && i < shortfall.need - shortfall.have; ++i)
+    answer.more.push_back(missing[i]->text);
+}
+
+}  // namespace why

@@ -1,0 +1,191 @@
+#include "app/explaining/why/origins.h"
+
+#include <algorithm>
+
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/entry_words.h"
+#include "app/simulation/scenario/text.h"
+#include "kv/command.h"
+
+namespace why {
+namespace {
+
+// Enough to reach the sender of a message, and what made it send.
+constexpr std::size_t kLongestChain = 6;
+
+bool is_boot(const Fact& fact) {
+  return fact.kind == FactKind::kStart || fact.kind == FactKind::kRestart;
+}
+
+const Fact* latest_at(const Moment& moment, const NodeView& node,
+                      const std::function<bool(const Fact&)>& fits) {
+  return moment.latest([&](const Fact& fact) { return fact.node == node.id && fits(fact); });
+}
+
+// Names the message that the node was handling: "n5's heartbeat m12".
+Phrase message_behind(const Moment& moment, const Fact& fact) {
+  for (const Fact* cause : explain::causes_of(moment.facts, fact.id, kLongestChain)) {
+    if (cause->kind != FactKind::kReceive || cause->event != fact.event) continue;
+    return message_name(cause->from, cause->message_type, cause->message);
+  }
+  return phrase("a message");
+}
+
+// `state` says what the node has now. `how` describes `origin`, the fact that brought that about.
+// Without such a fact, the value comes from the disk that the node booted from, or is too old.
+Answer traced(const Moment& moment, const NodeView& node, const Phrase& state, const Fact* origin,
+              const std::function<Phrase()>& how) {
+  Answer answer;
+  if (origin == nullptr && moment.knows_whole_run()) {
+    answer.reason = phrase("{1}: it read that from its disk when the run began", state);
+  } else if (origin == nullptr) {
+    const Fact& oldest = moment.facts.front();
+    answer.reason = phrase("{1}, since before tick {2}", state, tick_text(oldest.at));
+    answer.more.push_back(phrase("go back to that tick and ask again to see the cause"));
+    add_event(answer, &oldest);
+  } else {
+    answer.reason = phrase("{1}: at tick {2} {3}", state, tick_text(origin->at),
+                           is_boot(*origin) ? phrase("it read that from its disk") : how());
+    for (const Fact* cause : explain::causes_of(moment.facts, origin->id, kLongestChain))
+      add_event(answer, cause);
+  }
+  if (node.state == sim::NodeState::kDown)
+    answer.more.push_back(phrase("{1} is down, so this is what its disk holds", node.id));
+  return answer;
+}
+
+// A node that has no value has no origin either.
+Answer nothing(const NodeView& node, const Phrase& state) {
+  Answer answer{.holds = false, .reason = state};
+  if (node.state == sim::NodeState::kDown && !node.reason.empty())
+    answer.reason = phrase("{1} is down, and its disk cannot be read", node.id);
+  return answer;
+}
+
+const Fact* term_change(const Moment& moment, const NodeView& node) {
+  return latest_at(moment, node, [&](const Fact& fact) {
+    return fact.kind == FactKind::kTerm && fact.core.term == node.term;
+  });
+}
+
+Phrase how_term_changed(const Moment& moment, const Fact& change) {
+  switch (change.core.reason) {
+    case raft::Reason::kElectionTimeout:
+      return phrase("its election timer fired, and it started an election");
+    case raft::Reason::kAskedToCampaign:
+      return phrase("it was told to start an election");
+    case raft::Reason::kWonElection:
+      return phrase("it won a pre-vote, and started an election");
+    case raft::Reason::kHigherTermSeen:
+      return phrase("it saw that term in {1}", message_behind(moment, change));
+    default:
+      return phrase("it moved to that term");
+  }
+}
+
+bool deletes(const raft::EntryPtr& entry, const std::string& key) {
+  if (!entry || entry->type != raft::EntryType::kNormal || entry->data.empty()) return false;
+  const auto command = kv::decode(entry->data);
+  return command && command->op == kv::Op::kDelete && command->key == key;
+}
+
+Answer absent_value(const Moment& moment, const NodeView& node, const std::string& key) {
+  const Phrase state = phrase("{1} has no value for {2}", node.id, scenario::printed_value(key));
+  raft::Index index;
+  const Fact* deletion = latest_at(moment, node, [&](const Fact& fact) {
+    if (fact.kind != FactKind::kApply) return false;
+    for (const raft::EntryPtr& entry : fact.entries) {
+      if (deletes(entry, key) && entry->index <= node.applied) index = entry->index;
+    }
+    return index.value != 0;
+  });
+  if (deletion != nullptr) {
+    return traced(moment, node, state, deletion,
+                  [&] { return phrase("it applied entry {1}, which deletes the key", index); });
+  }
+  Answer answer = nothing(node, state);
+  constexpr std::size_t kMostKeys = 10;
+  std::string keys;
+  std::size_t named = 0;
+  for (auto row = node.rows->begin(); row != node.rows->end() && named < kMostKeys; ++row, ++named)
+    keys += (named > 0 ? " " : "") + scenario::printed_value(row->first);
+  if (node.rows->size() > named) keys += " …";
+  if (named > 0) answer.more.push_back(phrase("its keys are {1}", keys));
+  return answer;
+}
+
+std::string shortened(const std::string& value) {
+  constexpr std::size_t kMostBytes = 60;
+  const std::string shown = scenario::printed_value(value.substr(0, kMostBytes));
+  return value.size() > kMostBytes ? shown + "…" : shown;
+}
+
+}  // namespace
+
+Answer origin_of_term(const Moment& moment, const NodeView& node) {
+  if (node.term.value == 0) return nothing(node, phrase("{1} is still in term 0", node.id));
+  const Fact* change = term_change(moment, node);
+  return traced(moment, node, phrase("{1} is in term {2}", node.id, node.term), change,
+                [&] { return how_term_changed(moment, *change); });
+}
+
+Answer origin_of_vote(const Moment& moment, const NodeView& node) {
+  if (node.vote == raft::kNoNode)
+    return nothing(node, phrase("{1} has not voted in term {2}", node.id, node.term));
+  if (node.vote == node.id) {
+    const Fact* change = term_change(moment, node);
+    return traced(moment, node, phrase("{1} has voted for itself in term {2}", node.id, node.term),
+                  change, [&] { return how_term_changed(moment, *change); });
+  }
+  const Fact* vote = latest_at(moment, node, [&](const Fact& fact) {
+    return fact.kind == FactKind::kVote && fact.core.granted && !fact.core.pre_vote &&
+           fact.term == node.term && fact.core.peer == node.vote;
+  });
+  return traced(moment, node,
+                phrase("{1} has voted for {2} in term {3}", node.id, node.vote, node.term), vote,
+                [&] { return phrase("it granted {1}", message_behind(moment, *vote)); });
+}
+
+Answer origin_of_commit(const Moment& moment, const NodeView& node) {
+  if (node.commit.value == 0)
+    return nothing(node, phrase("{1} knows of no committed entry", node.id));
+  const Fact* origin = latest_at(moment, node, [&](const Fact& fact) {
+    if (is_boot(fact)) return fact.commit == node.commit;
+    return (fact.kind == FactKind::kCommit || fact.kind == FactKind::kSnapshot) &&
+           fact.core.index == node.commit;
+  });
+  const auto how = [&] {
+    if (origin->kind == FactKind::kSnapshot) return phrase("it installed a snapshot");
+    if (origin->role != raft::Role::kLeader)
+      return phrase("it learned that from {1}", message_behind(moment, *origin));
+    if (origin->core.members.empty()) return phrase("it committed that entry as the leader");
+    return phrase("it led, and knew that {1} have that entry", words::names(origin->core.members));
+  };
+  return traced(moment, node, phrase("{1}'s commit index is {2}", node.id, node.commit), origin,
+                how);
+}
+
+Answer origin_of_value(const Moment& moment, const NodeView& node, const std::string& key) {
+  const auto row = node.rows->find(key);
+  if (row == node.rows->end()) return absent_value(moment, node, key);
+  const raft::Index index = row->second.index;
+  const Fact* origin = latest_at(moment, node, [&](const Fact& fact) {
+    if (fact.kind == FactKind::kSnapshot)
+      return fact.core.index >= index && fact.core.index <= node.applied;
+    return fact.kind == FactKind::kApply && fact.core.index <= index &&
+           index <= fact.core.other_index;
+  });
+  const auto how = [&] {
+    if (origin->kind == FactKind::kSnapshot) return phrase("it installed a snapshot");
+    const auto entry = std::find_if(origin->entries.begin(), origin->entries.end(),
+                                    [&](const raft::EntryPtr& one) { return one->index == index; });
+    if (entry == origin->entries.end()) return phrase("it applied that entry");
+    return phrase("it applied that entry ({1})", explain::entry_words(**entry));
+  };
+  return traced(moment, node,
+                phrase("{1} has {2} = {3} from entry {4}", node.id, scenario::printed_value(key),
+                       shortened(row->second.value), index),
+                origin, how);
+}
+
+}  // namespace why

@@ -1,0 +1,126 @@
+#include "app/explaining/why/question.h"
+
+#include <array>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/text.h"
+#include "raft/node_name.h"
+
+namespace why {
+namespace {
+
+// The words that begin a question, and the arguments that follow in this order.
+struct Form {
+  Asks asks;
+  std::string_view first, second;
+  bool node = false, entry = false;
+};
+constexpr std::array kForms = {
+    Form{Asks::kNotCommitted, "not", "committed", false, true},
+    Form{Asks::kNotApplied, "not", "applied", true, true},
+    Form{Asks::kNoLeader, "no", "leader"},
+    Form{Asks::kNotLeader, "not", "leader", true},
+    Form{Asks::kNotAnswered, "not", "answered"},
+    Form{Asks::kBehind, "behind", "", true},
+    Form{Asks::kTerm, "term", "", true},
+    Form{Asks::kVote, "vote", "", true},
+    Form{Asks::kCommit, "commit", "", true},
+    Form{Asks::kValue, "value", "", true},
+};
+
+std::optional<EntryId> to_entry(std::string_view word) {
+  const std::size_t colon = word.find(':');
+  const auto index = scenario::to_positive(word.substr(0, colon));
+  if (!index) return std::nullopt;
+  if (colon == std::string_view::npos) return EntryId{{*index}, {}};
+  const auto term = scenario::to_positive(word.substr(colon + 1));
+  return term ? std::optional(EntryId{{*index}, {*term}}) : std::nullopt;
+}
+
+Question read_question(scenario::Cursor& c) {
+  c.take("why");
+  for (const Form& form : kForms) {
+    if (!(form.second.empty() ? c.take(form.first) : c.take(form.first, form.second))) continue;
+    Question question{form.asks};
+    if (form.node) question.node = c.node("a node");
+    if (form.entry) {
+      question.entry =
+          c.accept(to_entry(c.next_word()), "an entry, such as 4 or 4:2 (index and term)");
+    }
+    if (form.asks == Asks::kNotAnswered) {
+      question.request =
+          c.accept(scenario::to_numbered('r', c.next_word()), "a request, such as r3");
+    }
+    if (form.asks == Asks::kValue) question.key = c.value("a key");
+    return question;
+  }
+  if (c.take("not")) c.fail_here("committed, applied, leader or answered");
+  c.fail_here(
+      "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
+      "behind n3, term n1, vote n1, commit n1, value n1 x)");
+  return {};
+}
+
+}  // namespace
+
+Result<Question> parse_question(std::string_view text) {
+  const scenario::LexedLine line = scenario::lex(text);
+  scenario::Cursor cursor(line);
+  if (line.error) cursor.fail_at(line.error->column, line.error->message);
+  Question question = read_question(cursor);
+  cursor.finish();
+  if (const auto& error = cursor.error()) {
+    return Error{Code::kInvalidArgument,
+                 "column " + std::to_string(error->column) + ": " + error->message};
+  }
+  return question;
+}
+
+std::string print(EntryId entry) {
+  const std::string index = std::to_string(entry.index.value);
+  return entry.term.value == 0 ? index : index + ":" + std::to_string(entry.term.value);
+}
+
+std::string print(const Question& question) {
+  std::string text;
+  for (const Form& form : kForms) {
+    if (form.asks != question.asks) continue;
+    text = form.first;
+    if (!form.second.empty()) text.append(" ").append(form.second);
+    if (form.node) text += " " + raft::node_name(question.node);
+    if (form.entry) text += " " + print(question.entry);
+  }
+  if (question.asks == Asks::kNotAnswered) text += " r" + std::to_string(question.request);
+  if (question.asks == Asks::kValue) text += " " + scenario::printed_value(question.key);
+  return text;
+}
+
+words::Phrase title(const Question& question) {
+  using words::phrase;
+  switch (question.asks) {
+    case Asks::kNotCommitted:
+      return phrase("Why is entry {1} not committed?", print(question.entry));
+    case Asks::kNotApplied:
+      return phrase("Why has {1} not applied entry {2}?", question.node, print(question.entry));
+    case Asks::kNoLeader:
+      return phrase("Why is there no leader?");
+    case Asks::kNotLeader:
+      return phrase("Why does {1} not lead?", question.node);
+    case Asks::kNotAnswered:
+      return phrase("Why has r{1} no answer?", question.request);
+    case Asks::kBehind:
+      return phrase("Why is {1} behind?", question.node);
+    case Asks::kTerm:
+      return phrase("Where does {1}'s term come from?", question.node);
+    case Asks::kVote:
+      return phrase("Where does {1}'s vote come from?", question.node);
+    case Asks::kCommit:
+      return phrase("Where does {1}'s commit index come from?", question.node);
+    case Asks::kValue:
+      return phrase("Where does {1}'s value of {2} come from?", question.node,
+                    scenario::printed_value(question.key));
+  }
+  return {};
+}
+
+}  // namespace why

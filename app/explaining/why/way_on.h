@@ -1,0 +1,28 @@
+// Searches for a run in which the missing thing of an answer happens. It tries copies of the
+// cluster: first it only waits, then it repairs what is broken, then it starts elections.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/explaining/why/answer.h"
+
+namespace why {
+
+struct WayOn {
+  // True if there is such a run, and false if none can exist. Empty if the search gave up, or if
+  // the answer has no goal.
+  std::optional<bool> can_happen;
+  // The statements that lead from the moment of the question to the goal. None if it is reached.
+  std::vector<scenario::Statement> steps;
+  words::Phrase text;  // one sentence that names what the run has to do; may be empty
+};
+
+// `answer` is about the current moment of the session. If `progress` cancels, the search gives up.
+WayOn find_way_on(const session::Session& session, const Answer& answer,
+                  const session::Progress& progress = {});
+
+// Plays the way as a new branch. Errors: those of Session::fork() and Session::execute().
+Status play(session::Session& session, const WayOn& way);
+
+}  // namespace why

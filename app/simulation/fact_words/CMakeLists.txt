@@ -1,0 +1,5 @@
+raftarium_library(fact_words
+  difference.cc
+  narrate.cc
+  note.cc)
+target_link_libraries(fact_words PUBLIC words sim)
