@@ -128,8 +128,8 @@ func serverList(servers []int) string {
 	return "server " + numbers[0]
 }
 
-// addRemark puts a sentence into the story, after all events up to its time.
-func (s *story) addRemark(at int64, text string) {
+// addRemark puts a sentence into the retelling, after all events up to its time.
+func (s *retelling) addRemark(at int64, text string) {
 	if len(s.events) == 0 {
 		return
 	}

@@ -73,19 +73,19 @@ func (p *player) explainEnd(r result) (finding, bool) {
 			return f, true
 		}
 	}
-	if p.lab.tiny && r.story.stall != nil {
-		return p.describe(r.story.stall), true
+	if p.lab.tiny && r.retelling.stall != nil {
+		return p.describe(r.retelling.stall), true
 	}
 	return finding{}, false
 }
 
 // explain prefers the first broken rule of Raft.
-func (p *player) explain(r result, story *story) (finding, bool) {
-	if story.mistake != nil {
-		return p.describe(story.mistake), true
+func (p *player) explain(r result, retelling *retelling) (finding, bool) {
+	if retelling.mistake != nil {
+		return p.describe(retelling.mistake), true
 	}
-	if story.stall != nil {
-		return p.describe(story.stall), true
+	if retelling.stall != nil {
+		return p.describe(retelling.stall), true
 	}
 	if strings.Contains(p.testersMessage(r), "apply out of order") {
 		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true

@@ -107,7 +107,7 @@ func TestTermsMayStartAtMinusOneWithoutLabgob(t *testing.T) {
 		return edits.Replace(text)
 	}), false)
 	p.test = "TestCrashes3C"
-	s := must(p.play(context.Background(), 1, detailed)).story
+	s := must(p.play(context.Background(), 1, detailed)).retelling
 	if verdict, err := checkTrace(t, s.events); err != nil || s.brokenRules() != nil || s.unknown != nil {
 		t.Errorf("%s, %v, %v", verdict, s.brokenRules(), s.unknown)
 	}

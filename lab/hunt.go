@@ -28,11 +28,11 @@ func (p *player) firstRecording() string {
 }
 
 func (c *catch) notePass(r result) {
-	c.unknown = joined(c.unknown, r.story.unknown...)
+	c.unknown = joined(c.unknown, r.retelling.unknown...)
 	isNew := func(m *mistake) bool {
-		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.story.breach(m.rule) != nil })
+		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}
-	if slices.ContainsFunc(r.story.brokenRules(), isNew) {
+	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) {
 		c.unnoticed = append(c.unnoticed, r)
 	}
 }

@@ -93,7 +93,7 @@ func TestCorrectCodeIsNeverAccused(t *testing.T) {
 	p := minilab()
 	for _, p.test = range p.suite.tests {
 		for seed := 1; seed <= setting("LAB_SEEDS", 20)/10; seed++ {
-			s := must(p.play(context.Background(), seed, detailed)).story
+			s := must(p.play(context.Background(), seed, detailed)).retelling
 			if s.mistake != nil || s.risks != nil || s.unknown != nil {
 				t.Errorf("%s, seed %d: mistake %v, risk %v, not recognised %v", p.test, seed, s.mistake, s.risks, s.unknown)
 			}
@@ -169,7 +169,7 @@ func TestRaftariumSeesTheSameMistake(t *testing.T) {
 	p := minilab()
 	p.test = "TestRestartingVoter3C"
 	seed := must(p.hunt(context.Background(), 1, &console{})).failures[0].seed
-	verdict, err := checkTrace(t, must(p.play(context.Background(), seed, detailed)).story.events)
+	verdict, err := checkTrace(t, must(p.play(context.Background(), seed, detailed)).retelling.events)
 	if err == nil || !regexp.MustCompile(`violated: vote-once.* server [0-2] `).MatchString(verdict) || strings.Contains(verdict, "n1") {
 		t.Error(verdict)
 	}
@@ -236,7 +236,7 @@ func TestFieldsThatMisleadAreNotChecked(t *testing.T) {
 		"currentTerm", "epoch", "votedFor", "choice", "commitIndex", "safe")
 	p := playerIn(copyOfMinilab(t, func(_, text string) string { return rename.Replace(text) }), false)
 	p.test = "TestSnapshots3D"
-	s := must(p.play(context.Background(), 1, detailed)).story
+	s := must(p.play(context.Background(), 1, detailed)).retelling
 	if want := []string{"the term", "the vote", "the commit index"}; s.mistake != nil || s.risks != nil || !slices.Equal(s.unknown, want) {
 		t.Errorf("mistake %v, risk %v, not recognised %v", s.mistake, s.risks, s.unknown)
 	}
@@ -281,7 +281,7 @@ func TestAppliesAreSeenHoweverTheyAreReceived(t *testing.T) {
 	}), false)
 	p.test = "TestBackUp3B"
 	applied := map[int]int{}
-	for _, e := range must(p.play(context.Background(), 1, detailed)).story.events {
+	for _, e := range must(p.play(context.Background(), 1, detailed)).retelling.events {
 		if e.kind == "restart" {
 			applied[e.node] = 0
 		} else if e.kind == "apply" {
@@ -298,7 +298,7 @@ func TestAppliesAreSeenHoweverTheyAreReceived(t *testing.T) {
 func TestTheTraceTellsWhatTheTestDidAndWhichLineSent(t *testing.T) {
 	p := minilab()
 	p.test = "TestBackUp3B"
-	trace := string(p.lab.traceOf(must(p.play(context.Background(), 1, detailed)).story.events))
+	trace := string(p.lab.traceOf(must(p.play(context.Background(), 1, detailed)).retelling.events))
 	for _, want := range []string{`The test cuts off server \d`, `The test connects`, `The test waits for agreement on \d+"`, `The test waits for a leader`,
 		`"type":"vote",.*"source":"raft1/raft.go:\d+ \(campaign\)","id":\d+,"cause"`, `"type":"append-reply",.*"source":"raft1/raft.go:\d+ \(AppendEntries\)"`,
 		`"role":"leader","vote":\d,"id":\d+,"cause"`, `"kind":"commit",.*"cause"`, `"kind":"send".*\n.*"kind":"drop"`} {

@@ -51,13 +51,13 @@ func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mi
 	return &mistake{t.now.Time, about, format, what, c}
 }
 
-func (s *story) keep(m *mistake) {
+func (s *retelling) keep(m *mistake) {
 	if s.mistake == nil || m.time < s.mistake.time {
 		s.mistake = m
 	}
 }
 
-func (s *story) keepRisk(m *mistake) {
+func (s *retelling) keepRisk(m *mistake) {
 	if !slices.ContainsFunc(s.risks, func(other *mistake) bool { return other.rule == m.rule }) {
 		s.risks = append(s.risks, m)
 	}
@@ -71,7 +71,7 @@ func (t *teller) risked(about topic, c clue, format string, args ...any) {
 	t.keepRisk(t.mistakeNow(about, c, format, args...))
 }
 
-func (s *story) firstRisk() *mistake {
+func (s *retelling) firstRisk() *mistake {
 	if len(s.risks) == 0 {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (s *story) firstRisk() *mistake {
 }
 
 // brokenRules leaves out all that came after the first mistake, since it may only follow from that one.
-func (s *story) brokenRules() (all []*mistake) {
+func (s *retelling) brokenRules() (all []*mistake) {
 	for _, risk := range s.risks {
 		if s.mistake == nil || risk.time <= s.mistake.time {
 			all = append(all, risk)
@@ -92,7 +92,7 @@ func (s *story) brokenRules() (all []*mistake) {
 }
 
 // breach returns how the run breaks this rule, or nil.
-func (s *story) breach(rule string) *mistake {
+func (s *retelling) breach(rule string) *mistake {
 	for _, m := range s.brokenRules() {
 		if m.rule == rule {
 			return m

@@ -43,7 +43,7 @@ type result struct {
 	elapsed time.Duration // on the test's clock
 	prints  []printed
 	records []record // only if the run was recorded
-	story   *story   // likewise
+	retelling   *retelling   // likewise
 }
 
 func (p *player) environment(seed int, recording, dir string) []string {
@@ -116,7 +116,7 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	// A brief record of a failed run may lack its end.
 	if recording == detailed || recording == brief && !r.failed {
 		r.records, err = readRecords(records.Name())
-		r.story = p.lab.interpret(r.records, recording == detailed)
+		r.retelling = p.lab.interpret(r.records, recording == detailed)
 	}
 	return r, err
 }

@@ -30,7 +30,7 @@ type entry struct {
 //	stuck, released     its lock has been held for a second, or is free again
 //	exit, limit         the program exits, or has run out of time
 //
-// tiny_story.go has the kinds of TinyKV.
+// tiny_retelling.go has the kinds of TinyKV.
 type record struct {
 	Time      int64 // nanoseconds since the test began
 	Kind      string

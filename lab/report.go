@@ -50,7 +50,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 
 // inDetail plays a run again, unless its record is detailed already.
 func (p *player) inDetail(ctx context.Context, r result, out *console) (result, error) {
-	if r.story != nil && r.story.detailed {
+	if r.retelling != nil && r.retelling.detailed {
 		return r, nil
 	}
 	out.progress("%s: playing seed %d again", p.test, r.seed)
@@ -60,7 +60,7 @@ func (p *player) inDetail(ctx context.Context, r result, out *console) (result, 
 // reportUnnoticed reports the rules that passing runs have broken, and what they could not check.
 func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (err error) {
 	for _, r := range c.unnoticed {
-		for _, m := range r.story.brokenRules() {
+		for _, m := range r.retelling.brokenRules() {
 			if known := p.tally.byRule[m.rule]; known != nil {
 				known.noteUnnoticed(p.test)
 				continue
@@ -68,7 +68,7 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 			if r, err = p.inDetail(ctx, r, out); err != nil {
 				return err
 			}
-			if again := r.story.breach(m.rule); again != nil && !r.failed { // what does not happen twice does not count
+			if again := r.retelling.breach(m.rule); again != nil && !r.failed { // what does not happen twice does not count
 				p.reportFinding(r, again, out)
 			}
 		}
@@ -88,11 +88,11 @@ func (p *player) reportFinding(r result, m *mistake, out *console) {
 	}
 	printDetail(out, "finding", fmt.Sprintf("%s %d passes, but breaks a rule that the lab's test did not notice", p.unit(), r.seed))
 	printFinding(out, "what went wrong", f)
-	r.story.addRemark(m.time, "A rule is broken: "+m.what)
+	r.retelling.addRemark(m.time, "A rule is broken: "+m.what)
 	if file := p.traceFile(r.seed); file == p.trace && p.tally.traced && p.seed == 0 {
 		p.printRun(out, r, c, fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file)))
 	} else {
-		p.printRun(out, r, c, p.writeRun(file, r.story))
+		p.printRun(out, r, c, p.writeRun(file, r.retelling))
 	}
 }
 
@@ -127,18 +127,18 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
-		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.story.unknown}, out)
-	} else if m := cmp.Or(r.story.mistake, r.story.firstRisk()); wanted {
+		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
+	} else if m := cmp.Or(r.retelling.mistake, r.retelling.firstRisk()); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.
 		if m != nil {
 			printFinding(out, "but", p.describe(m))
 		}
-		printUnknown(out, r.story.unknown)
+		printUnknown(out, r.retelling.unknown)
 	}
-	if err != nil || !wanted || len(r.story.events) == 0 { // one of the student's own tests may have no network
+	if err != nil || !wanted || len(r.retelling.events) == 0 { // one of the student's own tests may have no network
 		return true, err
 	}
-	return true, p.writeRun(p.traceFile(r.seed), r.story)
+	return true, p.writeRun(p.traceFile(r.seed), r.retelling)
 }
 
 func printDetail(out *console, label, text string) { out.line("  %-17s %s", label+":", text) }
@@ -169,7 +169,7 @@ func (p *player) suspicion() string {
 }
 
 func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
-	story, file := r.story, p.traceFile(r.seed)
+	retelling, file := r.retelling, p.traceFile(r.seed)
 	row.Message = p.testersMessage(r)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
 	if row.Suspicion {
@@ -177,22 +177,22 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	}
 	end, ended := p.explainEnd(r)
 	f, found := end, ended
-	if !ended || story.mistake != nil {
-		f, found = p.explain(r, story)
+	if !ended || retelling.mistake != nil {
+		f, found = p.explain(r, retelling)
 	}
-	if m := cmp.Or(story.mistake, story.stall, story.firstRisk()); m != nil {
+	if m := cmp.Or(retelling.mistake, retelling.stall, retelling.firstRisk()); m != nil {
 		label := "A rule is broken: "
-		if m == story.stall && p.lab.tiny {
+		if m == retelling.stall && p.lab.tiny {
 			label = "Why the test waits: "
 		}
-		story.addRemark(m.time, label+m.what)
+		retelling.addRemark(m.time, label+m.what)
 	}
-	story.addRemark(story.end, "The test fails: "+row.Message)
+	retelling.addRemark(retelling.end, "The test fails: "+row.Message)
 	if found && p.repeats(f, out) {
 		return
 	}
-	written := p.writeRun(file, story)
-	if written == nil && !found && len(story.risks) == 0 && !p.lab.tiny {
+	written := p.writeRun(file, retelling)
+	if written == nil && !found && len(retelling.risks) == 0 && !p.lab.tiny {
 		f.what, found = firstViolation(ctx, file)
 		if f.rule, _, _ = strings.Cut(f.what, " "); found && p.repeats(f, out) { // the first word is the property
 			return
@@ -204,16 +204,16 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 		c.Fails = joined(c.Fails, p.test)
 	}
 	switch {
-	case ended && story.mistake != nil:
+	case ended && retelling.mistake != nil:
 		printFinding(out, "what went wrong", end)
 		printFinding(out, "before that", f)
 	case found:
 		printFinding(out, "what went wrong", f)
-	case len(story.risks) == 0:
+	case len(retelling.risks) == 0:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
-		printUnknown(out, story.unknown)
+		printUnknown(out, retelling.unknown)
 	}
-	if risk := story.firstRisk(); risk != nil && story.mistake == nil {
+	if risk := retelling.firstRisk(); risk != nil && retelling.mistake == nil {
 		p.reportRisk(r, risk, found, out)
 	}
 	p.printRun(out, r, c, written)

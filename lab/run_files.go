@@ -14,11 +14,11 @@ import (
 func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") + ".html" }
 
 // writeRun writes the trace, and with -page also the page.
-func (p *player) writeRun(file string, story *story) error {
-	if len(story.events) == 0 {
+func (p *player) writeRun(file string, retelling *retelling) error {
+	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")
 	}
-	trace := p.lab.traceOf(story.events)
+	trace := p.lab.traceOf(retelling.events)
 	err := os.WriteFile(file, trace, 0o644)
 	if err == nil && p.page != "" {
 		err = os.WriteFile(pageFile(file), pageWith(p.page, strings.TrimSuffix(filepath.Base(file), ".jsonl"), trace), 0o644)

@@ -64,7 +64,7 @@ func TestASeedOfTinyKVRepeatsAndItsTraceOpens(t *testing.T) {
 		if other := must(p.play(context.Background(), 4, unrecorded)); !reflect.DeepEqual(plain.prints, recorded.prints) || reflect.DeepEqual(plain.prints, other.prints) {
 			t.Errorf("seed 3: %v, recorded: %v, seed 4: %v", plain.prints, recorded.prints, other.prints)
 		}
-		verdict, err := checkTrace(t, recorded.story.events)
+		verdict, err := checkTrace(t, recorded.retelling.events)
 		if err != nil || !regexp.MustCompile(`(?m)^checked: state-machine-safety`).MatchString(verdict) {
 			t.Error(verdict)
 		}

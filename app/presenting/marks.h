@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 
 namespace presenting {
 

@@ -25,7 +25,7 @@ scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
   scene::RingInput input;
   input.stage = look.box;
   input.small = look.small;
-  input.story = look.kind != RingKind::kDetails;
+  input.simple = look.kind != RingKind::kDetails;
   input.labels = look.labels;
   input.wall = look.wall;
   input.clients = look.clients || look.wall;
@@ -86,9 +86,9 @@ DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const M
   return drawn;
 }
 
-scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
-                             const Marks& marks, const LogsLook& look) {
-  scene::StoryLogsInput input;
+scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
+                                  const Marks& marks, const LogsLook& look) {
+  scene::SimpleLogsInput input;
   input.panel = look.box;
   input.small = look.small;
   input.upright = look.upright;
@@ -104,12 +104,12 @@ scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view
         look.notes && marks.foretells ? explain::row_note(view, node, marks.gone) : "";
     if (!note.empty()) input.notes.emplace_back(node.id, std::move(note));
   }
-  scene::StoryLayout layout = scene::layout_story_logs(view, input);
+  scene::SimpleLogsLayout layout = scene::layout_simple_logs(view, input);
   if (look.mouse) {
-    const scene::StoryHit hit = scene::hit_story_logs(layout, *look.mouse);
+    const scene::SimpleHit hit = scene::hit_simple_logs(layout, *look.mouse);
     if (hit.column != nullptr) input.hovered_index = hit.column->first;
   }
-  scene::build_story_logs(view, input, layout, pen.t, pen.list);
+  scene::build_simple_logs(view, input, layout, pen.t, pen.list);
   return layout;
 }
 

@@ -30,7 +30,7 @@ struct Motion {
 enum class RingKind : std::uint8_t {
   kBare,     // the largest nodes that fit, without cards
   kAlone,    // a card beside each node, in the whole box
-  kStory,    // the same, with room for controls above and a sentence below
+  kSimple,   // the same, with room for controls above and a sentence below
   kDetails,  // also disks, logs and indexes
 };
 
@@ -63,7 +63,7 @@ DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const M
 struct LogsLook {
   scene::Box box;
   bool small = true;
-  bool upright = false;  // see scene::StoryLogsInput
+  bool upright = false;  // see scene::SimpleLogsInput
   bool compact = false;  // likewise
   bool legend = false;
   bool islands = true;  // the rows are grouped by the parts of the network
@@ -71,8 +71,8 @@ struct LogsLook {
   raft::NodeId selected{};
   std::optional<scene::Point> mouse{};
 };
-scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
-                             const Marks& marks, const LogsLook& look);
+scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
+                                  const Marks& marks, const LogsLook& look);
 
 // The logs as a table, with every index.
 struct TableLook {

@@ -3,7 +3,7 @@ raftarium_test(explain_tests
   forecast_test.cc
   pace_test.cc
   printed_log_test.cc
-  story_test.cc
+  simple_view_test.cc
   trace_unknown_test.cc
   truth_test.cc
   wire_fields_test.cc

@@ -39,7 +39,7 @@ std::string ring_texts(const sim::ClusterView& view) {
   std::vector<scene::HitRegion> hits;
   scene::RingInput input;
   input.stage = {0, 0, 1200, 700};
-  input.story = true;
+  input.simple = true;
   scene::build_ring(view, input, scene::dark_theme(), list, hits);
   std::string texts;
   for (const scene::Shape& shape : list.shapes()) {

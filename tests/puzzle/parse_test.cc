@@ -13,8 +13,8 @@ TEST(PuzzleFile, HasStoryTaskMovesAndWhatIsBehind) {
   const Puzzle puzzle = read(kTwoCrowns, "```hint\nLook.\n```\n" + kTwoCrownsSolution + "\nWhy.\n");
   EXPECT_EQ(puzzle.title, "T");
   EXPECT_EQ(puzzle.point, "G.");
-  ASSERT_EQ(puzzle.story.size(), 1u);
-  EXPECT_EQ(lesson::plain(puzzle.story[0].text), "A story.");
+  ASSERT_EQ(puzzle.intro.size(), 1u);
+  EXPECT_EQ(lesson::plain(puzzle.intro[0].text), "A story.");
   EXPECT_EQ(lesson::plain(puzzle.task[0].text), "Do it.");
   EXPECT_EQ(lesson::plain(puzzle.behind[0].text), "Why.");
   EXPECT_EQ(puzzle.hints.size(), 1u);

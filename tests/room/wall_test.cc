@@ -70,7 +70,7 @@ void expect_readable(const scene::TextMeasure& fonts, const lesson::Walkthrough&
   scene::RingInput input;
   input.stage = layout.stage;
   input.layout = &ring;
-  input.small = input.story = input.wall = true;
+  input.small = input.simple = input.wall = true;
   std::vector<scene::HitRegion> hits;
   scene::build_ring(view, input, pen.t, list, hits);
   for (const scene::HitRegion& hit : hits) {

@@ -5,7 +5,7 @@ raftarium_test(scene_test
   logs_test.cc
   ring_test.cc
   sequence_test.cc
-  story_columns_test.cc
+  simple_columns_test.cc
   tape_test.cc
   term_mark_test.cc
   theme_test.cc

@@ -464,7 +464,7 @@ TEST(Ring, QueuesThatWaitAtOneNodeStandApart) {
   }
   RingInput input;
   input.stage = {0, 0, 518, 390};
-  input.story = true;
+  input.simple = true;
   const Drawn drawn(sample.view, input);
   for (std::uint64_t a = 1; a <= 4; ++a) {
     for (std::uint64_t b = 5; b <= 6; ++b) {
@@ -514,16 +514,16 @@ TEST(Text, HostileTextBecomesPrintable) {
 
 TEST(Ring, SaysThatNodesRunYourProgramAndWhatItHasJustPrinted) {
   Sample sample;
-  RingInput story;
-  story.story = true;
+  RingInput simple;
+  simple.simple = true;
   sample.view.nodes[2].printed = "vote? from=1\nyes, votedFor=1";
   sample.view.nodes[2].printed_event = sample.view.position.events;
-  EXPECT_FALSE(Drawn(sample.view, story).says("yours"));
+  EXPECT_FALSE(Drawn(sample.view, simple).says("yours"));
   sample.view.config.program = own::Program::of_recording("./my-raft");
-  EXPECT_TRUE(Drawn(sample.view, story).says("yours"));
-  EXPECT_TRUE(Drawn(sample.view, story).says("yes, votedFor=1"));
+  EXPECT_TRUE(Drawn(sample.view, simple).says("yours"));
+  EXPECT_TRUE(Drawn(sample.view, simple).says("yes, votedFor=1"));
   ++sample.view.position.events;
-  EXPECT_FALSE(Drawn(sample.view, story).says("yes, votedFor=1"));
+  EXPECT_FALSE(Drawn(sample.view, simple).says("yes, votedFor=1"));
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ raftarium_test(ui_test
   web_keys_test.cc
   wire_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
-  ${PROJECT_SOURCE_DIR}/app/front_ends/web/story.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
   LIBS ui network session sim)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].

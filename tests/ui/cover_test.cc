@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/web/story.h"
+#include "app/front_ends/web/description.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/ui/harness.h"
 
@@ -128,7 +128,7 @@ TEST_F(CoverTest, CoversHoldWhileTimeRuns) {
   for (const sim::NodeView& node : h.app().view().nodes)
     EXPECT_TRUE(node.unknown.commit.is_covered());
   EXPECT_EQ(h.app().view().position, h.session().position());
-  EXPECT_NE(web::story(h.app()).find("log up to 1, committed up to ?."), std::string::npos);
+  EXPECT_NE(web::description(h.app()).find("log up to 1, committed up to ?."), std::string::npos);
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ class Harness {
   // Draws frames until jumps and searches have ended. A frame gives them a share of real time, so
   // their number depends on the machine.
   void settle();
-  // Every mark and figure, instead of the story that a window begins with.
+  // Every mark and figure, instead of the simple view that a window begins with.
   void show_details();
   bool has(const std::string& name) const;
   bool enabled(const std::string& name) const;

@@ -516,7 +516,7 @@ class Manners(unittest.TestCase):
         for end, said in (("reject", "did not allow copying"), ("resolve", "is copied")):
             self.copy_link()
             assert self.user.get("writing.during") == "pointerup"
-            assert "is copied" not in self.user.get("ask('story')")
+            assert "is copied" not in self.user.get("ask('description')")
             self.user.get(f"(writing.{end}(), true)")
             self.says(said)
 

@@ -10,7 +10,7 @@
 #include "app/classroom/host/host.h"
 #include "app/classroom/wall/layout.h"
 #include "app/pictures/scene/glyphs.h"
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "app/pictures/scene/target.h"
 #include "app/teaching/lesson/wall.h"
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/session/session.h"
 
 namespace explain {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 
 namespace explain {
 

@@ -236,7 +236,7 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
                   attribute("aria-label", tr("All puzzles")),
               icon("back"));
   const std::string scrolling =
-      element("div", attribute("class", "story"), prose_html(puzzle.story, path)) +
+      element("div", attribute("class", "intro"), prose_html(puzzle.intro, path)) +
       shown("div", "result") + next_html(path, site) +
       element("div",
               R"( id="moves" role="group")" + attribute("aria-label", tr("What can happen next")),

@@ -20,7 +20,7 @@ struct Room {
 
 struct Look {
   bool ring = true, logs = false;
-  bool upright = false;  // see scene::StoryLogsInput
+  bool upright = false;  // see scene::SimpleLogsInput
   bool words = true;
   bool islands = true;  // see presenting::LogsLook
   bool puzzle = false;  // all messages are held, and fly to where they wait
@@ -47,7 +47,7 @@ class Canvas {
   const sim::ClusterView& view() const { return stage_.view(); }
   const presenting::Marks& marks() const { return stage_.marks(); }
   const scene::RingLayout& ring() const { return ring_.layout; }
-  const scene::StoryLayout& logs() const { return logs_; }
+  const scene::SimpleLogsLayout& logs() const { return logs_; }
   const std::vector<scene::HitRegion>& hits() const { return ring_.hits; }
   // A line of HTML about a violated property, or else about a client's latest answer. May be empty.
   const std::string& note() const { return note_; }
@@ -60,7 +60,7 @@ class Canvas {
   presenting::Stage stage_;
   presenting::Motion motion_;
   presenting::DrawnRing ring_;
-  scene::StoryLayout logs_;
+  scene::SimpleLogsLayout logs_;
   std::string note_;
 };
 

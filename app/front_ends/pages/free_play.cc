@@ -123,7 +123,7 @@ Status FreePlay::cut(std::string_view line, bool ends) {
 void FreePlay::tap(scene::Point point) {
   chosen_ = raft::kNoNode;
   tapped_.reset();
-  const scene::StoryHit hit = scene::hit_story_logs(canvas_.logs(), point);
+  const scene::SimpleHit hit = scene::hit_simple_logs(canvas_.logs(), point);
   if (logs_ && hit.node && hit.column != nullptr) tapped_ = Entry{*hit.node, hit.column->last};
 }
 

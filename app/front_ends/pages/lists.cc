@@ -66,7 +66,7 @@ Result<ListCard> puzzle_card(const std::string& path, const Site& site) {
   const puzzle::Puzzle& puzzle = game.puzzle();
   return ListCard{puzzle.title, plain_prose(puzzle.task),
                   still_html(site.measure, run, kCardRoom, {.words = false, .puzzle = true}),
-                  plain_prose(puzzle.story)};
+                  plain_prose(puzzle.intro)};
 }
 
 Result<std::string> card_html(const std::string& folder, const std::string& path,

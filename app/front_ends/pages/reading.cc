@@ -35,7 +35,7 @@ std::string verdict_html(const lesson::Predict& question, const lesson::Choice& 
 }
 
 // Says where the newest write is that the step points at, or else the newest write of all. An empty
-// entry counts only if there is no write, since a story is seldom about it.
+// entry counts only if there is no write, since a lesson is seldom about it.
 std::string logs_sentence(const sim::ClusterView& view, std::vector<std::uint64_t> indexes) {
   constexpr std::uint64_t kLookBack = 8;
   const sim::NodeView* newest = explain::newest_log(view);

@@ -14,9 +14,9 @@
 #include <utility>
 
 #include "app/front_ends/web/browser.h"
+#include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
 #include "app/front_ends/web/learning_store.h"
-#include "app/front_ends/web/story.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -448,7 +448,9 @@ EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::fragme
 // Returns a number that changes when a run is started or opened, or the user does something in it.
 EMSCRIPTEN_KEEPALIVE double web_work() { return static_cast<double>(window->session.work()); }
 
-EMSCRIPTEN_KEEPALIVE const char* web_story() { return web::answer(web::story(window->app)); }
+EMSCRIPTEN_KEEPALIVE const char* web_description() {
+  return web::answer(web::description(window->app));
+}
 
 // Returns where widgets and drawn items are, in screen pixels: {"play":[x,y,width,height],…}.
 EMSCRIPTEN_KEEPALIVE const char* web_places() {

@@ -47,7 +47,7 @@ raftarium_library(ui
   panels/splitters.cc
   panels/stage.cc
   panels/stage_head.cc
-  panels/story_logs.cc
+  panels/simple_logs.cc
   panels/tape_marks.cc
   panels/transport.cc
   panels/waiting.cc

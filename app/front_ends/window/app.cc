@@ -51,10 +51,10 @@ void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& m
       scene::room_for_replaced(marks.gone) + scene::island_gap() * static_cast<float>(islands - 1);
   // A trace may have many more nodes. Their rows get lower.
   const std::size_t rows = std::min<std::size_t>(view.nodes.size(), sim::kMaxNodes);
-  wishes.story_logs = scene::compact_logs_height(rows, false) + more;
+  wishes.simple_logs = scene::compact_logs_height(rows, false) + more;
   // In a small window the ring needs the room more.
   constexpr float kMostMore = 40;
-  wishes.small_story_logs =
+  wishes.small_simple_logs =
       scene::compact_logs_height(std::min<std::size_t>(rows, 6), true) + std::min(more, kMostMore);
 }
 

@@ -28,8 +28,8 @@ raftarium_library(scene
   seats.cc
   sequence.cc
   sequence_model.cc
-  story_columns.cc
-  story_logs.cc
+  simple_columns.cc
+  simple_logs.cc
   tape.cc
   tape_marks.cc
   term_mark.cc

@@ -60,7 +60,7 @@ void draw_members(const RingContext& c) {
   const bool plain =
       !joint && members->learners.empty() && members->voters.size() == c.view.nodes.size();
   if (plain) return;
-  if (c.input.story && (c.layout.bare || !crowded(c))) return draw_middle_seats(c);
+  if (c.input.simple && (c.layout.bare || !crowded(c))) return draw_middle_seats(c);
   std::vector<std::pair<std::string, std::string>> lines;
   if (joint) {
     lines.emplace_back(tr("joint: majorities of both"), "");
@@ -106,7 +106,7 @@ void draw_nodes(const RingContext& c) {
   for (const sim::NodeView& node : c.view.nodes) {
     const Point p = c.layout.places.at(node.id);
     NodeGlyph glyph = glyph_of(node, c.layout.r);
-    glyph.in_vain = c.input.story && leads_in_vain(c.view, node);
+    glyph.in_vain = c.input.simple && leads_in_vain(c.view, node);
     if (node.timer && node.timer->limit > 0) {
       const auto share = c.input.tick_share.find(node.id);
       const float extra = c.input.jumps || share == c.input.tick_share.end() ? 0 : share->second;
@@ -118,7 +118,7 @@ void draw_nodes(const RingContext& c) {
         (c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id) ||
         (glyph.selected && c.input.keyboard_focus);
     draw_node(c.pen(), p.x, p.y, glyph);
-    if (c.input.story) draw_vote(c, node);
+    if (c.input.simple) draw_vote(c, node);
     draw_yours(c, node.id);
     draw_disk_fault(c, node);
     if (holds(c.input.broken, node.id)) {
@@ -146,7 +146,7 @@ void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests)
                 {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
     return;
   }
-  if (c.input.story) {
+  if (c.input.simple) {
     const bool left = on_left(c, node);
     const float beside = g.r + std::max(g.card_gap - 8, 24.0f);
     if (!has_room_down_to(c, node, p.y + 38)) return;
@@ -174,7 +174,7 @@ void draw_waiting(const RingContext& c) {
   const std::vector<const sim::RequestView*>& open = at[c.view.leader];
   if (leader == c.layout.places.end() || open.empty()) return;
   // In a narrow or crowded ring, a list of requests would cover the cards, so show only a count.
-  const bool narrow = c.input.story && c.input.stage.w < 760;
+  const bool narrow = c.input.simple && c.input.stage.w < 760;
   if (!c.layout.figures || narrow || !c.layout.islands.empty() || (c.input.small && crowded(c)))
     return draw_waiting_count(c, c.view.leader, open.size());
   const std::size_t shown = std::min<std::size_t>(open.size(), 2);
@@ -220,7 +220,7 @@ void draw_waiting(const RingContext& c) {
 }
 
 // Shows what happened, and the reason below it.
-void draw_story(const RingContext& c) {
+void draw_simple_view(const RingContext& c) {
   const Told& told = c.input.told;
   const bool small = c.input.small;
   const float x = c.input.stage.x + (small ? 16 : 24), room = c.input.stage.w - (small ? 32 : 48);
@@ -235,7 +235,7 @@ void draw_story(const RingContext& c) {
 void draw_narration(const RingContext& c) {
   const Told& told = c.input.told;
   if (told.what.empty()) return;
-  if (c.input.story) return draw_story(c);
+  if (c.input.simple) return draw_simple_view(c);
   const float size = c.input.small ? 15 : 16;
   const float x = c.input.stage.x + (c.input.small ? 16 : 24),
               y = c.input.stage.bottom() - (c.input.small ? 14 : 22);
@@ -305,7 +305,7 @@ std::vector<Point> ring_places(std::size_t n) {
   return places;
 }
 
-RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story) {
+RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool simple) {
   if (is_multitude(view)) return layout_multitude(view, stage);
   RingLayout g;
   if (small) {
@@ -337,8 +337,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.figures = false;
     room = reach(4);
   }
-  // The story's labels are narrower than cards with log entries.
-  if (story && !small && g.figures) room += 30;
+  // The simple view's labels are narrower than cards with log entries.
+  if (simple && !small && g.figures) room += 30;
   g.below =
       small && view.nodes.size() <= kFew && stage.w < kNarrowStage && stage.h > 0.9f * stage.w;
   if (g.below) {
@@ -348,7 +348,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   }
   // Leave room for the crown above, and for the node's rings and the narration below. On a narrow
   // stage, the top node also has to stay below the controls.
-  const bool under_controls = story && !g.below && stage.w < 620;
+  const bool under_controls = simple && !g.below && stage.w < 620;
   const float above = 1.95f * g.r +
                       (g.below ? 30.0f
                        : small ? 4.0f
@@ -356,8 +356,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
                       (under_controls ? 26.0f : 0.0f);
   const float below = g.r + g.rim +
                       (g.below ? 56.0f
-                       : small ? (story ? 50.0f : 34.0f)
-                               : (story ? 76.0f : 52.0f));
+                       : small ? (simple ? 50.0f : 34.0f)
+                               : (simple ? 76.0f : 52.0f));
   g.ry = std::max(40.0f, (stage.h - above - below) / (1 + lowest));
   if (g.below) g.ry = std::min(g.ry, 1.2f * room);
   g.rx = std::clamp(room, 40.0f, 2 * g.ry);
@@ -375,7 +375,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   for (std::size_t i = 0; i < view.nodes.size(); ++i) {
     g.places[view.nodes[i].id] = {g.centre.x + units[i].x * g.rx, g.centre.y + units[i].y * g.ry};
   }
-  if (story) {
+  if (simple) {
     const auto groups = islands_of(view);
     // The islands lie below the stage's controls and above the narration.
     const float head = small ? 50 : 56, foot = small ? 44 : 62;
@@ -475,7 +475,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
                 DisplayList& list, std::vector<HitRegion>& hits) {
   if (view.nodes.empty() || input.stage.w < 40 || input.stage.h < 40) return;
   std::optional<RingLayout> own;
-  if (input.layout == nullptr) own = layout_ring(view, input.stage, input.small, input.story);
+  if (input.layout == nullptr) own = layout_ring(view, input.stage, input.small, input.simple);
   const RingLayout& layout = own ? *own : *input.layout;
   const RingContext c{view, input, layout, theme, list, hits};
   list.push_clip(input.stage);

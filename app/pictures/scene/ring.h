@@ -36,8 +36,8 @@ struct RingInput {
   Target selected, hovered;
   bool keyboard_focus = false;  // the selection was made with the keyboard
   bool show_heartbeat_replies = false;
-  // The story view shows roles and one large sentence, without disks, logs and indexes.
-  bool story = false;
+  // The simple view shows roles and one large sentence, without disks, logs and indexes.
+  bool simple = false;
   bool inbox = false;     // messages wait beside their receivers instead of flying
   bool all_held = false;  // all links are held, so none gets a pause sign
   // How far each held message has flown towards the place where it waits, from 0 to 1.
@@ -77,7 +77,7 @@ struct RingLayout {
   Point centre;
   float rx = 0, ry = 0;
   std::map<NodeId, Point> places;
-  std::vector<Island> islands;  // only in the story view of a partitioned network
+  std::vector<Island> islands;  // only in the simple view of a partitioned network
   std::uint64_t cells = 8;      // the number of log entries that a card shows
   bool figures = true;          // true if a card has room for the commit and applied indexes
   bool below = false;           // cards lie below their nodes, because the stage is narrow and tall
@@ -89,7 +89,7 @@ struct RingLayout {
   }
 };
 // Fits the ring between the stage's controls and the narration. RingInput explains the flags.
-RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story = false);
+RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool simple = false);
 // Fills the whole stage with the nodes, for web pages and phones. A node gets at most a few words
 // or its votes, because the page has its own text.
 // Without `islands`, the nodes keep their places when the network is cut.

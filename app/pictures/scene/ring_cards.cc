@@ -126,7 +126,7 @@ void draw_island_card(const RingContext& c, const sim::NodeView& node) {
 }
 
 // Draws the role, and one line that explains it.
-void draw_story_card(const RingContext& c, const sim::NodeView& node) {
+void draw_simple_card(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
   const RingLayout& g = c.layout;
   const bool left = on_left(c, node.id);
@@ -189,7 +189,7 @@ bool inner_card(const RingContext& c, NodeId node) {
 
 float card_baseline(const RingContext& c, NodeId node) {
   const float y = c.layout.places.at(node).y;
-  if (c.input.story) return y + (is_top(c, node) ? -c.layout.r * 0.35f : -4);
+  if (c.input.simple) return y + (is_top(c, node) ? -c.layout.r * 0.35f : -4);
   return y + (is_top(c, node) ? (c.input.small ? -28.0f : -36.0f) : -c.layout.cell_h);
 }
 
@@ -224,7 +224,7 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
   if (!c.layout.islands.empty()) return draw_island_card(c, node);
   if (inner_card(c, node.id)) return draw_inner_card(c, node);
   if (c.layout.below) return draw_card_below(c, node, leader, first);
-  if (c.input.story) return draw_story_card(c, node);
+  if (c.input.simple) return draw_simple_card(c, node);
   const Point p = c.layout.places.at(node.id);
   const RingLayout& g = c.layout;
   DisplayList& list = c.list;

@@ -35,8 +35,8 @@ Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
   // The list starts below the line that names the node's role, and ends above the narration.
   const sim::NodeView* view = c.view.node(node);
   const bool follows = view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
-  // In the story view, a card has a second line of text unless its node is a running follower.
-  const float role = card_baseline(c, node) + (c.input.story && !follows ? 22.0f : 0.0f);
+  // In the simple view, a card has a second line of text unless its node is a running follower.
+  const float role = card_baseline(c, node) + (c.input.simple && !follows ? 22.0f : 0.0f);
   const float foot = c.input.stage.bottom() - (c.input.small ? 34.0f : 48.0f);
   const float y = std::min(role + 9, foot - h);
   return {left ? near - w : near, y, w, h};

@@ -196,7 +196,7 @@ MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) 
 MessageGlyph glyph_of(const RingContext& c, const MessageView& message) {
   MessageGlyph glyph = glyph_of(c.view, message);
   glyph.r = c.layout.message_r;
-  if (c.input.story && message.snapshot != nullptr) {
+  if (c.input.simple && message.snapshot != nullptr) {
     glyph.replaces = message.snapshot->index;
     glyph.term = message.snapshot->term;
   }

@@ -103,7 +103,7 @@ class Reader {
   void take(Block block) {
     const bool fenced = block.kind == lesson::BlockKind::kCode && block.fenced;
     if (fenced && take_fenced(block)) return;
-    (block_line_ == 0 ? out_.story : out_.behind).push_back(std::move(block));
+    (block_line_ == 0 ? out_.intro : out_.behind).push_back(std::move(block));
   }
 
   // Reads a special block, such as `puzzle` or `hint`. Returns false if the block is plain code.

@@ -32,7 +32,7 @@ struct Puzzle {
   std::string file;  // the path to show in errors
   std::string title;
   std::string point;                  // one sentence: what the puzzle teaches
-  std::vector<lesson::Block> story;   // shown at the start
+  std::vector<lesson::Block> intro;   // shown at the start
   std::vector<lesson::Block> task;    // the goal, in one sentence
   std::vector<lesson::Block> behind;  // shown after the puzzle is solved
   std::vector<lesson::Hint> hints;    // the least revealing hint first

@@ -32,7 +32,7 @@ class Player {
 
   Result<bool> run() {
     say(puzzle_.title);
-    say(puzzle_.story);
+    say(puzzle_.intro);
     say(tr("Your task"));
     say(puzzle_.task);
     say(tr("Type the number of a move, or a command; back, again and hint help."));

@@ -62,11 +62,11 @@ const tell = () => {
   const wait = told + 1000 - performance.now();
   if (wait > 0) { telling = setTimeout(() => whenIdle(tell), wait); return; }
   told = performance.now();
-  const story = JSON.parse(ask('story'));
-  if (element('now').textContent === story.now) return;
-  element('now').textContent = story.now;
-  list('events', story.events);
-  list('nodes', story.nodes);
+  const description = JSON.parse(ask('description'));
+  if (element('now').textContent === description.now) return;
+  element('now').textContent = description.now;
+  list('events', description.events);
+  list('nodes', description.nodes);
 };
 
 /** A browser may take the WebGL context away, for example from a tab in the background. */

@@ -180,7 +180,7 @@ void draw_demo(PanelContext& c) {
   if (const auto drawn = c.state.sets_up ? c.setting_up->for_class() : std::nullopt)
     return drawing::draw_drawn_wall(c, *drawn);
   draw_stage(c);
-  if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
+  if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);
   if (c.layout.alarm.h > 0) draw_alarm(c);
   if (c.layout.console.w > 0) draw_typed(c);
   if (c.layout.wall) {

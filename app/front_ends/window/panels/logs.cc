@@ -127,7 +127,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
 }
 
 void draw_logs(PanelContext& c, const scene::Box& box) {
-  if (!c.state.details) return draw_story_logs(c, box);
+  if (!c.state.details) return draw_simple_logs(c, box);
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   LogsState& state = c.state.logs;
   presenting::TableLook look{.box = {0, 0, s.w(), s.h()},

@@ -28,7 +28,7 @@ void draw_window(PanelContext& c);
 
 void draw_header(PanelContext& c);
 // Draws the logs in the simple view, where each entry is a card that shows what was written.
-void draw_story_logs(PanelContext& c, const scene::Box& box);
+void draw_simple_logs(PanelContext& c, const scene::Box& box);
 // Shows the tooltip for an entry in a node's log.
 void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
                    std::uint64_t index);

@@ -96,7 +96,7 @@ presenting::RingKind ring_kind(const PanelContext& c) {
   if (c.state.details) return RingKind::kDetails;
   if (c.layout.wall || c.layout.notes.w > 0) return RingKind::kBare;
   // Demo mode shows the sentence and the controls elsewhere.
-  return c.state.demo.on || c.gui.picture ? RingKind::kAlone : RingKind::kStory;
+  return c.state.demo.on || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
 }
 
 presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small) {

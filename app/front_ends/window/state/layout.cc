@@ -111,8 +111,8 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
                        l.quick_above + static_cast<float>(wishes.lanes) * scene::kKeptLane;
   // In a small window, the quick actions take their height from the logs, not from the ring.
   float logs_h = l.small ? 222 - l.quick_above : 276;
-  if (wishes.story_logs > 0 && !l.narrow && !wishes.compare)
-    logs_h = l.small ? wishes.small_story_logs : wishes.story_logs;
+  if (wishes.simple_logs > 0 && !l.narrow && !wishes.compare)
+    logs_h = l.small ? wishes.small_simple_logs : wishes.simple_logs;
   l.header = {0, 0, w, kHead};
   if (wishes.banner) l.banner = {0, kHead, w, kBanner};
   const float top = kHead + l.banner.h;

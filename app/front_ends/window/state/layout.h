@@ -40,11 +40,11 @@ inline constexpr float kLessonBesideFrom = 1440;
 struct LayoutWishes {
   bool pane = true;
   bool logs = true;
-  float story_logs = 0,
-        small_story_logs = 0;  // the height that the logs' cards need; 0: all details
-  bool step = false;           // the mode Step, whose right pane is always open
-  bool script = false;         // in that mode: the run has commands and stops
-  bool footnote = false;       // a remark stands below the tape
+  float simple_logs = 0,
+        small_simple_logs = 0;  // the height that the logs' cards need; 0: all details
+  bool step = false;            // the mode Step, whose right pane is always open
+  bool script = false;          // in that mode: the run has commands and stops
+  bool footnote = false;        // a remark stands below the tape
   bool banner = false;
   bool faults = false;
   bool lesson = false;

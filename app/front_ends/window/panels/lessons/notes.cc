@@ -232,7 +232,7 @@ void draw_notes_pane(PanelContext& c, const scene::Box& box) {
 void draw_notes(PanelContext& c) {
   constexpr float kTwoColumns = 900, kClockShare = 0.42f;
   draw_stage(c);
-  if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
+  if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);
   const scene::Box& all = c.layout.notes;
   const scene::Box& above = c.layout.has_logs ? c.layout.logs : c.layout.stage;
   const scene::Box below{all.x, above.bottom(), c.layout.narrow ? all.w : above.w,

@@ -1,5 +1,5 @@
-// The pane of an open puzzle: its story, the task, the possible moves, and how Raft reacted to the
-// last move.
+// The pane of an open puzzle: its introduction, the task, the possible moves, and how Raft reacted
+// to the last move.
 #include <algorithm>
 #include <utility>
 
@@ -36,7 +36,7 @@ class PuzzlePane {
     add_guide_head(column_, run_.number(), progress, puzzle_.title,
                    drawing::puzzle_steps(game_.count(), puzzle_.fewest));
     if (game_.solved()) return add_solution();
-    add_prose(column_, puzzle_.story, guide_.prose, run_.path());
+    add_prose(column_, puzzle_.intro, guide_.prose, run_.path());
     column_.gap(Gap::kMedium);
     column_.accented([&](Column& task) {
       task.text(tr("Your task"), type_.small);

@@ -5,7 +5,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/front_ends/window/state/soft_lines.h"
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/goal_words.h"
@@ -100,7 +100,7 @@ void draw_middle(PanelContext& c, scene::Box rest) {
   }
   const std::size_t nodes = c.story->view().session().view().nodes.size();
   const float logs = scene::compact_logs_height(nodes, c.layout.small) + scene::island_gap();
-  if (rest.h - logs >= kLeastStoryRing) drawing::draw_story_cards(c, cut_bottom(rest, logs));
+  if (rest.h - logs >= kLeastStoryRing) drawing::draw_simple_cards(c, cut_bottom(rest, logs));
   if (rest.h >= 1.5F * kLeastStoryRing)
     draw_foot(c, "###story_words", rest, [&](Column& words) { add_step_words(c, words); });
   drawing::draw_story_ring(c, rest);

@@ -29,7 +29,7 @@ Piece prose_field(std::string name, std::string& text, std::size_t lines);
 Piece step_picture(const story::Glance& glance);
 // All three REQUIRE: the story plays to its end.
 void draw_story_ring(PanelContext& c, const scene::Box& box);
-void draw_story_cards(PanelContext& c, const scene::Box& box);
+void draw_simple_cards(PanelContext& c, const scene::Box& box);
 // The steps above the tape, with a handle at each end, and the trimmed parts.
 Piece story_tape(PanelContext& c);
 

@@ -1,6 +1,6 @@
 // The ring and the logs of a story's run. A click on a node or an entry makes it the step's focus.
 #include "app/front_ends/window/panels/story/story.h"
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {
@@ -46,7 +46,7 @@ void draw_story_ring(PanelContext& c, const scene::Box& box) {
   }
 }
 
-void draw_story_cards(PanelContext& c, const scene::Box& box) {
+void draw_simple_cards(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   const presenting::Stage& stage = story_stage(c);
   presenting::LogsLook look{.box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .compact = true};
@@ -54,11 +54,11 @@ void draw_story_cards(PanelContext& c, const scene::Box& box) {
   constexpr float kRoomForNotes = 900;
   look.notes = s.w() >= kRoomForNotes;
   const Touch touch = s.touch("logs", look.box, true, false);
-  const scene::StoryLayout layout =
+  const scene::SimpleLogsLayout layout =
       presenting::draw_logs(s.pen(), stage.view(), stage.marks(), look);
   s.list().line({0, 0.5F}, {s.w(), 0.5F}, {.stroke = s.t().divider, .width = 1});
-  const scene::StoryHit hit =
-      touch.hovered ? scene::hit_story_logs(layout, s.mouse()) : scene::StoryHit{};
+  const scene::SimpleHit hit =
+      touch.hovered ? scene::hit_simple_logs(layout, s.mouse()) : scene::SimpleHit{};
   if (hit.column != nullptr && !hit.column->folded)
     offer_focus(c, s, touch, "log " + std::to_string(hit.column->first));
 }

@@ -1,16 +1,16 @@
 // The simple view of the logs: each entry is a card that shows what was written. logs.cc has the
 // detailed view.
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 
 #include "app/explaining/explain/row_note.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/scene/story_columns.h"
+#include "app/pictures/scene/simple_columns.h"
 #include "app/presenting/stage.h"
 
 namespace ui {
 
-void draw_story_logs(PanelContext& c, const scene::Box& box) {
+void draw_simple_logs(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   presenting::LogsLook look{
       .box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .selected = c.state.selected_node()};
@@ -20,9 +20,10 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   look.legend = c.state.legend && look.compact;
   const Touch touch = s.touch("logs", look.box, true, false);
   if (touch.hovered) look.mouse = s.mouse();
-  const scene::StoryLayout layout = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
-  const scene::StoryHit hit =
-      look.mouse ? scene::hit_story_logs(layout, *look.mouse) : scene::StoryHit{};
+  const scene::SimpleLogsLayout layout =
+      presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
+  const scene::SimpleHit hit =
+      look.mouse ? scene::hit_simple_logs(layout, *look.mouse) : scene::SimpleHit{};
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
   if (!hit.node) return;
   if (hit.column != nullptr && hit.column->folded) {

@@ -72,7 +72,7 @@ type tinyTeller struct {
 	latest    *proposal // the last request that a peer took or refused
 }
 
-func tellTinyKV(s *story, lab *folder, records []record) {
+func tellTinyKV(s *retelling, lab *folder, records []record) {
 	t := &tinyTeller{teller: newTeller(s, lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
 	t.commit = "committed"

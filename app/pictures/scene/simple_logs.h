@@ -1,4 +1,4 @@
-// The logs of the story view. Each entry is a card that says what it writes. Old entries fold into
+// The logs of the simple view. Each entry is a card that says what it writes. Old entries fold into
 // one block for each term, so that a very long log stays readable.
 #pragma once
 
@@ -22,7 +22,7 @@ struct GoneEntry {
   bool crash = false;    // true: lost in a crash before the sync; false: replaced
 };
 
-struct StoryLogsInput {
+struct SimpleLogsInput {
   Box panel;
   bool small = false;     // use the sizes for a window narrower than 70 em
   bool legend = false;    // show a line that explains the visible marks
@@ -44,21 +44,21 @@ struct StoryLogsInput {
 };
 
 // A column for the entries `first` to `last`. It shows a single entry or a folded block.
-struct StoryColumn {
+struct SimpleColumn {
   std::uint64_t first = 0, last = 0;
   raft::Term term;  // a block's term; 0 if it has several
   bool folded = false;
   float x = 0, w = 0;
 };
 
-struct StoryRow {
+struct SimpleRow {
   raft::NodeId node;
   float y = 0;  // top of its cards
 };
 
-struct StoryLayout {
-  std::vector<StoryColumn> columns;
-  std::vector<StoryRow> rows;
+struct SimpleLogsLayout {
+  std::vector<SimpleColumn> columns;
+  std::vector<SimpleRow> rows;
   std::vector<float> waters;  // y of the dotted lines between islands
   float left = 0;             // where the names begin
   float head = 0;             // baseline of the indexes
@@ -69,7 +69,7 @@ struct StoryLayout {
   float right = 0;
   Box legend;
 };
-StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input);
+SimpleLogsLayout layout_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input);
 // Returns the height that the rows need in addition, to show their replaced entries.
 float room_for_replaced(const std::vector<GoneEntry>& gone);
 
@@ -78,13 +78,13 @@ float compact_logs_height(std::size_t rows, bool small);
 // Returns the height that each further island needs.
 float island_gap();
 
-struct StoryHit {
+struct SimpleHit {
   std::optional<raft::NodeId> node;
-  const StoryColumn* column = nullptr;  // points into the layout
+  const SimpleColumn* column = nullptr;  // points into the layout
 };
-StoryHit hit_story_logs(const StoryLayout& layout, Point p);
+SimpleHit hit_simple_logs(const SimpleLogsLayout& layout, Point p);
 
-void build_story_logs(const sim::ClusterView& view, const StoryLogsInput& input,
-                      const StoryLayout& layout, const Theme& theme, DisplayList& list);
+void build_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input,
+                       const SimpleLogsLayout& layout, const Theme& theme, DisplayList& list);
 
 }  // namespace scene

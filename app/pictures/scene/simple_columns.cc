@@ -1,4 +1,4 @@
-#include "app/pictures/scene/story_columns.h"
+#include "app/pictures/scene/simple_columns.h"
 
 #include <algorithm>
 #include <cmath>
@@ -38,8 +38,8 @@ bool agreed(const sim::ClusterView& view, std::uint64_t index) {
 
 // Folds the entries up to `end` into one block for each term. If there are many terms, the oldest
 // share a block. Terms never decrease along a log, so a binary search finds where each one starts.
-std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
-  std::vector<StoryColumn> out;
+std::vector<SimpleColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
+  std::vector<SimpleColumn> out;
   std::uint64_t last = end;
   // The entries in a snapshot get their own block.
   const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
@@ -59,7 +59,7 @@ std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   return out;
 }
 
-float block_width(const StoryColumn& block) {
+float block_width(const SimpleColumn& block) {
   const auto count = static_cast<float>(block.last - block.first + 1);
   return std::clamp(20 * std::sqrt(count), kLeastBlock, 200.0f);
 }
@@ -79,21 +79,21 @@ float fitted_width(const sim::ClusterView& view, std::uint64_t index) {
 }
 
 // Returns the blocks for the entries up to `folded`, in at most this much room.
-std::vector<StoryColumn> fitted_blocks(const sim::NodeView& longest, std::uint64_t folded,
-                                       float most) {
+std::vector<SimpleColumn> fitted_blocks(const sim::NodeView& longest, std::uint64_t folded,
+                                        float most) {
   constexpr float kLabelledSnapshot = 220;
-  std::vector<StoryColumn> columns = blocks(longest, std::min(folded, longest.last.value));
+  std::vector<SimpleColumn> columns = blocks(longest, std::min(folded, longest.last.value));
   float taken = 0;
-  for (StoryColumn& block : columns)
+  for (SimpleColumn& block : columns)
     taken += block.w = block.last < longest.first.value ? kLabelledSnapshot : block_width(block);
-  for (StoryColumn& block : columns) block.w *= std::min(1.0F, most / taken);
+  for (SimpleColumn& block : columns) block.w *= std::min(1.0F, most / taken);
   return columns;
 }
 
 // `may_fold` says whether an entry is old and undisputed.
 template <class MayFold>
-std::vector<StoryColumn> fitted_columns(const sim::ClusterView& view, std::uint64_t last,
-                                        float room, const MayFold& may_fold) {
+std::vector<SimpleColumn> fitted_columns(const sim::ClusterView& view, std::uint64_t last,
+                                         float room, const MayFold& may_fold) {
   // Further cards of such entries would only cost time to draw.
   constexpr std::size_t kEnoughCards = 10;
   const sim::NodeView& longest = *longest_log(view);
@@ -102,7 +102,7 @@ std::vector<StoryColumn> fitted_columns(const sim::ClusterView& view, std::uint6
   for (const sim::NodeView& node : view.nodes) {
     if (node.log != nullptr && node.first <= node.last) oldest = std::min(oldest, node.first.value);
   }
-  std::vector<StoryColumn> cards;
+  std::vector<SimpleColumn> cards;
   float taken = 0;
   for (std::uint64_t i = last; i >= oldest && !(cards.size() >= kEnoughCards && may_fold(i)); --i) {
     cards.push_back({i, i, {}, false, 0, fitted_width(view, i)});
@@ -111,19 +111,19 @@ std::vector<StoryColumn> fitted_columns(const sim::ClusterView& view, std::uint6
   }
   for (;; cards.pop_back()) {
     taken = 0;
-    for (const StoryColumn& card : cards) taken += card.w;
+    for (const SimpleColumn& card : cards) taken += card.w;
     const float for_blocks = std::clamp(room - taken - 1, 0.2F * room, 0.4F * room);
-    std::vector<StoryColumn> columns = fitted_blocks(longest, last - cards.size(), for_blocks);
+    std::vector<SimpleColumn> columns = fitted_blocks(longest, last - cards.size(), for_blocks);
     columns.insert(columns.end(), cards.rbegin(), cards.rend());
     float all = 0;
-    for (const StoryColumn& column : columns) all += column.w;
+    for (const SimpleColumn& column : columns) all += column.w;
     if (all <= room || cards.size() <= 1) return columns;
   }
 }
 
-std::vector<StoryColumn> side_by_side(std::vector<StoryColumn> columns) {
+std::vector<SimpleColumn> side_by_side(std::vector<SimpleColumn> columns) {
   float x = 0;
-  for (StoryColumn& column : columns) {
+  for (SimpleColumn& column : columns) {
     column.x = x;
     x += column.w;
   }
@@ -133,7 +133,7 @@ std::vector<StoryColumn> side_by_side(std::vector<StoryColumn> columns) {
 }  // namespace
 
 // Log Matching (§5.3): logs with the same term at an index are equal up to that index.
-bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
+bool agree_on(const sim::ClusterView& view, const SimpleColumn& column) {
   const sim::NodeView* longest = longest_log(view);
   return longest != nullptr &&
          std::all_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
@@ -143,9 +143,9 @@ bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
          });
 }
 
-std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView* leader,
-                                  const StoryColumn& column, std::size_t most) {
-  std::vector<StoryPiece> out;
+std::vector<SimplePiece> pieces_of(const sim::NodeView& node, const sim::NodeView* leader,
+                                   const SimpleColumn& column, std::size_t most) {
+  std::vector<SimplePiece> out;
   if (node.log == nullptr) return out;
   const std::uint64_t end = std::min(node.last.value, column.last);
   for (std::uint64_t at = std::max(column.first, node.first.value); at <= end;) {
@@ -168,8 +168,9 @@ std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView
   return out;
 }
 
-std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
-                                       const std::vector<GoneEntry>& gone, const ColumnRoom& room) {
+std::vector<SimpleColumn> simple_columns(const sim::ClusterView& view,
+                                         const std::vector<GoneEntry>& gone,
+                                         const ColumnRoom& room) {
   std::uint64_t last = last_index(view);
   for (const GoneEntry& entry : gone) last = std::max(last, entry.index);
   const sim::NodeView* longest = longest_log(view);
@@ -186,14 +187,14 @@ std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
   };
   if (room.fitted)
     return side_by_side(fitted_columns(view, last, std::max(room.width, 1.0F), may_fold));
-  std::vector<StoryColumn> columns;
+  std::vector<SimpleColumn> columns;
   for (;; ++folded) {
     columns = blocks(*longest, std::min(folded, longest->last.value));
     float taken = 0;
-    for (StoryColumn& block : columns) taken += block.w = block_width(block);
+    for (SimpleColumn& block : columns) taken += block.w = block_width(block);
     const float most = 0.4f * room.width;
     if (taken > most) {
-      for (StoryColumn& block : columns) block.w *= most / taken;
+      for (SimpleColumn& block : columns) block.w *= most / taken;
       taken = most;
     }
     float shares = 0;

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-type story struct {
+type retelling struct {
 	events   []event
 	end      int64      // when the test was done with its last cluster
 	mistake  *mistake   // the first broken rule that did harm
@@ -20,8 +20,8 @@ type story struct {
 }
 
 // interpret takes the records of a run. Only detailed ones make a trace.
-func (lab *folder) interpret(records []record, detailed bool) *story {
-	s := &story{detailed: detailed}
+func (lab *folder) interpret(records []record, detailed bool) *retelling {
+	s := &retelling{detailed: detailed}
 	if lab.tiny {
 		tellTinyKV(s, lab, records)
 		return s
@@ -51,7 +51,7 @@ func (lab *folder) interpret(records []record, detailed bool) *story {
 	return s
 }
 
-func (s *story) recognised(part string, known bool) {
+func (s *retelling) recognised(part string, known bool) {
 	if !known && !slices.Contains(s.unknown, part) {
 		s.unknown = append(s.unknown, part)
 	}
@@ -76,7 +76,7 @@ type server struct {
 }
 
 type teller struct {
-	*story
+	*retelling
 	meaning
 	rules
 	causes
@@ -92,8 +92,8 @@ type teller struct {
 	now     *record
 }
 
-func newTeller(s *story, lab *folder) *teller {
-	return &teller{story: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
+func newTeller(s *retelling, lab *folder) *teller {
+	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
 		ran: map[int][]*record{}, servers: map[int]*server{}}
 }
 

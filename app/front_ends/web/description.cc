@@ -1,4 +1,4 @@
-#include "app/front_ends/web/story.h"
+#include "app/front_ends/web/description.h"
 
 #include <algorithm>
 #include <vector>
@@ -43,7 +43,7 @@ std::string sentence(const words::Phrase& phrase) {
   return phrase.empty() ? "" : " " + phrase.capitalised().text() + ".";
 }
 
-std::string story_of_set_up(ui::App& app) {
+std::string describe_set_up(ui::App& app) {
   ui::SettingUp& set_up = app.setting_up();
   const exercises::Practice* practice = set_up.practice();
   const ui::Draft& draft = set_up.draft();
@@ -73,7 +73,7 @@ std::string story_of_set_up(ui::App& app) {
       .text();
 }
 
-std::string story_of_document(ui::App& app) {
+std::string describe_story(ui::App& app) {
   const auto& document = *app.story().document();
   std::vector<std::string> steps;
   for (std::size_t step = 0; step < document.steps(); ++step)
@@ -86,9 +86,9 @@ std::string story_of_document(ui::App& app) {
 
 }  // namespace
 
-std::string story(ui::App& app) {
-  if (app.state().sets_up) return story_of_set_up(app);
-  if (app.state().tells) return story_of_document(app);
+std::string description(ui::App& app) {
+  if (app.state().sets_up) return describe_set_up(app);
+  if (app.state().tells) return describe_story(app);
   ui::Run& run = app.playback().run();
   const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();

@@ -1,5 +1,5 @@
 // What stands for entries that have no card of their own.
-#include "app/pictures/scene/story_columns.h"
+#include "app/pictures/scene/simple_columns.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 namespace scene {
 namespace {
 
-TEST(StoryColumns, AFoldedColumnTellsWhereLogsDiffer) {
+TEST(SimpleColumns, AFoldedColumnTellsWhereLogsDiffer) {
   Sample sample;
   const SampleLog longest(1, {1, 2, 2, 3, 3, 3, 4}), other(1, {1, 1, 1});
   for (sim::NodeView& node : sample.view.nodes) {
@@ -21,23 +21,23 @@ TEST(StoryColumns, AFoldedColumnTellsWhereLogsDiffer) {
   behind.last = behind.durable = {3};
   sample.view.commit = {1};
 
-  const std::vector<StoryColumn> columns = story_columns(sample.view, {}, {300, 84});
+  const std::vector<SimpleColumn> columns = simple_columns(sample.view, {}, {300, 84});
   ASSERT_FALSE(columns.empty());
   std::uint64_t folded = 0, differ = 0;
-  for (const StoryColumn& column : columns) {
+  for (const SimpleColumn& column : columns) {
     if (!column.folded) continue;
     ++folded;
     const bool same = column.last < 2 || column.first > 3;
     differ += !same;
     EXPECT_EQ(agree_on(sample.view, column), same) << column.first;
-    for (const StoryPiece& piece : pieces_of(behind, nullptr, column, 5))
+    for (const SimplePiece& piece : pieces_of(behind, nullptr, column, 5))
       EXPECT_EQ(piece.cell.term, raft::Term{1}) << column.first;
   }
   EXPECT_GT(folded, 0u);
   EXPECT_GT(differ, 0u);
 }
 
-TEST(StoryColumns, AFoldedConflictIsStruckOutWithoutALeader) {
+TEST(SimpleColumns, AFoldedConflictIsStruckOutWithoutALeader) {
   Sample sample;
   const SampleLog stale(1, std::vector<std::uint64_t>(6, 1));
   sim::CommittedTerms committed;
@@ -49,29 +49,29 @@ TEST(StoryColumns, AFoldedConflictIsStruckOutWithoutALeader) {
   sample.view.nodes[1].role = sim::RoleName::kFollower;
   sample.view.leader = {};
 
-  StoryLogsInput input;
+  SimpleLogsInput input;
   input.panel = {0, 0, 700, 300};
   const RoughMeasure measure;
   DisplayList list(measure);
-  build_story_logs(sample.view, input, layout_story_logs(sample.view, input), dark_theme(), list);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(), list);
   int struck = 0;
   for (const Shape& shape : list.shapes()) struck += shape.paint.stroke == dark_theme().danger;
   EXPECT_EQ(struck, 1);
 }
 
-TEST(StoryColumns, PiecesAreOfOneTermAndAsSafeAsEachOther) {
+TEST(SimpleColumns, PiecesAreOfOneTermAndAsSafeAsEachOther) {
   const Sample sample;
   const sim::NodeView& node =
       sample.view.nodes[3];  // terms 1 to 4; committed to 18, all applied to 17
-  const StoryColumn all{1, 20, {}, true, 0, 0};
+  const SimpleColumn all{1, 20, {}, true, 0, 0};
   std::vector<std::uint64_t> ends;
-  for (const StoryPiece& piece : pieces_of(node, nullptr, all, 10)) {
+  for (const SimplePiece& piece : pieces_of(node, nullptr, all, 10)) {
     ends.push_back(piece.last);
     for (std::uint64_t i = piece.first; i <= piece.last; ++i)
       EXPECT_EQ(cell_view(node, i, nullptr).term, piece.cell.term) << i;
   }
   EXPECT_EQ(ends, (std::vector<std::uint64_t>{4, 9, 13, 18, 20}));
-  const std::vector<StoryPiece> few = pieces_of(node, nullptr, all, 2);
+  const std::vector<SimplePiece> few = pieces_of(node, nullptr, all, 2);
   ASSERT_EQ(few.size(), 2u);
   EXPECT_EQ(few[1].last, 20u);
   EXPECT_EQ(few[1].cell.term, raft::Term{}) << "several";

@@ -11,6 +11,6 @@ namespace web {
 
 // Returns {"now":"…","events":["…",…],"nodes":["…",…]}. "now" describes the current moment,
 // "events" the latest events (oldest first), and "nodes" has a sentence for each node.
-std::string story(ui::App& app);
+std::string description(ui::App& app);
 
 }  // namespace web

@@ -1,4 +1,4 @@
-// The picture that tells the story: cards of entries, what is gone, islands, moments.
+// The simple view: cards of entries, what is gone, islands, moments.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -11,7 +11,7 @@
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/story_columns.h"
+#include "app/pictures/scene/simple_columns.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace explain {
@@ -36,7 +36,7 @@ constexpr std::string_view kHealed = R"(heal
 until value n1 x = "new" within 30
 )";
 
-session::Session story_of(const std::string& text) {
+session::Session session_after(const std::string& text) {
   session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
   EXPECT_TRUE(outcome.message.empty()) << outcome.message;
   return *std::move(outcome.session);
@@ -50,13 +50,13 @@ std::vector<std::string> labels(const std::vector<scene::GoneEntry>& gone) {
 }
 
 TEST(Gone, WhatANewLeaderReplacesStaysUntilTheNextMoment) {
-  session::Session session = story_of(std::string(kCut));
+  session::Session session = session_after(std::string(kCut));
   GoneEntries gone;
   gone.update(session.facts(), session.view(), session.milestones());
   EXPECT_TRUE(gone.list().empty());
   EXPECT_EQ(row_note(session.view(), *session.view().node({1}), gone.list()), "will lose x=mine");
   // As long as the rival is in its leader's memory alone either may stay.
-  session = story_of(R"(seed 7
+  session = session_after(R"(seed 7
 nodes 5
 campaign n1
 until leader n1
@@ -70,7 +70,7 @@ until leader n3
 )");
   EXPECT_EQ(row_note(session.view(), *session.view().node({1}), {}), "may lose x=mine");
 
-  session = story_of(std::string(kCut) + std::string(kHealed));
+  session = session_after(std::string(kCut) + std::string(kHealed));
   gone = {};
   gone.update(session.facts(), session.view(), session.milestones());
   EXPECT_EQ(labels(gone.list()), (std::vector<std::string>{"n3 x=mine", "n1 x=mine"}));
@@ -84,7 +84,7 @@ until leader n3
 }
 
 TEST(Gone, WhatACrashTakesIsNamed) {
-  session::Session session = story_of(R"(seed 7
+  session::Session session = session_after(R"(seed 7
 nodes 3
 campaign n1
 until leader n1
@@ -102,7 +102,7 @@ until not up n3 within 20
 }
 
 TEST(Islands, EachKnowsWhetherItCanCommit) {
-  session::Session session = story_of(std::string(kCut));
+  session::Session session = session_after(std::string(kCut));
   const auto islands = scene::islands_of(session.view());
   ASSERT_EQ(islands.size(), 2u);
   EXPECT_EQ(islands[0], (std::vector<raft::NodeId>{{1}, {3}}));
@@ -123,7 +123,7 @@ TEST(EntryLabel, EndsBehindACharacter) {
 
 // Members change behind a cut: whoever has not heard of it elects a leader by the old list.
 TEST(Islands, EachCountsByItsOwnList) {
-  session::Session session = story_of(R"(nodes 3
+  session::Session session = session_after(R"(nodes 3
 network perfect
 campaign n1
 until leader n1 and converged within 20
@@ -145,7 +145,7 @@ until voters = {n1 n2} within 5
 // Three are no majority of five once one of them is down, and a leader who hears one other commits
 // nothing, whole as the network is.
 TEST(Islands, WhoeverIsDownCountsForNothing) {
-  session::Session session = story_of(std::string(kCut) + "crash n2\n");
+  session::Session session = session_after(std::string(kCut) + "crash n2\n");
   const auto islands = scene::islands_of(session.view());
   ASSERT_EQ(islands.size(), 2u);
   EXPECT_FALSE(scene::strength_of(session.view(), islands[1]).majority);
@@ -153,15 +153,15 @@ TEST(Islands, WhoeverIsDownCountsForNothing) {
   EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({4})));
 
   const std::string two = "seed 7\nnodes 5\ncampaign n1\nuntil leader n1\ncrash n2\ncrash n3\n";
-  session = story_of(two);
+  session = session_after(two);
   EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({1})));
-  session = story_of(two + "crash n4\n");
+  session = session_after(two + "crash n4\n");
   EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({1})));
 }
 
 // One way, or one link, makes no island.
 TEST(Islands, WhoeverIsHeardSomewhereBelongsToTheRest) {
-  session::Session session = story_of("seed 1\nnodes 5\ntick 1\ncut *->n3\ncut n1->n2\n");
+  session::Session session = session_after("seed 1\nnodes 5\ntick 1\ncut *->n3\ncut n1->n2\n");
   EXPECT_EQ(scene::islands_of(session.view()).size(), 1u);
 }
 
@@ -169,7 +169,7 @@ TEST(Islands, LieApartOnEveryStage) {
   for (const char* cut : {"{n1 n3} {n2 n4 n5}", "{n1} {n2 n3} {n4 n5}", "{n1} {n2} {n3} {n4} {n5}",
                           "{n2} {n1 n3 n4 n5}"}) {
     session::Session session =
-        story_of("seed 1\nnodes 5\ntick 1\npartition " + std::string(cut) + "\n");
+        session_after("seed 1\nnodes 5\ntick 1\npartition " + std::string(cut) + "\n");
     for (const auto& [w, h, small] : {std::tuple{1412.0f, 600.0f, false},
                                       {684.0f, 376.0f, true},
                                       {632.0f, 300.0f, true},
@@ -195,19 +195,19 @@ TEST(Islands, LieApartOnEveryStage) {
   }
 }
 
-TEST(StoryColumns, ShowEveryEntryOnceAndTheNewestAlone) {
+TEST(SimpleColumns, ShowEveryEntryOnceAndTheNewestAlone) {
   for (const std::uint64_t writes : {0u, 1u, 5u, 40u, 400u}) {
     std::string text = "seed 1\nnodes 3\ncampaign n1\nuntil leader n1\n";
     for (std::uint64_t i = 0; i < writes; ++i) text += "put k" + std::to_string(i % 9) + " 1\n";
     text += "until converged within 200\n";
-    session::Session session = story_of(text);
+    session::Session session = session_after(text);
     const std::uint64_t last = session.view().nodes[0].last.value;
     for (const float width : {300.0f, 700.0f, 1500.0f}) {
-      const auto columns = scene::story_columns(session.view(), {}, {width, 84});
+      const auto columns = scene::simple_columns(session.view(), {}, {width, 84});
       ASSERT_FALSE(columns.empty());
       std::uint64_t next = 1;
       float x = 0;
-      for (const scene::StoryColumn& column : columns) {
+      for (const scene::SimpleColumn& column : columns) {
         EXPECT_EQ(column.first, next);
         EXPECT_NEAR(column.x, x, 0.01f);
         next = column.last + 1;
@@ -220,11 +220,11 @@ TEST(StoryColumns, ShowEveryEntryOnceAndTheNewestAlone) {
   }
 }
 
-std::string texts(const sim::ClusterView& view, scene::StoryLogsInput input) {
+std::string texts(const sim::ClusterView& view, scene::SimpleLogsInput input) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
-  const scene::StoryLayout layout = scene::layout_story_logs(view, input);
-  scene::build_story_logs(view, input, layout, scene::dark_theme(), list);
+  const scene::SimpleLogsLayout layout = scene::layout_simple_logs(view, input);
+  scene::build_simple_logs(view, input, layout, scene::dark_theme(), list);
   std::string out;
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind == scene::ShapeKind::kText) out += std::string(list.text_of(shape)) + "|";
@@ -232,9 +232,9 @@ std::string texts(const sim::ClusterView& view, scene::StoryLogsInput input) {
   return out;
 }
 
-TEST(StoryLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
-  session::Session session = story_of(std::string(kCut));
-  scene::StoryLogsInput input;
+TEST(SimpleLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
+  session::Session session = session_after(std::string(kCut));
+  scene::SimpleLogsInput input;
   input.panel = {0, 0, 1400, 312};
   input.legend = true;
   const std::string cut = texts(session.view(), input);
@@ -245,31 +245,31 @@ TEST(StoryLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
   EXPECT_EQ(cut.find("a crash takes it"), std::string::npos);
   EXPECT_EQ(cut.find("replaced by"), std::string::npos);
 
-  session = story_of(std::string(kCut) + std::string(kHealed));
+  session = session_after(std::string(kCut) + std::string(kHealed));
   GoneEntries gone;
   gone.update(session.facts(), session.view(), session.milestones());
-  scene::StoryLogsInput healed = input;
+  scene::SimpleLogsInput healed = input;
   healed.gone = gone.list();
   const std::string whole = texts(session.view(), healed);
   EXPECT_NE(whole.find("|x=mine|"), std::string::npos) << whole;
   EXPECT_NE(whole.find("replaced by the new leader's"), std::string::npos) << whole;
 }
 
-TEST(StoryLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
-  session::Session session = story_of("until leader any\nput a 1\nput b 2\ntick 5\n");
+TEST(SimpleLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
+  session::Session session = session_after("until leader any\nput a 1\nput b 2\ntick 5\n");
   sim::ClusterView view = session.view();
   view.nodes[0].applied = {1};
   view.nodes[1].unknown.commit = view.nodes[1].unknown.applied = sim::Untold::covered();
-  scene::StoryLogsInput input;
+  scene::SimpleLogsInput input;
   input.panel = {0, 0, 1000, 312};
   const std::string all = texts(view, input);
   for (const char* part : {"|commit|applied|", "|n1|3|1|", "|n2|?|?|", "|n3|3|3|"})
     EXPECT_NE(all.find(part), std::string::npos) << part << " in " << all;
 }
 
-TEST(StoryLogs, ShortenAKeyBeforeItsValue) {
-  session::Session session = story_of("until leader any\nput color green\ntick 5\n");
-  scene::StoryLogsInput input;
+TEST(SimpleLogs, ShortenAKeyBeforeItsValue) {
+  session::Session session = session_after("until leader any\nput color green\ntick 5\n");
+  scene::SimpleLogsInput input;
   input.panel = {0, 0, 372, 312};
   const std::string narrow = texts(session.view(), input);
   EXPECT_NE(narrow.find("…=green|"), std::string::npos) << narrow;
@@ -279,7 +279,7 @@ TEST(StoryLogs, ShortenAKeyBeforeItsValue) {
 }
 
 TEST(Moments, TellTheRunInAFewLines) {
-  session::Session session = story_of(std::string(kCut) + std::string(kHealed));
+  session::Session session = session_after(std::string(kCut) + std::string(kHealed));
   std::vector<std::string> told;
   for (const session::Milestone& milestone : session.milestones()) {
     if (session::is_moment(milestone.kind)) told.push_back(moment_words(milestone).what);

@@ -1,6 +1,6 @@
 package main
 
-// Short stories of correct servers that a careless reading would accuse.
+// Short runs of correct servers that a careless reading would accuse.
 
 import (
 	"fmt"
@@ -19,7 +19,7 @@ func (s *script) add(r record) {
 	s.records = append(s.records, r)
 }
 
-func (s *script) story() *story { return new(folder).interpret(s.records, true) }
+func (s *script) retelling() *retelling { return new(folder).interpret(s.records, true) }
 
 func numbered(fields map[string]int) (n numbers) {
 	var paths []string
@@ -45,8 +45,8 @@ func (s *script) request(from, method string, args map[string]int, entries []ent
 
 func (s *script) expectNoAccusation(t *testing.T) {
 	t.Helper()
-	if story := s.story(); story.mistake != nil || story.risks != nil || len(story.events) == 0 {
-		t.Errorf("mistake %v, risk %v, %d events", story.mistake, story.risks, len(story.events))
+	if retelling := s.retelling(); retelling.mistake != nil || retelling.risks != nil || len(retelling.events) == 0 {
+		t.Errorf("mistake %v, risk %v, %d events", retelling.mistake, retelling.risks, len(retelling.events))
 	}
 }
 
@@ -77,7 +77,7 @@ func TestAcknowledgedEntriesMustSurviveARestart(t *testing.T) {
 	s := acknowledged()
 	s.add(record{Kind: "crash", Server: "1"})
 	s.state("start", "1", 1, -1)
-	if s.story().mistake == nil {
+	if s.retelling().mistake == nil {
 		t.Error("the loss is not found")
 	}
 }
@@ -130,7 +130,7 @@ func TestOnlyTheLastSaveInsideTheLockIsTold(t *testing.T) {
 		s.add(record{Kind: "save", Server: "1", Held: true, Fields: numbered(map[string]int{"term": 2, "votedFor": vote})})
 	}
 	s.state("state", "1", 2, 1)
-	if trace := string(minilab().lab.traceOf(s.story().events)); strings.Count(trace, "durable") != 1 || !strings.Contains(trace, `"stored_vote":1`) {
+	if trace := string(minilab().lab.traceOf(s.retelling().events)); strings.Count(trace, "durable") != 1 || !strings.Contains(trace, `"stored_vote":1`) {
 		t.Error(trace)
 	}
 }
@@ -141,7 +141,7 @@ func TestAPlaceholderMayKeepAnOldTerm(t *testing.T) {
 	s.state("state", "2", 2, 2)
 	s.request("2", "InstallSnapshot", map[string]int{"Term": 2, "LastIncludedIndex": 2, "LastIncludedTerm": 2}, nil,
 		func() { s.state("state", "1", 2, -1, entry{1, 2, ""}) })
-	if trace := string(minilab().lab.traceOf(s.story().events)); !strings.Contains(trace, `"kind":"snapshot","term":2,"index":2,"entry_term":2`) {
+	if trace := string(minilab().lab.traceOf(s.retelling().events)); !strings.Contains(trace, `"kind":"snapshot","term":2,"index":2,"entry_term":2`) {
 		t.Error(trace)
 	}
 }
@@ -159,8 +159,8 @@ func TestALogMayBeIndexedFromZero(t *testing.T) {
 		for i := range log {
 			s.request("0", "AppendEntries", map[string]int{"Term": 1, "PrevLogIndex": i - 1}, log[i:i+1], func() { state("state", "1", 1, log[:i+1]...) })
 		}
-		if story := s.story(); story.brokenRules() != nil || slices.Contains(story.unknown, "the log") {
-			t.Errorf("commit index %d: %v, not recognised %v", commit, story.brokenRules(), story.unknown)
+		if retelling := s.retelling(); retelling.brokenRules() != nil || slices.Contains(retelling.unknown, "the log") {
+			t.Errorf("commit index %d: %v, not recognised %v", commit, retelling.brokenRules(), retelling.unknown)
 		}
 	}
 }
@@ -187,7 +187,7 @@ func TestAReplyOfAnOlderTermMustNotRaiseMatchIndex(t *testing.T) {
 		if s.add(record{Kind: "return", Server: "0", ID: late}); acts {
 			state("state", "0", 3, 2, log...)
 		}
-		if m := s.story().mistake; (m != nil) != acts || acts && m.topic != lateReply {
+		if m := s.retelling().mistake; (m != nil) != acts || acts && m.topic != lateReply {
 			t.Errorf("it acts: %t, the mistake: %v", acts, m)
 		}
 	}
@@ -211,7 +211,7 @@ func TestATermThatFallsIsToBlameForAnOldLeader(t *testing.T) {
 	s.state("state", "1", 2, -1)
 	s.state("state", "1", 1, -1)
 	s.request("0", "AppendEntries", map[string]int{"Term": 1, "PrevLogIndex": 0}, nil, func() {})
-	if m := s.story().mistake; m == nil || !strings.Contains(m.what, "its term has fallen from 2") {
+	if m := s.retelling().mistake; m == nil || !strings.Contains(m.what, "its term has fallen from 2") {
 		t.Errorf("the mistake: %v", m)
 	}
 }
@@ -237,7 +237,7 @@ func TestAFirstSnapshotMayLeaveOnlyAPlaceholderWithoutAnIndex(t *testing.T) {
 }
 
 func TestALogThatIsEmptiedWithoutASnapshotIsAMistake(t *testing.T) {
-	if emptied(0).story().mistake == nil {
+	if emptied(0).retelling().mistake == nil {
 		t.Error("the loss is not found")
 	}
 }

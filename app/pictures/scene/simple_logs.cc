@@ -1,4 +1,4 @@
-#include "app/pictures/scene/story_logs.h"
+#include "app/pictures/scene/simple_logs.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,7 +10,7 @@
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
-#include "app/pictures/scene/story_columns.h"
+#include "app/pictures/scene/simple_columns.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/support/words/tr.h"
 
@@ -66,69 +66,69 @@ std::string fitting(const TextMeasure& measure, const std::string& words, float 
   return shortened(measure, words.substr(0, value_at), rest, style) + value;
 }
 
-std::string span_text(const StoryColumn& column) {
+std::string span_text(const SimpleColumn& column) {
   if (column.first == column.last) return grouped(column.first);
   return grouped(column.first) + "–" + grouped(column.last);
 }
 
 // The text on a column's cards. Most logs have the same entry in a column, so the text is fitted to
 // the card's width once and then reused.
-struct StoryLabel {
+struct SimpleLabel {
   raft::EntryPtr entry{};
   std::string text{};
   float size = 0;  // 0: not fitted yet
 };
 
-bool is_slim(const StoryLogsInput& input) { return input.panel.w < 480; }
+bool is_slim(const SimpleLogsInput& input) { return input.panel.w < 480; }
 
-std::string index_text(std::uint64_t index, const StoryLogsInput& input) {
+std::string index_text(std::uint64_t index, const SimpleLogsInput& input) {
   return is_slim(input) ? short_count(index) : std::to_string(index);
 }
 
-bool peeks(const StoryLogsInput& input, raft::NodeId node) {
+bool peeks(const SimpleLogsInput& input, raft::NodeId node) {
   return std::any_of(input.gone.begin(), input.gone.end(),
                      [node](const GoneEntry& entry) { return entry.node == node && !entry.crash; });
 }
 
 // Returns the extra height that a row needs for replaced cards and for its note.
-float room_below(const StoryLogsInput& input, raft::NodeId node) {
+float room_below(const SimpleLogsInput& input, raft::NodeId node) {
   const bool noted =
       input.upright && std::any_of(input.notes.begin(), input.notes.end(),
                                    [node](const auto& note) { return note.first == node; });
   return (peeks(input, node) ? kPeek : 0) + (noted ? kNoteBelow : 0);
 }
 
-struct StoryDrawing {
+struct SimpleDrawing {
   const sim::ClusterView& view;
-  const StoryLogsInput& input;
-  const StoryLayout& layout;
+  const SimpleLogsInput& input;
+  const SimpleLogsLayout& layout;
   const Theme& t;
   DisplayList& list;
   Pen pen{list, t};
   // The kinds of marks that were drawn. The legend explains only these.
   std::set<Safety> seen{};
   bool replaced = false, crashed = false, contradicted = false;
-  std::vector<StoryLabel> labels = std::vector<StoryLabel>(layout.columns.size());
+  std::vector<SimpleLabel> labels = std::vector<SimpleLabel>(layout.columns.size());
 
   void heads();
   void indexes(const sim::NodeView& node, float mid);
-  void fit(StoryLabel& label, float room, float most) const;
-  void card(Box box, raft::Term term, StoryLabel& label, Safety safety);
+  void fit(SimpleLabel& label, float room, float most) const;
+  void card(Box box, raft::Term term, SimpleLabel& label, Safety safety);
   Color ground(Box box, raft::Term term, Safety safety);
-  void block(const sim::NodeView& node, const StoryColumn& column, Box box);
-  void piece(const StoryPiece& piece, Box box);
-  std::uint64_t snapshot(const sim::NodeView& node, const StoryRow& row);
-  void coming_snapshot(const sim::NodeView& node, const StoryRow& row);
-  void row(const StoryRow& row);
-  void gone(const GoneEntry& entry, const StoryRow& row);
+  void block(const sim::NodeView& node, const SimpleColumn& column, Box box);
+  void piece(const SimplePiece& piece, Box box);
+  std::uint64_t snapshot(const sim::NodeView& node, const SimpleRow& row);
+  void coming_snapshot(const sim::NodeView& node, const SimpleRow& row);
+  void row(const SimpleRow& row);
+  void gone(const GoneEntry& entry, const SimpleRow& row);
   void legend();
 };
 
-void StoryDrawing::heads() {
+void SimpleDrawing::heads() {
   if (!input.upright)
     list.text(layout.left, layout.head, tr("Logs"), {.size = 14, .color = t.ink, .weight = 600});
   const Style style{.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
-  for (const StoryColumn& column : layout.columns) {
+  for (const SimpleColumn& column : layout.columns) {
     const bool hot = input.hovered_index && *input.hovered_index >= column.first &&
                      *input.hovered_index <= column.last;
     Style own = style;
@@ -148,7 +148,7 @@ void StoryDrawing::heads() {
   }
   const float foot = layout.rows.empty() ? layout.head : layout.rows.back().y + layout.cell_h + 6;
   for (const std::uint64_t index : input.pointed) {
-    for (const StoryColumn& column : layout.columns) {
+    for (const SimpleColumn& column : layout.columns) {
       if (index < column.first || index > column.last) continue;
       list.rect({column.x - 2, layout.head - 15, column.w + 4, foot - layout.head + 15}, 6,
                 pen.stroked(t.accent, 2));
@@ -156,7 +156,7 @@ void StoryDrawing::heads() {
   }
 }
 
-void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
+void SimpleDrawing::indexes(const sim::NodeView& node, float mid) {
   const Style style{.size = std::min(input.small ? 13.0f : 15.0f, layout.cell_h + 3),
                     .color = node.state == sim::NodeState::kDown ? t.ink3 : t.ink,
                     .face = Face::kMono,
@@ -170,7 +170,7 @@ void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
 }
 
 // Fits the entry's label into `room`, with a font size of at most `most`.
-void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
+void SimpleDrawing::fit(SimpleLabel& label, float room, float most) const {
   const std::string words = label.entry == nullptr ? "" : entry_label(*label.entry);
   Style says{.size = most, .face = Face::kMono};
   const float wide = list.width(words, says);
@@ -180,7 +180,7 @@ void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
 }
 
 // Draws a card's background, and returns the colour for its text.
-Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
+Color SimpleDrawing::ground(Box box, raft::Term term, Safety safety) {
   seen.insert(safety);
   const float r = 4;
   const Color c = t.term(term);
@@ -198,7 +198,7 @@ Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
 }
 
 // Draws a card: the term at the left edge, then what the entry writes.
-void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safety) {
+void SimpleDrawing::card(Box box, raft::Term term, SimpleLabel& label, Safety safety) {
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
   const std::string number = term_text(term);
@@ -225,7 +225,7 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
 }
 
 // Draws adjacent entries with the same term and state as one box.
-void StoryDrawing::piece(const StoryPiece& piece, Box box) {
+void SimpleDrawing::piece(const SimplePiece& piece, Box box) {
   const Color ink = ground(box, piece.cell.term, safety_of(piece.cell.state));
   const float size = std::min(13.0f, box.h * 0.45f);
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
@@ -243,7 +243,7 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
 }
 
 // Draws the part of a folded block that this node's log contains.
-void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
+void SimpleDrawing::block(const sim::NodeView& node, const SimpleColumn& column, Box box) {
   if (node.last.value < column.first) {
     list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
     return;
@@ -251,14 +251,14 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
   const auto length = static_cast<float>(column.last - column.first + 1);
   // If room is short, a block may hold entries on which nodes differ. Then draw it in pieces.
   constexpr float kLeastPiece = 14;
-  const std::vector<StoryPiece> pieces = pieces_of(node, view.node(view.leader), column,
-                                                   static_cast<std::size_t>(box.w / kLeastPiece));
-  const auto is_as_told = [&](const StoryPiece& piece) {
+  const std::vector<SimplePiece> pieces = pieces_of(node, view.node(view.leader), column,
+                                                    static_cast<std::size_t>(box.w / kLeastPiece));
+  const auto is_as_told = [&](const SimplePiece& piece) {
     return (piece.cell.term == column.term || column.term.value == 0) &&
            safety_of(piece.cell.state) == Safety::kCommitted;
   };
   if (!std::all_of(pieces.begin(), pieces.end(), is_as_told)) {
-    for (const StoryPiece& one : pieces) {
+    for (const SimplePiece& one : pieces) {
       const float x = box.w * static_cast<float>(one.first - column.first) / length,
                   w = box.w * static_cast<float>(one.last - one.first + 1) / length;
       piece(one, {box.x + x, box.y, w, box.h});
@@ -289,10 +289,10 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
 }
 
 // Draws a removed entry below the card that replaced it, or in the gap that a crash left.
-void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
-  const auto column =
-      std::find_if(layout.columns.begin(), layout.columns.end(),
-                   [&](const StoryColumn& one) { return !one.folded && one.first == entry.index; });
+void SimpleDrawing::gone(const GoneEntry& entry, const SimpleRow& row) {
+  const auto column = std::find_if(
+      layout.columns.begin(), layout.columns.end(),
+      [&](const SimpleColumn& one) { return !one.folded && one.first == entry.index; });
   if (column == layout.columns.end()) return;
   const std::string words = entry.entry == nullptr ? "" : entry_label(*entry.entry);
   const Style struck{.size = 13, .color = t.ink2, .face = Face::kMono, .anchor = Anchor::kMiddle};
@@ -321,10 +321,10 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
 
 // Draws one block over all columns that the node's snapshot covers. Returns the last index in those
 // columns, or 0 if there are none.
-std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
+std::uint64_t SimpleDrawing::snapshot(const sim::NodeView& node, const SimpleRow& row) {
   if (node.first.value < 2 || layout.columns.empty()) return 0;
-  const StoryColumn* end = nullptr;
-  for (const StoryColumn& column : layout.columns) {
+  const SimpleColumn* end = nullptr;
+  for (const SimpleColumn& column : layout.columns) {
     if (column.last < node.first.value) end = &column;
   }
   if (end == nullptr) return 0;
@@ -338,7 +338,7 @@ std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& 
 }
 
 // Draws a dashed block over the entries that a snapshot on its way will bring.
-void StoryDrawing::coming_snapshot(const sim::NodeView& node, const StoryRow& row) {
+void SimpleDrawing::coming_snapshot(const sim::NodeView& node, const SimpleRow& row) {
   const sim::NodeView* const leader = view.node(view.leader);
   if (leader == nullptr || !input.foretells) return;
   const auto transfer = std::find_if(
@@ -346,7 +346,7 @@ void StoryDrawing::coming_snapshot(const sim::NodeView& node, const StoryRow& ro
       [&](const kv::TransferStatus& one) { return one.to == node.id && one.sent > 0; });
   if (transfer == leader->transfers.end()) return;
   Box box{0, row.y, 0, layout.cell_h};
-  for (const StoryColumn& column : layout.columns) {
+  for (const SimpleColumn& column : layout.columns) {
     if (column.first <= node.last.value || column.last > transfer->index.value) continue;
     if (box.w == 0) box.x = column.x + 2;
     box.w = column.x + column.w - 2 - box.x;
@@ -359,7 +359,7 @@ void StoryDrawing::coming_snapshot(const sim::NodeView& node, const StoryRow& ro
     list.text(box.x + 10, box.y + box.h / 2 + 4.5F, words, style);
 }
 
-void StoryDrawing::row(const StoryRow& row) {
+void SimpleDrawing::row(const SimpleRow& row) {
   const sim::NodeView& node = *view.node(row.node);
   if (node.id == input.selected)
     list.rect({layout.left - 12, row.y - 3, layout.right - layout.left + 24, layout.cell_h + 6}, 6,
@@ -382,7 +382,7 @@ void StoryDrawing::row(const StoryRow& row) {
   if (faded) list.push_alpha(0.55f);
   const sim::NodeView* leader = view.node(view.leader);
   const std::uint64_t compacted = snapshot(node, row);
-  for (const StoryColumn& column : layout.columns) {
+  for (const SimpleColumn& column : layout.columns) {
     if (column.last <= compacted) continue;
     const Box box{column.x + 2, row.y, column.w - 4, layout.cell_h};
     if (column.folded) {
@@ -398,7 +398,7 @@ void StoryDrawing::row(const StoryRow& row) {
       continue;
     }
     const raft::EntryPtr entry = node.log == nullptr ? nullptr : node.log->entry({column.first});
-    StoryLabel& label = labels[static_cast<std::size_t>(&column - layout.columns.data())];
+    SimpleLabel& label = labels[static_cast<std::size_t>(&column - layout.columns.data())];
     if (label.entry != entry) label = {entry};
     card(box, cell.term, label, safety_of(cell.state));
     if (input.foretells && cell.doomed) {
@@ -422,7 +422,7 @@ void StoryDrawing::row(const StoryRow& row) {
 }
 
 // Explains the marks that are visible, with short texts if the long ones do not fit.
-void StoryDrawing::legend() {
+void SimpleDrawing::legend() {
   const Box& box = layout.legend;
   if (box.h <= 0) return;
   if (!input.compact)
@@ -489,7 +489,7 @@ void StoryDrawing::legend() {
 }
 
 // Returns the width of each of the two columns "commit" and "applied".
-float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
+float figure_width(const sim::ClusterView& view, const SimpleLogsInput& input) {
   const float head = is_slim(input) ? 32.0f : 56.0f;
   const auto letters = static_cast<float>(index_text(last_index(view), input).size());
   return std::max(head, 9 * letters + 10);
@@ -497,7 +497,7 @@ float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
 
 // Returns the nodes from top to bottom, in one group for each island.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
-                                                 const StoryLogsInput& input) {
+                                                 const SimpleLogsInput& input) {
   std::size_t grouped_nodes = 0;
   for (const auto& island : input.islands) grouped_nodes += island.size();
   if (input.islands.size() > 1 && grouped_nodes == view.nodes.size()) return input.islands;
@@ -522,8 +522,8 @@ float compact_logs_height(std::size_t rows, bool small) {
 
 float island_gap() { return kWater; }
 
-StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input) {
-  StoryLayout g;
+SimpleLogsLayout layout_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input) {
+  SimpleLogsLayout g;
   const Box& panel = input.panel;
   const float pad = input.small ? 16 : 24, names = input.small ? 66 : 72;
   g.left = panel.x + pad;
@@ -536,13 +536,13 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
   const float x0 = g.cards = g.applied + (is_slim(input) ? 6.0f : 14.0f);
   const float end = notes ? g.right - (input.compact ? kCompactNotes : kNotes) : g.right;
   if (notes) g.notes = end + 16;
-  g.columns = story_columns(view, input.gone,
-                            {end - x0,
-                             input.upright ? 70.0f
-                             : input.small ? 56.0f
-                                           : 84.0f,
-                             input.compact});
-  for (StoryColumn& column : g.columns) column.x += x0;
+  g.columns = simple_columns(view, input.gone,
+                             {end - x0,
+                              input.upright ? 70.0f
+                              : input.small ? 56.0f
+                                            : 84.0f,
+                              input.compact});
+  for (SimpleColumn& column : g.columns) column.x += x0;
   if (notes && !g.columns.empty())
     g.notes = std::min(g.notes, g.columns.back().x + g.columns.back().w + 16);
   // A note may also use the room that the cards leave.
@@ -583,23 +583,23 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
   return g;
 }
 
-StoryHit hit_story_logs(const StoryLayout& layout, Point p) {
-  StoryHit hit;
-  for (const StoryRow& row : layout.rows) {
+SimpleHit hit_simple_logs(const SimpleLogsLayout& layout, Point p) {
+  SimpleHit hit;
+  for (const SimpleRow& row : layout.rows) {
     if (p.y >= row.y - 4 && p.y < row.y + layout.cell_h + 4) hit.node = row.node;
   }
-  for (const StoryColumn& column : layout.columns) {
+  for (const SimpleColumn& column : layout.columns) {
     if (p.x >= column.x && p.x < column.x + column.w) hit.column = &column;
   }
   return hit;
 }
 
-void build_story_logs(const sim::ClusterView& view, const StoryLogsInput& input,
-                      const StoryLayout& layout, const Theme& theme, DisplayList& list) {
-  StoryDrawing drawing{view, input, layout, theme, list};
+void build_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input,
+                       const SimpleLogsLayout& layout, const Theme& theme, DisplayList& list) {
+  SimpleDrawing drawing{view, input, layout, theme, list};
   list.push_clip(input.panel);
   drawing.heads();
-  for (const StoryRow& row : layout.rows) {
+  for (const SimpleRow& row : layout.rows) {
     if (view.node(row.node) != nullptr) drawing.row(row);
   }
   for (const float y : layout.waters)
