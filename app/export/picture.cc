@@ -5,6 +5,7 @@
 #include "app/pictures/scene/leadership.h"
 #include "app/presenting/caption.h"
 #include "app/simulation/session/line.h"
+#include "app/support/characters/line_breaks.h"
 
 namespace exporter {
 namespace {
@@ -48,26 +49,12 @@ std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Pos
 
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style) {
-  std::vector<std::string> lines;
-  std::string line;
-  while (!text.empty() && lines.size() < most) {
-    const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
-    const std::string longer = line + (line.empty() ? "" : " ") + std::string(text.substr(0, end));
-    if (!line.empty() && measure.width_in(scene::printable(longer), style) > room) {
-      if (lines.size() + 1 == most) {  // the last line takes the rest
-        line += " " + std::string(text);
-        break;
-      }
-      lines.push_back(std::move(line));
-      line = std::string(text.substr(0, end));
-    } else {
-      line = longer;
-    }
-    text.remove_prefix(std::min(text.size(), end + 1));
-  }
-  if (!line.empty()) lines.push_back(std::move(line));
-  if (lines.empty()) return lines;
-  std::replace(lines.back().begin(), lines.back().end(), '\n', ' ');
+  std::vector<std::string> lines = characters::lines_with_blanks(
+      text, room,
+      [&](std::string_view part) { return measure.width_in(scene::printable(part), style); });
+  for (std::size_t i = most; i < lines.size(); ++i) lines[most - 1] += lines[i];
+  lines.resize(std::min(lines.size(), most));
+  for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
   return lines;
 }
 

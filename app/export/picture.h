@@ -19,6 +19,7 @@ std::string summary_of(const sim::ClusterView& view);
 // Returns the author's last note at or before `at`, or an empty text if there is none.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
 // Wraps the text into at most `most` lines of width `room`. The last line takes all the rest.
+// REQUIRES: most > 0.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style);
 

@@ -5,8 +5,8 @@
 #include "app/export/documents.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/wrap.h"
 
 namespace exporter {
 namespace {
@@ -61,8 +61,8 @@ class Words {
       height_ += 0.35F * size;
     if (!paragraph.marker.empty())
       lines_.push_back({0, height_ + style.size, paragraph.marker, style});
-    const auto width_of = [&](const std::string& text) { return list.width(text, style); };
-    for (std::string& line : lesson::wrapped(paragraph.text, width - x, width_of)) {
+    const auto width_of = [&](std::string_view text) { return list.width(text, style); };
+    for (std::string& line : characters::wrapped(paragraph.text, width - x, width_of)) {
       lines_.push_back({x, height_ + style.size, std::move(line), style});
       height_ += 1.35F * style.size;
     }

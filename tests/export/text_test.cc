@@ -27,6 +27,14 @@ TEST(Wrapped, FillsLinesAndPutsTheRestIntoTheLast) {
   EXPECT_TRUE(wrapped(measure, "", 45, 2, style).empty());
 }
 
+TEST(Wrapped, BreaksChineseLikeEnglish) {
+  const scene::RoughMeasure measure;
+  const scene::Style style{.size = 10};
+  const float room = measure.width_in("领导者崩溃", style) + 1;
+  EXPECT_EQ(wrapped(measure, "领导者崩溃之后，集群", room, 2, style),
+            (std::vector<std::string>{"领导者崩溃", "之后，集群"}));
+}
+
 TEST(Notes, TheNewestUpToAMomentCounts) {
   const std::vector<session::Mark> notes = {
       {session::MarkKind::kNote, {{1000}, 10}, "one"},

@@ -9,7 +9,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/lesson.h"
-#include "app/teaching/lesson/wrap.h"
+#include "app/teaching/lesson/terminal_text.h"
 #include "tests/fuzzers/targets.h"
 
 namespace fuzzers {

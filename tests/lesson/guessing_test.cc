@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/lesson/wrap.h"
 #include "tests/source_tree.h"
 
 namespace lesson {
@@ -46,7 +46,7 @@ std::vector<std::string> all_lessons(bool chinese) {
 }
 
 bool is_shorter(const Choice& a, const Choice& b) {
-  return columns_of(plain(a.text)) < columns_of(plain(b.text));
+  return characters::columns_of(plain(a.text)) < characters::columns_of(plain(b.text));
 }
 
 constexpr std::size_t kMostPercent = 45;

@@ -3,10 +3,11 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/session.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/lesson/wrap.h"
+#include "app/teaching/lesson/terminal_text.h"
 #include "tests/source_tree.h"
 
 namespace lesson {
@@ -324,7 +325,7 @@ TEST(LessonText, WrapsWordsAndChinese) {
   // Neither before a mark nor behind an opening one.
   EXPECT_EQ(wrapped("三个（节点", 6), (std::vector<std::string>{"三个", "（节点"}));
   EXPECT_EQ(wrapped("三个（n1 等", 6), (std::vector<std::string>{"三个", "（n1", "等"}));
-  EXPECT_EQ(columns_of("n3 参选"), 7u);
+  EXPECT_EQ(characters::columns_of("n3 参选"), 7u);
 }
 
 }  // namespace

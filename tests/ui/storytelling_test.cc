@@ -287,7 +287,7 @@ TEST(StoryFits, StepsAndQuestions) {
 }
 
 TEST(SoftLines, WrappingKeepsTheTextAndTheCaret) {
-  const auto width_of = [](const std::string& line) { return static_cast<float>(line.size()); };
+  const auto width_of = [](std::string_view line) { return static_cast<float>(line.size()); };
   const std::string text = "one two  three\n\n中文中文中文 four";
   for (std::size_t caret = 0; caret <= text.size(); ++caret) {
     std::size_t moved = caret;

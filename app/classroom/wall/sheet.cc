@@ -3,21 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/lesson/wrap.h"
 
 namespace wall {
 namespace {
 
 using lesson::BlockKind;
-
-struct SheetWord {
-  std::string text;  // with the blanks after it
-  scene::Style style;
-  float width = 0;
-  bool glued = false;  // no line may break before it
-  bool ends_line = false;
-};
 
 scene::Style style_of(const lesson::Span& span, scene::Style style, const scene::Theme& t) {
   if (span.emphasis) style.weight = std::max(style.weight, 500);
@@ -30,44 +22,6 @@ scene::Style style_of(const lesson::Span& span, scene::Style style, const scene:
   return style;
 }
 
-std::vector<SheetWord> words_of(const scene::Pen& pen, const lesson::Text& text,
-                                const scene::Style& base) {
-  std::vector<SheetWord> words;
-  for (const lesson::Span& span : text) {
-    const scene::Style style = style_of(span, base, pen.t);
-    for (std::string_view rest = span.text; !rest.empty();) {
-      if (rest.starts_with(' ') && !words.empty() && !words.back().text.ends_with(' ')) {
-        words.back().text += ' ';
-        words.back().width += pen.list.width(" ", words.back().style);
-      }
-      const std::size_t end = rest.find('\n');
-      for (std::string& word : lesson::pieces_of(rest.substr(0, end))) {
-        const bool glued = !words.empty() && !lesson::breaks_between(words.back().text, word);
-        const float width = pen.list.width(word, style);
-        words.push_back({std::move(word), style, width, glued});
-      }
-      if (end == std::string_view::npos) break;
-      if (!words.empty()) words.back().ends_line = true;
-      rest.remove_prefix(end + 1);
-    }
-  }
-  return words;
-}
-
-// Returns the index after the last word of the line that begins with the word `first`.
-std::size_t line_end(const std::vector<SheetWord>& words, std::size_t first, float room) {
-  std::size_t end = first + 1;
-  float used = 0;
-  for (std::size_t i = first; i < words.size(); ++i) {
-    const float blank = words[i].text.ends_with(' ') ? 0.25F * words[i].style.size : 0;
-    used += words[i].width;
-    if (used - blank > room) break;
-    if (words[i].ends_line) return i + 1;
-    if (i + 1 == words.size() || !words[i + 1].glued) end = i + 1;
-  }
-  return end;
-}
-
 }  // namespace
 
 scene::Box Sheet::take(float height) {
@@ -76,17 +30,23 @@ scene::Box Sheet::take(float height) {
 }
 
 void Sheet::text(const lesson::Text& text, const scene::Style& style) {
-  const std::vector<SheetWord> words = words_of(pen_, text, style);
-  for (std::size_t i = 0; i < words.size();) {
-    const std::size_t end = line_end(words, i, box_.w);
+  characters::Paragraph paragraph;
+  std::vector<scene::Style> styles;
+  for (const lesson::Span& span : text) {
+    styles.push_back(style_of(span, style, pen_.t));
+    paragraph.add(span.text,
+                  [&](std::string_view part) { return pen_.list.width(part, styles.back()); });
+  }
+  for (const characters::Paragraph::Line line : paragraph.lines(box_.w)) {
     const float baseline = baseline_in(take(line_height(style)), style);
-    if (!seen_) i = end;
-    for (float x = box_.x; i < end;) {
+    if (!seen_) continue;
+    float x = box_.x;
+    for (auto piece = line.begin(); piece != line.end();) {
       // Words of one style stay one text, so that a browser spaces them in its own way.
       std::string run;
-      const scene::Style& own = words[i].style;
-      for (; i < end && words[i].style == own; ++i) run += words[i].text;
-      while (i == end && run.ends_with(' ')) run.pop_back();
+      const scene::Style& own = styles[piece->run];
+      for (; piece != line.end() && styles[piece->run] == own; ++piece) run += piece->text;
+      while (piece == line.end() && run.ends_with(' ')) run.pop_back();
       x = pen_.list.text_within(x, baseline, run, box_.right() - x + 0.3F * style.size, own);
     }
   }

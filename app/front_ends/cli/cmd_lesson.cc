@@ -9,13 +9,13 @@
 #include "app/front_ends/cli/system.h"
 #include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/text_play.h"
-#include "app/teaching/lesson/wrap.h"
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
@@ -46,7 +46,7 @@ Result<std::string> program_lessons() {
 }
 
 std::string padded(std::string text, std::size_t width) {
-  const std::size_t columns = lesson::columns_of(text);
+  const std::size_t columns = characters::columns_of(text);
   if (columns < width) text.append(width - columns, ' ');
   return text;
 }

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/wrap.h"
 #include "raft/node_name.h"
 
 namespace exercises {
@@ -22,8 +22,8 @@ constexpr float kMargin = 60, kLine = 19, kHead = 104, kIndent = 44;
 
 std::vector<std::string> lines_within(const DisplayList& list, const std::string& text,
                                       float room) {
-  return lesson::wrapped(text, room,
-                         [&](const std::string& line) { return list.width(line, kBody); });
+  return characters::wrapped(text, room,
+                             [&](std::string_view part) { return list.width(part, kBody); });
 }
 
 // `y` is the first baseline. Returns the one after the last line.

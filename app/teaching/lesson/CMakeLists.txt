@@ -23,6 +23,6 @@ raftarium_library(lesson COLD
   typed.cc
   verdict.cc walkthrough.cc
   wall.cc
-  wrap.cc
+  terminal_text.cc
 )
 target_link_libraries(lesson PUBLIC session PRIVATE PkgConfig::MD4C)

@@ -1,8 +1,9 @@
 // Prints a slider's results as text.
 #include <algorithm>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/slider.h"
-#include "app/teaching/lesson/wrap.h"
+#include "app/teaching/lesson/terminal_text.h"
 
 namespace lesson {
 
@@ -42,7 +43,8 @@ std::vector<std::string> for_terminal(const Slider& slider, std::size_t width) {
     std::string line = i == slider.at + 1 ? "  >" : "   ";
     for (std::size_t k = 0; k < rows[i].size(); ++k) {
       const std::size_t room = std::max<std::size_t>(rows[0][k].size(), 6);
-      line += std::string(room + 2 - std::min(room + 1, columns_of(rows[i][k])), ' ') + rows[i][k];
+      line += std::string(room + 2 - std::min(room + 1, characters::columns_of(rows[i][k])), ' ') +
+              rows[i][k];
     }
     out.push_back(std::move(line));
   }

@@ -11,10 +11,10 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
 #include "app/teaching/lesson/verdict.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/lesson/wrap.h"
 
 namespace lesson {
 namespace {

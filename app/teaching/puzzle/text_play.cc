@@ -10,8 +10,8 @@
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
-#include "app/teaching/lesson/wrap.h"
 #include "app/teaching/puzzle/game.h"
 
 namespace puzzle {

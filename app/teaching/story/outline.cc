@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/wrap.h"
 #include "app/teaching/story/played.h"
 
 namespace story {
@@ -161,12 +161,13 @@ Outline outline_for_class(const Played& played, std::size_t first_step) {
 std::uint64_t reading_millis(const Scene& scene) {
   // That is about 180 words a minute. A Chinese character counts twice.
   constexpr std::uint64_t kPerColumn = 55, kToLook = 1500, kToThink = 3000;
-  std::uint64_t columns = scene.kind == SceneKind::kAnswer ? 0 : lesson::columns_of(scene.title);
-  for (const std::string& paragraph : scene.text) columns += lesson::columns_of(paragraph);
+  std::uint64_t columns =
+      scene.kind == SceneKind::kAnswer ? 0 : characters::columns_of(scene.title);
+  for (const std::string& paragraph : scene.text) columns += characters::columns_of(paragraph);
   for (const Option& option : scene.options) {
-    if (scene.kind == SceneKind::kQuestion) columns += lesson::columns_of(option.text);
+    if (scene.kind == SceneKind::kQuestion) columns += characters::columns_of(option.text);
     if (scene.kind == SceneKind::kAnswer && option.right)
-      columns += lesson::columns_of(option.text + option.comment);
+      columns += characters::columns_of(option.text + option.comment);
   }
   return columns * kPerColumn + (scene.kind == SceneKind::kQuestion ? kToThink : kToLook);
 }

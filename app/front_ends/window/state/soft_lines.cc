@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "app/teaching/lesson/wrap.h"
-
 namespace ui {
 namespace {
 
@@ -41,17 +39,17 @@ std::string unwrapped(std::string_view text) {
   return out;
 }
 
-std::string rewrapped(std::string_view text, float room,
-                      const std::function<float(const std::string&)>& width_of,
+std::string rewrapped(std::string_view text, float room, const characters::WidthOf& width_of,
                       std::size_t& caret) {
   const std::string plain = without_wraps(text, caret);
   const std::size_t plain_caret = caret;
+  room -= width_of(" ");  // the caret may stand after the blank that ends a line
   std::string out;
   for (std::size_t begin = 0; begin <= plain.size();) {
     const std::size_t end = std::min(plain.find('\n', begin), plain.size());
     std::size_t done = begin;
     for (const std::string& line :
-         lesson::wrapped(plain.substr(begin, end - begin), room, width_of)) {
+         characters::lines_with_blanks(plain.substr(begin, end - begin), room, width_of)) {
       if (done > begin) {
         out += '\n';
         caret += done <= plain_caret ? 1 : 0;

@@ -3,9 +3,10 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <string>
 #include <string_view>
+
+#include "app/support/characters/line_breaks.h"
 
 namespace ui {
 
@@ -13,7 +14,7 @@ namespace ui {
 std::string with_gaps(std::string_view paragraphs);
 std::string unwrapped(std::string_view text);
 // Wraps anew, and moves `caret`, a byte offset, along.
-std::string rewrapped(std::string_view text, float room,
-                      const std::function<float(const std::string&)>& width_of, std::size_t& caret);
+std::string rewrapped(std::string_view text, float room, const characters::WidthOf& width_of,
+                      std::size_t& caret);
 
 }  // namespace ui

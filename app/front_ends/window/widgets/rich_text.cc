@@ -8,7 +8,6 @@
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/lesson/wrap.h"
 
 namespace ui {
 namespace {
@@ -103,67 +102,39 @@ void add_prose_block(Column& column, const lesson::Block& block, scene::Style st
 
 }  // namespace
 
-void RichText::add_word(std::string text, const scene::Style& style) {
-  const scene::DisplayList& list = column_.surface().list();
-  Word word{.text = std::move(text), .style = style};
-  word.space = word.text.ends_with(' ') ? list.width(" ", style) : word.space;
-  word.reserved = word.width = list.width(word.text, style) - word.space;
-  word.glued = !words_.empty() && !words_.back().ends_line &&
-               !lesson::breaks_between(words_.back().text, word.text);
-  words_.push_back(std::move(word));
-}
-
 void RichText::add(const lesson::Span& span) {
   const scene::Style style = span_style(span, style_, column_.theme());
-  for (std::string_view rest = span.text; !rest.empty();) {
-    // A space at the start of a span belongs to the word before it.
-    if (rest.starts_with(' ') && !words_.empty() && !words_.back().text.ends_with(' ')) {
-      words_.back().text += ' ';
-      words_.back().space = column_.surface().list().width(" ", words_.back().style);
-    }
-    const std::size_t end = rest.find('\n');
-    for (std::string& word : lesson::pieces_of(rest.substr(0, end)))
-      add_word(std::move(word), style);
-    if (end == std::string_view::npos) break;
-    if (!words_.empty()) words_.back().ends_line = true;
-    rest.remove_prefix(end + 1);
-  }
+  const scene::DisplayList& list = column_.surface().list();
+  paragraph_.add(span.text, [&](std::string_view text) { return list.width(text, style); });
+  runs_.push_back({.style = style});
 }
 
 void RichText::add_number(std::string text, const scene::Style& style, std::string_view widest,
                           Decoration decoration) {
-  add_word(std::move(text), style);
-  Word& word = words_.back();
-  word.reserved = std::max(word.width, column_.surface().list().width(widest, style));
-  word.decoration = std::move(decoration);
-}
-
-// The width of a word plus the following words that must stay on its line.
-float RichText::glued_width(std::vector<Word>::const_iterator first) const {
-  float width = first->reserved;
-  for (auto word = std::next(first); word != words_.end() && word->glued; ++word)
-    width += std::prev(word)->space + word->reserved;
-  return width;
+  const scene::DisplayList& list = column_.surface().list();
+  const float width = list.width(text, style);
+  paragraph_.add_whole(std::move(text), std::max(width, list.width(widest, style)));
+  runs_.push_back({style, width, std::move(decoration)});
 }
 
 void RichText::draw() {
   Surface& s = column_.surface();
-  for (auto word = words_.cbegin(); word != words_.cend();) {
+  for (const characters::Paragraph::Line pieces : paragraph_.lines(column_.width())) {
     const scene::Box line = column_.picture(prose_line_height(style_));
     const bool visible = s.visible(line);
     const float baseline = prose_baseline(line, style_);
-    float x = line.x, left = line.w;
-    const auto fits = [&] { return (word->glued ? word->reserved : glued_width(word)) <= left; };
-    do {
-      if (word->decoration) word->decoration({x, line.y, word->width, line.h});
-      if (visible && word->width > line.w) {
-        s.list().text_within(x, baseline, word->text, line.w, word->style);
+    float x = line.x;
+    for (const characters::Paragraph::Piece& piece : pieces) {
+      const StyledRun& run = runs_[piece.run];
+      const float width = run.number_width.value_or(piece.width);
+      if (run.decoration) run.decoration({x, line.y, width, line.h});
+      if (visible && width > line.w) {
+        s.list().text_within(x, baseline, piece.text, line.w, run.style);
       } else if (visible) {
-        s.list().text(x, baseline, word->text, word->style);
+        s.list().text(x, baseline, piece.text, run.style);
       }
-      x += word->width + word->space;
-      left -= word->reserved + word->space;
-    } while (!(word++)->ends_line && word != words_.cend() && fits());
+      x += width + piece.blanks;
+    }
   }
 }
 

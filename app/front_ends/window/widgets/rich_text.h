@@ -2,11 +2,13 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "app/front_ends/window/widgets/column.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/markdown.h"
 
 namespace ui {
@@ -34,22 +36,17 @@ class RichText {
   void draw();
 
  private:
-  struct Word {
-    std::string text;  // with the space after it
+  // A span or a number.
+  struct StyledRun {
     scene::Style style;
-    float width{}, space{};  // the widths of the word and of that space
-    float reserved{};        // the width that counts for line breaks
-    bool glued = false;      // no line break before it
-    bool ends_line = false;
+    std::optional<float> number_width{};  // a number may be narrower than the room that it takes
     Decoration decoration{};
   };
 
-  void add_word(std::string text, const scene::Style& style);
-  float glued_width(std::vector<Word>::const_iterator first) const;
-
   Column& column_;
   scene::Style style_;
-  std::vector<Word> words_;
+  characters::Paragraph paragraph_;
+  std::vector<StyledRun> runs_;
 };
 
 }  // namespace ui

@@ -8,7 +8,7 @@
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
-#include "app/teaching/lesson/wrap.h"
+#include "app/support/characters/line_breaks.h"
 
 namespace ui {
 
@@ -253,30 +253,18 @@ void draw_floating(const scene::Pen& pen, Box box, float radius) {
 
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, const Style& style) {
-  std::vector<std::string> lines;
-  std::string line;
   const std::string clean = scene::printable(text.substr(0, 4000));
-  const auto wide = [&](const std::string& part) {
+  const auto wide = [&](std::string_view part) {
     return measure.width(part, style.size, style.face, style.weight);
   };
   // Fast path: most texts fit on one line and have no extra spaces.
   const bool tidy = !clean.empty() && clean.front() != ' ' && clean.back() != ' ' &&
                     clean.find("  ") == std::string::npos;
   if (tidy && wide(clean) <= room) return {clean};
-  const auto without_end = [](const std::string& part) {
-    return part.substr(0, part.find_last_not_of(' ') + 1);
-  };
-  for (const std::string& piece : lesson::pieces_of(clean)) {
-    std::string word = without_end(piece);
-    if (wide(word) > room) word = scene::shortened(measure, word, room, style);
-    if (!line.empty() && wide(line + word) > room) {
-      lines.push_back(without_end(line));
-      line.clear();
-    }
-    line += word;
-    if (piece.back() == ' ') line += ' ';
+  std::vector<std::string> lines = characters::wrapped(clean, room, wide);
+  for (std::string& line : lines) {
+    if (wide(line) > room) line = scene::shortened(measure, line, room, style);
   }
-  if (!line.empty()) lines.push_back(without_end(line));
   return lines;
 }
 

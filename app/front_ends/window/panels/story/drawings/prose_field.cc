@@ -55,7 +55,7 @@ int follow_prose(ImGuiInputTextCallbackData* field) {
 Piece prose_field(std::string name, std::string& text, std::size_t lines) {
   constexpr float kLine = 18, kPadding = 14, kSides = 44;
   const auto paint = [name = std::move(name), &text, lines](Surface& s, const scene::Box& box) {
-    const auto width_of = [&s](const std::string& line) {
+    const auto width_of = [&s](std::string_view line) {
       return s.list().width(line, {.size = 14});
     };
     Wrapping wrapping{[&](std::string_view whole, std::size_t& caret) {
