@@ -37,13 +37,13 @@ type printed struct {
 }
 
 type result struct {
-	seed    int
-	failed  bool
-	spins   bool          // the clock stood still
-	elapsed time.Duration // on the test's clock
-	prints  []printed
-	records []record // only if the run was recorded
-	retelling   *retelling   // likewise
+	seed      int
+	failed    bool
+	spins     bool          // the clock stood still
+	elapsed   time.Duration // on the test's clock
+	prints    []printed
+	records   []record   // only if the run was recorded
+	retelling *retelling // likewise
 }
 
 func (p *player) environment(seed int, recording, dir string) []string {

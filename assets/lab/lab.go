@@ -369,8 +369,8 @@ func serverList(servers []int) string {
 	return "server " + numbers[0]
 }
 
-// addRemark puts a sentence into the story, after all events up to its time.
-func (s *story) addRemark(at int64, text string) {
+// addRemark puts a sentence into the retelling, after all events up to its time.
+func (s *retelling) addRemark(at int64, text string) {
 	if len(s.events) == 0 {
 		return
 	}
@@ -1142,19 +1142,19 @@ func (p *player) explainEnd(r result) (finding, bool) {
 			return f, true
 		}
 	}
-	if p.lab.tiny && r.story.stall != nil {
-		return p.describe(r.story.stall), true
+	if p.lab.tiny && r.retelling.stall != nil {
+		return p.describe(r.retelling.stall), true
 	}
 	return finding{}, false
 }
 
 // explain prefers the first broken rule of Raft.
-func (p *player) explain(r result, story *story) (finding, bool) {
-	if story.mistake != nil {
-		return p.describe(story.mistake), true
+func (p *player) explain(r result, retelling *retelling) (finding, bool) {
+	if retelling.mistake != nil {
+		return p.describe(retelling.mistake), true
 	}
-	if story.stall != nil {
-		return p.describe(story.stall), true
+	if retelling.stall != nil {
+		return p.describe(retelling.stall), true
 	}
 	if strings.Contains(p.testersMessage(r), "apply out of order") {
 		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true
@@ -1660,11 +1660,11 @@ func (p *player) firstRecording() string {
 }
 
 func (c *catch) notePass(r result) {
-	c.unknown = joined(c.unknown, r.story.unknown...)
+	c.unknown = joined(c.unknown, r.retelling.unknown...)
 	isNew := func(m *mistake) bool {
-		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.story.breach(m.rule) != nil })
+		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}
-	if slices.ContainsFunc(r.story.brokenRules(), isNew) {
+	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) {
 		c.unnoticed = append(c.unnoticed, r)
 	}
 }
@@ -2338,13 +2338,13 @@ func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mi
 	return &mistake{t.now.Time, about, format, what, c}
 }
 
-func (s *story) keep(m *mistake) {
+func (s *retelling) keep(m *mistake) {
 	if s.mistake == nil || m.time < s.mistake.time {
 		s.mistake = m
 	}
 }
 
-func (s *story) keepRisk(m *mistake) {
+func (s *retelling) keepRisk(m *mistake) {
 	if !slices.ContainsFunc(s.risks, func(other *mistake) bool { return other.rule == m.rule }) {
 		s.risks = append(s.risks, m)
 	}
@@ -2358,7 +2358,7 @@ func (t *teller) risked(about topic, c clue, format string, args ...any) {
 	t.keepRisk(t.mistakeNow(about, c, format, args...))
 }
 
-func (s *story) firstRisk() *mistake {
+func (s *retelling) firstRisk() *mistake {
 	if len(s.risks) == 0 {
 		return nil
 	}
@@ -2366,7 +2366,7 @@ func (s *story) firstRisk() *mistake {
 }
 
 // brokenRules leaves out all that came after the first mistake, since it may only follow from that one.
-func (s *story) brokenRules() (all []*mistake) {
+func (s *retelling) brokenRules() (all []*mistake) {
 	for _, risk := range s.risks {
 		if s.mistake == nil || risk.time <= s.mistake.time {
 			all = append(all, risk)
@@ -2379,7 +2379,7 @@ func (s *story) brokenRules() (all []*mistake) {
 }
 
 // breach returns how the run breaks this rule, or nil.
-func (s *story) breach(rule string) *mistake {
+func (s *retelling) breach(rule string) *mistake {
 	for _, m := range s.brokenRules() {
 		if m.rule == rule {
 			return m
@@ -3173,13 +3173,13 @@ type printed struct {
 }
 
 type result struct {
-	seed    int
-	failed  bool
-	spins   bool          // the clock stood still
-	elapsed time.Duration // on the test's clock
-	prints  []printed
-	records []record // only if the run was recorded
-	story   *story   // likewise
+	seed      int
+	failed    bool
+	spins     bool          // the clock stood still
+	elapsed   time.Duration // on the test's clock
+	prints    []printed
+	records   []record   // only if the run was recorded
+	retelling *retelling // likewise
 }
 
 func (p *player) environment(seed int, recording, dir string) []string {
@@ -3252,7 +3252,7 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	// A brief record of a failed run may lack its end.
 	if recording == detailed || recording == brief && !r.failed {
 		r.records, err = readRecords(records.Name())
-		r.story = p.lab.interpret(r.records, recording == detailed)
+		r.retelling = p.lab.interpret(r.records, recording == detailed)
 	}
 	return r, err
 }
@@ -3346,7 +3346,7 @@ type entry struct {
 //	stuck, released     its lock has been held for a second, or is free again
 //	exit, limit         the program exits, or has run out of time
 //
-// tiny_story.go has the kinds of TinyKV.
+// tiny_retelling.go has the kinds of TinyKV.
 type record struct {
 	Time      int64 // nanoseconds since the test began
 	Kind      string
@@ -3632,7 +3632,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 
 // inDetail plays a run again, unless its record is detailed already.
 func (p *player) inDetail(ctx context.Context, r result, out *console) (result, error) {
-	if r.story != nil && r.story.detailed {
+	if r.retelling != nil && r.retelling.detailed {
 		return r, nil
 	}
 	out.progress("%s: playing seed %d again", p.test, r.seed)
@@ -3642,7 +3642,7 @@ func (p *player) inDetail(ctx context.Context, r result, out *console) (result, 
 // reportUnnoticed reports the rules that passing runs have broken, and what they could not check.
 func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (err error) {
 	for _, r := range c.unnoticed {
-		for _, m := range r.story.brokenRules() {
+		for _, m := range r.retelling.brokenRules() {
 			if known := p.tally.byRule[m.rule]; known != nil {
 				known.noteUnnoticed(p.test)
 				continue
@@ -3650,7 +3650,7 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 			if r, err = p.inDetail(ctx, r, out); err != nil {
 				return err
 			}
-			if again := r.story.breach(m.rule); again != nil && !r.failed { // what does not happen twice does not count
+			if again := r.retelling.breach(m.rule); again != nil && !r.failed { // what does not happen twice does not count
 				p.reportFinding(r, again, out)
 			}
 		}
@@ -3670,11 +3670,11 @@ func (p *player) reportFinding(r result, m *mistake, out *console) {
 	}
 	printDetail(out, "finding", fmt.Sprintf("%s %d passes, but breaks a rule that the lab's test did not notice", p.unit(), r.seed))
 	printFinding(out, "what went wrong", f)
-	r.story.addRemark(m.time, "A rule is broken: "+m.what)
+	r.retelling.addRemark(m.time, "A rule is broken: "+m.what)
 	if file := p.traceFile(r.seed); file == p.trace && p.tally.traced && p.seed == 0 {
 		p.printRun(out, r, c, fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file)))
 	} else {
-		p.printRun(out, r, c, p.writeRun(file, r.story))
+		p.printRun(out, r, c, p.writeRun(file, r.retelling))
 	}
 }
 
@@ -3709,18 +3709,18 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
-		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.story.unknown}, out)
-	} else if m := cmp.Or(r.story.mistake, r.story.firstRisk()); wanted {
+		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
+	} else if m := cmp.Or(r.retelling.mistake, r.retelling.firstRisk()); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.
 		if m != nil {
 			printFinding(out, "but", p.describe(m))
 		}
-		printUnknown(out, r.story.unknown)
+		printUnknown(out, r.retelling.unknown)
 	}
-	if err != nil || !wanted || len(r.story.events) == 0 { // one of the student's own tests may have no network
+	if err != nil || !wanted || len(r.retelling.events) == 0 { // one of the student's own tests may have no network
 		return true, err
 	}
-	return true, p.writeRun(p.traceFile(r.seed), r.story)
+	return true, p.writeRun(p.traceFile(r.seed), r.retelling)
 }
 
 func printDetail(out *console, label, text string) { out.line("  %-17s %s", label+":", text) }
@@ -3751,7 +3751,7 @@ func (p *player) suspicion() string {
 }
 
 func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
-	story, file := r.story, p.traceFile(r.seed)
+	retelling, file := r.retelling, p.traceFile(r.seed)
 	row.Message = p.testersMessage(r)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
 	if row.Suspicion {
@@ -3759,22 +3759,22 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	}
 	end, ended := p.explainEnd(r)
 	f, found := end, ended
-	if !ended || story.mistake != nil {
-		f, found = p.explain(r, story)
+	if !ended || retelling.mistake != nil {
+		f, found = p.explain(r, retelling)
 	}
-	if m := cmp.Or(story.mistake, story.stall, story.firstRisk()); m != nil {
+	if m := cmp.Or(retelling.mistake, retelling.stall, retelling.firstRisk()); m != nil {
 		label := "A rule is broken: "
-		if m == story.stall && p.lab.tiny {
+		if m == retelling.stall && p.lab.tiny {
 			label = "Why the test waits: "
 		}
-		story.addRemark(m.time, label+m.what)
+		retelling.addRemark(m.time, label+m.what)
 	}
-	story.addRemark(story.end, "The test fails: "+row.Message)
+	retelling.addRemark(retelling.end, "The test fails: "+row.Message)
 	if found && p.repeats(f, out) {
 		return
 	}
-	written := p.writeRun(file, story)
-	if written == nil && !found && len(story.risks) == 0 && !p.lab.tiny {
+	written := p.writeRun(file, retelling)
+	if written == nil && !found && len(retelling.risks) == 0 && !p.lab.tiny {
 		f.what, found = firstViolation(ctx, file)
 		if f.rule, _, _ = strings.Cut(f.what, " "); found && p.repeats(f, out) { // the first word is the property
 			return
@@ -3786,16 +3786,16 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 		c.Fails = joined(c.Fails, p.test)
 	}
 	switch {
-	case ended && story.mistake != nil:
+	case ended && retelling.mistake != nil:
 		printFinding(out, "what went wrong", end)
 		printFinding(out, "before that", f)
 	case found:
 		printFinding(out, "what went wrong", f)
-	case len(story.risks) == 0:
+	case len(retelling.risks) == 0:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
-		printUnknown(out, story.unknown)
+		printUnknown(out, retelling.unknown)
 	}
-	if risk := story.firstRisk(); risk != nil && story.mistake == nil {
+	if risk := retelling.firstRisk(); risk != nil && retelling.mistake == nil {
 		p.reportRisk(r, risk, found, out)
 	}
 	p.printRun(out, r, c, written)
@@ -3859,6 +3859,378 @@ func firstViolation(ctx context.Context, trace string) (string, bool) {
 		return "", false
 	}
 	return string(match[1]), true
+}
+
+// ---- retelling.go
+
+// Retells a cluster's records in Raft's terms. Roles and votes come from the messages alone: a server
+// that sends AppendEntries leads, whatever its fields are called.
+
+type retelling struct {
+	events   []event
+	end      int64      // when the test was done with its last cluster
+	mistake  *mistake   // the first broken rule that did harm
+	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
+	stall    *mistake   // why a follower had not caught up when the run ended
+	detailed bool       // otherwise it has no events, and its mistakes have no lines
+	unknown  []string   // what was not recognised, such as "the log"
+}
+
+// interpret takes the records of a run. Only detailed ones make a trace.
+func (lab *folder) interpret(records []record, detailed bool) *retelling {
+	s := &retelling{detailed: detailed}
+	if lab.tiny {
+		tellTinyKV(s, lab, records)
+		return s
+	}
+	clusters := clustersOf(records)
+	for i, c := range clusters {
+		s.end = c.end
+		t := newTeller(s, lab)
+		t.meaning, t.actions, t.origin = c.findMeaning(), actionsIn(c), c.origin
+		if len(clusters) > 1 {
+			t.label = fmt.Sprint(i+1, " ", c.group)
+		}
+		for _, r := range c.records {
+			t.tell(r)
+		}
+		t.checkProgress(c.end)
+		s.recognised("the term", t.term != "")
+		s.recognised("the vote", t.vote != "")
+		s.recognised("the log", t.log != nil)
+		s.recognised("the commit index", t.commit != "")
+		s.recognised("matchIndex", t.judgeMatches())
+		s.recognised("the election timer", t.judgeTimers())
+		if remark := c.origin.remark(); remark != "" && i == 0 {
+			s.addRemark(0, "Note: "+remark)
+		}
+	}
+	return s
+}
+
+func (s *retelling) recognised(part string, known bool) {
+	if !known && !slices.Contains(s.unknown, part) {
+		s.unknown = append(s.unknown, part)
+	}
+}
+
+// A server is what the trace has said about one Raft so far.
+type server struct {
+	number          int
+	name            string
+	role            string
+	term            int
+	log             raftLog
+	commit, applied int
+	settled         int         // the highest index that it ever applied or installed
+	snapshots       map[int]int // the last term of each snapshot that it received, by index
+	state, save     *record     // the latest of each
+	waiting         []*record   // saves and applies that wait for the next state
+	handling        []*message  // the requests that its handlers have not answered yet
+	numbered        raftLog     // the last result of logIn
+	numberedFrom    *entry
+	promises
+}
+
+type teller struct {
+	*retelling
+	meaning
+	rules
+	causes
+	actions
+	replies
+	timers
+	origin  origin
+	sites   []site
+	ran     map[int][]*record // by goroutine: its latest sites
+	label   string
+	servers map[int]*server
+	peers   int
+	now     *record
+}
+
+func newTeller(s *retelling, lab *folder) *teller {
+	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
+		ran: map[int][]*record{}, servers: map[int]*server{}}
+}
+
+// add tells an event of a server, and returns its id.
+func (t *teller) add(s *server, kind string, fields ...any) int {
+	if !t.detailed {
+		return 0
+	}
+	id := len(t.events) + 1
+	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil})
+	t.noteCause(s, kind, id)
+	return id
+}
+
+func (t *teller) tell(r *record) {
+	t.now = r
+	s := t.servers[r.node]
+	defer t.tellAction(r)
+	switch r.Kind {
+	case "ran":
+		t.noteSite(r)
+	case "start":
+		t.start(r)
+	case "crash":
+		if len(s.waiting) > 0 {
+			s.acknowledged = entry{} // it may have replaced entries and saved, but not yet released its lock
+		}
+		t.settle(s)
+		t.add(s, "crash")
+		s.role = "follower"
+	case "state":
+		t.raiseTerm(s, t.termIn(r))
+		t.checkVoteKept(s, r)
+		t.followLog(s, r)
+		t.checkMatches(s, r)
+		t.followCommit(s, r)
+		s.state = r
+		t.settle(s)
+	case "save":
+		t.raiseTerm(s, t.termIn(r))
+		t.noteSave(s, r)
+		s.save, s.waiting = r, append(s.waiting, r)
+	case "apply":
+		if s.waiting = append(s.waiting, r); !r.Held {
+			t.settle(s)
+		}
+	case "call":
+		t.call(s, r.rpc)
+	case "arrival":
+		t.arrival(s, r.rpc)
+	case "reply":
+		t.reply(s, r.rpc)
+	case "return", "loss":
+		t.outcome(s, r.rpc, r.Kind == "return")
+	}
+}
+
+func (t *teller) termIn(r *record) int {
+	if t.term == "" {
+		return unknown
+	}
+	return r.Fields.get(t.term)
+}
+
+func (t *teller) raiseTerm(s *server, term int) {
+	if term > s.term {
+		s.term = term
+		if s.role == "follower" {
+			t.add(s, "term", t.freeVote(term)...)
+		}
+		t.setRole(s, "follower")
+	}
+}
+
+// freeVote returns the field that says that the server has not voted, if its state shows that.
+func (t *teller) freeVote(term int) []any {
+	if t.now.Kind != "state" && t.now.Kind != "save" || t.termIn(t.now) != term || t.voteIn(t.now) != -1 {
+		return nil
+	}
+	return []any{"vote", -1}
+}
+
+func (t *teller) setRole(s *server, role string) {
+	if s.role != role {
+		s.role = role
+		vote := s.number
+		if role == "follower" {
+			vote = unknown
+		}
+		t.add(s, "role", "role", role, "vote", vote)
+	}
+}
+
+// voteIn returns the server that a state has voted for, or -1.
+func (t *teller) voteIn(r *record) int {
+	if t.vote == "" {
+		return unknown
+	}
+	if vote := r.Fields.get(t.vote); vote >= 0 && vote < t.peers && t.termIn(r) > 0 {
+		return vote
+	}
+	return -1
+}
+
+func (t *teller) start(r *record) {
+	t.peers = max(t.peers, r.Peers)
+	s, kind := t.servers[r.node], "restart"
+	if s == nil {
+		s, kind = &server{number: r.node, name: serverName(r.Server), snapshots: map[int]int{}}, "start"
+		t.servers[r.node] = s
+	}
+	s.role, s.commit, s.applied, s.waiting, s.handling, s.state = "follower", 0, 0, nil, nil, r
+	if t.term != "" {
+		s.term = t.termIn(r)
+	}
+	fields := []any{"role", "follower", "vote", t.voteIn(r)}
+	if kind == "start" {
+		fields = append(fields, "first_server", 0)
+	}
+	if t.commit != "" && r.Fields.get(t.commit) <= 0 {
+		fields = append(fields, "commit", 0, "applied", 0)
+	}
+	if t.log != nil {
+		s.log = t.logIn(s, r)
+		fields = append(fields, "last", s.log.last(), "entries", s.log.entries)
+	}
+	t.add(s, kind, fields...)
+	if kind == "restart" {
+		t.checkRestart(s, r)
+	}
+}
+
+// settle tells the saves and applies that happened inside the lock, now that the state is known.
+// Only the last save counts: an earlier one may have a new term with the old vote.
+func (t *teller) settle(s *server) {
+	for _, r := range s.waiting {
+		if r.Kind == "apply" {
+			t.apply(s, r)
+		} else if r == s.save && t.vote != "" && t.log != nil {
+			// The server may have appended more after it saved.
+			last := s.log.last() - max(0, len(s.state.whole)-r.Count)
+			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Count > len(s.state.whole) {
+				last = s.log.last()
+			}
+			t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
+		}
+	}
+	s.waiting = nil
+}
+
+func (t *teller) apply(s *server, r *record) {
+	d, ok := deliveryOf(r)
+	if ok {
+		s.settled = max(s.settled, d.index)
+	}
+	switch {
+	case !ok || t.commit == "":
+	case d.snapshot && d.index > s.applied:
+		t.install(s, d.index, d.term)
+		s.applied = d.index
+		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
+	case !d.snapshot && d.index <= s.commit:
+		e, held := s.log.at(d.index)
+		if !held {
+			e = t.committed[d.index].entry
+		}
+		s.applied = d.index
+		t.add(s, "apply", "applied", d.index, "entries", []entry{{e.Term, d.index, r.Text}})
+	}
+}
+
+const longestFlight = int64(100 * time.Millisecond)
+
+func (t *teller) call(s *server, m *message) {
+	if m.kind == "" {
+		return
+	}
+	t.raiseTerm(s, m.term)
+	switch {
+	case m.term < s.term: // it was built before the server's term rose
+	case m.kind != "vote":
+		if s.role == "candidate" {
+			t.checkElection(s)
+		}
+		t.setRole(s, "leader")
+		t.checkLeader(s, m)
+	case s.role == "follower":
+		t.setRole(s, "candidate")
+		t.elections[s.number] = &election{term: s.term}
+		t.checkVote(s, m, s.number)
+	}
+	t.noteRequest(s, m)
+	if !t.detailed {
+		return
+	}
+	fields := []any{"message", 2 * m.call.ID, "type", m.kind, "to", m.to, "message_term", m.term, "index", m.index, "entry_term", m.entryTerm}
+	if m.kind == "append" && m.index != unknown {
+		fields = append(fields, "entries", m.entries())
+	}
+	if m.kind == "append" || m.kind == "heartbeat" {
+		fields = append(fields, "leader_commit", m.commit)
+	}
+	t.sent(m, t.add(s, "send", fields...))
+	// The network loses a request at once, although Call returns up to seven seconds later.
+	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
+		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
+	}
+}
+
+func (t *teller) arrival(s *server, m *message) {
+	if m.kind == "" {
+		return
+	}
+	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
+		s.snapshots[m.index] = m.entryTerm
+	}
+	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
+	s.handling = append(s.handling, m)
+	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
+}
+
+// hasReply reports whether the trace has a type for the reply to this request.
+func (m *message) hasReply() bool { return m.kind != "" && m.kind != "snapshot" }
+
+func (t *teller) reply(s *server, m *message) {
+	defer delete(t.ran, t.now.Goroutine)
+	s.handling = slices.DeleteFunc(s.handling, func(other *message) bool { return other == m })
+	if m.kind != "" && t.term == "" {
+		t.raiseTerm(s, m.replyTerm)
+	}
+	if !m.hasReply() {
+		return
+	}
+	term, index := m.term, unknown
+	t.checkTimer(s, m)
+	switch {
+	case m.granted != 1:
+		term = m.replyTerm
+	case m.kind == "vote":
+		t.raiseTerm(s, m.term)
+		if m.term == s.term {
+			t.add(s, "vote", "candidate", m.call.node, "granted", true)
+		}
+		t.checkVoteStored(s, m)
+		t.checkVote(s, m, m.call.node)
+	default:
+		t.raiseTerm(s, m.term)
+		if m.term == s.term && s.role == "candidate" {
+			t.setRole(s, "follower")
+		}
+		if last, carried := m.lastEntry(); carried && last.Index <= s.log.last() {
+			index = last.Index
+		}
+		t.checkAcknowledgement(s, m)
+	}
+	if !t.detailed {
+		return
+	}
+	fields := []any{"message", 2*m.call.ID + 1, "type", m.kind + "-reply", "to", m.call.node}
+	if m.granted != unknown {
+		fields = append(fields, "reject", m.granted == 0)
+	}
+	t.setSource(t.add(s, "send", append(fields, "message_term", term, "index", index)...), t.clueIn(m, ""))
+}
+
+// outcome tells what became of a request, at its sender `s`.
+func (t *teller) outcome(s *server, m *message, answered bool) {
+	if answered && m.kind != "" && m.reply != nil {
+		t.noteReply(s, m)
+		t.noteAnswer(s, m)
+	}
+	switch {
+	case !m.hasReply() || m.reply == nil || !t.detailed:
+	case answered:
+		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
+	default:
+		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
+	}
+	delete(t.arrived, m)
 }
 
 // ---- rules.go
@@ -4178,11 +4550,11 @@ func (t *teller) checkProgress(end int64) {
 func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") + ".html" }
 
 // writeRun writes the trace, and with -page also the page.
-func (p *player) writeRun(file string, story *story) error {
-	if len(story.events) == 0 {
+func (p *player) writeRun(file string, retelling *retelling) error {
+	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")
 	}
-	trace := p.lab.traceOf(story.events)
+	trace := p.lab.traceOf(retelling.events)
 	err := os.WriteFile(file, trace, 0o644)
 	if err == nil && p.page != "" {
 		err = os.WriteFile(pageFile(file), pageWith(p.page, strings.TrimSuffix(filepath.Base(file), ".jsonl"), trace), 0o644)
@@ -4604,378 +4976,6 @@ func lastName(e ast.Expr) string {
 	return ""
 }
 
-// ---- story.go
-
-// Retells a cluster's records in Raft's terms. Roles and votes come from the messages alone: a server
-// that sends AppendEntries leads, whatever its fields are called.
-
-type story struct {
-	events   []event
-	end      int64      // when the test was done with its last cluster
-	mistake  *mistake   // the first broken rule that did harm
-	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
-	stall    *mistake   // why a follower had not caught up when the run ended
-	detailed bool       // otherwise it has no events, and its mistakes have no lines
-	unknown  []string   // what was not recognised, such as "the log"
-}
-
-// interpret takes the records of a run. Only detailed ones make a trace.
-func (lab *folder) interpret(records []record, detailed bool) *story {
-	s := &story{detailed: detailed}
-	if lab.tiny {
-		tellTinyKV(s, lab, records)
-		return s
-	}
-	clusters := clustersOf(records)
-	for i, c := range clusters {
-		s.end = c.end
-		t := newTeller(s, lab)
-		t.meaning, t.actions, t.origin = c.findMeaning(), actionsIn(c), c.origin
-		if len(clusters) > 1 {
-			t.label = fmt.Sprint(i+1, " ", c.group)
-		}
-		for _, r := range c.records {
-			t.tell(r)
-		}
-		t.checkProgress(c.end)
-		s.recognised("the term", t.term != "")
-		s.recognised("the vote", t.vote != "")
-		s.recognised("the log", t.log != nil)
-		s.recognised("the commit index", t.commit != "")
-		s.recognised("matchIndex", t.judgeMatches())
-		s.recognised("the election timer", t.judgeTimers())
-		if remark := c.origin.remark(); remark != "" && i == 0 {
-			s.addRemark(0, "Note: "+remark)
-		}
-	}
-	return s
-}
-
-func (s *story) recognised(part string, known bool) {
-	if !known && !slices.Contains(s.unknown, part) {
-		s.unknown = append(s.unknown, part)
-	}
-}
-
-// A server is what the trace has said about one Raft so far.
-type server struct {
-	number          int
-	name            string
-	role            string
-	term            int
-	log             raftLog
-	commit, applied int
-	settled         int         // the highest index that it ever applied or installed
-	snapshots       map[int]int // the last term of each snapshot that it received, by index
-	state, save     *record     // the latest of each
-	waiting         []*record   // saves and applies that wait for the next state
-	handling        []*message  // the requests that its handlers have not answered yet
-	numbered        raftLog     // the last result of logIn
-	numberedFrom    *entry
-	promises
-}
-
-type teller struct {
-	*story
-	meaning
-	rules
-	causes
-	actions
-	replies
-	timers
-	origin  origin
-	sites   []site
-	ran     map[int][]*record // by goroutine: its latest sites
-	label   string
-	servers map[int]*server
-	peers   int
-	now     *record
-}
-
-func newTeller(s *story, lab *folder) *teller {
-	return &teller{story: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
-		ran: map[int][]*record{}, servers: map[int]*server{}}
-}
-
-// add tells an event of a server, and returns its id.
-func (t *teller) add(s *server, kind string, fields ...any) int {
-	if !t.detailed {
-		return 0
-	}
-	id := len(t.events) + 1
-	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil})
-	t.noteCause(s, kind, id)
-	return id
-}
-
-func (t *teller) tell(r *record) {
-	t.now = r
-	s := t.servers[r.node]
-	defer t.tellAction(r)
-	switch r.Kind {
-	case "ran":
-		t.noteSite(r)
-	case "start":
-		t.start(r)
-	case "crash":
-		if len(s.waiting) > 0 {
-			s.acknowledged = entry{} // it may have replaced entries and saved, but not yet released its lock
-		}
-		t.settle(s)
-		t.add(s, "crash")
-		s.role = "follower"
-	case "state":
-		t.raiseTerm(s, t.termIn(r))
-		t.checkVoteKept(s, r)
-		t.followLog(s, r)
-		t.checkMatches(s, r)
-		t.followCommit(s, r)
-		s.state = r
-		t.settle(s)
-	case "save":
-		t.raiseTerm(s, t.termIn(r))
-		t.noteSave(s, r)
-		s.save, s.waiting = r, append(s.waiting, r)
-	case "apply":
-		if s.waiting = append(s.waiting, r); !r.Held {
-			t.settle(s)
-		}
-	case "call":
-		t.call(s, r.rpc)
-	case "arrival":
-		t.arrival(s, r.rpc)
-	case "reply":
-		t.reply(s, r.rpc)
-	case "return", "loss":
-		t.outcome(s, r.rpc, r.Kind == "return")
-	}
-}
-
-func (t *teller) termIn(r *record) int {
-	if t.term == "" {
-		return unknown
-	}
-	return r.Fields.get(t.term)
-}
-
-func (t *teller) raiseTerm(s *server, term int) {
-	if term > s.term {
-		s.term = term
-		if s.role == "follower" {
-			t.add(s, "term", t.freeVote(term)...)
-		}
-		t.setRole(s, "follower")
-	}
-}
-
-// freeVote returns the field that says that the server has not voted, if its state shows that.
-func (t *teller) freeVote(term int) []any {
-	if t.now.Kind != "state" && t.now.Kind != "save" || t.termIn(t.now) != term || t.voteIn(t.now) != -1 {
-		return nil
-	}
-	return []any{"vote", -1}
-}
-
-func (t *teller) setRole(s *server, role string) {
-	if s.role != role {
-		s.role = role
-		vote := s.number
-		if role == "follower" {
-			vote = unknown
-		}
-		t.add(s, "role", "role", role, "vote", vote)
-	}
-}
-
-// voteIn returns the server that a state has voted for, or -1.
-func (t *teller) voteIn(r *record) int {
-	if t.vote == "" {
-		return unknown
-	}
-	if vote := r.Fields.get(t.vote); vote >= 0 && vote < t.peers && t.termIn(r) > 0 {
-		return vote
-	}
-	return -1
-}
-
-func (t *teller) start(r *record) {
-	t.peers = max(t.peers, r.Peers)
-	s, kind := t.servers[r.node], "restart"
-	if s == nil {
-		s, kind = &server{number: r.node, name: serverName(r.Server), snapshots: map[int]int{}}, "start"
-		t.servers[r.node] = s
-	}
-	s.role, s.commit, s.applied, s.waiting, s.handling, s.state = "follower", 0, 0, nil, nil, r
-	if t.term != "" {
-		s.term = t.termIn(r)
-	}
-	fields := []any{"role", "follower", "vote", t.voteIn(r)}
-	if kind == "start" {
-		fields = append(fields, "first_server", 0)
-	}
-	if t.commit != "" && r.Fields.get(t.commit) <= 0 {
-		fields = append(fields, "commit", 0, "applied", 0)
-	}
-	if t.log != nil {
-		s.log = t.logIn(s, r)
-		fields = append(fields, "last", s.log.last(), "entries", s.log.entries)
-	}
-	t.add(s, kind, fields...)
-	if kind == "restart" {
-		t.checkRestart(s, r)
-	}
-}
-
-// settle tells the saves and applies that happened inside the lock, now that the state is known.
-// Only the last save counts: an earlier one may have a new term with the old vote.
-func (t *teller) settle(s *server) {
-	for _, r := range s.waiting {
-		if r.Kind == "apply" {
-			t.apply(s, r)
-		} else if r == s.save && t.vote != "" && t.log != nil {
-			// The server may have appended more after it saved.
-			last := s.log.last() - max(0, len(s.state.whole)-r.Count)
-			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Count > len(s.state.whole) {
-				last = s.log.last()
-			}
-			t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
-		}
-	}
-	s.waiting = nil
-}
-
-func (t *teller) apply(s *server, r *record) {
-	d, ok := deliveryOf(r)
-	if ok {
-		s.settled = max(s.settled, d.index)
-	}
-	switch {
-	case !ok || t.commit == "":
-	case d.snapshot && d.index > s.applied:
-		t.install(s, d.index, d.term)
-		s.applied = d.index
-		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
-	case !d.snapshot && d.index <= s.commit:
-		e, held := s.log.at(d.index)
-		if !held {
-			e = t.committed[d.index].entry
-		}
-		s.applied = d.index
-		t.add(s, "apply", "applied", d.index, "entries", []entry{{e.Term, d.index, r.Text}})
-	}
-}
-
-const longestFlight = int64(100 * time.Millisecond)
-
-func (t *teller) call(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	t.raiseTerm(s, m.term)
-	switch {
-	case m.term < s.term: // it was built before the server's term rose
-	case m.kind != "vote":
-		if s.role == "candidate" {
-			t.checkElection(s)
-		}
-		t.setRole(s, "leader")
-		t.checkLeader(s, m)
-	case s.role == "follower":
-		t.setRole(s, "candidate")
-		t.elections[s.number] = &election{term: s.term}
-		t.checkVote(s, m, s.number)
-	}
-	t.noteRequest(s, m)
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2 * m.call.ID, "type", m.kind, "to", m.to, "message_term", m.term, "index", m.index, "entry_term", m.entryTerm}
-	if m.kind == "append" && m.index != unknown {
-		fields = append(fields, "entries", m.entries())
-	}
-	if m.kind == "append" || m.kind == "heartbeat" {
-		fields = append(fields, "leader_commit", m.commit)
-	}
-	t.sent(m, t.add(s, "send", fields...))
-	// The network loses a request at once, although Call returns up to seven seconds later.
-	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
-		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
-	}
-}
-
-func (t *teller) arrival(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
-		s.snapshots[m.index] = m.entryTerm
-	}
-	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
-	s.handling = append(s.handling, m)
-	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
-}
-
-// hasReply reports whether the trace has a type for the reply to this request.
-func (m *message) hasReply() bool { return m.kind != "" && m.kind != "snapshot" }
-
-func (t *teller) reply(s *server, m *message) {
-	defer delete(t.ran, t.now.Goroutine)
-	s.handling = slices.DeleteFunc(s.handling, func(other *message) bool { return other == m })
-	if m.kind != "" && t.term == "" {
-		t.raiseTerm(s, m.replyTerm)
-	}
-	if !m.hasReply() {
-		return
-	}
-	term, index := m.term, unknown
-	t.checkTimer(s, m)
-	switch {
-	case m.granted != 1:
-		term = m.replyTerm
-	case m.kind == "vote":
-		t.raiseTerm(s, m.term)
-		if m.term == s.term {
-			t.add(s, "vote", "candidate", m.call.node, "granted", true)
-		}
-		t.checkVoteStored(s, m)
-		t.checkVote(s, m, m.call.node)
-	default:
-		t.raiseTerm(s, m.term)
-		if m.term == s.term && s.role == "candidate" {
-			t.setRole(s, "follower")
-		}
-		if last, carried := m.lastEntry(); carried && last.Index <= s.log.last() {
-			index = last.Index
-		}
-		t.checkAcknowledgement(s, m)
-	}
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2*m.call.ID + 1, "type", m.kind + "-reply", "to", m.call.node}
-	if m.granted != unknown {
-		fields = append(fields, "reject", m.granted == 0)
-	}
-	t.setSource(t.add(s, "send", append(fields, "message_term", term, "index", index)...), t.clueIn(m, ""))
-}
-
-// outcome tells what became of a request, at its sender `s`.
-func (t *teller) outcome(s *server, m *message, answered bool) {
-	if answered && m.kind != "" && m.reply != nil {
-		t.noteReply(s, m)
-		t.noteAnswer(s, m)
-	}
-	switch {
-	case !m.hasReply() || m.reply == nil || !t.detailed:
-	case answered:
-		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
-		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
-	default:
-		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
-	}
-	delete(t.arrived, m)
-}
-
 // ---- tally.go
 
 // Collects what one `test` has found. Each cause counts once. This is also the object of -json.
@@ -5213,176 +5213,7 @@ func (t *teller) judgeTimers() bool {
 	return t.accepted == 0
 }
 
-// ---- tiny_rules.go
-
-// The rules that only TinyKV needs. Those about logs and commits are in rules.go.
-
-// A proposal is a request that a peer has taken.
-type proposal struct {
-	at     int64
-	peer   *peer
-	entry  entry   // its index is 0 unless the peer has appended it
-	answer *record // nil while the callback is not done
-	passed int64   // when the peer applied a later request of a client; 0 until then
-	stale  bool    // the peer has applied another entry at its index
-	ran    []*record
-}
-
-const proposalsField = "^proposals$"
-
-func inFunction(name, field string) clue { return clue{handler: "^" + name + "$", field: field} }
-
-func isRequest(e entry) bool {
-	return slices.Contains([]string{"put", "get", "delete", "snap"}, e.Command)
-}
-
-func (t *tinyTeller) checkRole(p *peer, r *record) {
-	if p.role == "candidate" {
-		t.checkGrant(p, p, p.term)
-	}
-	if p.role != "leader" {
-		return
-	}
-	if other := t.leaders[p.term]; other != nil && other != p.server {
-		t.broken(twoLeaders, t.clueAt(r, "^state$"), "%s becomes leader of term %d, but %s leads that term; check how it counts votes (§5.2)", p.name, p.term, other.name)
-	}
-	t.leaders[p.term] = p.server
-}
-
-// checkOwnVote looks at the field Vote. Some solutions also set it to the leader, which is no vote.
-func (t *tinyTeller) checkOwnVote(p *peer, now peerState, r *record) {
-	if now.term == p.voteTerm && now.term == p.now.term && p.now.vote == p.votedFor && now.vote == 0 {
-		where := t.clueAt(r, "^vote$")
-		p.voteLost = &where
-		t.risked(lostVote, where, "%s clears its vote for peer %d, though it is still in term %d; only a new term frees the vote (§5.2)", p.name, p.votedFor, now.term)
-	}
-	m := p.asked
-	if m == nil || now.term != m.Fields.get("term") || now.vote != m.Fields.get("from") || now.term == p.now.term && now.vote == p.now.vote {
-		return
-	}
-	p.voted = t.clueAt(r, "^vote$")
-	t.add(p.server, "vote", "candidate", t.voteOf(now), "granted", true)
-	index, term := m.Fields.get("index"), m.Fields.get("logTerm")
-	if e, held := p.log.at(p.log.last()); held && (e.Term > term || e.Term == term && e.Index > index) {
-		t.broken(olderLog, p.voted, "%s votes for peer %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
-			p.name, now.vote, index, term, e.Index, e.Term)
-	}
-}
-
-// checkGrant checks a vote that leaves the peer, or that it gives itself.
-func (t *tinyTeller) checkGrant(p, candidate *peer, term int) {
-	if p.voteTerm == term && p.votedFor != candidate.id && p != candidate {
-		about, where := secondVote, p.voted
-		if p.voteLost != nil {
-			about, where = lostVote, *p.voteLost
-		}
-		t.broken(about, where, "%s votes for peer %d in term %d, but it has voted for peer %d in that term (§5.2)", p.name, candidate.id, term, p.votedFor)
-	}
-	if term >= p.voteTerm {
-		p.voteTerm, p.votedFor, p.voteIsOwn, p.voteLost = term, candidate.id, p == candidate, nil
-	}
-}
-
-// checkStored compares a restarted peer with what it was.
-func (t *tinyTeller) checkStored(p *peer, old server) {
-	if e, held := old.log.at(old.commit); old.commit > p.log.last() || held && !p.log.covers(e.Index, e.Term) {
-		where := inFunction("append", "^lastindex$")
-		if !held {
-			where = inFunction("applysnapshot", "")
-		}
-		t.broken(lostEntry, where, "%s restarts without entry %d, which it has committed; save the entries, the snapshot and both states of each Ready", p.name, old.commit)
-	}
-	// A store does not load a peer that has had no snapshot yet.
-	if p.voteIsOwn && p.term < p.voteTerm || p.log.last() == 0 {
-		p.voteTerm = 0
-	}
-	if p.term < p.voteTerm || p.term == p.voteTerm && p.now.vote == 0 && p.voteLost == nil {
-		where := inFunction("savereadystate", "^hardstate$")
-		p.voteLost = &where
-		t.risked(lostVote, where, "%s restarts and has forgotten its vote for peer %d in term %d; save the HardState of each Ready, and read it back in newRaft",
-			p.name, p.votedFor, p.voteTerm)
-	}
-}
-
-// checkReady compares the peer's storage with the snapshot that it has just applied.
-func (t *tinyTeller) checkReady(p *peer, r *record) {
-	where := func(field string) clue {
-		c := inFunction("applysnapshot", field)
-		c.ran = t.ran[r.Goroutine]
-		return c
-	}
-	switch now := p.now; {
-	case p.snapshot == 0 || now.snapshot != unknown:
-	case now.truncated != unknown && now.truncated < p.snapshot:
-		t.broken(snapshots, where("^truncatedstate$"), "%s has handled the Ready with a snapshot up to entry %d, but its TruncatedState is still at %d; "+
-			"pass the snapshot on in Ready, and set the state in ApplySnapshot", p.name, p.snapshot, now.truncated)
-	case now.lastIndex != unknown && now.lastIndex < p.snapshot:
-		t.broken(snapshots, where("^last(index|term)$"), "%s has applied a snapshot up to entry %d, but the LastIndex of its RaftLocalState is %d; "+
-			"a snapshot sets that, too", p.name, p.snapshot, now.lastIndex)
-	}
-}
-
-func (t *tinyTeller) checkWrite(r *record) {
-	name := "a peer"
-	if p := t.working[r.Goroutine]; p != nil {
-		name = p.name
-	}
-	t.risked(applying, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
-		"apply entries again. Put both into one WriteBatch", name)
-}
-
-// followProposals finds each request's entry, and notes when the peer has applied past it.
-func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
-	if one := t.proposing[r.Goroutine]; one != nil {
-		delete(t.proposing, r.Goroutine)
-		one.peer = p
-		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && isRequest(e) {
-			one.entry, p.proposals = e, append(p.proposals, one)
-		}
-	}
-	p.proposals = slices.DeleteFunc(p.proposals, func(one *proposal) bool { return one.answer != nil })
-	for _, one := range p.proposals {
-		if one.passed != 0 || p.applied < one.entry.Index {
-			continue
-		}
-		if first, known := t.committed[one.entry.Index]; known {
-			one.stale = first.Term != one.entry.Term
-		}
-		if one.ran == nil && slices.ContainsFunc(t.ran[r.Goroutine], func(ran *record) bool { return slices.Contains(t.sites[ran.ID].fields, "proposals") }) {
-			one.ran = t.ran[r.Goroutine]
-		}
-		for index := max(one.entry.Index, p.log.base) + 1; index <= p.applied && one.passed == 0; index++ {
-			if e, _ := p.log.at(index); isRequest(e) {
-				one.passed = r.Time
-			}
-		}
-	}
-}
-
-func (one *proposal) clue() clue {
-	c := inFunction("handleraftready", proposalsField)
-	c.ran = one.ran
-	return c
-}
-
-// checkCallbacks is called when the peer stops, or the run ends. Until then it may still answer.
-func (t *tinyTeller) checkCallbacks(p *peer) {
-	for _, one := range p.proposals {
-		if one.answer != nil || one.passed == 0 || t.now.Time-one.passed < int64(time.Second) {
-			continue
-		}
-		m := t.mistakeNow(lostCallback, one.clue(), "%s has applied past entry %d, but never answers the request that it proposed there; call Done "+
-			"on its callback", p.name, one.entry.Index)
-		if one.stale {
-			m = t.mistakeNow(lostCallback, one.clue(), "%s has applied past entry %d, where another leader has replaced its proposal of term %d, but never "+
-				"answers that callback; call NotifyStaleReq, or the client waits for its timeout", p.name, one.entry.Index, one.entry.Term)
-		}
-		m.time = one.passed
-		t.keepRisk(m)
-	}
-}
-
-// ---- tiny_story.go
+// ---- tiny_retelling.go
 
 // Retells the records of TinyKV's first region in Raft's terms. Their kinds are:
 //
@@ -5450,7 +5281,7 @@ type tinyTeller struct {
 	latest    *proposal // the last request that a peer took or refused
 }
 
-func tellTinyKV(s *story, lab *folder, records []record) {
+func tellTinyKV(s *retelling, lab *folder, records []record) {
 	t := &tinyTeller{teller: newTeller(s, lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
 	t.commit = "committed"
@@ -5758,6 +5589,175 @@ func (t *tinyTeller) isCut(a, b *peer) bool {
 		border, one, other := slices.Index(stores, 0), slices.Index(stores, a.store), slices.Index(stores, b.store)
 		return one >= 0 && other >= 0 && one < border != (other < border)
 	})
+}
+
+// ---- tiny_rules.go
+
+// The rules that only TinyKV needs. Those about logs and commits are in rules.go.
+
+// A proposal is a request that a peer has taken.
+type proposal struct {
+	at     int64
+	peer   *peer
+	entry  entry   // its index is 0 unless the peer has appended it
+	answer *record // nil while the callback is not done
+	passed int64   // when the peer applied a later request of a client; 0 until then
+	stale  bool    // the peer has applied another entry at its index
+	ran    []*record
+}
+
+const proposalsField = "^proposals$"
+
+func inFunction(name, field string) clue { return clue{handler: "^" + name + "$", field: field} }
+
+func isRequest(e entry) bool {
+	return slices.Contains([]string{"put", "get", "delete", "snap"}, e.Command)
+}
+
+func (t *tinyTeller) checkRole(p *peer, r *record) {
+	if p.role == "candidate" {
+		t.checkGrant(p, p, p.term)
+	}
+	if p.role != "leader" {
+		return
+	}
+	if other := t.leaders[p.term]; other != nil && other != p.server {
+		t.broken(twoLeaders, t.clueAt(r, "^state$"), "%s becomes leader of term %d, but %s leads that term; check how it counts votes (§5.2)", p.name, p.term, other.name)
+	}
+	t.leaders[p.term] = p.server
+}
+
+// checkOwnVote looks at the field Vote. Some solutions also set it to the leader, which is no vote.
+func (t *tinyTeller) checkOwnVote(p *peer, now peerState, r *record) {
+	if now.term == p.voteTerm && now.term == p.now.term && p.now.vote == p.votedFor && now.vote == 0 {
+		where := t.clueAt(r, "^vote$")
+		p.voteLost = &where
+		t.risked(lostVote, where, "%s clears its vote for peer %d, though it is still in term %d; only a new term frees the vote (§5.2)", p.name, p.votedFor, now.term)
+	}
+	m := p.asked
+	if m == nil || now.term != m.Fields.get("term") || now.vote != m.Fields.get("from") || now.term == p.now.term && now.vote == p.now.vote {
+		return
+	}
+	p.voted = t.clueAt(r, "^vote$")
+	t.add(p.server, "vote", "candidate", t.voteOf(now), "granted", true)
+	index, term := m.Fields.get("index"), m.Fields.get("logTerm")
+	if e, held := p.log.at(p.log.last()); held && (e.Term > term || e.Term == term && e.Index > index) {
+		t.broken(olderLog, p.voted, "%s votes for peer %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
+			p.name, now.vote, index, term, e.Index, e.Term)
+	}
+}
+
+// checkGrant checks a vote that leaves the peer, or that it gives itself.
+func (t *tinyTeller) checkGrant(p, candidate *peer, term int) {
+	if p.voteTerm == term && p.votedFor != candidate.id && p != candidate {
+		about, where := secondVote, p.voted
+		if p.voteLost != nil {
+			about, where = lostVote, *p.voteLost
+		}
+		t.broken(about, where, "%s votes for peer %d in term %d, but it has voted for peer %d in that term (§5.2)", p.name, candidate.id, term, p.votedFor)
+	}
+	if term >= p.voteTerm {
+		p.voteTerm, p.votedFor, p.voteIsOwn, p.voteLost = term, candidate.id, p == candidate, nil
+	}
+}
+
+// checkStored compares a restarted peer with what it was.
+func (t *tinyTeller) checkStored(p *peer, old server) {
+	if e, held := old.log.at(old.commit); old.commit > p.log.last() || held && !p.log.covers(e.Index, e.Term) {
+		where := inFunction("append", "^lastindex$")
+		if !held {
+			where = inFunction("applysnapshot", "")
+		}
+		t.broken(lostEntry, where, "%s restarts without entry %d, which it has committed; save the entries, the snapshot and both states of each Ready", p.name, old.commit)
+	}
+	// A store does not load a peer that has had no snapshot yet.
+	if p.voteIsOwn && p.term < p.voteTerm || p.log.last() == 0 {
+		p.voteTerm = 0
+	}
+	if p.term < p.voteTerm || p.term == p.voteTerm && p.now.vote == 0 && p.voteLost == nil {
+		where := inFunction("savereadystate", "^hardstate$")
+		p.voteLost = &where
+		t.risked(lostVote, where, "%s restarts and has forgotten its vote for peer %d in term %d; save the HardState of each Ready, and read it back in newRaft",
+			p.name, p.votedFor, p.voteTerm)
+	}
+}
+
+// checkReady compares the peer's storage with the snapshot that it has just applied.
+func (t *tinyTeller) checkReady(p *peer, r *record) {
+	where := func(field string) clue {
+		c := inFunction("applysnapshot", field)
+		c.ran = t.ran[r.Goroutine]
+		return c
+	}
+	switch now := p.now; {
+	case p.snapshot == 0 || now.snapshot != unknown:
+	case now.truncated != unknown && now.truncated < p.snapshot:
+		t.broken(snapshots, where("^truncatedstate$"), "%s has handled the Ready with a snapshot up to entry %d, but its TruncatedState is still at %d; "+
+			"pass the snapshot on in Ready, and set the state in ApplySnapshot", p.name, p.snapshot, now.truncated)
+	case now.lastIndex != unknown && now.lastIndex < p.snapshot:
+		t.broken(snapshots, where("^last(index|term)$"), "%s has applied a snapshot up to entry %d, but the LastIndex of its RaftLocalState is %d; "+
+			"a snapshot sets that, too", p.name, p.snapshot, now.lastIndex)
+	}
+}
+
+func (t *tinyTeller) checkWrite(r *record) {
+	name := "a peer"
+	if p := t.working[r.Goroutine]; p != nil {
+		name = p.name
+	}
+	t.risked(applying, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
+		"apply entries again. Put both into one WriteBatch", name)
+}
+
+// followProposals finds each request's entry, and notes when the peer has applied past it.
+func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
+	if one := t.proposing[r.Goroutine]; one != nil {
+		delete(t.proposing, r.Goroutine)
+		one.peer = p
+		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && isRequest(e) {
+			one.entry, p.proposals = e, append(p.proposals, one)
+		}
+	}
+	p.proposals = slices.DeleteFunc(p.proposals, func(one *proposal) bool { return one.answer != nil })
+	for _, one := range p.proposals {
+		if one.passed != 0 || p.applied < one.entry.Index {
+			continue
+		}
+		if first, known := t.committed[one.entry.Index]; known {
+			one.stale = first.Term != one.entry.Term
+		}
+		if one.ran == nil && slices.ContainsFunc(t.ran[r.Goroutine], func(ran *record) bool { return slices.Contains(t.sites[ran.ID].fields, "proposals") }) {
+			one.ran = t.ran[r.Goroutine]
+		}
+		for index := max(one.entry.Index, p.log.base) + 1; index <= p.applied && one.passed == 0; index++ {
+			if e, _ := p.log.at(index); isRequest(e) {
+				one.passed = r.Time
+			}
+		}
+	}
+}
+
+func (one *proposal) clue() clue {
+	c := inFunction("handleraftready", proposalsField)
+	c.ran = one.ran
+	return c
+}
+
+// checkCallbacks is called when the peer stops, or the run ends. Until then it may still answer.
+func (t *tinyTeller) checkCallbacks(p *peer) {
+	for _, one := range p.proposals {
+		if one.answer != nil || one.passed == 0 || t.now.Time-one.passed < int64(time.Second) {
+			continue
+		}
+		m := t.mistakeNow(lostCallback, one.clue(), "%s has applied past entry %d, but never answers the request that it proposed there; call Done "+
+			"on its callback", p.name, one.entry.Index)
+		if one.stale {
+			m = t.mistakeNow(lostCallback, one.clue(), "%s has applied past entry %d, where another leader has replaced its proposal of term %d, but never "+
+				"answers that callback; call NotifyStaleReq, or the client waits for its timeout", p.name, one.entry.Index, one.entry.Term)
+		}
+		m.time = one.passed
+		t.keepRisk(m)
+	}
 }
 
 // ---- tiny_timeout.go
