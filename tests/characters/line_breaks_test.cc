@@ -53,7 +53,7 @@ TEST(LineBreaks, ALineEndEndsALine) {
 
 TEST(LineBreaks, AWholeTextTakesTheWidthThatItIsGiven) {
   Paragraph paragraph = of_runs({"wait "});
-  paragraph.add_whole("5", 4);
+  paragraph.add_whole("5", 4, 1);
   paragraph.add(" ticks", in_columns);
   EXPECT_EQ(texts_of(paragraph, 12), (Lines{"wait 5 ", "ticks"}));
   EXPECT_EQ(paragraph.lines(12).back().front().run, 2U);

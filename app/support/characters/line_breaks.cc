@@ -74,18 +74,20 @@ void Paragraph::add(std::string_view text, const WidthOf& width_of) {
     if (length > 0) {
       begin_piece(std::string(text.substr(0, length)));
       pieces_.back().width = width_of(pieces_.back().text);
+      blank_ = blank;
     } else if (!pieces_.empty() && text.front() == '\n') {
       pieces_.back().ends_line = true;
     } else if (!pieces_.empty()) {
       pieces_.back().text += ' ';
-      pieces_.back().blanks += blank;
+      pieces_.back().blanks += blank_;
     }
     text.remove_prefix(std::max<std::size_t>(length, 1));
   }
   ++runs_;
 }
 
-void Paragraph::add_whole(std::string text, float width) {
+void Paragraph::add_whole(std::string text, float width, float blank) {
+  blank_ = blank;
   begin_piece(std::move(text));
   pieces_.back().width = width;
   ++runs_;

@@ -33,8 +33,9 @@ class Paragraph {
 
   // A line end in the text ends a line. Blanks at the paragraph's start are dropped.
   void add(std::string_view text, const WidthOf& width_of);
-  // Adds a text that is never broken, and that takes this width.
-  void add_whole(std::string text, float width);
+  // Adds a text that is never broken, and that takes this width. `blank` is the width of a blank
+  // after it.
+  void add_whole(std::string text, float width, float blank);
 
   // The lines are valid until the paragraph changes. Blanks at the end of a line need no room. A
   // piece that is wider than the room gets a line of its own.
@@ -46,6 +47,7 @@ class Paragraph {
 
   std::vector<Piece> pieces_;
   std::size_t runs_ = 0;
+  float blank_ = 0;  // the width of a blank in the style of the last piece
 };
 
 // Returns the lines of a text of one style, each with the blanks at its end. Line ends count as

@@ -113,7 +113,8 @@ void RichText::add_number(std::string text, const scene::Style& style, std::stri
                           Decoration decoration) {
   const scene::DisplayList& list = column_.surface().list();
   const float width = list.width(text, style);
-  paragraph_.add_whole(std::move(text), std::max(width, list.width(widest, style)));
+  paragraph_.add_whole(std::move(text), std::max(width, list.width(widest, style)),
+                       list.width(" ", style));
   runs_.push_back({style, width, std::move(decoration)});
 }
 
