@@ -45,11 +45,8 @@ Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, f
                            ImFontConfig config, const ImWchar* ranges) {
   config.OversampleV = 1;
   config.FontNo = static_cast<decltype(config.FontNo)>(data.index);
-  config.FontDataOwnedByAtlas = false;
   const float line = std::max(4.0f, std::round(em * data.line));
-  ImFont* const font =
-      atlas.AddFontFromMemoryTTF(const_cast<char*>(data.bytes.data()),
-                                 static_cast<int>(data.bytes.size()), line, &config, ranges);
+  ImFont* const font = imgui::add_font(atlas, data.bytes, line, config, ranges);
   if (font == nullptr) return Error{Code::kCorruption, "font " + data.path + " cannot be read"};
   return AddedFont{font, line};
 }

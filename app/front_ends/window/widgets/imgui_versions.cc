@@ -178,6 +178,19 @@ std::span<ImDrawList* const> lists_of(const ImDrawData& data) {
 // NOLINTNEXTLINE(performance-no-int-to-ptr): it was a pointer before 1.91.4
 ImTextureID texture_id(std::uintptr_t number) { return ImTextureID(number); }
 
+ImFont* add_font(ImFontAtlas& atlas, std::string_view file, float line, ImFontConfig config,
+                 const ImWchar* ranges) {
+  // Before 1.92, ImGui copies a file that it does not own, for each size again. So it is told that
+  // it owns the file, until the font is added.
+  config.FontDataOwnedByAtlas = IMGUI_VERSION_NUM < 19200;
+  ImFont* const font = atlas.AddFontFromMemoryTTF(
+      const_cast<char*>(file.data()), static_cast<int>(file.size()), line, &config, ranges);
+#if IMGUI_VERSION_NUM < 19200
+  atlas.ConfigData.back().FontDataOwnedByAtlas = false;
+#endif
+  return font;
+}
+
 #if IMGUI_VERSION_NUM >= 19200
 
 std::uintptr_t texture_of(const ImDrawCmd& command) {

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string_view>
 
 #if IMGUI_VERSION_NUM < 19200
 using ImFontBaked = ImFont;  // before 1.92, a font has only one size
@@ -67,6 +68,9 @@ void set_texture(ImDrawCmd& command, std::uintptr_t number);
 // --- Fonts. The atlas changes only between frames, because cached drawings point into it. First
 // add fonts and reserve rectangles ("rooms"), then call build(), then paint() the rectangles.
 
+// The atlas does not copy `file`, which must outlive it. Returns null if it is no font.
+ImFont* add_font(ImFontAtlas& atlas, std::string_view file, float line, ImFontConfig config,
+                 const ImWchar* ranges);
 int add_room(ImFontAtlas& atlas, int width, int height);
 // Like add_room(), but the rectangle becomes a glyph of `font`.
 int add_glyph(ImFontAtlas& atlas, ImFont& font, ImWchar character, int width, int height,
