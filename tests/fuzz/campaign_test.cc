@@ -20,6 +20,23 @@ TEST(Profiles, HaveNames) {
   EXPECT_EQ(profile_of("storm"), std::nullopt);
 }
 
+TEST(Outcomes, AMissOfLivenessHidesNoOtherViolation) {
+  session::RunOutcome deaf = session::run_scenario_text(
+      "network perfect\ncampaign n1\nuntil converged\ncut *->n1\nput x 1 via n2\ntick 150\n",
+      "deaf", {});
+  ASSERT_TRUE(deaf.session);
+  session::Session& run = *deaf.session;
+  ASSERT_EQ(outcome_of(run).property, check::Property::kLiveness);
+  EXPECT_EQ(outcome_of(run).text.find("also violates"), std::string::npos);
+  // A majority forgets the committed entry, and elects a leader without it.
+  ASSERT_TRUE(run.act(sim::Partition{{{{1}, {2}}, {{3}, {4}, {5}}}}));
+  for (const sim::NodeId node : {sim::NodeId{3}, {4}, {5}})
+    ASSERT_TRUE(run.act(sim::Crash{node, sim::Lose::kDisk}) && run.act(sim::Restart{node}));
+  run.tick(sim::ticks(100));
+  EXPECT_EQ(outcome_of(run).property, check::Property::kLiveness);
+  EXPECT_NE(outcome_of(run).text.find("; it also violates "), std::string::npos);
+}
+
 // Without a mistake nothing fails, in whatever weather.
 class Weather : public testing::TestWithParam<Profile> {};
 

@@ -7,6 +7,20 @@
 
 namespace fuzz {
 
+namespace {
+
+// A long campaign accepts a few misses of liveness, so such a miss must not hide anything worse.
+std::string also_violated(const session::Session& session, const check::Violation& first) {
+  if (first.property != check::Property::kLiveness) return "";
+  for (const check::Violation& other : session.violations()) {
+    if (!other.expected && other.property != first.property)
+      return "; it also violates " + std::string(check::property_name(other.property));
+  }
+  return "";
+}
+
+}  // namespace
+
 Outcome outcome_of(session::Session& session) {
   const session::Verdict verdict = session::conclude(session, "");
   Outcome outcome{verdict.exit, {}, 0, {}, {}};
@@ -14,7 +28,7 @@ Outcome outcome_of(session::Session& session) {
     outcome.property = violation->property;
     outcome.event = violation->event;
     outcome.at = violation->at;
-    outcome.text = violation->text.english();
+    outcome.text = violation->text.english() + also_violated(session, *violation);
   } else if (!verdict.text.empty()) {
     outcome.text = verdict.text.substr(verdict.text.find_first_not_of(": "));
   }
