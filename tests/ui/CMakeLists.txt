@@ -68,5 +68,6 @@ raftarium_test(ui_together_test
   same_marks_test.cc
   same_moment.cc
   settling_test.cc
+  shown_test.cc
   ways_test.cc
   LIBS ui desk pages network session sim)

@@ -102,7 +102,7 @@ TEST_F(RoomInWindow, AClassVotesOnDrawnLogsAndThenSeesTheRun) {
   ASSERT_TRUE(h.frames_until(2000, [&] { return !h.app().playback().moves(); }));
   EXPECT_EQ(h.view().leader, raft::NodeId{5});
   h.key(key::kPageDown);
-  EXPECT_TRUE(h.state().sets_up && h.app().setting_up().practice() == nullptr);
+  EXPECT_TRUE(h.state().shown.sets_up() && h.app().setting_up().practice() == nullptr);
   EXPECT_TRUE(h.app().learning().memory().learnt().empty());
 }
 
@@ -120,8 +120,9 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   picture("question");
   h.key('Q');
   vote(9);
-  h.state().presenter.wall = h.state().presenter.notes = true;
-  h.state().demo.on = false;
+  h.state().presenter.wall = true;
+  h.state().shown.open(Show::kNotes);
+  h.state().shown.close(Show::kDemo);
   h.frame(2);
   EXPECT_TRUE(h.draws("3 → 8"));
   picture("notes");

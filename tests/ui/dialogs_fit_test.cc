@@ -30,7 +30,7 @@ TEST(DialogFits, Keys) { expect_dialog_fits(Dialog::kKeys); }
 TEST(DialogFits, Palette) { expect_dialog_fits(Dialog::kPalette); }
 TEST(DialogFits, Settings) { expect_dialog_fits(Dialog::kSettings); }
 TEST(DialogFits, Stops) {
-  expect_dialog_fits(Dialog::kStops, [](Harness& h) { h.state().mode = Mode::kStep; });
+  expect_dialog_fits(Dialog::kStops, [](Harness& h) { h.state().shown.open(Show::kStep); });
 }
 TEST(DialogFits, Examples) { expect_dialog_fits(Dialog::kExamples); }
 TEST(DialogFits, Options) { expect_dialog_fits(Dialog::kOptions); }
@@ -48,7 +48,7 @@ TEST(DialogFits, Room) { expect_dialog_fits(Dialog::kRoom); }
 TEST(DialogFits, OpenRoom) {
   expect_dialog_fits(Dialog::kRoom, [](Harness& h) {
     ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
-    h.state().demo.on = false;
+    h.state().shown.close(Show::kDemo);
     h.state().dialog.open = Dialog::kRoom;
   });
 }

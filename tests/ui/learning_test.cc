@@ -8,6 +8,7 @@
 
 #include "app/front_ends/window/learning/puzzling.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/hand_in.h"
@@ -137,7 +138,7 @@ TEST_F(LearningTest, ASkippedQuestionIsNotAnswered) {
 }
 
 TEST_F(LearningTest, BeforeAnAudienceNothingIsRemembered) {
-  h.state().presenter.notes = true;
+  h.state().shown.open(Show::kNotes);
   open(path_of(kFirst));
   h.app().guide().next();
   h.frame(2);
@@ -205,7 +206,7 @@ TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
   EXPECT_TRUE(h.draws("Asked again tomorrow"));
   EXPECT_TRUE(h.app().learning().to_ask_again().empty());
   press("again.next");
-  EXPECT_TRUE(h.state().lessons_open);
+  EXPECT_TRUE(h.state().shown.has(Show::kLessonList));
   EXPECT_EQ(h.app().learning().round(), nullptr);
   EXPECT_FALSE(h.has("lessons.again"));
 }

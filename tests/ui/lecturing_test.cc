@@ -49,8 +49,8 @@ TEST(Lecturing, EachListKeyShowsItsListAfterTheOther) {
   for (const Action action :
        {Action::kPuzzles, Action::kLessons, Action::kPuzzles, Action::kLessons}) {
     h.app().perform(action);
-    EXPECT_EQ(h.state().lessons_open, action == Action::kLessons);
-    EXPECT_EQ(h.state().puzzles_open, action == Action::kPuzzles);
+    EXPECT_EQ(h.state().shown.has(Show::kLessonList), action == Action::kLessons);
+    EXPECT_EQ(h.state().shown.has(Show::kPuzzleList), action == Action::kPuzzles);
   }
 }
 

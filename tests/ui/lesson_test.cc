@@ -191,7 +191,7 @@ TEST_F(LessonPaneTest, AHiddenMistakeIsHiddenUntilTheEnd) {
 TEST_F(LessonPaneTest, OpensFromTheListAndCloses) {
   h.key(key::kF2);
   h.frame(3);
-  EXPECT_TRUE(h.state().lessons_open);
+  EXPECT_TRUE(h.state().shown.has(Show::kLessonList));
   EXPECT_FALSE(h.has("lesson.next"));
   h.key(key::kF2);
   h.frame(3);
@@ -224,7 +224,7 @@ TEST_F(LessonPaneTest, ItsEndOpensStepAtTheEventThatItNames) {
   ASSERT_TRUE(h.click("lesson.inside"));
   h.frame(3);
   EXPECT_EQ(h.app().guide().lesson(), nullptr);
-  EXPECT_TRUE(h.state().step.on);
+  EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_TRUE(h.draws("Count the votes."));
   EXPECT_EQ(h.session().view().leader, raft::NodeId{3});
   EXPECT_LT(h.session().position().events, h.session().tip().events);

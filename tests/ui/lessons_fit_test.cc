@@ -193,7 +193,8 @@ void open_lecture_with_hands(Harness& h) {
 TEST(GuideFits, NotesAsAPane) {
   expect_panel_fits("###notes", [](Harness& h) {
     open_lecture_with_hands(h);
-    h.state().presenter.notes = h.state().pane_open = true;
+    h.state().shown.open(Show::kNotes);
+    h.state().pane_open = true;
     h.state().presenter.wall = false;
     // On a phone the lesson's bar would take all of the pane.
     if (h.app().gui().display.x < h.app().gui().display.y) h.app().perform(Action::kLessonClose);
@@ -203,14 +204,15 @@ TEST(GuideFits, NotesAsAPane) {
 TEST(GuideFits, NotesInTheWholeWindow) {
   expect_panel_fits("###notes", [](Harness& h) {
     open_lecture_with_hands(h);
-    h.state().presenter.notes = h.state().presenter.wall = true;
+    h.state().shown.open(Show::kNotes);
+    h.state().presenter.wall = true;
   });
 }
 
 TEST(GuideFits, QuestionOnTheWall) {
   expect_panel_fits("###question", [](Harness& h) {
     open_lecture_with_hands(h);
-    h.state().demo.on = true;
+    h.state().shown.open(Show::kDemo);
   });
 }
 

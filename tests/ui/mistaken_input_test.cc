@@ -96,7 +96,7 @@ TEST(FalseAnswerKey, TheRunDecidesInARoom) {
   Harness h(started(), 1280, 720);
   ASSERT_TRUE(h.app().open_file(in_source_tree("tests/faults/false-answer.md")));
   ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
-  h.state().demo.on = true;
+  h.state().shown.open(Show::kDemo);
   h.frame(3);
   for (int i = 0; i < 3 && !h.app().guide().lesson()->finished(); ++i) h.key(key::kPageDown);
   const auto asked = h.app().classroom().host()->polls().for_phones();

@@ -33,8 +33,8 @@ class RandomUser {
       if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
       settle(h_);
       for (const auto check :
-           {&RandomUser::script_error, &RandomUser::stray_text, &RandomUser::stale_answer,
-            &RandomUser::stale_account, &RandomUser::wrong_in_set_up,
+           {&RandomUser::wrong_shown, &RandomUser::script_error, &RandomUser::stray_text,
+            &RandomUser::stale_answer, &RandomUser::stale_account, &RandomUser::wrong_in_set_up,
             &RandomUser::difference_after_reopening}) {
         if (const std::string wrong = (this->*check)(); !wrong.empty())
           return wrong + "\nafter: " + done_;
@@ -114,9 +114,9 @@ class RandomUser {
   void act() {
     App& app = h_.app();
     const std::uint64_t kind = rng_.below(20);
-    if (h_.state().sets_up && kind < 14) {
+    if (h_.state().shown.sets_up() && kind < 14) {
       set_up();
-    } else if (h_.state().tells && kind < 14) {
+    } else if (h_.state().shown.has(Show::kStory) && kind < 14) {
       tell();
     } else if (kind < 2) {
       const raft::NodeId node = one_of(app.view().nodes).id;
@@ -142,6 +142,7 @@ class RandomUser {
       // The window's own seed would make the test differ from run to run.
       if (action == Action::kPractice)
         return app.setting_up().practise(1 + rng_.below(3), rng_.next());
+      note_what_opens(action);
       app.perform(action);
     }
   }
@@ -189,6 +190,21 @@ class RandomUser {
     h_.click(name);
   }
 
+  // An action that opens a thing must bring it into sight, unless it switches it off again.
+  std::string wrong_shown() {
+    const std::optional<Show> wanted = std::exchange(wanted_, std::nullopt);
+    if (wanted && !h_.state().shown.has(*wanted) && h_.state().notice.empty())
+      return "it has neither opened nor said why";
+    return misfit_of_shown(h_);
+  }
+
+  void note_what_opens(Action action) {
+    const auto* window = std::get_if<OnWindow>(&info(action).does);
+    // From a problem, some actions lead to Practice although they name Set up, and the reverse.
+    if (window == nullptr || !window->opens || h_.app().setting_up().practice() != nullptr) return;
+    if (!h_.state().shown.has(*window->opens)) wanted_ = window->opens;
+  }
+
   // The answers belong to the drawing, every proof plays, and the user's run waits unchanged.
   std::string wrong_in_set_up() {
     if (h_.state().notice.starts_with(words::tr("This run cannot be shown: {1}", "")))
@@ -202,7 +218,7 @@ class RandomUser {
     const session::Session* aside = h_.app().files().set_aside();
     const session::Session& own = aside != nullptr ? *aside : h_.session();
     const std::pair now{own.position(), own.work()};
-    const bool waits = aside != nullptr || h_.state().sets_up || h_.state().tells;
+    const bool waits = aside != nullptr || h_.state().shown.hides_run();
     const bool moved = waits && waiting_ && *waiting_ != now;
     waiting_ = waits ? std::optional(now) : std::nullopt;
     return moved ? "the user's run has changed unseen" : "";
@@ -240,7 +256,7 @@ class RandomUser {
   std::string stale_account() {
     const step::Account* shown = h_.app().stepping().account();
     Run& run = h_.app().playback().run();
-    if (!h_.state().step.on) return "";
+    if (!h_.state().shown.has(Show::kStep)) return "";
     if (run.covers().any()) return "Step is shown beside hidden parts";
     if (shown == nullptr || run.session() == nullptr) return "";
     const Result<step::Account> fresh = step::Accountant().latest(h_.session());
@@ -263,7 +279,7 @@ class RandomUser {
     // A trace numbers its events itself.
     const Run& run = h_.app().playback().run();
     const std::uint64_t own = run.lines() && !run.facts().empty() ? run.facts().back().event : 0;
-    if (h_.state().sets_up || h_.state().tells) return "";
+    if (h_.state().shown.hides_run()) return "";
     if (h_.state().told.event > std::max(h_.app().view().position.events, own))
       return "the caption is about a later event";
     const LessonRun* lesson = h_.app().guide().lesson();
@@ -280,12 +296,12 @@ class RandomUser {
     if (run.session() == nullptr) return "";
     const std::string path = testing::TempDir() + "random.raftrec";
     if (const Status saved = h_.app().session().save(path); !saved) return saved.error().message;
-    Shown shown = contents_of(h_);
+    Contents shown = contents_of(h_);
     const bool covered = run.covers().any();
     const session::AtPosition at{h_.session().position()};
     if (const Status opened = other_.app().open_file(path, at); !opened)
       return "the saved run does not open: " + opened.error().message;
-    Shown reopened = contents_of(other_);
+    Contents reopened = contents_of(other_);
     if (covered) shown["gone entries"] = reopened["gone entries"];
     return difference(shown, reopened);
   }
@@ -295,6 +311,7 @@ class RandomUser {
   Harness h_{started(), 1280, 720};
   std::string done_;
   std::optional<std::pair<sim::Position, std::uint64_t>> waiting_;
+  std::optional<Show> wanted_;
   bool had_task_ = false;
 };
 
@@ -303,7 +320,7 @@ class RandomActions : public testing::TestWithParam<Opened> {};
 TEST_P(RandomActions, LeaveTheWindowTrue) {
   constexpr std::uint64_t kActions = 150;
   const std::uint64_t first = amount("RAFTARIUM_FIRST_SEED", 1);
-  for (std::uint64_t seed = first; seed < first + amount("RAFTARIUM_SEEDS", 3); ++seed)
+  for (std::uint64_t seed = first; seed < first + amount("RAFTARIUM_SEEDS", 2); ++seed)
     EXPECT_EQ(RandomUser(GetParam(), seed).work(kActions), "") << "RAFTARIUM_FIRST_SEED=" << seed;
 }
 

@@ -16,7 +16,7 @@ std::string joined(Numbers... numbers) {
 }
 
 // Brings the cached readings up to date as the panels would, also of panels that are not shown.
-void add_readings(Harness& h, Shown& shown) {
+void add_readings(Harness& h, Contents& shown) {
   Run& run = h.app().playback().run();
   Readings& readings = h.app().playback().readings();
   readings.sequence.update(run.facts());
@@ -39,7 +39,7 @@ void add_readings(Harness& h, Shown& shown) {
   std::sort(gone.begin(), gone.end());
 }
 
-void add_picture(Harness& h, const std::string& view, Shown& shown) {
+void add_picture(Harness& h, const std::string& view, Contents& shown) {
   // These name the file, or repeat the last input.
   const std::set<std::string> others = {"###header", "###console"};
   for (const Fonts::Drawn& text : h.drawn()) {
@@ -71,8 +71,28 @@ void settle(Harness& h) {
   while (h.session().seeking()) h.frame();
 }
 
-Shown contents_of(Harness& h) {
-  Shown shown;
+std::string misfit_of_shown(Harness& h) {
+  App& app = h.app();
+  const Shown& shown = h.state().shown;
+  const bool visits = shown.has(Show::kProof) || shown.has(Show::kTrial);
+  const std::pair<const char*, bool> agreements[] = {
+      {"lesson", shown.has(Show::kLesson) == (app.guide().lesson() != nullptr)},
+      {"puzzle", shown.has(Show::kPuzzle) == (app.puzzling().puzzle() != nullptr)},
+      {"comparison", shown.has(Show::kComparison) == (app.playback().comparison() != nullptr)},
+      {"lecture", shown.has(Show::kLecture) == (app.lecture().playlist() != nullptr)},
+      {"game", shown.has(Show::kGame) == app.classroom().plays()},
+      {"waiting run", visits == (app.files().set_aside() != nullptr)},
+      {"problem",
+       !shown.sets_up() || shown.has(Show::kPractice) == (app.setting_up().practice() != nullptr)},
+      {"story", !shown.has(Show::kStory) || app.story().document() != nullptr}};
+  for (const auto& [name, agrees] : agreements) {
+    if (!agrees) return std::string("UiState::shown is wrong about the ") + name;
+  }
+  return "";
+}
+
+Contents contents_of(Harness& h) {
+  Contents shown;
   const sim::Position at = h.session().position();
   shown["state"] = {joined(at.events, at.at.millis) +
                     h.session().cluster().clone().digest().text()};
@@ -82,8 +102,8 @@ Shown contents_of(Harness& h) {
   return shown;
 }
 
-Shown pictures_of(Harness& h) {
-  Shown shown;
+Contents pictures_of(Harness& h) {
+  Contents shown;
   UiState& state = h.state();
   state.notice.clear();
   state.stepped.reset();
@@ -102,9 +122,9 @@ Shown pictures_of(Harness& h) {
   return shown;
 }
 
-std::string difference(const Shown& one, const Shown& other) {
+std::string difference(const Contents& one, const Contents& other) {
   std::set<std::string> names;
-  for (const Shown* shown : {&one, &other}) {
+  for (const Contents* shown : {&one, &other}) {
     for (const auto& [name, lines] : *shown) names.insert(name);
   }
   const std::vector<std::string> none;

@@ -113,7 +113,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   EXPECT_EQ(session::Session::replay(session::read_recording(path)->recording, session::AtEnd{})
                 ->position(),
             there);
-  EXPECT_TRUE(h.state().playing && !h.state().sets_up && h.state().file.empty());
+  EXPECT_TRUE(h.state().playing && !h.state().shown.sets_up() && h.state().file.empty());
   EXPECT_EQ(h.view().node({1})->state, sim::NodeState::kDown);
   EXPECT_EQ(drawn::drawing_of(h.view().config), drawn::figure("8c"));
   EXPECT_TRUE(h.view().config.options[1].pre_vote);
@@ -204,7 +204,7 @@ TEST(Practice, CountsEachAnswerOnceAndReturnsToTheRun) {
   EXPECT_TRUE(h.draws("1 of 2 right"));
   EXPECT_EQ(h.app().why_off(Action::kHandIn), "");
   h.key(key::kEscape);
-  EXPECT_EQ(h.state().mode, Mode::kWatch);
+  EXPECT_EQ(h.state().shown.mode(), Show::kWatch);
   EXPECT_EQ(h.session().position(), there);
 }
 

@@ -288,7 +288,7 @@ TEST(Demo, ShowsTheRingAloneAndAClickerGoesThroughBookmarks) {
   EXPECT_FALSE(h.state().playing);
   h.key(key::kEscape);
   h.frame(2);
-  EXPECT_FALSE(h.state().demo.on);
+  EXPECT_FALSE(h.state().shown.has(Show::kDemo));
   EXPECT_TRUE(h.has("console"));
 }
 

@@ -106,15 +106,15 @@ TEST(Step, ATypedStopIsCompletedAndCounted) {
 }
 
 TEST(Step, PlayingHaltsAtAStopOnlyInStep) {
-  for (const Mode mode : {Mode::kStep, Mode::kWatch}) {
+  for (const Show mode : {Show::kStep, Show::kWatch}) {
     Harness h(started(), 1440, 900);
     step_example(h, "old-leader");
     go_to_event(h, 500);
-    h.state().mode = mode;
+    h.state().shown.open(mode);
     h.state().speed = 7;
     h.state().playing = true;
     h.frames_until(100, [&] { return !h.state().playing || h.session().position().events > 513; });
-    EXPECT_EQ(h.session().position().events == 513 && !h.state().playing, mode == Mode::kStep);
+    EXPECT_EQ(h.session().position().events == 513 && !h.state().playing, mode == Show::kStep);
   }
 }
 

@@ -197,7 +197,7 @@ TEST_F(StoryMode, SavingKeepsTheBytesAndAsksIfTheFileHasChanged) {
   ASSERT_TRUE(files::write_file(path, bytes) && h.app().open_file(path));
   h.frame(2);
   h.key('4', true);
-  ASSERT_TRUE(h.state().tells);
+  ASSERT_TRUE(h.state().shown.has(Show::kStory));
   h.key('S', true);
   EXPECT_EQ(bytes_of("mine.md"), bytes);
   ASSERT_TRUE(files::write_file(path, "theirs"));

@@ -122,6 +122,40 @@ TEST_F(Unsaved, AnotherFileANewRunAndADroppedFileAsk) {
   EXPECT_FALSE(h.app().files().unsaved());
 }
 
+class FakeWork final : public Work {
+ public:
+  explicit FakeWork(const char* question) : question_(question) {}
+  bool would_be_lost() const override { return !saved; }
+  const char* question() const override { return question_; }
+  Result<bool> save_or_ask_where() override { return saved = true; }
+
+  bool saved = false;
+
+ private:
+  const char* question_;
+};
+
+TEST_F(Unsaved, QuittingAsksAboutEachPieceOfWorkInTurn) {
+  FakeWork first("Save the first?"), clean("Save the clean one?"), last("Save the last?");
+  clean.saved = true;
+  for (FakeWork* one : {&first, &clean, &last}) h.app().leaving().guard(*one);
+  work();
+  h.key('Q', true);
+  for (const char* question : {"Save this run?", "Save the first?"}) {
+    ASSERT_TRUE(asks() && h.draws(question)) << question;
+    h.key('D');
+  }
+  ASSERT_TRUE(asks() && h.draws("Save the last?"));
+  h.key(key::kEscape);
+  EXPECT_TRUE(!h.state().quit && h.app().files().unsaved()) << "Esc takes back all answers";
+  h.key('Q', true);
+  for (const int answer : {static_cast<int>('D'), key::kEnter, static_cast<int>('D')}) {
+    ASSERT_TRUE(asks());
+    h.key(answer);
+  }
+  EXPECT_TRUE(h.state().quit && first.saved && !last.saved);
+}
+
 // As many commands as before are not the same ones.
 TEST_F(Unsaved, WorkIsNotCountedByItsAmount) {
   work();

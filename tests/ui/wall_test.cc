@@ -14,7 +14,8 @@ namespace {
 class Wall : public testing::Test {
  protected:
   Wall() : h(started()) {
-    h.state().presenter.wall = h.state().presenter.notes = true;
+    h.state().presenter.wall = true;
+    h.state().shown.open(Show::kNotes);
     h.state().presenter.size = {1280, 720};
     h.state().reduced_motion = true;
   }

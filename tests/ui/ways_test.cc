@@ -57,7 +57,7 @@ void expect_one_picture(const std::string& path, sim::Instant goal, bool picture
          h.frame();
          jump(h, there);
        }}};
-  Shown first;
+  Contents first;
   for (const auto& [name, way] : ways) {
     Harness h(started(), 1600, 900);
     ASSERT_TRUE(h.app().open_file(path));
@@ -65,7 +65,7 @@ void expect_one_picture(const std::string& path, sim::Instant goal, bool picture
     h.frame();
     way(h);
     h.frame();
-    Shown shown = pictures ? pictures_of(h) : Shown{};
+    Contents shown = pictures ? pictures_of(h) : Contents{};
     shown.merge(contents_of(h));
     if (first.empty()) first = shown;
     EXPECT_EQ(difference(first, shown), "")

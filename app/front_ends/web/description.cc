@@ -87,8 +87,8 @@ std::string describe_story(ui::App& app) {
 }  // namespace
 
 std::string description(ui::App& app) {
-  if (app.state().sets_up) return describe_set_up(app);
-  if (app.state().tells) return describe_story(app);
+  if (app.state().shown.sets_up()) return describe_set_up(app);
+  if (app.state().shown.has(ui::Show::kStory)) return describe_story(app);
   ui::Run& run = app.playback().run();
   const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();

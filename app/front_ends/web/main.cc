@@ -102,7 +102,7 @@ void follow_ratio(double ratio) {
 
 // Enters or leaves full screen when demo mode is switched on or off.
 void follow_demo() {
-  const bool on = window->app.state().demo.on;
+  const bool on = window->app.state().shown.has(ui::Show::kDemo);
   if (on == window->demo) return;
   window->demo = on;
   fill_screen(on);
@@ -299,7 +299,8 @@ EMSCRIPTEN_KEEPALIVE void web_wheel(float x, float y) {
 
 // The browser has left full screen.
 EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
-  window->app.state().demo.on = window->demo = false;
+  window->app.state().shown.close(ui::Show::kDemo);
+  window->demo = false;
   window->frame.heard();
 }
 

@@ -20,9 +20,11 @@ raftarium_library(ui
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc
+  actions/requests.cc
   actions/searching.cc
   actions/setting_up.cc
   actions/stepping.cc
+  actions/story_requests.cc
   actions/storytelling.cc
   learning/classroom.cc
   learning/guide.cc
@@ -42,6 +44,7 @@ raftarium_library(ui
   panels/logs.cc
   panels/newest_answer.cc
   panels/own_sentence.cc
+  panels/panel_context.cc
   panels/quick_row.cc
   panels/sequence.cc
   panels/splitters.cc
@@ -67,6 +70,7 @@ raftarium_library(ui
   state/files.cc
   state/folder.cc
   state/layout.cc
+  state/leaving.cc
   state/manual_pages.cc
   state/lesson_run.cc
   state/look.cc
@@ -75,6 +79,7 @@ raftarium_library(ui
   state/puzzle_run.cc
   state/session_run.cc
   state/settings.cc
+  state/shown.cc
   state/soft_lines.cc
   state/played_preview.cc
   state/story_file.cc
@@ -105,7 +110,7 @@ add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
 add_subdirectory(panels/set_up)
 add_subdirectory(panels/story)
-# Compile in two halves, so that two cores can share the work.
+# The browser build compiles two halves, so that two cores can share the work. cmake/folders.cmake cuts the sources finer.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)

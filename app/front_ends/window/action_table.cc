@@ -12,6 +12,7 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/link.h"
@@ -33,7 +34,7 @@ void copy_moves(App& app) {
 
 void begin_stepping(App& app) {
   UiState& state = app.state();
-  state.mode = Mode::kStep;
+  state.shown.open(Show::kStep);
   state.playing = state.welcome_open = false;
   app.asking().close();
 }
@@ -51,7 +52,7 @@ void play_from_here(App& app) {
 
 // Step has the list of stops. In Step itself, and where Step is not allowed, a dialog opens.
 void ask_when_to_stop(App& app) {
-  if (app.state().step.on || !app.stepping().why_not().empty())
+  if (app.state().shown.has(Show::kStep) || !app.state().shown.why_not(Show::kStep).empty())
     return open_dialog(app, Dialog::kStops, "");
   begin_stepping(app);
   app.state().step.tab = StepTab::kStops;
@@ -66,7 +67,8 @@ void build_again(App& app) {
 void ask_for_branch(App& app) { open_dialog(app, Dialog::kBranches); }
 
 void quit(App& app) {
-  app.files().leave([&app]() -> Status {
+  app.files().come_back();
+  app.leaving().leave_all([&app]() -> Status {
     app.files().forgive();  // the user has saved or discarded the run
     app.state().quit = true;
     return ok();
@@ -75,15 +77,15 @@ void quit(App& app) {
 
 // Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
-  if (app.state().tells) return void(app.story().edit(&story::Document::undo));
-  if (app.state().sets_up) return app.setting_up().draft().undo();
+  if (app.state().shown.has(Show::kStory)) return void(app.story().edit(&story::Document::undo));
+  if (app.state().shown.sets_up()) return app.setting_up().draft().undo();
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();
 }
 
 void redo(App& app) {
-  if (app.state().tells) return void(app.story().edit(&story::Document::redo));
-  if (app.state().sets_up) return app.setting_up().draft().redo();
+  if (app.state().shown.has(Show::kStory)) return void(app.story().edit(&story::Document::redo));
+  if (app.state().shown.sets_up()) return app.setting_up().draft().redo();
   app.playback().redo();
 }
 
@@ -102,7 +104,7 @@ void next_bookmark(App& app) {
   if (app.guide().lesson() != nullptr) return app.guide().next();
   // A presentation clicker has only two keys, so its forward key plays and pauses when there is no
   // later moment to jump to.
-  if (app.state().demo.on && !app.playback().has_next(app.lecture().landmark())) {
+  if (app.state().shown.has(Show::kDemo) && !app.playback().has_next(app.lecture().landmark())) {
     app.state().playing = !app.state().playing;
     return;
   }
@@ -153,18 +155,20 @@ void ask_again(App& app) {
 
 void toggle_demo(App& app) {
   UiState& state = app.state();
-  state.demo.on = !state.demo.on;
   state.welcome_open = false;
-  app.playback().end_comparison();
-  if (state.demo.on && state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
+  if (state.shown.has(Show::kDemo)) return state.shown.close(Show::kDemo);
+  state.shown.open(Show::kDemo);
+  if (state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
 }
 
 void toggle_notes(App& app) {
   UiState& state = app.state();
-  state.presenter.notes = !state.presenter.notes;
-  state.demo.on = false;
   state.welcome_open = false;
-  if (state.presenter.notes) state.pane_open = true;
+  // In demo mode the notes are out of sight, so the key brings them back.
+  if (state.shown.has(Show::kNotes) && !state.shown.has(Show::kDemo))
+    return state.shown.close(Show::kNotes);
+  state.shown.open(Show::kNotes);
+  state.pane_open = true;
 }
 
 void toggle_second_window(App& app) {
@@ -172,8 +176,7 @@ void toggle_second_window(App& app) {
   state.presenter.wall = !state.presenter.wall;
   state.presenter.frozen = state.presenter.black = false;
   if (!state.presenter.wall) return;
-  state.presenter.notes = true;
-  state.demo.on = false;
+  state.shown.open(Show::kNotes);
   state.welcome_open = false;
 }
 
@@ -221,7 +224,7 @@ void escape(App& app) {
     state.dialog.open = Dialog::kSave;
   } else if (state.dialog.open != Dialog::kNone) {
     give_up_choosing(state);
-    app.files().stay();
+    app.leaving().stay();
   } else if (app.playback().cancel_seek() || app.stepping().cancel() ||
              app.classroom().cancel_home() || app.setting_up().close_chooser()) {
     return;
@@ -240,9 +243,9 @@ void escape(App& app) {
     app.playback().end_comparison();
   } else if (app.setting_up().close()) {
     state.console.error.clear();
-  } else if (state.demo.on &&
-             (state.sets_up || state.selected.kind == scene::Target::Kind::kNone)) {
-    state.demo.on = false;
+  } else if (state.shown.has(Show::kDemo) &&
+             (state.shown.sets_up() || state.selected.kind == scene::Target::Kind::kNone)) {
+    state.shown.close(Show::kDemo);
   } else {
     state.selected = {};
     state.console.error.clear();
@@ -274,64 +277,35 @@ std::string why_no_quit(App& /*app*/) {
   return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
 }
 
-std::string why_not_in_step(App& app) {
-  return app.state().step.on ? "" : tr("Switch to Step first");
-}
-
 std::string why_no_node_to_follow(App& app) {
-  if (!app.state().step.on) return why_not_in_step(app);
   return app.stepping().node() == raft::kNoNode
              ? tr("Choose a node first: click it, or press 1 to 9")
              : "";
-}
-
-std::string why_not_in_puzzle(App& app) {
-  return app.puzzling().puzzle() == nullptr ? "" : tr("A puzzle allows only its moves");
-}
-
-// A game would go on with the run that these two modes hide.
-std::string unless_playing(App& app, const std::string& why_not) {
-  return why_not.empty() && app.classroom().plays() ? tr("End the class's game first") : why_not;
-}
-std::string why_no_set_up(App& app) { return unless_playing(app, app.setting_up().why_not()); }
-std::string why_no_story(App& app) { return unless_playing(app, app.story().why_not()); }
-
-std::string why_not_editing(App& app) {
-  return app.state().sets_up && app.setting_up().practice() == nullptr
-             ? ""
-             : tr("Switch to Set up first");
-}
-
-std::string why_no_proof(App& app) {
-  return app.setting_up().proof_title() != nullptr ? "" : tr("Click Show me in Set up first");
 }
 
 std::string why_no_problem(App& app) {
   return app.setting_up().practice() != nullptr ? "" : tr("No problem is open");
 }
 
-std::string why_no_undo(App& app) {
-  const bool can = app.state().tells     ? app.story().document()->can_undo()
-                   : app.state().sets_up ? app.setting_up().draft().can_undo()
-                                         : app.session().can_undo();
-  return can ? "" : tr("Nothing to undo");
+bool can_undo(App& app) {
+  if (app.state().shown.has(Show::kStory)) return app.story().document()->can_undo();
+  return app.state().shown.sets_up() ? app.setting_up().draft().can_undo()
+                                     : app.session().can_undo();
 }
 
-std::string why_no_redo(App& app) {
-  const bool can = app.state().tells     ? app.story().document()->can_redo()
-                   : app.state().sets_up ? app.setting_up().draft().can_redo()
-                                         : app.session().can_redo();
-  return can ? "" : tr("Nothing to redo");
+bool can_redo(App& app) {
+  if (app.state().shown.has(Show::kStory)) return app.story().document()->can_redo();
+  return app.state().shown.sets_up() ? app.setting_up().draft().can_redo()
+                                     : app.session().can_redo();
 }
+
+std::string why_no_undo(App& app) { return can_undo(app) ? "" : tr("Nothing to undo"); }
+std::string why_no_redo(App& app) { return can_redo(app) ? "" : tr("Nothing to redo"); }
 
 std::string why_one_branch(App& app) {
   return app.session().branches() > 1
              ? ""
              : tr("There is only one branch. Go back in time and act to make another");
-}
-
-std::string why_not_compared(App& app) {
-  return app.playback().comparison() != nullptr ? "" : tr("No two branches are compared");
 }
 
 std::string why_not_slower(App& app) {
@@ -362,14 +336,6 @@ std::string why_nothing_learnt(App& app) {
   return app.learning().memory().learnt().empty() ? tr("You have not started a lesson yet") : "";
 }
 
-std::string why_no_lesson(App& app) {
-  return app.guide().lesson() != nullptr ? "" : tr("No lesson is open");
-}
-
-std::string why_no_puzzle(App& app) {
-  return app.puzzling().puzzle() != nullptr ? "" : tr("No puzzle is open");
-}
-
 // --- The table.
 
 constexpr bool kAfterLine = true;  // the menu has a separator above this item
@@ -384,85 +350,85 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kExamples, Menu::kFile, "file.examples", "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kExamples); }}},
     {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
-     OnWindow{.act = save, .needs = Needs::kSaving}},
+     OnWindow{.act = save, .needs = Needs::kSaving, .use = Use::kSaving}},
     {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
-     OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving}},
+     OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kExport, Menu::kFile, "file.export", "Share…", "Ctrl+E", 'E', true, "Write a lesson, a web page, slides, a film, a picture or data", "Raftarium writes a file. It uploads nothing.",
-     OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving}},
+     OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving, .use = Use::kSaving}},
     {Action::kShortFilm, Menu::kFile, "file.short_film", "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
-     OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving}},
+     OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",
-     OnWindow{.act = copy_link, .needs = Needs::kSaving}},
+     OnWindow{.act = copy_link, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
-     OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving}},
+     OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kMenuEntry, Menu::kFile, "file.menu_entry", "Add to the menu…", "", 0, false, "Start Raftarium from the desktop's menu, and open recordings with a double click", "",
      OnWindow{.act = [](App& app) { show_dialog(app.state(), Dialog::kMenuEntry); }, .why_off = why_no_menu_entry}, kAfterLine},
     {Action::kQuit, Menu::kFile, "file.quit", "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
      OnWindow{.act = quit, .why_off = why_no_quit}},
     {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
-     OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }}},
+     OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }, .use = Use::kRun}},
     {Action::kGoTo, Menu::kSession, "session.go_to", "Go to", "", 0, false, "Move in time", "",
-     OnWindow{.act = [](App& app) { app.state().go_to_asked = true; }}},
+     OnWindow{.act = [](App& app) { app.state().go_to_asked = true; }, .use = Use::kRun}},
     {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
-     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing}},
+     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kNextStop, Menu::kNone, "session.next_stop", "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "After the end of the run, it looks up to 500 ticks ahead.",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(true); }, .why_off = why_not_in_step, .needs = Needs::kActing}, false, KeyScope::kStepping},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(true); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
     {Action::kPreviousStop, Menu::kNone, "session.previous_stop", "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .why_off = why_not_in_step, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextAtNode, Menu::kNone, "session.next_at_node", "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
     {Action::kOneEvent, Menu::kGoTo, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
-     OnWindow{.act = [](App& app) { if (app.state().step.on) return app.stepping().forward(); app.playback().one_event(); }}},
+     OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().forward(); app.playback().one_event(); }, .use = Use::kRun}},
     {Action::kOneTick, Menu::kGoTo, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",
-     OnWindow{.act = [](App& app) { app.playback().one_tick(); }}},
+     OnWindow{.act = [](App& app) { app.playback().one_tick(); }, .use = Use::kRun}},
     {Action::kEventBack, Menu::kGoTo, "session.event_back", "One event back", "Left", key::kLeft, false, "One event back", "The future is kept. Acting here makes a new branch.",
-     OnWindow{.act = [](App& app) { if (app.state().step.on) return app.stepping().back(); app.playback().event_back(); }}},
+     OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().back(); app.playback().event_back(); }, .use = Use::kRun}},
     {Action::kTickBack, Menu::kGoTo, "session.tick_back", "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
-     OnWindow{.act = [](App& app) { app.playback().tick_back(); }}},
+     OnWindow{.act = [](App& app) { app.playback().tick_back(); }, .use = Use::kRun}},
     {Action::kToStart, Menu::kGoTo, "session.start", "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
-     OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }, .use = Use::kRun}, kAfterLine},
     {Action::kToTip, Menu::kGoTo, "session.tip", "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",
-     OnWindow{.act = [](App& app) { app.state().sequence.follow = true; app.playback().go_to(session::AtEnd{}); }}},
+     OnWindow{.act = [](App& app) { app.state().sequence.follow = true; app.playback().go_to(session::AtEnd{}); }, .use = Use::kRun}},
     {Action::kPreviousBookmark, Menu::kGoTo, "session.bookmark_before", "Previous moment", "Page Up", key::kPageUp, false, "To the previous moment: a leader, a cut, a crash, a bookmark", "",
-     OnWindow{.act = previous_bookmark}, kAfterLine},
+     OnWindow{.act = previous_bookmark, .use = Use::kRun}, kAfterLine},
     {Action::kNextBookmark, Menu::kGoTo, "session.bookmark_behind", "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
-     OnWindow{.act = next_bookmark}},
+     OnWindow{.act = next_bookmark, .use = Use::kPageDown}},
     {Action::kPreviousElection, Menu::kGoTo, "session.election_before", "Previous election", "", 0, false, "To the previous election", "",
-     OnWindow{.act = [](App& app) { app.playback().go_to_previous(session::Landmark::kElection, tr_later("No earlier election")); }}},
+     OnWindow{.act = [](App& app) { app.playback().go_to_previous(session::Landmark::kElection, tr_later("No earlier election")); }, .use = Use::kRun}},
     {Action::kNextElection, Menu::kGoTo, "session.election_behind", "Next election", "", 0, false, "To the next election, as far as the tip", "",
-     OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }}},
+     OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }, .use = Use::kRun}},
     {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
-     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kCaption, Menu::kSession, "session.caption", "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
-     OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .needs = Needs::kActing, .use = Use::kCaption}},
     {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
-     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}, kAfterLine},
+     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing, .use = Use::kUndo}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
-     OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing}},
+     OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing, .use = Use::kUndo}},
     {Action::kNextBranch, Menu::kNone, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
-     OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
-     OnWindow{.act = ask_for_branch, .needs = Needs::kActing}},
+     OnWindow{.act = ask_for_branch, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kFaults, Menu::kSession, "view.faults", "Faults…", "F3", key::kF3, false, "Faults: links, network, nodes", "",
-     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kAfterLine},
+     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kOptions, Menu::kSession, "session.options", "Raft's options…", "", 0, false, "Pre-vote, check-quorum, timeouts and log compaction", "",
-     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kOptions); }, .why_off = why_not_in_puzzle, .needs = Needs::kActing}},
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kOptions); }, .needs = Needs::kActing, .use = Use::kOptions}},
     {Action::kSearch, Menu::kSession, "session.search", "Search…", "", 0, false, "Try everything that can happen to a small cluster", "The result opens as a run.",
-     OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing}},
+     OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing, .use = Use::kOtherRun}},
     {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
-     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}},
+     OnWindow{.act = ask_for_core, .why_off = why_no_own_core, .use = Use::kOtherRun}},
     {Action::kBuildAgain, Menu::kNone, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
-     OnWindow{.act = build_again, .why_off = why_not_again}},
+     OnWindow{.act = build_again, .why_off = why_not_again, .use = Use::kRun}},
     {Action::kCompare, Menu::kNone, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
-     OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kComparison}, kAfterLine},
     {Action::kFirstDifference, Menu::kNone, "compare.first", "Go to the first difference", "N", 'N', false, "While comparing two branches: go to where they first differ", "",
-     OnWindow{.act = [](App& app) { app.playback().go_to_first_difference(); }, .why_off = why_not_compared}, false, KeyScope::kCompare},
+     OnWindow{.act = [](App& app) { app.playback().go_to_first_difference(); }, .use = Use::kRun, .within = Show::kComparison}, false, KeyScope::kCompare},
     {Action::kSlower, Menu::kNone, "session.slower", "Slower", "−", key::kMinus, false, "Half the speed", "",
      OnWindow{.act = [](App& app) { --app.state().speed; }, .why_off = why_not_slower}},
     {Action::kFaster, Menu::kNone, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
      OnWindow{.act = [](App& app) { ++app.state().speed; }, .why_off = why_not_faster}},
     {Action::kPropose, Menu::kNone, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
-     OnWindow{.act = write_a_key, .needs = Needs::kActing}, kAfterLine},
+     OnWindow{.act = write_a_key, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kHeal, Menu::kNone, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
      OnCluster{heal, why_no_heal}},
     {Action::kCrashOrRestart, Menu::kNone, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
@@ -520,47 +486,47 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
     {Action::kWatchMode, Menu::kView, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
-     OnWindow{.act = [](App& app) { app.state().mode = Mode::kWatch; }, .on = [](const UiState& state) { return !state.step.on && !state.sets_up && !state.tells; }}},
+     OnWindow{.act = [](App& app) { app.state().shown.open(Show::kWatch); }, .on = [](const UiState& state) { return state.shown.has(Show::kWatch); }, .opens = Show::kWatch}},
     {Action::kStepMode, Menu::kView, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
-     OnWindow{.act = begin_stepping, .why_off = [](App& app) { return app.stepping().why_not(); }, .on = [](const UiState& state) { return state.step.on; }}},
+     OnWindow{.act = begin_stepping, .on = [](const UiState& state) { return state.shown.has(Show::kStep); }, .opens = Show::kStep}},
     {Action::kSetUpMode, Menu::kView, "view.set_up", "Set up", "Ctrl+3", key::k1 + 2, true, "Draw any logs, see what can become of them, and play from there", "",
-     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .why_off = why_no_set_up, .on = [](const UiState& state) { return state.sets_up; }}},
+     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .on = [](const UiState& state) { return state.shown.sets_up(); }, .opens = Show::kSetUp}},
     {Action::kStoryMode, Menu::kView, "view.story", "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
-     OnWindow{.act = [](App& app) { app.story().enter(); }, .why_off = why_no_story, .on = [](const UiState& state) { return state.tells; }}},
+     OnWindow{.act = [](App& app) { app.story().enter(); }, .on = [](const UiState& state) { return state.shown.has(Show::kStory); }, .opens = Show::kStory}},
     {Action::kStartFrom, Menu::kNone, "set_up.start", "Start from…", "", 0, false, "Figures, random logs, the number of nodes and Raft's options", "",
-     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kStartFrom); }, .why_off = why_not_editing}},
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kStartFrom); }, .within = Show::kSetUp}},
     {Action::kPasteLogs, Menu::kNone, "set_up.paste", "Paste logs as text", "", 0, false, "Read logs from a text or from a spreadsheet's cells", "",
-     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kPasteLogs, ""); }, .why_off = why_not_editing}},
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kPasteLogs, ""); }, .within = Show::kSetUp}},
     {Action::kCopyScenario, Menu::kNone, "set_up.copy", "Copy as scenario", "", 0, false, "Copy the lines that boot a cluster from these logs", "",
-     OnWindow{.act = copy_scenario, .why_off = why_not_editing}},
+     OnWindow{.act = copy_scenario, .within = Show::kSetUp}},
     {Action::kExercises, Menu::kNone, "set_up.exercises", "Make exercises…", "", 0, false, "Write problems about logs, with a key, for paper, Moodle or Canvas", "",
      OnWindow{.act = ask_for_exercises}},
     {Action::kPlayFromHere, Menu::kNone, "set_up.play", "Play from here", "", 0, false, "Start a new run from these logs. All nodes are followers", "",
-     OnWindow{.act = play_from_here, .why_off = why_not_editing}},
+     OnWindow{.act = play_from_here, .within = Show::kSetUp}},
     {Action::kProofAgain, Menu::kNone, "proof.again", "Play it again", "", 0, false, "Play the run that proves the answer from its start", "",
-     OnWindow{.act = [](App& app) { app.setting_up().replay_proof(); }, .why_off = why_no_proof}},
+     OnWindow{.act = [](App& app) { app.setting_up().replay_proof(); }, .within = Show::kProof}},
     {Action::kKeepProof, Menu::kNone, "proof.keep", "Keep this run", "", 0, false, "Go on with this run instead of your last one", "",
-     OnWindow{.act = [](App& app) { app.setting_up().keep_proof(); }, .why_off = why_no_proof}},
+     OnWindow{.act = [](App& app) { app.setting_up().keep_proof(); }, .within = Show::kProof}},
     {Action::kProofBack, Menu::kNone, "proof.back", "Back to Set up", "", 0, false, "Leave this run, and return to the drawn logs", "",
-     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .why_off = why_no_proof}},
+     OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .within = Show::kProof, .opens = Show::kSetUp}},
     {Action::kDecidingRun, Menu::kNone, "practice.run", "Show the run", "", 0, false, "Play the run that decides this problem", "",
      OnWindow{.act = [](App& app) { app.setting_up().show_deciding_run(); }, .why_off = why_no_problem}},
     {Action::kNextProblem, Menu::kNone, "practice.next", "Next problem", "", 0, false, "Leave this problem", "",
-     OnWindow{.act = [](App& app) { app.setting_up().next_problem(); }, .why_off = why_no_problem}},
+     OnWindow{.act = [](App& app) { app.setting_up().next_problem(); }, .why_off = why_no_problem, .opens = Show::kPractice}},
     {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
-     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }, .use = Use::kRun}, kAfterLine},
     {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
-     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }}},
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }, .use = Use::kRun}},
     {Action::kBoth, Menu::kView, "view.both", "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
-     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }}},
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }, .use = Use::kRun}},
     {Action::kHistory, Menu::kView, "view.history", "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
-     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }}},
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }, .use = Use::kRun}},
     {Action::kInbox, Menu::kView, "view.inbox", "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
-     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }}, kAfterLine},
+     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }, .use = Use::kRun}, kAfterLine},
     {Action::kNextMessage, Menu::kNone, "message.next", "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",
-     OnWindow{.act = step_message<1>}, false, KeyScope::kInbox},
+     OnWindow{.act = step_message<1>, .use = Use::kRun}, false, KeyScope::kInbox},
     {Action::kPreviousMessage, Menu::kNone, "message.previous", "Choose the message before", "Up", key::kUp, false, "In the inbox: the message that is due before", "",
-     OnWindow{.act = step_message<-1>}, false, KeyScope::kInbox},
+     OnWindow{.act = step_message<-1>, .use = Use::kRun}, false, KeyScope::kInbox},
     {Action::kDeliver, Menu::kNone, "message.deliver", "Deliver the chosen message", "Enter", key::kEnter, false, "The chosen message arrives now", "",
      OnMessage{to_message<sim::Deliver>}, false, KeyScope::kMessage},
     {Action::kDrop, Menu::kNone, "message.drop", "Drop the chosen message", "Del", key::kDelete, false, "The chosen message is lost", "",
@@ -576,25 +542,25 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kCause, Menu::kView, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
      OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
     {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The ring alone in large type, with captions", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
-     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.demo.on; }}},
+     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}},
     {Action::kNotes, Menu::kView, "view.notes", "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
-     OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.presenter.notes; }}},
+     OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
      OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
     {Action::kSceneStart, Menu::kNone, "lecture.scene_start", "This scene, from its start", "Home", key::kHome, false, "With notes: back to the start of this step or scene", "What you did is kept as a branch.",
-     OnWindow{.act = [](App& app) { app.lecture().scene_from_start(); }}, false, KeyScope::kLecture},
+     OnWindow{.act = [](App& app) { app.lecture().scene_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
     {Action::kLessonStart, Menu::kNone, "lecture.lesson_start", "All of it, from the start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did is kept as a branch.",
-     OnWindow{.act = [](App& app) { app.lecture().lesson_from_start(); }}, false, KeyScope::kLecture},
+     OnWindow{.act = [](App& app) { app.lecture().lesson_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
     {Action::kHealthy, Menu::kNone, "lecture.healthy", "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
-     OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }}},
+     OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }, .use = Use::kRun}},
     {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
-     OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
     {Action::kHeartbeatReplies, Menu::kView, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},
-    {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Every mark and figure of logs and nodes, or the story alone", "Commit, applied, durable, match and next.",
-     OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }}},
+    {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Every mark and figure of logs and nodes, or only the main ones", "Commit, applied, durable, match and next.",
+     OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }, .use = Use::kRun}},
     {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
-     OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }}},
+     OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }, .use = Use::kRun}},
     {Action::kDark, Menu::kView, "view.dark", "Dark", "", 0, false, "Dark theme", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
     {Action::kLight, Menu::kView, "view.light", "Light", "", 0, false, "Light theme", "",
@@ -614,29 +580,31 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kSettings, Menu::kView, "view.settings", "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
      OnWindow{.act = open_settings}, kAfterLine},
     {Action::kLessons, Menu::kLesson, "lesson.list", "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
-     OnWindow{.act = [](App& app) { app.guide().toggle_list(); }}},
+     OnWindow{.act = [](App& app) { app.guide().toggle_list(); }, .opens = Show::kLessonList}},
     {Action::kMakeLesson, Menu::kLesson, "lesson.make", "Make a lesson of this run", "", 0, false, "Turn this run into a lesson, or edit the open lesson", "",
-     OnWindow{.act = [](App& app) { app.story().enter(); }, .why_off = why_no_story}},
+     OnWindow{.act = [](App& app) { app.story().enter(); }, .opens = Show::kStory}},
     {Action::kLessonGoOn, Menu::kLesson, "lesson.go_on", "Go on where you were", "", 0, false, "Open the lesson that you have begun, at its step", "",
      OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun}},
     {Action::kAskAgain, Menu::kLesson, "lesson.ask_again", "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
      OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
     {Action::kLessonNext, Menu::kLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
-     OnWindow{.act = [](App& app) { app.guide().next(); }, .why_off = why_no_lesson}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.guide().next(); }, .within = Show::kLesson}, kAfterLine},
     {Action::kLessonFollowing, Menu::kLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
-     OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .why_off = why_no_lesson}},
+     OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .within = Show::kLesson}},
     {Action::kLessonBack, Menu::kLesson, "lesson.menu_back", "Previous step", "Page Up", 0, false, "Go to the previous step and its moment", "",
-     OnWindow{.act = [](App& app) { app.guide().back(); }, .why_off = why_no_lesson}},
+     OnWindow{.act = [](App& app) { app.guide().back(); }, .within = Show::kLesson}},
     {Action::kLessonHint, Menu::kLesson, "lesson.menu_hint", "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
-     OnWindow{.act = [](App& app) { app.guide().toggle_hint(); }, .why_off = why_no_lesson}},
+     OnWindow{.act = [](App& app) { app.guide().toggle_hint(); }, .within = Show::kLesson}},
     {Action::kLessonReturn, Menu::kLesson, "lesson.menu_return", "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
-     OnWindow{.act = [](App& app) { app.guide().return_to_lesson(); }, .why_off = why_no_lesson}},
+     OnWindow{.act = [](App& app) { app.guide().return_to_lesson(); }, .within = Show::kLesson}},
     {Action::kLessonOwnRun, Menu::kLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
-     OnWindow{.act = [](App& app) { app.guide().own_run(); }, .why_off = why_no_lesson}},
+     OnWindow{.act = [](App& app) { app.guide().own_run(); }, .within = Show::kLesson}},
     {Action::kLessonInside, Menu::kLesson, "lesson.menu_inside", "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
      OnWindow{.act = [](App& app) { app.guide().look_inside(); }, .why_off = [](App& app) { return app.guide().why_not_inside(); }}},
     {Action::kLessonClose, Menu::kLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
-     OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.guide().close(); }, .within = Show::kLesson}, kAfterLine},
+    {Action::kEndLecture, Menu::kLesson, "lecture.end", "End the lecture", "", 0, false, "Close the playlist and the notes. The run stays", "",
+     OnWindow{.act = [](App& app) { app.lecture().end(); }, .within = Show::kLecture}},
     {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
      OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
     {Action::kRoom, Menu::kLesson, "room.open", "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",
@@ -646,37 +614,37 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kVoteAgain, Menu::kNone, "room.again", "Vote again", "Q", 'Q', false, "The class talks it over, and votes a second time", "",
      OnWindow{.act = [](App& app) { app.classroom().vote_again(); }, .why_off = [](App& app) { return app.classroom().why_no_second_vote(); }}},
     {Action::kGremlins, Menu::kNone, "room.gremlins", "Gremlins", "Z", 'Z', false, "For 30 seconds, each phone may crash one node or cut one link", "",
-     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kGremlins); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }}},
+     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kGremlins); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }, .opens = Show::kGame}},
     {Action::kHandOver, Menu::kNone, "room.hand_over", "Hand over", "O", 'O', false, "Let one phone steer the cluster, or take it back", "",
-     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kSteering); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }}},
+     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kSteering); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }, .opens = Show::kGame}},
     {Action::kSaveTallies, Menu::kNone, "room.tallies", "Save the tallies…", "", 0, false, "Write the votes for each answer to a CSV file", "",
      OnWindow{.act = [](App& app) { ask_where_to_write(app.state(), Writing::kTallies, "tallies.csv"); }, .why_off = [](App& app) { return app.classroom().has_tallies() ? "" : tr("Nobody has voted yet"); }}},
     {Action::kCloseRoom, Menu::kNone, "room.close", "Close the room", "", 0, false, "The room forgets its phones and their votes", "",
      OnWindow{.act = [](App& app) { app.classroom().close(); app.state().dialog.open = Dialog::kNone; }, .why_off = [](App& app) { return app.classroom().why_closed(); }}},
     {Action::kPractice, Menu::kLesson, "practice.open", "Practice", "", 0, false, "One fresh problem about logs after another", "",
-     OnWindow{.act = [](App& app) { app.practise(1); }, .why_off = why_no_set_up}},
+     OnWindow{.act = [](App& app) { app.practise(1); }, .opens = Show::kPractice}},
     {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
-     OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }, .opens = Show::kPuzzleList}, kAfterLine},
     {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
-     OnWindow{.act = [](App& app) { app.puzzling().next(); }, .why_off = why_no_puzzle}},
+     OnWindow{.act = [](App& app) { app.puzzling().next(); }, .within = Show::kPuzzle}},
     {Action::kPuzzleBack, Menu::kLesson, "puzzle.menu_back", "One move back", "", 0, false, "Take the last move back", "",
-     OnWindow{.act = [](App& app) { app.puzzling().step_back(); }, .why_off = why_no_puzzle}},
+     OnWindow{.act = [](App& app) { app.puzzling().step_back(); }, .within = Show::kPuzzle}},
     {Action::kPuzzleAgain, Menu::kLesson, "puzzle.menu_again", "Begin the puzzle again", "", 0, false, "Take all moves back", "",
-     OnWindow{.act = [](App& app) { app.puzzling().start_again(); }, .why_off = why_no_puzzle}},
+     OnWindow{.act = [](App& app) { app.puzzling().start_again(); }, .within = Show::kPuzzle}},
     {Action::kPuzzleHint, Menu::kLesson, "puzzle.menu_hint", "Hint for the puzzle", "", 0, false, "Show the next hint. The last one says how many moves are left", "",
-     OnWindow{.act = [](App& app) { app.puzzling().hint(); }, .why_off = why_no_puzzle}},
+     OnWindow{.act = [](App& app) { app.puzzling().hint(); }, .within = Show::kPuzzle}},
     {Action::kPuzzleCopy, Menu::kLesson, "puzzle.menu_copy", "Copy the moves", "", 0, false, "Copy the moves so far as text", "Paste them into this puzzle's console to repeat them.",
-     OnWindow{.act = copy_moves, .why_off = why_no_puzzle}},
+     OnWindow{.act = copy_moves, .within = Show::kPuzzle}},
     {Action::kPuzzleClose, Menu::kLesson, "puzzle.menu_close", "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
-     OnWindow{.act = [](App& app) { app.puzzling().close(); }, .why_off = why_no_puzzle}},
+     OnWindow{.act = [](App& app) { app.puzzling().close(); }, .within = Show::kPuzzle}},
     {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
      OnWindow{.act = open_palette}},
     {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions, Set up and the scenario language", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kManual); }}},
     {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Show the welcome card again", "",
-     OnWindow{.act = toggle_welcome}},
+     OnWindow{.act = toggle_welcome, .use = Use::kRun}},
     {Action::kTour, Menu::kHelp, "help.tour", "Tour of the window", "", 0, false, "What is where, in seven steps", "",
-     OnWindow{.act = begin_tour}},
+     OnWindow{.act = begin_tour, .use = Use::kRun}},
     {Action::kKeys, Menu::kHelp, "help.keys", "Keys", "", 0, false, "Every key", "",
      OnWindow{.act = open_keys}},
     {Action::kEscape, Menu::kNone, "escape", "Close, or clear the selection", "Esc", key::kEscape, false, "", "",

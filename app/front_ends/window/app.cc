@@ -76,7 +76,7 @@ App::App(session::Session& session)
       asking_(session, state_, playback_, [this](const Waiting& waiting) { return wait(waiting); }),
       stepping_(session, state_, playback_),
       commands_(state_, playback_, asking_),
-      files_(session, state_, playback_),
+      files_(session, state_, playback_, leaving_),
       guide_(session, state_, playback_, files_, look_),
       puzzling_(session, state_, playback_, files_, look_),
       lecture_(state_, playback_, files_, guide_),
@@ -148,7 +148,7 @@ void App::practise(std::uint64_t level) {
 
 void App::open_by_hand(const std::string& path) {
   // A story does not replace the run.
-  if (state_.tells && files::names_lesson(path) && !files::is_stream(path) &&
+  if (state_.shown.has(Show::kStory) && files::names_lesson(path) && !files::is_stream(path) &&
       !Puzzling::takes(path))
     return close_dialog_if(state_, story_.open(path));
   files_.leave([this, path]() -> Status {
@@ -260,20 +260,20 @@ void App::draw_panels() {
   const presenting::Stage& stage = playback_.stage();
   playback_.lay_tape();
   playback_.readings().tape.input.stops = stepping_.marks();
-  if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
+  if (state_.shown.has(Show::kDemo) || state_.presenter.wall) playback_.tell_demo();
   LessonRun* const lesson = guide_.lesson();
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);
   Readings& readings = playback_.readings();
   LayoutWishes wishes;
-  const bool list = state_.lessons_open || state_.puzzles_open;
+  const bool list = state_.shown.has_list();
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
   wishes.page = state_.page != Page::kInspector ||
                 state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
-  wishes.banner = setting_up_.proof_title() != nullptr || story_.is_tried();
+  wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
-  wishes.step = state_.step.on;
+  wishes.step = state_.shown.has(Show::kStep);
   wishes.script = wishes.step && run.session() != nullptr;
   wishes.page = wishes.page || wishes.step;
   wishes.footnote =
@@ -283,11 +283,11 @@ void App::draw_panels() {
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
   wishes.both = state_.stage_view == StageView::kBoth;
-  wishes.demo = state_.demo.on;
+  wishes.demo = state_.shown.has(Show::kDemo);
   wishes.alarm = stage.alarm().has_value();
   const host::Host* host = classroom_.host();
   const bool room_has_wall = host != nullptr && host->screen() != host::Screen::kLecture;
-  if ((state_.demo.on || state_.presenter.wall) &&
+  if ((state_.shown.has(Show::kDemo) || state_.presenter.wall) &&
       (lesson != nullptr || lecture_.is_spoken() || room_has_wall))
     wishes.wall = wall::wishes_of(stage, lecture_.board(), host);
   wishes.console = state_.demo.console > 0;
@@ -296,7 +296,9 @@ void App::draw_panels() {
   wishes.quick = run.why_not(Needs::kActing).empty() && puzzling_.puzzle() == nullptr;
   wishes.pane_width = state_.pane_width;
   wishes.logs_height = state_.logs_height;
-  wishes.notes = state_.presenter.notes && state_.presenter.wall && !state_.demo.on;
+  // The notes get the whole window, unless the lecturer has opened something else in it.
+  wishes.notes = state_.shown.has(Show::kNotes) && state_.presenter.wall && !wishes.demo && !list &&
+                 !wishes.compare;
   Layout layout = layout_window(gui_.display.x / gui_.k, gui_.display.y / gui_.k, wishes);
   const bool asks_again =
       learning_.round() != nullptr && !list && playback_.comparison() == nullptr;

@@ -97,6 +97,7 @@ class App {
   Storytelling& story() { return story_; }
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
+  Leaving& leaving() { return leaving_; }
   Files& files() { return files_; }
   Guide& guide() { return guide_; }
   Puzzling& puzzling() { return puzzling_; }
@@ -110,7 +111,7 @@ class App {
  private:
   std::optional<sim::Command> command_of(Action action);
   std::string why_no_move(Action action);
-  std::string why_not_in_mode(Action action) const;
+  std::string why_not_while_shown(Action action) const;
   bool wait(const Waiting& waiting);
   void show_console(double seconds);
   void handle_focus();
@@ -128,6 +129,7 @@ class App {
   Asking asking_;
   Stepping stepping_;
   Commands commands_;
+  Leaving leaving_{state_};
   Files files_;
   Choosing choosing_{state_};
   Guide guide_;

@@ -1,10 +1,8 @@
 // Performs actions from the action table, either on the window or as commands to the cluster.
-#include <algorithm>
-#include <array>
-
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
@@ -15,17 +13,6 @@ const sim::NodeView* acted_on(const OnNode& row, const UiState& state,
                               const sim::ClusterView& view) {
   return row.any_node && !view.nodes.empty() ? &view.nodes.front()
                                              : view.node(state.selected_node());
-}
-
-// In Set up, these work on the drawing instead of the run.
-bool is_edit(Action action) {
-  return action == Action::kUndo || action == Action::kRedo || action == Action::kOptions;
-}
-
-// In Story, these work on the story.
-bool is_for_story(Action action) {
-  return action == Action::kUndo || action == Action::kRedo || action == Action::kSave ||
-         action == Action::kExport;
 }
 
 }  // namespace
@@ -59,37 +46,23 @@ std::string App::why_no_move(Action action) {
   return can ? "" : can.error().message;
 }
 
-// Set up and Story hide the run, so nothing may act on it or move it unseen.
-std::string App::why_not_in_mode(Action action) const {
-  if (setting_up_.proof_title() != nullptr &&
-      (action == Action::kOwnCore || action == Action::kSearch))
-    return tr("Keep this run first, or press Esc");
-  if (!state_.sets_up && (!state_.tells || is_for_story(action))) return "";
-  const ActionInfo& row = info(action);
-  const auto* window = std::get_if<OnWindow>(&row.does);
-  const bool on_run = window == nullptr || window->needs != Needs::kNothing ||
-                      row.menu == Menu::kSession || row.menu == Menu::kGoTo ||
-                      row.scope != KeyScope::kAlways;
-  constexpr std::array kViewsOfRun = {Action::kRing,    Action::kSequence, Action::kBoth,
-                                      Action::kHistory, Action::kInbox,    Action::kInspector,
-                                      Action::kDetails, Action::kLegend,   Action::kTour,
-                                      Action::kWelcome, Action::kHealthy,  Action::kBuildAgain};
-  const bool edits = state_.sets_up && is_edit(action) && setting_up_.practice() == nullptr;
-  const bool turns = action == Action::kNextBookmark && setting_up_.practice() != nullptr;
-  const bool off = (on_run && !edits && !turns) ||
-                   std::count(kViewsOfRun.begin(), kViewsOfRun.end(), action) > 0;
-  if (off && state_.tells) return tr("Story does not change the run. Go back to Watch for that");
-  return off ? tr("Set up has no run yet. Play from here, or go back to Watch") : "";
+std::string App::why_not_while_shown(Action action) const {
+  const Shown& shown = state_.shown;
+  const auto* window = std::get_if<OnWindow>(&info(action).does);
+  if (std::string why = shown.why_not(window ? window->use : Use::kRun); !why.empty()) return why;
+  if (window == nullptr) return shown.why_not(Use::kCommand);
+  if (window->within && !shown.has(*window->within)) return shown.why_missing(*window->within);
+  return window->opens ? shown.why_not(*window->opens) : "";
 }
 
 std::string App::why_off(Action action) {
-  if (std::string why = why_not_in_mode(action); !why.empty()) return why;
+  if (std::string why = why_not_while_shown(action); !why.empty()) return why;
   if (std::string why = why_no_move(action); !why.empty()) return why;
   const auto& does = info(action).does;
   const auto* window = std::get_if<OnWindow>(&does);
+  // What is allowed while the run is hidden works on the drawing or the story instead.
   if (std::string why = playback_.run().why_not(window ? window->needs : Needs::kActing);
-      !why.empty() && !(state_.sets_up && is_edit(action)) &&
-      !(state_.tells && is_for_story(action)))
+      !why.empty() && !state_.shown.hides_run())
     return why;
   if (window != nullptr) return window->why_off == nullptr ? "" : window->why_off(*this);
   if (const auto* row = std::get_if<OnCluster>(&does))

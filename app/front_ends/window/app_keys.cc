@@ -86,8 +86,8 @@ void App::handle_keys() {
       state_.dialog.open == Dialog::kNone && !gui_.menu_open)
     return perform(Action::kTour);
   const bool free = !typing && state_.dialog.open == Dialog::kNone && !gui_.menu_open;
-  if (state_.sets_up && free && !gui_.press && setting_up_.take_keys()) return;
-  if (state_.tells && free && !gui_.press && story_.take_keys()) return;
+  if (state_.shown.sets_up() && free && !gui_.press && setting_up_.take_keys()) return;
+  if (state_.shown.has(Show::kStory) && free && !gui_.press && story_.take_keys()) return;
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
     // Page Up and Page Down work even while typing. A text field does not need them, and a
@@ -104,9 +104,10 @@ void App::handle_keys() {
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
                          row.scope == KeyScope::kInbox;
     if (!key_pressed(row.code, repeats)) continue;
-    const KeyScopes scopes{state_.step.on, state_.selected.kind == scene::Target::Kind::kMessage,
+    const KeyScopes scopes{state_.shown.has(Show::kStep),
+                           state_.selected.kind == scene::Target::Kind::kMessage,
                            state_.inbox && !state_.playing, playback_.comparison() != nullptr,
-                           state_.presenter.notes};
+                           state_.shown.has(Show::kNotes)};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;
     // Enter is not a shortcut while a field, a menu or a widget has the focus.
     if (row.code == key::kEnter && (typing || gui_.menu_open || !gui_.focus.empty())) continue;
@@ -122,8 +123,7 @@ void App::handle_keys() {
       perform(Action::kEscape);
     }
   }
-  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.sets_up &&
-      !state_.tells)
+  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.shown.hides_run())
     choose_by_digit(*this);
 }
 

@@ -43,7 +43,7 @@ struct Handler {
   void operator()(const ChangeMark& ask) {
     close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
   }
-  void operator()(const InStory& ask) { ask.act(app.story()); }
+  void operator()(const InStory& ask) { carry_out(ask, app.story()); }
   void operator()(const Unfinished&) const {}
   void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
 
@@ -130,7 +130,7 @@ struct Handler {
     dialog.open = Dialog::kNone;
     copy_link_with(app, ask.sentence);
   }
-  void operator()(const LeaveRun& ask) { app.files().answer_unsaved(ask.save); }
+  void operator()(const LeaveWork& ask) { app.leaving().answer(ask.save); }
   void operator()(const StartExport&) { report(app.exporting().begin()); }
   void operator()(const PlayPreview&) { app.exporting().play_or_stop(); }
   void operator()(const CopyPicture&) { report(app.exporting().begin_copy()); }
@@ -218,7 +218,7 @@ void App::carry_out() {
   Outbox todo;
   std::swap(todo, out_);
   unshown_ = unshown_ || !todo.empty();
-  for (const Request& request : todo) std::visit(Handler{*this}, request);
+  for (const AnyRequest& request : todo) std::visit(Handler{*this}, request);
 }
 
 }  // namespace ui

@@ -13,7 +13,7 @@
 namespace ui {
 
 void open_dialog(App& app, Dialog dialog) {
-  app.files().stay();
+  app.leaving().stay();
   show_dialog(app.state(), dialog);
 }
 
@@ -35,7 +35,7 @@ void ask_for_run(App& app) {
 
 void ask_for_file(App& app) {
   if (pick_file()) return;
-  app.files().stay();
+  app.leaving().stay();
   const std::string& left = app.files().offered();
   ask_which_file(app.state(), left);
   // Show the recovered session in our own dialog, because its folder is hard to find.
@@ -44,13 +44,13 @@ void ask_for_file(App& app) {
 
 void ask_where_to_save(App& app) {
   const std::string& file = app.state().file;
-  app.files().stay();
+  app.leaving().stay();
   const bool recording = files::ending_of(file) == ".raftrec";
   ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
 }
 
 void save(App& app) {
-  if (app.state().tells) return app.story().save();
+  if (app.state().shown.has(Show::kStory)) return app.story().save();
   if (!app.files().save_again()) ask_where_to_save(app);
 }
 

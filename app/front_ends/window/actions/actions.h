@@ -11,6 +11,7 @@
 #include <variant>
 #include "app/front_ends/window/state/needs.h"
 #include "app/front_ends/window/state/pages.h"
+#include "app/front_ends/window/state/shown.h"
 #include "app/front_ends/window/widgets/keys.h"
 
 namespace sim {
@@ -82,6 +83,7 @@ enum class Action : std::uint8_t {
   kPuzzleClose,
   kLessonGoOn,
   kAskAgain,
+  kEndLecture,
   kHandIn,
   kRoom,
   kRoomCode,
@@ -194,6 +196,10 @@ struct OnWindow {
   std::string (*why_off)(App& app) = nullptr;
   bool (*on)(const UiState& state) = nullptr;  // returns true if the menu item is checked
   Needs needs = Needs::kNothing;
+  // The table of state/shown.cc decides by these three where the action is allowed.
+  Use use = Use::kAnything;
+  std::optional<Show> within{};  // it works only while this is in sight
+  std::optional<Show> opens{};
 };
 struct OnCluster {
   sim::Command (*command)();

@@ -25,13 +25,9 @@ Asking::Asking(session::Session& session, UiState& state, Playback& playback, Wa
 
 std::string Asking::why_not() const {
   if (playback_.run().session() == nullptr) return tr("A trace cannot answer questions");
-  const SessionRun& run = playback_.own_run();
-  if (run.puzzle != nullptr || (run.lesson != nullptr && !run.lesson->finished()))
-    return tr("In a lesson or a puzzle, the answer is yours to find");
-  if (state_.demo.on || state_.presenter.notes || state_.sets_up || state_.tells ||
-      playback_.comparison() != nullptr)
-    return tr("This view has no room for an answer");
-  return "";
+  const LessonRun* lesson = playback_.own_run().lesson.get();
+  const bool finished = lesson != nullptr && lesson->finished();
+  return state_.shown.why_not(finished ? Use::kQuestionAfterLesson : Use::kQuestion);
 }
 
 Status Asking::ask(const why::Question& question) {

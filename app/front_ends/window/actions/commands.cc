@@ -50,8 +50,7 @@ std::string Commands::refusal_since(std::uint64_t before) const {
 }
 
 std::string Commands::why_not() const {
-  if (playback_.comparison() != nullptr)
-    return tr("two branches are compared: Esc first, then act");
+  if (std::string why = state_.shown.why_not(Use::kCommand); !why.empty()) return why;
   return playback_.run().why_not(Needs::kActing);
 }
 

@@ -45,14 +45,14 @@ void Exporting::open_dialog() {
   const std::filesystem::path before = state.path;
   if (before.empty() || before.stem() == proposed_) {
     std::filesystem::path path = state_.file.empty() ? "run" : state_.file;
-    if (state_.tells) path.replace_filename(storytelling_.file_name());
+    if (state_.shown.has(Show::kStory)) path.replace_filename(storytelling_.file_name());
     path.replace_extension(state.ending());
     proposed_ = path.stem().string();
     state.path = before.empty() ? in_last_folder(state_, path.generic_string())
                                 : (before.parent_path() / path.filename()).generic_string();
   }
   draft_.reset();
-  if (!state_.tells) {
+  if (!state_.shown.has(Show::kStory)) {
     auto drafted = draft_of(session_, state_.file.empty() ? state_.opened : state_.file);
     why_no_draft_ = drafted ? "" : drafted.error().message;
     if (drafted) draft_ = *std::move(drafted);
@@ -68,7 +68,7 @@ void Exporting::open_dialog() {
 }
 
 story::Document* Exporting::story() {
-  return state_.tells ? storytelling_.document() : draft_.get();
+  return state_.shown.has(Show::kStory) ? storytelling_.document() : draft_.get();
 }
 
 bool Exporting::follows_story() {
@@ -80,9 +80,8 @@ bool Exporting::follows_story() {
 
 session::Session& Exporting::run() {
   if (story() == nullptr || story()->played() == nullptr) return session_;
-  return state_.tells      ? storytelling_.view().session()
-         : follows_story() ? story()->played()->session
-                           : session_;
+  if (state_.shown.has(Show::kStory)) return storytelling_.view().session();
+  return follows_story() ? story()->played()->session : session_;
 }
 
 std::string Exporting::obstacle() {
@@ -90,7 +89,8 @@ std::string Exporting::obstacle() {
   if (follows_story() && story() == nullptr)
     return why_no_draft_.empty() ? tr("Close this dialog, and open Share again.") : why_no_draft_;
   if (state.lesson) return "";
-  if (outline_ == nullptr && (follows_story() || (state_.tells && story()->played() == nullptr)))
+  if (outline_ == nullptr &&
+      (follows_story() || (state_.shown.has(Show::kStory) && story()->played() == nullptr)))
     return tr("The lesson has errors, so it could show a wrong answer. Mend them in Story first.");
   const bool film = exporter::is_film(state.format);
   if (kInBrowser &&
@@ -169,9 +169,9 @@ Status Exporting::begin_copy() {
 }
 
 Status Exporting::write_lesson(const std::string& path) {
-  RAFT_TRY(state_.tells ? storytelling_.save_as(path)
-                        : story::save(path, story()->text(), story()->images()));
-  if (!state_.tells) hand_over(path);
+  RAFT_TRY(state_.shown.has(Show::kStory) ? storytelling_.save_as(path)
+                                          : story::save(path, story()->text(), story()->images()));
+  if (!state_.shown.has(Show::kStory)) hand_over(path);
   remember_folder_of(state_, path);
   state_.exporting.written = path;
   state_.exporting.overwrite.clear();

@@ -3,13 +3,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "app/explaining/why/question.h"
 #include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/story_requests.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/cluster/command.h"
 #include "app/teaching/exercises/problem.h"
@@ -83,8 +83,8 @@ struct SaveFile {
   std::string path;
   bool may_overwrite = false;
 };
-// The user's answer to whether the current run should be saved before it is replaced.
-struct LeaveRun {
+// The user's answer to whether unsaved work should be saved before it is dropped.
+struct LeaveWork {
   bool save = false;
 };
 struct CopyLink {
@@ -135,12 +135,6 @@ struct AnswerProblem {
 };
 struct CloseProblem {};
 
-// --- Story
-class Storytelling;
-struct InStory {
-  std::function<void(Storytelling&)> act;
-};
-
 // --- Lessons
 struct AnswerLesson {
   std::size_t choice = 0;
@@ -163,15 +157,26 @@ struct GiveHome {
   std::uint64_t minutes = 0;
 };
 
-using Request =
+using AnyRequest =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
                  CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, SwitchOffLeader,
-                 CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveRun, StartExport,
+                 CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork, StartExport,
                  BrowseFor, OpenExported, PlayPreview, CopyPicture, SetMenuEntry, StartSearch,
                  StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom,
                  GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
                  AnswerProblem, CloseProblem, ChangeMark, InStory>;
+
+// A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
+// once, and not again in each panel.
+struct Request : AnyRequest {
+  using AnyRequest::AnyRequest;
+  Request(const Request&);
+  Request(Request&&) noexcept;
+  Request& operator=(const Request&);
+  Request& operator=(Request&&) noexcept;
+  ~Request();
+};
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -29,26 +29,16 @@ SettingUp::SettingUp(session::Session& session, UiState& state, Playback& playba
                      progress::Memory& memory)
     : session_(session), state_(state), playback_(playback), files_(files), memory_(memory) {}
 
-std::string SettingUp::why_not() const {
-  const SessionRun& own = playback_.own_run();
-  if (own.lesson != nullptr || own.puzzle != nullptr) return tr("Close the lesson or puzzle first");
-  return playback_.comparison() != nullptr ? tr("two branches are compared: Esc first, then act")
-                                           : "";
-}
-
 void SettingUp::open_mode() {
   files_.come_back();
-  run_ = playback_.runs();
   playback_.stand();
-  state_.mode = Mode::kSetUp;
-  state_.playing = state_.welcome_open = state_.lessons_open = state_.puzzles_open = false;
-  state_.tour.reset();
+  state_.shown.open(practice_ ? Show::kPractice : Show::kSetUp);
+  put_run_away(state_);
   state_.notice.clear();
-  state_.console.active = state_.console.focus = state_.console.awaited = false;
-  follow();
 }
 
 void SettingUp::enter() {
+  if (!may_show(state_, Show::kSetUp)) return;
   if (proof_title() == nullptr) {
     practice_.reset();
     // A scenario with `boot` lines brings its drawing along.
@@ -57,17 +47,13 @@ void SettingUp::enter() {
       draft_.replace(drawn::drawing_of(config), "run");
   }
   open_mode();
-  booted_run_ = run_;
+  booted_run_ = playback_.runs();
 }
 
 void SettingUp::follow() {
-  // Another run was opened, and the user wants to see it.
-  if (std::exchange(run_, playback_.runs()) != run_ && state_.mode == Mode::kSetUp)
-    state_.mode = Mode::kWatch;
-  if (state_.mode != Mode::kSetUp && proof_title() == nullptr) practice_.reset();
-  state_.sets_up = state_.mode == Mode::kSetUp && why_not().empty() && !state_.lessons_open &&
-                   !state_.puzzles_open;
-  if (state_.sets_up) state_.playing = false;
+  // The problem stays while its deciding run is shown.
+  if (!state_.shown.is_open(Show::kPractice) && proof_title() == nullptr) practice_.reset();
+  if (state_.shown.sets_up()) state_.playing = false;
 }
 
 bool SettingUp::take_keys() {
@@ -100,15 +86,17 @@ bool SettingUp::take_practice_keys() {
   return true;
 }
 
-bool SettingUp::close_chooser() { return state_.sets_up && std::exchange(draft_.choosing, false); }
+bool SettingUp::close_chooser() {
+  return state_.shown.sets_up() && std::exchange(draft_.choosing, false);
+}
 
 bool SettingUp::close() {
   if (proof_title() != nullptr) {
     enter();
     return true;
   }
-  if (!state_.sets_up || state_.demo.on) return false;
-  if (practice_) state_.mode = before_practice_;
+  if (!state_.shown.sets_up() || state_.shown.has(Show::kDemo)) return false;
+  if (practice_) state_.shown.open(before_practice_);
   practice_.reset();
   draft_.cursor.reset();
   draft_.selected.reset();
@@ -150,7 +138,6 @@ void SettingUp::play_from_here(const std::string& core) {
   files_.leave([this, core, scenario = draft_.scenario()]() -> Status {
     RAFT_TRY(files_.play_scenario(scenario, tr("Drawn logs"), core));
     booted_run_ = playback_.runs();
-    state_.mode = Mode::kWatch;
     state_.playing = true;
     return ok();
   });
@@ -175,30 +162,27 @@ void SettingUp::show_proof(const std::string& title, const std::string& scenario
     return;
   }
   files_.visit(std::move(proof->session));
-  run_ = playback_.runs();
+  state_.shown.open(Show::kProof);
   playback_.readings().script = std::move(script);
   playback_.move(std::move(proof->pace));
   proof_title_ = title;
   proof_scenario_ = scenario;
   draft_.choosing = false;
-  if (state_.mode == Mode::kSetUp) state_.mode = Mode::kWatch;
   state_.stage_view = StageView::kRing;
   state_.logs_open = true;
   state_.page = Page::kLogs;  // on a phone they are a tab
   state_.pane_open = state_.faults_open = false;
   state_.notice.clear();
-  follow();
 }
 
 const std::string* SettingUp::proof_title() const {
-  const bool shown = files_.set_aside() != nullptr && playback_.own_run().lesson == nullptr;
-  return shown ? &proof_title_ : nullptr;
+  return state_.shown.has(Show::kProof) ? &proof_title_ : nullptr;
 }
 
 void SettingUp::keep_proof() {
   const auto kept = std::make_shared<std::pair<session::Recording, sim::Position>>(
       session_.recording(), session_.position());
-  enter();
+  open_mode();
   files_.leave([this, kept]() -> Status {
     RAFT_TRY_ASSIGN(session::Session run,
                     session::Session::replay(kept->first, session::AtPosition{kept->second}));
@@ -216,13 +200,13 @@ void SettingUp::begin_problem() {
 }
 
 void SettingUp::practise(std::uint64_t level, std::uint64_t seed) {
-  if (!practice_) before_practice_ = proof_title() != nullptr ? Mode::kSetUp : state_.mode;
+  if (!practice_) before_practice_ = proof_title() != nullptr ? Show::kSetUp : state_.shown.mode();
   practice_.emplace(seed, level);
   begin_problem();
 }
 
 void SettingUp::pose(exercises::Problem problem) {
-  before_practice_ = Mode::kSetUp;
+  before_practice_ = Show::kSetUp;
   practice_.emplace(std::move(problem));
   begin_problem();
 }
@@ -231,7 +215,8 @@ void SettingUp::answer(std::optional<std::size_t> option) {
   if (!practice_ || !practice_->answer(option)) return;
   deciding_run_ = practice_->deciding_run();
   // Before a class, the answers are not the user's own.
-  const bool alone = !state_.presenter.room && !state_.presenter.notes && !state_.demo.on;
+  const bool alone =
+      !state_.presenter.room && !state_.shown.has(Show::kNotes) && !state_.shown.has(Show::kDemo);
   if (option && alone && practice_->level() != 0)
     memory_.remember_practice(exercises::kind_name(practice_->problem().kind), practice_->level(),
                               practice_->is_right());
@@ -264,9 +249,9 @@ bool SettingUp::go_on() {
 }
 
 std::optional<presenting::DrawnBoard> SettingUp::for_class() const {
-  if (practice_ && (state_.sets_up || proof_title() != nullptr))
+  if (practice_ && (state_.shown.sets_up() || proof_title() != nullptr))
     return presenting::DrawnBoard(*practice_, problems_);
-  if (!state_.sets_up) return std::nullopt;
+  if (!state_.shown.sets_up()) return std::nullopt;
   presenting::DrawnLogs logs =
       presenting::logs_of(draft_.drawing(), draft_.hidden ? nullptr : &draft_.answers());
   logs.selected = draft_.selected;

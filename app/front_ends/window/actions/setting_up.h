@@ -30,8 +30,6 @@ class SettingUp {
   SettingUp(session::Session& session, UiState& state, Playback& playback, Files& files,
             progress::Memory& memory);
 
-  // Returns why the window cannot be in Set up now, or an empty string.
-  std::string why_not() const;
   // Goes to the editor, or from a proof to where it was asked for.
   void enter();
   // Call it each frame, before the panels are drawn.
@@ -90,14 +88,13 @@ class SettingUp {
   Files& files_;
   progress::Memory& memory_;
   Draft draft_;
-  std::uint64_t run_ = 0;  // Playback::runs() after the last change that this object made
   std::uint64_t booted_run_ = UINT64_MAX;  // the run whose `boot` lines the editor has seen
   std::uint64_t random_seed_ = 0;
   std::string proof_title_, proof_scenario_;
   std::optional<exercises::Practice> practice_;
   std::size_t problems_ = 0;
   std::string deciding_run_;
-  Mode before_practice_ = Mode::kSetUp;
+  Show before_practice_ = Show::kSetUp;
 };
 
 }  // namespace ui

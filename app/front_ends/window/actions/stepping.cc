@@ -11,16 +11,9 @@ using words::tr;
 Stepping::Stepping(session::Session& session, UiState& state, Playback& playback)
     : session_(session), state_(state), playback_(playback) {}
 
-bool Stepping::is_traced() const { return playback_.run().trace() != nullptr; }
+bool Stepping::is_shown() const { return state_.shown.has(Show::kStep); }
 
-std::string Stepping::why_not() const {
-  const SessionRun& own = playback_.own_run();
-  if (own.lesson != nullptr || own.puzzle != nullptr || state_.lessons_open || state_.puzzles_open)
-    return tr("Step would give answers away. Close the lesson or puzzle first");
-  if (state_.demo.on || state_.presenter.notes) return tr("Leave demo mode and the notes first");
-  return playback_.comparison() != nullptr ? tr("two branches are compared: Esc first, then act")
-                                           : "";
-}
+bool Stepping::is_traced() const { return playback_.run().trace() != nullptr; }
 
 Stepping::Basis Stepping::basis() const {
   const auto lines = playback_.run().lines();
@@ -35,10 +28,9 @@ void Stepping::follow() {
     lines_.clear();
     jump_.reset();
   }
-  state_.step.on = state_.mode == Mode::kStep && why_not().empty();
-  playback_.own_run().stops = state_.step.on ? state_.step.stops : step::Stops{};
-  if (!state_.step.on) jump_.reset();
-  if (state_.step.on && !is_traced()) {
+  playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
+  if (!is_shown()) jump_.reset();
+  if (is_shown() && !is_traced()) {
     hits_.follow(session_, session_.breakpoints(), frame_share());
     finish_going_to_stop();
     follow_lines();
@@ -46,15 +38,15 @@ void Stepping::follow() {
   follow_account();
 }
 
-bool Stepping::busy() const { return state_.step.on && !is_traced() && !hits_.done(); }
+bool Stepping::busy() const { return is_shown() && !is_traced() && !hits_.done(); }
 
 void Stepping::follow_account() {
   Run& run = playback_.run();
   const sim::Position here = run.view().position;
   // Outside of Step, only a step onto an event without facts needs an account, for its sentence.
   const bool wanted =
-      state_.step.on || (!is_traced() && state_.stepped == here &&
-                         (run.facts().empty() || run.facts().back().event != here.events));
+      is_shown() || (!is_traced() && state_.stepped == here &&
+                     (run.facts().empty() || run.facts().back().event != here.events));
   const bool hurries = state_.playing && (state_.speed > kFirstSpeed || state_.hurried);
   if (!wanted || hurries) {
     account_.reset();
@@ -94,7 +86,7 @@ std::optional<scene::Told> Stepping::told() const {
 
 std::vector<scene::TapeEvent> Stepping::marks() const {
   std::vector<scene::TapeEvent> marks;
-  if (!state_.step.on || is_traced()) return marks;
+  if (!is_shown() || is_traced()) return marks;
   // The tape has no room for closer marks.
   constexpr std::uint64_t kMostMarks = 400;
   const std::uint64_t apart = session_.tip().at.millis / kMostMarks;

@@ -21,8 +21,6 @@ class Stepping {
   // The references must outlive this object.
   Stepping(session::Session& session, UiState& state, Playback& playback);
 
-  // Returns why the window cannot be in Step now, or an empty string.
-  std::string why_not() const;
   // Call it each frame, before the panels are drawn.
   void follow();
   bool busy() const;
@@ -48,6 +46,7 @@ class Stepping {
   std::vector<scene::TapeEvent> marks() const;
 
  private:
+  bool is_shown() const;
   bool is_traced() const;
   void follow_account();
   void follow_lines();

@@ -45,26 +45,14 @@ Storytelling::Storytelling(session::Session& session, UiState& state, Playback& 
                            Files& files, Guide& guide)
     : session_(session), state_(state), playback_(playback), files_(files), guide_(guide) {}
 
-std::string Storytelling::why_not() const {
-  if (playback_.own_run().puzzle != nullptr) return tr("Close the lesson or puzzle first");
-  if (state_.demo.on || state_.presenter.notes) return tr("Leave demo mode and the notes first");
-  return playback_.comparison() != nullptr ? tr("two branches are compared: Esc first, then act")
-                                           : "";
-}
-
-bool Storytelling::is_tried() const {
-  const LessonRun* lesson = playback_.own_run().lesson.get();
-  return lesson != nullptr && lesson->is_on_trial();
-}
-
 bool Storytelling::run_has_changed() const {
   return origin_ != Origin{playback_.runs(), session_.work(), session_.tip()};
 }
 
 void Storytelling::enter() {
-  const bool tried = is_tried();
+  if (!may_show(state_, Show::kStory)) return;
+  const bool tried = state_.shown.has(Show::kTrial);
   if (tried) guide_.close();
-  files_.come_back();
   state_.notice.clear();
   const LessonRun* lesson = playback_.own_run().lesson.get();
   if (lesson != nullptr) {
@@ -82,11 +70,8 @@ void Storytelling::enter() {
   guide_.close();
   playback_.stand();
   origin_ = {playback_.runs(), session_.work(), session_.tip()};
-  run_ = playback_.runs();
-  state_.mode = Mode::kStory;
-  state_.playing = state_.welcome_open = state_.lessons_open = state_.puzzles_open = false;
-  state_.tour.reset();
-  state_.console.active = state_.console.focus = state_.console.awaited = false;
+  state_.shown.open(Show::kStory);
+  put_run_away(state_);
   follow(0);
 }
 
@@ -109,6 +94,8 @@ Status Storytelling::open(const std::string& path) {
   take(std::make_unique<story::Document>(std::move(text), path));
   return ok();
 }
+
+void Storytelling::open_spare(const std::string& path) { show_error(state_, open(path)); }
 
 void Storytelling::take(std::unique_ptr<story::Document> document) {
   document_ = std::move(document);
@@ -248,13 +235,9 @@ void Storytelling::toggle_focus(const std::string& item) {
 }
 
 void Storytelling::follow(double seconds) {
-  // Another run was opened, and the user wants to see it.
-  if (std::exchange(run_, playback_.runs()) != run_ && state_.mode == Mode::kStory)
-    state_.mode = Mode::kWatch;
-  state_.tells = state_.mode == Mode::kStory && why_not().empty() && !state_.lessons_open &&
-                 !state_.puzzles_open;
-  if (!state_.tells || !ImGui::GetIO().WantTextInput) commit();
-  if (!state_.tells) {
+  const bool shown = state_.shown.has(Show::kStory);
+  if (!shown || !ImGui::GetIO().WantTextInput) commit();
+  if (!shown) {
     view_.pause();
     return;
   }
@@ -294,7 +277,6 @@ void Storytelling::record_again() {
     recorded_run_ = playback_.runs();
     recorded_step_ = step;
     state_.file.clear();
-    state_.mode = Mode::kWatch;
     state_.notice = tr("Play on from step {1}. Then choose Story again", step + 1);
     return ok();
   });

@@ -32,12 +32,12 @@ class Storytelling {
   Storytelling(session::Session& session, UiState& state, Playback& playback, Files& files,
                Guide& guide);
 
-  // Returns why the window cannot go to Story now, or an empty string.
-  std::string why_not() const;
   // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
   void enter();
   void draft_again();
   Status open(const std::string& path);
+  // Opens a story that was never saved. An error appears as a notice.
+  void open_spare(const std::string& path);
   // Call it each frame. `seconds` have passed.
   void follow(double seconds);
   // Returns true if it has used a key of this frame.
@@ -89,7 +89,6 @@ class Storytelling {
   void record_again();
   // The user's run waits meanwhile.
   void try_as_learner();
-  bool is_tried() const;
 
   // Saves to the story's file. Asks for a path if there is none, and asks before it overwrites
   // another program's changes.
@@ -123,8 +122,7 @@ class Storytelling {
     sim::Position tip{};
     bool operator==(const Origin&) const = default;
   };
-  Origin origin_;          // the user's run when the story was last shown
-  std::uint64_t run_ = 0;  // Playback::runs() in the last frame
+  Origin origin_;  // the user's run when the story was last shown
   std::optional<std::uint64_t> recorded_run_;
   std::size_t recorded_step_ = 0;
 };

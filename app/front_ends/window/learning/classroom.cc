@@ -37,6 +37,7 @@ void Classroom::close() {
   put_away();
   last_polls_ = host_->polls();
   host_.reset();
+  state_.shown.close(Show::kGame);
   state_.presenter.room = false;
   state_.notice = tr("The room is closed.");
 }
@@ -55,6 +56,8 @@ void Classroom::play(double seconds) {
 void Classroom::catch_up() { host_->play(session_, playback_.runs(), 0); }
 
 void Classroom::follow_host() {
+  if (!plays()) state_.shown.close(Show::kGame);
+  if (plays() && !state_.shown.has(Show::kGame)) state_.shown.open(Show::kGame);
   if (std::exchange(detours_, host_->detours()) != host_->detours()) {
     playback_.stand();
     playback_.arrive();
@@ -86,7 +89,7 @@ void Classroom::show(double seconds, const presenting::DrawnBoard* drawn) {
   if (host_ == nullptr) return;
   host::Shown shown =
       host::shown_of(playback_.stage(), drawn != nullptr ? drawn->board() : lecture_.board());
-  if (drawn != nullptr && state_.sets_up) shown.logs = &drawn->logs();
+  if (drawn != nullptr && state_.shown.sets_up()) shown.logs = &drawn->logs();
   if (!host_->show(shown, seconds)) return;
   tell_home_progress();
   const room::Report* report = host_->report();
@@ -103,10 +106,6 @@ std::string Classroom::why_closed() const { return host_ == nullptr ? tr("No roo
 
 std::string Classroom::why_no_game() const {
   if (host_ == nullptr) return why_closed();
-  if (state_.sets_up) return tr("Set up has no run yet. Play from here, or go back to Watch");
-  if (state_.tells) return tr("Go back to Watch first");
-  if (playback_.own_run().puzzle != nullptr)
-    return tr("Time stands still in a puzzle: choose what happens next");
   const std::string why = playback_.run().why_not(Needs::kActing);
   return why.empty() ? host_->why_no_game() : why;
 }
@@ -124,7 +123,7 @@ void Classroom::present(const Status& done) {
   state_.welcome_open = false;
   playback_.end_comparison();
   state_.stage_view = StageView::kRing;
-  if (!state_.presenter.wall) state_.demo.on = true;
+  if (!state_.presenter.wall) state_.shown.open(Show::kDemo);
 }
 
 bool Classroom::put_away() {

@@ -46,14 +46,13 @@ Status Guide::try_out(const std::string& path) {
 
 void Guide::begin(std::unique_ptr<LessonRun> run) {
   expect(run->path());
-  playback_.own_run().lesson = std::move(run);
+  playback_.open_lesson(std::move(run));
   state_.pane_open = needs_pane();
   lecture_ = false;
   clean_ = true;
   state_.file.clear();
   state_.notice.clear();
   state_.welcome_open = false;
-  state_.lessons_open = state_.puzzles_open = false;
   state_.lower_page = Page::kStore;  // most lessons write something
   after(lesson()->walk().begin(session_), true);
 }
@@ -72,9 +71,10 @@ bool Guide::needs_pane() {
 }
 
 void Guide::toggle_list() {
-  state_.lessons_open = !state_.lessons_open;
-  state_.puzzles_open = state_.welcome_open = false;
-  if (!state_.lessons_open) return;
+  state_.welcome_open = false;
+  if (state_.shown.has(Show::kLessonList)) return state_.shown.close(Show::kLessonList);
+  if (!may_show(state_, Show::kLessonList)) return;
+  state_.shown.open(Show::kLessonList);
   find_lessons();
   state_.faults_open = false;  // the list appears where the faults pane is
 }
@@ -103,7 +103,8 @@ void Guide::expect(const std::string& path) {
 bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
 
 bool Guide::in_lecture() const {
-  return lecture_ || state_.presenter.notes || state_.presenter.wall || state_.presenter.room;
+  return lecture_ || state_.shown.has(Show::kNotes) || state_.presenter.wall ||
+         state_.presenter.room;
 }
 
 void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
@@ -287,10 +288,10 @@ bool Guide::reload() {
 Status Guide::read_again() {
   if (lesson() == nullptr) return ok();
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(lesson()->path()));
-  const std::unique_ptr<LessonRun> before = std::move(playback_.own_run().lesson);
+  const std::unique_ptr<LessonRun> before = playback_.close_lesson();
   const bool pane = state_.pane_open;
   files_.begin(std::move(opened.session));
-  playback_.own_run().lesson = std::move(opened.run);
+  playback_.open_lesson(std::move(opened.run));
   LessonRun& run = *lesson();
   run.to_top = run.fresh = false;
   run.shown_step = before->walk().step();
@@ -372,18 +373,18 @@ void Guide::toggle_hint() {
 void Guide::close() {
   if (lesson() == nullptr) return;
   playback_.finish_moving();
-  playback_.own_run().lesson.reset();
+  playback_.close_lesson();
   stop_at_goal();
   files_.come_back();
   state_.pane_open = true;
 }
 
 std::string Guide::why_not_inside() {
-  if (lesson() == nullptr) return tr("No lesson is open");
+  if (lesson() == nullptr) return state_.shown.why_missing(Show::kLesson);
   if (!lesson()->walk().lesson().way_in) return tr("This lesson names no event to look at");
   if (!lesson()->finished()) return tr("Step would give answers away. Finish the lesson first");
   if (lesson()->is_on_trial()) return tr("This works when you open the saved lesson");
-  return state_.demo.on || state_.presenter.notes ? tr("Leave demo mode and the notes first") : "";
+  return state_.shown.why_not(Use::kLookInside);
 }
 
 void Guide::look_inside() {
@@ -394,7 +395,7 @@ void Guide::look_inside() {
     stop_.clear();
     state_.file.clear();
     state_.look_at = {lesson::plain(read.way_in->text), read.title};
-    state_.mode = Mode::kStep;
+    state_.shown.open(Show::kStep);
     state_.step.stops = inside.stops;
     state_.step.tab = StepTab::kStep;
     state_.pane_open = true;

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/learning/puzzling.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
@@ -64,7 +65,7 @@ void Learning::look(const LessonRun& run) {
   std::map<std::string, std::size_t> answers;
   const std::vector<progress::QuestionPlace> questions = progress::questions_of(walk.lesson());
   // In a lecture the answers come from the audience, or are wrong on purpose. Do not record them.
-  const bool remembers = !state_.presenter.notes && !run.is_on_trial();
+  const bool remembers = !state_.shown.has(Show::kNotes) && !run.is_on_trial();
   for (std::size_t i = 0; i < questions.size(); ++i) {
     if (!now.answers[i]) continue;
     const std::size_t choice = *now.answers[i];
@@ -257,7 +258,7 @@ Status Learning::ask_again() {
   while (round_->at < round_->questions.size() && !waits(round_->question())) ++round_->at;
   if (round_->at < round_->questions.size()) return lead_to(round_->question());
   round_.reset();
-  if (!state_.lessons_open) guide_.toggle_list();
+  if (!state_.shown.has(Show::kLessonList)) guide_.toggle_list();
   return ok();
 }
 

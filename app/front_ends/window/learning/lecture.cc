@@ -28,10 +28,23 @@ Status Lecture::open(const std::string& path) {
   RAFT_TRY(plan.go_to(0, [this](const presenting::SceneStart& start) { return show(start); }));
   plan_ = std::move(plan);
   start_clock();
-  state_.presenter.notes = true;
+  // The notes would close demo mode, so they open before it.
+  const bool demo = state_.shown.has(Show::kDemo);
+  state_.shown.open(Show::kLecture);
+  state_.shown.open(Show::kNotes);
+  if (demo) state_.shown.open(Show::kDemo);
   state_.notice = tr("{1}: {2} scenes, {3} minutes. Press Page Down to continue", playlist()->title,
                      playlist()->scenes.size(), playlist()->minutes());
   return ok();
+}
+
+void Lecture::end() {
+  plan_.reset();
+  begun_.reset();
+  guide_.set_lecture(false);
+  for (const Show show : {Show::kLecture, Show::kNotes, Show::kDemo}) state_.shown.close(show);
+  state_.presenter.wall = false;
+  state_.notice = tr("The lecture has ended. Its last run stays open");
 }
 
 Status Lecture::go_to(std::size_t scene) {
@@ -55,8 +68,9 @@ presenting::Board Lecture::board() const {
 
 session::Landmark Lecture::landmark() const {
   const session::Session* session = playback_.run().session();
-  return session != nullptr && (plan_ || state_.demo.on) ? presenting::landmark_of(*session)
-                                                         : session::Landmark::kMoment;
+  return session != nullptr && (plan_ || state_.shown.has(Show::kDemo))
+             ? presenting::landmark_of(*session)
+             : session::Landmark::kMoment;
 }
 
 bool Lecture::turn_scene(bool ahead) {

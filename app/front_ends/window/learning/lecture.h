@@ -23,6 +23,8 @@ class Lecture {
 
   // Opens a playlist and shows its first scene. On an error nothing changes.
   Status open(const std::string& path);
+  // Closes the playlist, the notes and what the class sees. The run and an open room stay.
+  void end();
   const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
   std::size_t scene() const { return plan_ ? plan_->number() : 0; }
   // True while the scene in which the lecturer only talks is shown, with its own run.

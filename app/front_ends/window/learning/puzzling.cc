@@ -5,6 +5,7 @@
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
@@ -29,13 +30,13 @@ bool Puzzling::takes(const std::string& path) {
 Status Puzzling::open(const std::string& path) {
   RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(path));
   files_.begin(std::move(opened.session));
-  playback_.own_run().puzzle = std::move(opened.run);
+  playback_.open_puzzle(std::move(opened.run));
   files_.forgive();
   if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
   state_.file.clear();
   state_.notice.clear();
   state_.playing = false;
-  state_.welcome_open = state_.lessons_open = state_.puzzles_open = state_.faults_open = false;
+  state_.welcome_open = state_.faults_open = false;
   state_.stage_view = StageView::kRing;
   state_.inbox = false;
   state_.pane_open = false;
@@ -58,9 +59,9 @@ void Puzzling::find_puzzles() {
 }
 
 void Puzzling::toggle_list() {
-  state_.puzzles_open = !state_.puzzles_open;
-  state_.lessons_open = state_.welcome_open = false;
-  if (!state_.puzzles_open) return;
+  state_.welcome_open = false;
+  if (state_.shown.has(Show::kPuzzleList)) return state_.shown.close(Show::kPuzzleList);
+  state_.shown.open(Show::kPuzzleList);
   find_puzzles();
   state_.faults_open = false;  // the list appears where the faults pane is
 }
@@ -105,8 +106,7 @@ void Puzzling::next() {
 
 void Puzzling::close() {
   if (puzzle() == nullptr) return;
-  playback_.own_run().puzzle.reset();
-  state_.inbox = false;
+  playback_.close_puzzle();
   state_.pane_open = true;
 }
 

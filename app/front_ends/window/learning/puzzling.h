@@ -1,17 +1,22 @@
 // Controls puzzles in the window: opens one, undoes moves, shows hints, and opens the next one.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/state/puzzle_run.h"
-#include "app/support/words/tr.h"
+#include "raft/result.h"
+
+namespace session {
+class Session;
+}
 
 namespace ui {
 
 class Files;
 class Look;
 class Playback;
+class PuzzleRun;
 struct UiState;
 
 // A puzzle that can be opened.

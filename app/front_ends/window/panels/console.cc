@@ -156,7 +156,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   const bool entered = input(s, "console", field, console.text, options);
   if (entered) c.out.emplace_back(RunLines{{console.text}});
   // Keep the focus for the next line, except in demo mode, where the console hides the result.
-  console.focus = entered && !c.state.demo.on;
+  console.focus = entered && !c.state.shown.has(Show::kDemo);
   if (options.focus) console.awaited = true;
   if (active) console.awaited = false;
   console.active = active;

@@ -177,7 +177,7 @@ void draw_demo(PanelContext& c) {
     return;
   }
   if (wall::invites(c.classroom.host())) return draw_invitation(c);
-  if (const auto drawn = c.state.sets_up ? c.setting_up->for_class() : std::nullopt)
+  if (const auto drawn = c.state.shown.sets_up() ? c.setting_up->for_class() : std::nullopt)
     return drawing::draw_drawn_wall(c, *drawn);
   draw_stage(c);
   if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);

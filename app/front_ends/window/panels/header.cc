@@ -2,7 +2,6 @@
 #include <array>
 
 #include "app/front_ends/window/actions/asking.h"
-#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
@@ -96,7 +95,16 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
 }
 
-bool shows_modes(const PanelContext& c) { return c.state.sets_up || c.stepping->why_not().empty(); }
+bool shows_modes(const PanelContext& c) {
+  return c.state.shown.hides_run() || c.state.shown.why_not(Show::kStep).empty();
+}
+
+// Returns the place of the mode in the switch. Practice is a part of Set up.
+int place_of_mode(const Shown& shown) {
+  if (shown.has(Show::kStory)) return 3;
+  if (shown.sets_up()) return 2;
+  return shown.has(Show::kStep) ? 1 : 0;
+}
 
 // Draws the switch between the modes, centred if there is room. Returns its right edge, or `left`
 // if it is hidden.
@@ -108,7 +116,7 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
                                    Action::kStoryMode};
   const float wide = segmented_width(s, names);
   const float x = c.layout.tabbed ? left : std::max(left, (s.w() - wide) / 2);
-  const int before = static_cast<int>(c.state.mode);
+  const int before = place_of_mode(c.state.shown);
   if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
   return x + wide + 12;
@@ -165,7 +173,7 @@ void draw_header(PanelContext& c) {
                                                                  : 28.0F),
                  gap_between);
   x = draw_modes(c, s, x);
-  if (c.state.sets_up || c.state.tells) return;  // the figures are those of a run
+  if (c.state.shown.hides_run()) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
   // name.

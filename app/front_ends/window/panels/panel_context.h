@@ -40,6 +40,7 @@ class PuzzleRun;
 class SettingUp;
 class ShownRun;
 class Stepping;
+class Storytelling;
 struct Gui;
 struct Layout;
 struct LessonEntry;
@@ -81,9 +82,7 @@ struct PanelContext {
   Exporting* exporting = nullptr;                     // likewise
 
   // A callback for a button, which puts the request into `out`.
-  std::function<void()> sends(Request request) const {
-    return [&to = out, request = std::move(request)] { to.push_back(request); };
-  }
+  std::function<void()> sends(Request request) const;
 };
 
 }  // namespace ui

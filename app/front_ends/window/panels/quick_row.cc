@@ -113,7 +113,7 @@ const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chose
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   constexpr float kBetween = 6;
   if (c.view.nodes.empty()) return room.x;
-  if (c.state.step.on) return draw_step_buttons(c, s, room, kBetween);
+  if (c.state.shown.has(Show::kStep)) return draw_step_buttons(c, s, room, kBetween);
   const raft::NodeId chosen = c.state.selected_node();
   const std::array actions = {quick_write(c.view, chosen), quick_crash(c.view, chosen),
                               quick_partition(c.view, chosen), quick_compact(c.view, chosen)};

@@ -14,7 +14,7 @@ void draw_simple_logs(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   presenting::LogsLook look{
       .box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .selected = c.state.selected_node()};
-  look.compact = !c.state.demo.on && !c.gui.picture;
+  look.compact = !c.state.shown.has(Show::kDemo) && !c.gui.picture;
   look.islands =
       c.setting_up->proof_title() == nullptr;  // a proof keeps the rows as they were drawn
   look.legend = c.state.legend && look.compact;

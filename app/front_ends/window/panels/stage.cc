@@ -96,7 +96,7 @@ presenting::RingKind ring_kind(const PanelContext& c) {
   if (c.state.details) return RingKind::kDetails;
   if (c.layout.wall || c.layout.notes.w > 0) return RingKind::kBare;
   // Demo mode shows the sentence and the controls elsewhere.
-  return c.state.demo.on || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
+  return c.state.shown.has(Show::kDemo) || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
 }
 
 presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small) {
@@ -113,7 +113,7 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .hovered = state.hovered,
                             .keyboard_focus = state.keyboard_focus,
                             .motion = &c.motion};
-  if (state.step.on && state.selected.kind == scene::Target::Kind::kNone &&
+  if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
   // The welcome card lies to the right of the ring, never over a node.
@@ -123,14 +123,14 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
   constexpr float kSentence = 48;  // below the small ring in the notes
   if (look.kind == presenting::RingKind::kBare)
     look.nodes = wall::ring_box({box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)});
-  if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
+  if (state.stage_view == StageView::kRing && !state.shown.has(Show::kDemo) && !c.gui.picture &&
       !c.layout.has_caption && !state.welcome_open) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
     // Until something else is told, the user's own words for this moment come first.
-    const bool own = c.run.session() != nullptr && c.lesson == nullptr && !state.step.on &&
-                     c.setting_up->proof_title() == nullptr;
+    const bool own = c.run.session() != nullptr && c.lesson == nullptr &&
+                     !state.shown.has(Show::kStep) && c.setting_up->proof_title() == nullptr;
     for (const session::Mark& mark :
          own ? c.run.session()->marks() : std::vector<session::Mark>{}) {
       if (mark.kind != session::MarkKind::kExpectation && session::is_named(mark) &&
@@ -164,7 +164,8 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
     if (c.puzzle != nullptr && again) c.out.emplace_back(Action::kDeliver);
     state.selected = over;
     state.keyboard_focus = false;
-    if (over.kind != scene::Target::Kind::kNone && !state.demo.on && c.puzzle == nullptr) {
+    if (over.kind != scene::Target::Kind::kNone && !state.shown.has(Show::kDemo) &&
+        c.puzzle == nullptr) {
       state.inspector_folded = false;
       state.pane_open = true;
       state.page = Page::kInspector;
@@ -235,7 +236,7 @@ void draw_stage(PanelContext& c) {
         tr("ring and sequence need more room: close the pane [F4] or enlarge the window");
   }
   const StageView shown = state.stage_view;
-  if (state.demo.on || c.gui.picture || c.layout.notes.w > 0) {
+  if (state.shown.has(Show::kDemo) || c.gui.picture || c.layout.notes.w > 0) {
     const StageBoxes boxes = split_stage(shown, {0, above, s.w(), s.h() - above}, c.layout.beside);
     if (c.layout.wall) draw_wall_head(c, s);
     std::vector<scene::HitRegion> shown_hits;

@@ -35,6 +35,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
     if (!touch.clicked || checks.covered) return;
     c.state.page = c.state.lower_page = Page::kChecks;
     c.state.pane_open = true;
+    // Step has its own pane in the place of the pages.
+    if (c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kWatchMode);
   };
   const explain::CheckRow* broken = checks.first_unexpected();
   if (broken == nullptr) {

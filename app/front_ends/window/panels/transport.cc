@@ -131,7 +131,7 @@ float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const bool past = c.tape.input.now < c.tape.input.tip;
   const session::Session* const session = c.run.session();
   const std::string event =
-      past && c.state.step.on && session != nullptr
+      past && c.state.shown.has(Show::kStep) && session != nullptr
           ? tr("event {1} of {2}", scene::grouped(c.view.position.events),
                scene::grouped(session->tip().events))
       : past ? tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),

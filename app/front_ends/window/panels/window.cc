@@ -9,8 +9,8 @@ namespace ui {
 namespace {
 
 void draw_lesson_place(PanelContext& c) {
-  if (c.state.lessons_open) return draw_lesson_list(c);
-  if (c.state.puzzles_open) return draw_puzzle_list(c);
+  if (c.state.shown.has(Show::kLessonList)) return draw_lesson_list(c);
+  if (c.state.shown.has(Show::kPuzzleList)) return draw_puzzle_list(c);
   if (c.puzzle != nullptr) return draw_puzzle(c, *c.puzzle);
   draw_lesson(c, *c.lesson);
 }
@@ -18,20 +18,20 @@ void draw_lesson_place(PanelContext& c) {
 }  // namespace
 
 void draw_window(PanelContext& c) {
-  if (c.state.demo.on) {
+  if (c.state.shown.has(Show::kDemo)) {
     draw_demo(c);
     draw_context_menu(c);
     draw_dialogs(c);
     return;
   }
   draw_header(c);
-  if (c.state.sets_up || c.state.tells) {
-    c.state.tells ? draw_story(c) : draw_set_up(c);
+  if (c.state.shown.hides_run()) {
+    c.state.shown.has(Show::kStory) ? draw_story(c) : draw_set_up(c);
     draw_dialogs(c);
     return;
   }
   if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
-  if (c.story->is_tried()) draw_trial_bar(c);
+  if (c.state.shown.has(Show::kTrial)) draw_trial_bar(c);
   if (c.layout.notes.w > 0) {
     draw_notes(c);
     draw_time(c);
@@ -51,7 +51,7 @@ void draw_window(PanelContext& c) {
     // In a small window, the welcome card lies where the logs are.
     if (c.layout.has_logs && !(c.state.welcome_open && c.layout.tabbed))
       draw_logs(c, c.layout.logs);
-    if (c.layout.has_pane && c.state.presenter.notes) {
+    if (c.layout.has_pane && c.state.shown.has(Show::kNotes)) {
       draw_notes_pane(c, c.layout.pane);
     } else if (c.layout.has_pane) {
       draw_right_pane(c);

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/platform/frame.h"
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 
 namespace ui {
 
@@ -22,7 +23,7 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
     return kProgress;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
-  if (app_.state().presenter.notes) return kClock;
+  if (app_.state().shown.has(Show::kNotes)) return kClock;
   if (app_.gui().tip && ImGui::GetTime() - app_.gui().tip_since < 0.5) return kProgress;
   return std::nullopt;
 }

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
@@ -55,11 +56,14 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().scale = options.scale;
   app.state().language = *words::find_language(options.language);
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
-  app.state().demo.on = options.view == "demo";
+  Shown& shown = app.state().shown;
+  // A playlist has opened the notes, but only the view decides what a picture shows.
+  shown.close(Show::kNotes);
+  if (options.view == "demo") shown.open(Show::kDemo);
   if (options.view == "story") app.story().enter();
-  if (options.view == "step") app.state().mode = Mode::kStep;
+  if (options.view == "step") shown.open(Show::kStep);
   if (options.view == "set-up") {
-    if (std::string why = app.setting_up().why_not(); !why.empty())
+    if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};
     RAFT_TRY_ASSIGN(drawn::Drawing moment, drawn::drawing_of_moment(app.view()));
     app.setting_up().enter();
@@ -68,7 +72,8 @@ Status render(session::Session& session, const ShotOptions& options, const std::
       app.setting_up().draft().replace(std::move(moment), "moment");
   }
   // Lay out the notes as if the second window were open.
-  app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
+  app.state().presenter.wall = options.view == "notes";
+  if (options.view == "notes") shown.open(Show::kNotes);
   // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided && options.view != "step")

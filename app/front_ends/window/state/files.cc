@@ -7,11 +7,9 @@
 #include "app/checking/explore/interaction_trace.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/front_ends/window/state/file_dialog.h"
-#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
-#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
@@ -36,14 +34,6 @@ std::string saved_words(const std::string& path) {
 
 }  // namespace
 
-void close_dialog_if(UiState& state, const Status& done) {
-  DialogState& dialog = state.dialog;
-  dialog.error = done ? "" : done.error().message;
-  if (done) dialog.open = Dialog::kNone;
-  // Lists and the welcome card open files without a dialog, so show the error as a notice.
-  if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
-}
-
 struct Files::Aside {
   bool unsaved;
   session::Session session;
@@ -53,8 +43,10 @@ struct Files::Aside {
   LookAt look_at;
 };
 
-Files::Files(session::Session& session, UiState& state, Playback& playback)
-    : session_(session), state_(state), playback_(playback) {}
+Files::Files(session::Session& session, UiState& state, Playback& playback, Leaving& leaving)
+    : session_(session), state_(state), playback_(playback), leaving_(leaving) {
+  leaving_.guard(*this);
+}
 
 Files::~Files() = default;
 
@@ -75,7 +67,6 @@ void Files::visit(session::Session run) {
 void Files::come_back() {
   const std::unique_ptr<Aside> aside = std::move(aside_);
   if (aside == nullptr) return;
-  playback_.own_run().lesson.reset();
   session_ = std::move(aside->session);
   playback_.begin(std::move(aside->belongings));
   forget_run(state_);
@@ -99,9 +90,6 @@ void Files::begin(session::Session run) {
 
 // Clears the state that belonged to the previous run.
 void Files::settle() {
-  playback_.own_run().lesson.reset();
-  if (playback_.own_run().puzzle != nullptr) state_.inbox = false;
-  playback_.own_run().puzzle.reset();
   forget_run(state_);
   state_.look_at = {};
   forgive();
@@ -175,7 +163,7 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   if (session::is_link(path)) {
     RAFT_TRY_ASSIGN(const session::LinkedRun linked, session::read_link(path));
     state_.look_at = {linked.sentence, ""};
-    if (linked.into_step) state_.mode = Mode::kStep;
+    if (linked.into_step) state_.shown.open(Show::kStep);
   }
   // A recovered session is now in our own journal, so delete its old file. Keep that file if part
   // of it could not be replayed.
@@ -261,30 +249,20 @@ void Files::forgive() { saved_work_ = session_.work(); }
 
 void Files::leave(std::function<Status()> next) {
   come_back();
-  if (!unsaved() || (restorable_ && restorable_())) return close_dialog_if(state_, next());
-  leaving_ = std::move(next);
-  state_.playing = false;
-  state_.tour.reset();
-  show_dialog(state_, Dialog::kUnsaved);
+  leaving_.leave({this}, std::move(next));
 }
 
-void Files::answer_unsaved(bool save_first) {
-  if (!leaving_) return;
-  DialogState& dialog = state_.dialog;
-  if (!save_first) {
-    dialog.open = Dialog::kNone;
-    return close_dialog_if(state_, std::exchange(leaving_, nullptr)());
+bool Files::would_be_lost() const { return unsaved() && !(restorable_ && restorable_()); }
+
+const char* Files::question() const { return words::tr_later("Save this run?"); }
+
+Result<bool> Files::save_or_ask_where() {
+  if (files::ending_of(state_.file) != ".raftrec") {
+    ask_where_to_write(state_, Writing::kRun, "run.raftrec");
+    return false;
   }
-  if (files::ending_of(state_.file) != ".raftrec")
-    return ask_where_to_write(state_, Writing::kRun, "run.raftrec");
-  close_dialog_if(state_, save(state_.file));
-  if (dialog.open == Dialog::kNone) go_on_leaving();
-}
-
-// Continues leave() after a save. If the run was saved as a lesson, which holds only one branch,
-// leave() asks the user again.
-void Files::go_on_leaving() {
-  if (leaving_) leave(std::exchange(leaving_, nullptr));
+  RAFT_TRY(save(state_.file));
+  return true;
 }
 
 void Files::save_from_dialog(const std::string& path) {
@@ -294,7 +272,7 @@ void Files::save_from_dialog(const std::string& path) {
   if (dialog.open != Dialog::kNone) return;
   remember_folder_of(state_, path);
   state_.notice = saved_words(path);
-  go_on_leaving();
+  leaving_.go_on();
 }
 
 void Files::keep(session::Journal* journal) {

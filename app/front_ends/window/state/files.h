@@ -1,5 +1,5 @@
-// Opens and saves runs, tracks unsaved changes, and asks the user before they are lost. All code
-// that replaces the current run goes through this class.
+// Opens and saves runs, and tracks their unsaved changes. All code that replaces the current run
+// goes through this class.
 #pragma once
 
 #include <chrono>
@@ -10,6 +10,7 @@
 #include <string>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/front_ends/window/state/leaving.h"
 #include "app/simulation/session/session.h"
 
 namespace session {
@@ -22,11 +23,11 @@ namespace ui {
 class Playback;
 struct UiState;
 
-class Files {
+class Files final : public Work {
  public:
   // The arguments must outlive this object.
-  Files(session::Session& session, UiState& state, Playback& playback);
-  ~Files();
+  Files(session::Session& session, UiState& state, Playback& playback, Leaving& leaving);
+  ~Files() override;
 
   // Sets the callback `leaves`, which is called whenever the current run is replaced.
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
@@ -75,9 +76,6 @@ class Files {
   // Calls `next`, which replaces the current run. If there are unsaved changes, first asks the user
   // whether to save them. Errors appear in the dialog or below the stage.
   void leave(std::function<Status()> next);
-  void answer_unsaved(bool save_first);
-  // Cancels leave(): the current run stays.
-  void stay() { leaving_ = nullptr; }
   // Saves, and closes the dialog on success.
   void save_from_dialog(const std::string& path);
 
@@ -90,17 +88,20 @@ class Files {
   const std::string& offered() const { return offered_; }
 
  private:
+  bool would_be_lost() const override;
+  const char* question() const override;
+  Result<bool> save_or_ask_where() override;
+
   void settle();
   Status begin_scenario(std::string_view text, const std::string& name, const session::Target& at,
                         const std::string& core);
   Status show_trace(explain::TraceRun trace, const std::string& path, const session::Target& at);
-  void go_on_leaving();
 
   session::Session& session_;
   UiState& state_;
   Playback& playback_;
+  Leaving& leaving_;
   std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
-  std::function<Status()> leaving_;              // runs after the run is saved or discarded
   std::function<void()> leaves_;
   std::function<bool()> restorable_;
   struct Aside;
@@ -110,8 +111,5 @@ class Files {
   std::chrono::steady_clock::time_point pulsed_;
   sim::Position kept_;  // the last position written to the journal
 };
-
-// Closes the dialog on success, and shows the error otherwise.
-void close_dialog_if(UiState& state, const Status& done);
 
 }  // namespace ui

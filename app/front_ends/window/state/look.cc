@@ -84,20 +84,19 @@ void Look::expect_drawn(std::string_view text) {
 }
 
 double Look::scale_with_room(float width, float height) const {
-  const bool upright = is_upright(width, height) && !state_.demo.on;
-  const double least_w = state_.demo.on ? 50 * 16
-                         : upright      ? static_cast<double>(kLeastUpright)
-                                        : static_cast<double>(kLeastWidth),
-               least_h = state_.demo.on ? 33 * 16 : static_cast<double>(kLeastHeight);
-  return std::max(
-      1.0, std::min(static_cast<double>(width) / least_w, static_cast<double>(height) / least_h));
+  const auto room_for = [&](float least_w, float least_h) {
+    return std::max(1.0, std::min(static_cast<double>(width) / static_cast<double>(least_w),
+                                  static_cast<double>(height) / static_cast<double>(least_h)));
+  };
+  if (state_.shown.has(Show::kDemo)) return room_for(50 * 16, 33 * 16);
+  return room_for(is_upright(width, height) ? kLeastUpright : kLeastWidth, kLeastHeight);
 }
 
 // Returns the scale that is actually used. A small window reduces the chosen scale. Demo mode and
 // the projector theme increase it as far as the layout fits.
 float Look::shown_scale(double chosen, float width, float height) const {
   const auto natural = static_cast<float>(std::min(chosen, scale_with_room(width, height)));
-  if (state_.demo.on) return demo_scale(natural, width, height);
+  if (state_.shown.has(Show::kDemo)) return demo_scale(natural, width, height);
   return state_.theme->zoom > 1 ? scale_within(natural, width, height, 62, 47, state_.theme->zoom)
                                 : natural;
 }

@@ -35,6 +35,8 @@ class Look {
   // Reloads fonts and style if they do not suit a window of this size in pixels. Errors: fonts are
   // missing.
   Status prepare(float width, float height);
+  // Makes the next prepare() load the fonts again.
+  void reload_fonts() { loaded_scale_ = 0; }
   // Returns true once prepare() has succeeded.
   bool ready() const { return fonts_ != nullptr; }
   // Returns true if a frame used characters that the fonts have not loaded yet.

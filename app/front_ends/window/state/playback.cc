@@ -7,7 +7,9 @@
 #include "app/checking/drawn/occurrence.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/trace_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
@@ -30,12 +32,38 @@ Playback::Playback(session::Session& session, UiState& state)
 void Playback::begin() {
   ++runs_;
   trace_.reset();
-  compare_.reset();
+  end_comparison();
+  close_lesson();
+  close_puzzle();
+  state_.shown.leave_run();
   readings_ = {};
   stand();
   state_.stepped.reset();
   state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
   flow_ = {};
+}
+
+void Playback::open_lesson(std::unique_ptr<LessonRun> lesson) {
+  state_.shown.open(Show::kLesson);
+  if (lesson->is_on_trial()) state_.shown.open(Show::kTrial);
+  own_run_.lesson = std::move(lesson);
+}
+
+void Playback::open_puzzle(std::unique_ptr<PuzzleRun> puzzle) {
+  state_.shown.open(Show::kPuzzle);
+  own_run_.puzzle = std::move(puzzle);
+}
+
+std::unique_ptr<LessonRun> Playback::close_lesson() {
+  state_.shown.close(Show::kLesson);
+  state_.shown.close(Show::kTrial);
+  return std::move(own_run_.lesson);
+}
+
+void Playback::close_puzzle() {
+  if (own_run_.puzzle != nullptr) state_.inbox = false;
+  state_.shown.close(Show::kPuzzle);
+  own_run_.puzzle.reset();
 }
 
 void Playback::stand() {
@@ -198,7 +226,7 @@ void Playback::lay_tape() {
   tape.input.kept = std::move(futures.kept);
   tape.input.differs.reset();
   tape.input.compared.reset();
-  if (!compare_) {
+  if (comparison() == nullptr) {
     if (const session::Milestone* first = explain::first_difference(run().milestones()))
       tape.input.differs = first->at.at;
     return;
@@ -386,7 +414,7 @@ Status Playback::stop_when(const std::string& predicate) {
   RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_goal(predicate));
   session_.breakpoints().push_back(std::move(wanted));
   // In Step the user goes from stop to stop.
-  state_.playing = !state_.step.on;
+  state_.playing = !state_.shown.has(Show::kStep);
   state_.notice.clear();
   return ok();
 }
@@ -422,31 +450,44 @@ void Playback::open_next_branch() {
   open_branch((session_.active_branch() + 1) % session_.branches());
 }
 
+explain::Comparison* Playback::comparison() {
+  // Something else may have opened in its place.
+  if (!state_.shown.has(Show::kComparison)) compare_.reset();
+  return compare_.get();
+}
+
+void Playback::end_comparison() {
+  state_.shown.close(Show::kComparison);
+  compare_.reset();
+}
+
 void Playback::compare_with(std::size_t number) {
+  if (!may_show(state_, Show::kComparison)) return;
   halt();
   auto begun = explain::Comparison::begin(session_, number);
   if (!begun) {
-    compare_.reset();
+    end_comparison();
     state_.notice = begun.error().message;
     return;
   }
   compare_ = std::make_unique<explain::Comparison>(*std::move(begun));
   compare_there_ = false;
+  state_.shown.open(Show::kComparison);
 }
 
 void Playback::compare_with_next() {
-  std::size_t other = compare_ ? compare_->other() + 1 : 0;
+  std::size_t other = comparison() != nullptr ? compare_->other() + 1 : 0;
   if (other == session_.active_branch()) ++other;
   if (other < session_.branches()) return compare_with(other);
-  compare_.reset();
+  end_comparison();
 }
 
 void Playback::go_on_comparing() {
-  if (!compare_) return;
+  if (comparison() == nullptr) return;
   const auto there = compare_->go_on(session_.position().at, frame_share());
   if (!there) {
     state_.notice = there.error().message;
-    compare_.reset();
+    end_comparison();
     return;
   }
   compare_there_ = *there;

@@ -48,7 +48,7 @@ class Playback {
   // Returns the session's run, even while a trace is shown.
   SessionRun& own_run() { return own_run_; }
   Readings& readings() { return readings_; }
-  // Starts showing a new run: the session's run, or a trace.
+  // Starts showing a new run: the session's run, or a trace. A lesson or puzzle closes.
   void begin();
   void begin(explain::TraceRun trace);
   // What belongs to the shown run, apart from the session.
@@ -61,6 +61,13 @@ class Playback {
   void begin(Belongings belongings);
   // Counts the runs that were shown.
   std::uint64_t runs() const { return runs_; }
+
+  // Only these give the run a lesson or a puzzle, so that UiState::shown knows of it.
+  void open_lesson(std::unique_ptr<LessonRun> lesson);
+  void open_puzzle(std::unique_ptr<PuzzleRun> puzzle);
+  // Returns the lesson that was open, or null.
+  std::unique_ptr<LessonRun> close_lesson();
+  void close_puzzle();
 
   // --- Each frame
   void pass(double seconds);
@@ -115,11 +122,12 @@ class Playback {
   void redo();
   void open_branch(std::size_t number);
   void open_next_branch();
-  explain::Comparison* comparison() { return compare_.get(); }
+  // Null unless two branches are compared.
+  explain::Comparison* comparison();
   void compare_with(std::size_t number);
   // Shows the next branch in the comparison, or ends the comparison after the last branch.
   void compare_with_next();
-  void end_comparison() { compare_.reset(); }
+  void end_comparison();
   void go_to_first_difference();
 
  private:

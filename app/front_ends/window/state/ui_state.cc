@@ -29,8 +29,29 @@ void show_dialog(UiState& state, Dialog dialog) {
   state.dialog.error.clear();
 }
 
+void close_dialog_if(UiState& state, const Status& done) {
+  DialogState& dialog = state.dialog;
+  dialog.error = done ? "" : done.error().message;
+  if (done) dialog.open = Dialog::kNone;
+  // Lists and the welcome card open files without a dialog, so show the error as a notice.
+  if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
+}
+
 void show_error(UiState& state, const Status& done) {
   if (!done) state.notice = done.error().message;
+}
+
+bool may_show(UiState& state, Show wanted) {
+  std::string why = state.shown.why_not(wanted);
+  if (why.empty()) return true;
+  state.notice = std::move(why);
+  return false;
+}
+
+void put_run_away(UiState& state) {
+  state.playing = state.welcome_open = false;
+  state.tour.reset();
+  state.console.active = state.console.focus = state.console.awaited = false;
 }
 
 std::optional<StageView> stage_named(std::string_view name) {
@@ -42,24 +63,24 @@ std::optional<StageView> stage_named(std::string_view name) {
 }
 
 Status show_panels(UiState& state, std::string_view list) {
-  UiState shown = state;
-  shown.pane_open = shown.logs_open = shown.faults_open = false;
+  UiState wanted = state;
+  wanted.pane_open = wanted.logs_open = wanted.faults_open = false;
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, end);
     list.remove_prefix(std::min(end + 1, list.size()));
     if (const auto stage = stage_named(name)) {
-      shown.stage_view = *stage;
+      wanted.stage_view = *stage;
     } else if (name == "logs") {
-      shown.logs_open = shown.logs.wanted = true;
+      wanted.logs_open = wanted.logs.wanted = true;
     } else if (name == "step") {
-      shown.mode = Mode::kStep;
+      wanted.shown.open(Show::kStep);
     } else if (name == "faults") {
-      shown.faults_open = true;
+      wanted.faults_open = true;
     } else if (const auto page = page_named(name)) {
-      shown.pane_open = true;
-      shown.page = *page;
-      if (*page != Page::kInspector) shown.lower_page = *page;
+      wanted.pane_open = true;
+      wanted.page = *page;
+      if (*page != Page::kInspector) wanted.lower_page = *page;
     } else {
       return Error{Code::kInvalidArgument,
                    tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, step, "
@@ -67,7 +88,7 @@ Status show_panels(UiState& state, std::string_view list) {
                       name)};
     }
   }
-  state = std::move(shown);
+  state = std::move(wanted);
   return ok();
 }
 

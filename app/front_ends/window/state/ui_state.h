@@ -19,6 +19,7 @@
 #include "app/export/format.h"
 #include "app/front_ends/window/state/folder.h"
 #include "app/front_ends/window/state/pages.h"
+#include "app/front_ends/window/state/shown.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
 #include "app/simulation/session/recording.h"
@@ -173,13 +174,10 @@ struct CoreState {
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
-enum class Mode : std::uint8_t { kWatch, kStep, kSetUp, kStory };
-
 // The tabs of Step's pane in a small window.
 enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs };
 
 struct StepState {
-  bool on = false;  // Step is the mode, and no lesson or the like prevents it
   // At first the stops are a refused append and removed entries.
   step::Stops stops{.kinds = 0b11, .node = {}};
   StepTab tab = StepTab::kStep;
@@ -218,6 +216,7 @@ struct DialogState {
   std::string overwrite;  // the existing file that the user was warned about
   bool sure = false;      // the user has clicked Forget once; a second click confirms
   std::string error;
+  const char* unsaved_question = words::tr_later("Save this run?");  // see Work::question()
   // --- The file dialog.
   bool on_desktop = false;  // the desktop's file dialog is open instead of ours
   Writing writing = Writing::kRun;
@@ -239,10 +238,8 @@ struct UiState {
   double scale = 1;             // the scale that the user chose
   double room = kLargestScale;  // the largest scale that fits the window
   words::Language language = words::Language::kEnglish;
-  Mode mode = Mode::kWatch;
+  Shown shown;
   StepState step;
-  bool sets_up = false;      // Set up is the mode, and no lesson or the like prevents it
-  bool tells = false;        // the same for Story
   bool story_steps = true;   // Story's one pane shows the steps, not the questions
   bool story_notes = false;  // the user has asked for the field of notes
   std::string story_handle;  // the name of the handle on the tape that is being dragged
@@ -275,11 +272,8 @@ struct UiState {
   bool legend = true;     // show the legend of the logs
   bool logs_open = true;  // show the logs below the stage
   bool welcome_open = false;
-  bool lessons_open = false;  // the list of lessons replaces the lesson
-  bool puzzles_open = false;  // the list of puzzles replaces the lesson
   bool heartbeat_replies = false;
   struct Demo {
-    bool on = false;
     std::string title;              // the name of the last bookmark
     std::size_t place = 0, of = 0;  // that bookmark's number, and the total
     std::string note;               // text of the last `say`, until a later event is narrated
@@ -288,7 +282,6 @@ struct UiState {
   Demo demo;
   // The lecturer sees notes in this window, and the class sees a second window.
   struct Presenter {
-    bool notes = false;
     bool wall = false;    // the second window is requested or open
     bool frozen = false;  // the second window keeps its picture
     bool black = false;   // the second window shows nothing
@@ -351,8 +344,15 @@ void open_menu_on(UiState& state, const scene::Target& target);
 
 // Opens the dialog, and clears any previous error.
 void show_dialog(UiState& state, Dialog dialog);
+// Closes the dialog on success, and shows the error otherwise.
+void close_dialog_if(UiState& state, const Status& done);
 // Shows the error, if there is one, in the console's line.
 void show_error(UiState& state, const Status& done);
+
+// Returns false, and shows the reason as a notice, if the thing cannot open now.
+bool may_show(UiState& state, Show wanted);
+// Stops time, and closes what lies over the run or types into it. For the modes that hide the run.
+void put_run_away(UiState& state);
 
 // Returns the view named "ring", "sequence", "both" or "history".
 std::optional<StageView> stage_named(std::string_view name);

@@ -7,7 +7,7 @@ namespace {
 
 struct DialogInfo {
   Dialog dialog;
-  const char* title;  // null: the title depends on the file being chosen
+  const char* title;  // null: the title depends on what the dialog is about
   DialogWidth width;
   void (*draw)(PanelContext& c, DialogBox& box);
 };
@@ -16,7 +16,7 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kOpen, nullptr, DialogWidth::kUsual, draw_file_dialog},
     {Dialog::kSave, nullptr, DialogWidth::kUsual, draw_file_dialog},
     {Dialog::kOverwrite, tr_later("Overwrite the file?"), DialogWidth::kNarrow, draw_overwrite},
-    {Dialog::kUnsaved, tr_later("Save this run?"), DialogWidth::kNarrow, draw_unsaved},
+    {Dialog::kUnsaved, nullptr, DialogWidth::kNarrow, draw_unsaved},
     {Dialog::kExport, tr_later("Share"), DialogWidth::kCode, draw_export},
     {Dialog::kKeys, tr_later("Keys"), DialogWidth::kSheet, draw_keys},
     {Dialog::kPalette, "", DialogWidth::kWide, draw_palette},
@@ -40,6 +40,11 @@ constexpr DialogInfo kDialogs[] = {
      draw_menu_entry},
 };
 
+std::string title_of(const DialogInfo& row, const DialogState& dialog) {
+  if (row.title != nullptr) return tr(row.title);
+  return row.dialog == Dialog::kUnsaved ? tr(dialog.unsaved_question) : choosing_title(dialog);
+}
+
 }  // namespace
 
 void draw_dialogs(PanelContext& c) {
@@ -51,14 +56,12 @@ void draw_dialogs(PanelContext& c) {
       c.gui.focus.clear();  // the focus was in the previous dialog
       dialog.scroll = 0;
     }
-    DialogBox::show(c, row.width, row.title == nullptr ? choosing_title(dialog) : tr(row.title),
-                    [&](DialogBox& box) {
-                      row.draw(c, box);
-                      // The file dialog clears `fresh` itself, and sets it again when it enters a
-                      // folder.
-                      if (was_fresh && dialog.open != Dialog::kOpen && dialog.open != Dialog::kSave)
-                        dialog.fresh = false;
-                    });
+    DialogBox::show(c, row.width, title_of(row, dialog), [&](DialogBox& box) {
+      row.draw(c, box);
+      // The file dialog clears `fresh` itself, and sets it again when it enters a folder.
+      if (was_fresh && dialog.open != Dialog::kOpen && dialog.open != Dialog::kSave)
+        dialog.fresh = false;
+    });
     return;
   }
 }

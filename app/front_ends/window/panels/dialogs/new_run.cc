@@ -48,12 +48,12 @@ void draw_unsaved(PanelContext& c, DialogBox& box) {
   box.error();
   const ButtonOptions discard{.label = tr("Don't save"), .key = "D", .kind = ButtonKind::kDanger};
   box.foot({.yes = tr("Save"),
-            .on_yes = c.sends(LeaveRun{true}),
-            .left = piece::button("dialog.discard", discard, c.sends(LeaveRun{false}))});
+            .on_yes = c.sends(LeaveWork{true}),
+            .left = piece::button("dialog.discard", discard, c.sends(LeaveWork{false}))});
   // Handle the keys Enter and D even if a field of the previous dialog still has the focus.
   if (c.state.dialog.fresh || !c.gui.focus.empty()) return;
-  if (key_pressed(key::kEnter, false) && !enter_is_free(c.gui)) c.out.emplace_back(LeaveRun{true});
-  if (key_pressed('D', false)) c.out.emplace_back(LeaveRun{false});
+  if (key_pressed(key::kEnter, false) && !enter_is_free(c.gui)) c.out.emplace_back(LeaveWork{true});
+  if (key_pressed('D', false)) c.out.emplace_back(LeaveWork{false});
 }
 
 }  // namespace ui

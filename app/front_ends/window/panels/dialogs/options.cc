@@ -22,17 +22,17 @@ std::string option_value(const sim::ClusterView& view, raft::NodeId node, std::s
 }
 
 void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
-  const std::string value = c.state.sets_up
+  const std::string value = c.state.shown.sets_up()
                                 ? c.setting_up->draft().option(row.key)
                                 : option_value(c.view, c.view.nodes.front().id, row.key);
   const bool same =
-      c.state.sets_up ||
+      c.state.shown.sets_up() ||
       std::all_of(c.view.nodes.begin(), c.view.nodes.end(), [&](const sim::NodeView& node) {
         return option_value(c.view, node.id, row.key) == value;
       });
   const auto set = [&c, key = row.key](const std::string& to) {
-    return c.state.sets_up ? c.sends(SetStartOption{key, to})
-                           : c.sends(sim::Command{sim::SetOption{{}, key, to}});
+    return c.state.shown.sets_up() ? c.sends(SetStartOption{key, to})
+                                   : c.sends(sim::Command{sim::SetOption{{}, key, to}});
   };
   const std::string name = "option." + std::string(row.key);
   const std::string hint = same ? tr(row.hint) : tr("The nodes differ. A click sets all of them.");

@@ -45,7 +45,7 @@ void draw_stops(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   if (c.run.session() == nullptr) return;
   const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
-  if (c.state.step.on) {
+  if (c.state.shown.has(Show::kStep)) {
     box.grid(2, 2, Cell::kText, [&](Column& half, std::size_t i) {
       constexpr std::size_t kHalf = step::kStopKinds / 2;
       for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf; ++kind)
@@ -72,7 +72,7 @@ void draw_stops(PanelContext& c, DialogBox& box) {
                             c.sends(ForgetStop{i}))});
     box.gap(Gap::kSmall);
   }
-  box.foot({.yes = c.state.step.on ? tr("Add") : tr("Play until then"),
+  box.foot({.yes = c.state.shown.has(Show::kStep) ? tr("Add") : tr("Play until then"),
             .on_yes = play,
             .any_enter = false,
             .no = tr("Close")});

@@ -26,7 +26,8 @@ void add_puzzle_row(PanelContext& c, Column& column, const PuzzleEntry& entry, b
   });
   if (touch.clicked && open) {
     // Opening the file again would lose the player's moves.
-    c.state.puzzles_open = c.state.pane_open = false;
+    c.state.pane_open = false;
+    c.out.emplace_back(Action::kPuzzles);
   } else if (touch.clicked) {
     c.out.emplace_back(OpenFile{entry.path});
   }

@@ -121,7 +121,7 @@ void draw_right_pane(PanelContext& c) {
   const scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
   if (c.asking->open() != nullptr) {
     draw_scrolling(c, "answer", rest, draw_open_question);
-  } else if (c.state.step.on && !(c.layout.tabbed && c.state.faults_open)) {
+  } else if (c.state.shown.has(Show::kStep) && !(c.layout.tabbed && c.state.faults_open)) {
     draw_step_pane(c, rest);
   } else {
     draw_tabbed_pages(c, rest);

@@ -27,7 +27,7 @@ void add_open_proposal(PanelContext& c, Column& page) {
   }
   page.flow({piece::button("story.add_question",
                            {.label = added ? tr("Keep these words") : tr("Add this question")},
-                           tells(c, &Storytelling::add_question))},
+                           c.sends(InStory{in_story::Button::kAddQuestion}))},
             Gap::kSmall);
 }
 
@@ -45,15 +45,13 @@ void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
 
 void add_tasks(PanelContext& c, Column& page) {
   const Storytelling& story = *c.story;
-  const std::size_t step = story.step();
   if (story.tasks().empty()) return;
   page.heading(tr("Let the learner do this"));
   for (std::size_t i = 0; i < story.tasks().size(); ++i) {
     const story::Task& task = story.tasks()[i];
-    const auto make = [step, task](story::Document& all) { return all.make_task(step, task); };
     page.row(task.command, task_line(task.goal),
              {piece::button("story.task:" + std::to_string(i + 1), {.label = tr("Make a task")},
-                            edits(c, make))});
+                            c.sends(InStory{in_story::MakeTask{i}}))});
   }
   page.rule();
 }

@@ -42,21 +42,19 @@ void add_chosen_step(PanelContext& c, Column& page) {
                {drawing::prose_field("story.notes", story.typed.notes, 3)});
   add_problems(document, step, page);
   const bool last = step + 1 == document.steps();
-  page.flow(
-      {noted ? piece::none()
-             : story_link(page, "add_notes", tr("Add notes"), {tr("Notes for the lecturer")},
-                          [&state = c.state] { state.story_notes = true; }),
-       last ? piece::none()
-            : story_link(
-                  page, "join", tr("Join with step {1}", step + 2), {},
-                  edits(c, [step](story::Document& all) { return all.join_with_next(step); })),
-       story_link(page, "again", tr("Record again"),
-                  {tr("Play on from this step's start. It and all later steps are replaced")},
-                  tells(c, &Storytelling::record_again)),
-       story_link(page, "remove", tr("Remove"),
-                  {last ? tr("The story then ends earlier") : tr("Its time is trimmed")},
-                  edits(c, [step](story::Document& all) { return all.remove(step); }))},
-      Gap::kSmall);
+  page.flow({noted ? piece::none()
+                   : story_link(page, "add_notes", tr("Add notes"), {tr("Notes for the lecturer")},
+                                [&state = c.state] { state.story_notes = true; }),
+             last ? piece::none()
+                  : story_link(page, "join", tr("Join with step {1}", step + 2), {},
+                               c.sends(InStory{in_story::JoinWithNext{step}})),
+             story_link(page, "again", tr("Record again"),
+                        {tr("Play on from this step's start. It and all later steps are replaced")},
+                        c.sends(InStory{in_story::Button::kRecordAgain})),
+             story_link(page, "remove", tr("Remove"),
+                        {last ? tr("The story then ends earlier") : tr("Its time is trimmed")},
+                        c.sends(InStory{in_story::RemoveStep{step}}))},
+            Gap::kSmall);
 }
 
 void add_other_step(PanelContext& c, Column& page, std::size_t step) {
@@ -71,7 +69,7 @@ void add_other_step(PanelContext& c, Column& page, std::size_t step) {
       words.line({piece::text(place_of(document, step), words.type().faint)});
     });
   });
-  if (touch.clicked) tells(c, [step](Storytelling& story) { story.choose(step); })();
+  if (touch.clicked) c.out.emplace_back(InStory{in_story::ChooseStep{step}});
 }
 
 void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
@@ -82,25 +80,22 @@ void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
                                                           length(Gap::kTight), length(Gap::kTight));
   if (parts.goal() != nullptr) {
     page.card(dashed, [&](Column& card) {
-      const auto remove = [step](story::Document& all) { return all.remove_task(step); };
       card.text(task_line(lesson::trimmed(parts.goal()->source)), card.type().small);
       card.flow({story_link(card, "remove_task:" + std::to_string(step + 1), tr("Remove"), {},
-                            edits(c, remove))},
+                            c.sends(InStory{in_story::RemoveTask{step}}))},
                 Gap::kTight);
     });
   }
   std::size_t number = 0;
   for (const lesson::Predict* question : lesson::parts_of<lesson::Predict>(parts)) {
-    const auto remove = [step, number](story::Document& all) {
-      return all.remove_question(step, number);
-    };
-    const auto reword = [step, number](Storytelling& story) { story.open_question(step, number); };
+    const Callback remove = c.sends(InStory{in_story::RemoveQuestion{step, number}});
+    const Callback reword = c.sends(InStory{in_story::RewordQuestion{step, number}});
     const std::string name = "_question:" + std::to_string(question->index + 1);
     page.card(dashed, [&](Column& card) {
       card.between({piece::label("?", card.type().heading)}, [&](Column& words) {
         words.text(lesson::plain(question->question), words.type().small);
-        words.flow({story_link(words, "reword" + name, tr("Reword"), {}, tells(c, reword)),
-                    story_link(words, "remove" + name, tr("Remove"), {}, edits(c, remove))},
+        words.flow({story_link(words, "reword" + name, tr("Reword"), {}, reword),
+                    story_link(words, "remove" + name, tr("Remove"), {}, remove)},
                    Gap::kTight);
       });
     });
@@ -120,16 +115,13 @@ void add_steps(PanelContext& c, Column& page) {
       {piece::text(story.file().is_unsaved() ? tr("not saved") : name, page.type().faint),
        piece::fill(),
        story_link(page, "save", tr("Save"), {tr("Save the story as a lesson") + " [Ctrl+S]"},
-                  tells(c, &Storytelling::save)),
+                  c.sends(InStory{in_story::Button::kSave})),
        story_link(page, "draft", tr("Draft again"), {tr("Begin a new story from the run of Watch")},
-                  tells(c, &Storytelling::draft_again))});
+                  c.sends(InStory{in_story::Button::kDraftAgain}))});
   if (!story.file().left_behind().empty()) {
-    const auto open = [&state = c.state,
-                       path = story.file().left_behind().front()](Storytelling& all) {
-      if (const Status done = all.open(path); !done) state.notice = done.error().message;
-    };
-    page.line({story_link(page, "recover", tr("Open an earlier story that was not saved"), {},
-                          tells(c, open))});
+    page.line(
+        {story_link(page, "recover", tr("Open an earlier story that was not saved"), {},
+                    c.sends(InStory{in_story::OpenSpare{story.file().left_behind().front()}}))});
   }
   add_problems(document, std::nullopt, page);
   for (std::size_t step = 0; step < document.steps(); ++step) {

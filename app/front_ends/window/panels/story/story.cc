@@ -29,22 +29,22 @@ void add_transport(PanelContext& c, Column& bar) {
                    {.icon = story.view().plays() ? &kPause : &kPlay,
                     .enabled = runs,
                     .tip = {tr("Play this step") + " [Space]"}},
-                   tells(c, &Storytelling::play_or_pause)),
+                   c.sends(InStory{in_story::Button::kPlayOrPause})),
       story_button("split",
                    {.label = tr("End a step here"),
                     .key = tight ? "" : "M",
                     .enabled = runs,
                     .tip = {tr("Drag on the tape to a moment inside a step first")}},
-                   tells(c, &Storytelling::end_step_here)),
+                   c.sends(InStory{in_story::Button::kEndStepHere})),
       story_button("trim",
                    {.label = story.trim_start() ? tr("Trim to here") : tr("Trim from here"),
                     .enabled = runs,
                     .tip = {tr("Trimmed time still happens, but nobody sees it")}},
-                   tells(c, &Storytelling::trim_here))};
+                   c.sends(InStory{in_story::Button::kTrimHere}))};
   if (!c.layout.narrow) {
     pieces.insert(pieces.end(),
                   {story_button("quiet", {.label = tr("Trim quiet parts"), .enabled = runs},
-                                edits(c, &story::Document::trim_lulls)),
+                                c.sends(InStory{in_story::Button::kTrimLulls})),
                    action_button(c, Action::kUndo)});
   }
   if (!tight) {
@@ -75,7 +75,7 @@ void add_ending(PanelContext& c, Column& foot) {
   }
   foot.line({piece::grown(story_button(
                  "try", {.label = tr("Try as a learner"), .enabled = document.played() != nullptr},
-                 tells(c, &Storytelling::try_as_learner))),
+                 c.sends(InStory{in_story::Button::kTryAsLearner}))),
              piece::grown(action_button(c, Action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
 
@@ -107,14 +107,6 @@ void draw_middle(PanelContext& c, scene::Box rest) {
 }
 
 }  // namespace
-
-Callback tells(PanelContext& c, std::function<void(Storytelling&)> act) {
-  return c.sends(InStory{std::move(act)});
-}
-
-Callback edits(PanelContext& c, std::function<Status(story::Document&)> change) {
-  return tells(c, [change = std::move(change)](Storytelling& story) { story.edit(change); });
-}
 
 std::string task_line(std::string_view goal) {
   const Result<scenario::Predicate> predicate = scenario::parse_predicate(goal);

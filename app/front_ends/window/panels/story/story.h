@@ -14,9 +14,6 @@ void draw_trial_bar(PanelContext& c);
 void add_steps(PanelContext& c, Column& page);
 void add_ask(PanelContext& c, Column& page);
 
-// Callbacks for a button. They run after the frame.
-Callback tells(PanelContext& c, std::function<void(Storytelling&)> act);
-Callback edits(PanelContext& c, std::function<Status(story::Document&)> change);
 // Returns "Task, until n3 is down".
 std::string task_line(std::string_view goal);
 Piece story_link(const Column& page, const std::string& name, const std::string& label, Tip tip,

@@ -24,7 +24,7 @@ const presenting::Stage& story_stage(PanelContext& c) {
 
 void offer_focus(PanelContext& c, Surface& s, const Touch& touch, const std::string& item) {
   s.tip("story.focus", touch, {tr("Click to point learners at this, or to stop that")});
-  if (touch.clicked) tells(c, [item](Storytelling& story) { story.toggle_focus(item); })();
+  if (touch.clicked) c.out.emplace_back(InStory{in_story::ToggleFocus{item}});
 }
 
 }  // namespace

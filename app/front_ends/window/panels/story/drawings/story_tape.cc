@@ -22,7 +22,7 @@ class StoryTape {
     for (std::size_t step = 0; step + 1 < played_.parts.size(); ++step) draw_handle(step);
     for (std::size_t step = 0; step < played_.parts.size(); ++step) {
       if (s_.touch("story.span:" + std::to_string(step + 1), box_of(step), true, false).clicked)
-        tells(c_, [step](Storytelling& story) { story.choose(step); })();
+        c_.out.emplace_back(InStory{in_story::ChooseStep{step}});
     }
     for (std::size_t i = 0; i < played_.trimmed.size(); ++i) draw_trim(i);
     if (const std::optional<sim::Position>& start = story_.trim_start()) {
@@ -32,7 +32,7 @@ class StoryTape {
     const Touch tape = s_.touch("tape", {box_.x, box_.y + kStepsRow, box_.w, scene::kTapeHeight});
     s_.tip("tape", tape, {tr("The run: drag to go to any moment")});
     if (!tape.held) return;
-    tells(c_, [at = pointed()](Storytelling& story) { story.go_to(story.view().event_at(at)); })();
+    c_.out.emplace_back(InStory{in_story::GoTo{pointed()}});
   }
 
  private:
@@ -57,19 +57,16 @@ class StoryTape {
                           box.w - 12, style);
   }
 
-  // The stage follows the handle, and `move` is called when the user lets go.
-  void drag(const std::string& name, const scene::Box& bar, const Tip& tip,
-            const std::function<void(Storytelling&, sim::Position)>& move) {
+  // The stage follows the handle, and `move` is sent when the user lets go.
+  void drag(const std::string& name, const scene::Box& bar, const Tip& tip, const InStory& move) {
     const Touch touch = s_.touch(name, {bar.x - 3, bar.y, bar.w + 6, bar.h}, true, false);
     std::string& dragged = c_.state.story_handle;
     if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
       dragged = name;
-      tells(c_, [at = pointed()](Storytelling& story) {
-        story.view().go_to(story.view().event_at(at));
-      })();
+      c_.out.emplace_back(InStory{in_story::DragHandle{pointed()}});
     } else if (!touch.held && dragged == name) {
       dragged.clear();
-      tells(c_, [move](Storytelling& story) { move(story, story.view().at()); })();
+      c_.out.emplace_back(move);
     }
     const float x = dragged == name ? scale_.x_of(story_.view().at().at) - bar.w / 2 : bar.x;
     s_.list().rect({x, bar.y, bar.w, bar.h}, 2,
@@ -80,21 +77,14 @@ class StoryTape {
   void draw_handle(std::size_t step) {
     drag("story.end:" + std::to_string(step + 1),
          {box_of(step).right() - 3, box_.y, 6, kStepsRow - 2},
-         {tr("Drag to move the end of step {1}", step + 1)},
-         [step](Storytelling& story, sim::Position to) {
-           story.edit([&](story::Document& all) { return all.move_end(step, to); });
-           story.choose(step);
-         });
+         {tr("Drag to move the end of step {1}", step + 1)}, {in_story::MoveStepEnd{step}});
   }
 
   void draw_trim_handle(std::size_t number, const scene::Box& box, bool start) {
-    const story::Span old = played_.trimmed[number];
     drag((start ? "story.trim_start:" : "story.trim_end:") + std::to_string(number + 1),
          {(start ? box.x : box.right()) - 2, box.y + 3, 4, box.h - 6},
-         {tr("Drag to trim more or less")}, [old, start](Storytelling& story, sim::Position to) {
-           const story::Span moved{start ? to : old.from, start ? old.to : to};
-           story.edit([&](story::Document& all) { return all.move_trim(old, moved); });
-         });
+         {tr("Drag to trim more or less")},
+         {in_story::MoveTrimEdge{played_.trimmed[number], start}});
   }
 
   void draw_trim(std::size_t number) {
@@ -115,7 +105,7 @@ class StoryTape {
     scene::draw_icon(s_.pen(), scene::Icon::kCross, box.right() - 15, box.y + box.h / 2,
                      touch.hovered ? s_.t().ink : s_.t().ink3, 0.7F);
     s_.tip(name, touch, {tr("Show this part again")});
-    if (touch.clicked) edits(c_, [span](story::Document& all) { return all.untrim(span); })();
+    if (touch.clicked) c_.out.emplace_back(InStory{in_story::Untrim{span}});
   }
 
   PanelContext& c_;

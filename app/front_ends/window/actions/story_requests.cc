@@ -1,0 +1,87 @@
+#include "app/front_ends/window/actions/story_requests.h"
+
+#include "app/front_ends/window/actions/storytelling.h"
+
+namespace ui::in_story {
+namespace {
+
+using story::Document;
+
+struct StoryHandler {
+  Storytelling& telling;
+
+  void operator()(Button button) {
+    switch (button) {
+      case Button::kPlayOrPause:
+        return telling.play_or_pause();
+      case Button::kEndStepHere:
+        return telling.end_step_here();
+      case Button::kTrimHere:
+        return telling.trim_here();
+      case Button::kTrimLulls:
+        return void(telling.edit(&Document::trim_lulls));
+      case Button::kAddQuestion:
+        return telling.add_question();
+      case Button::kRecordAgain:
+        return telling.record_again();
+      case Button::kTryAsLearner:
+        return telling.try_as_learner();
+      case Button::kSave:
+        return telling.save();
+      case Button::kDraftAgain:
+        return telling.draft_again();
+    }
+  }
+  void operator()(const OpenSpare& ask) { telling.open_spare(ask.path); }
+
+  void operator()(const ChooseStep& ask) { telling.choose(ask.step); }
+  void operator()(const JoinWithNext& ask) {
+    telling.edit([&](Document& story) { return story.join_with_next(ask.step); });
+  }
+  void operator()(const RemoveStep& ask) {
+    telling.edit([&](Document& story) { return story.remove(ask.step); });
+  }
+  void operator()(const ToggleFocus& ask) { telling.toggle_focus(ask.item); }
+
+  void operator()(const RewordQuestion& ask) { telling.open_question(ask.step, ask.question); }
+  void operator()(const RemoveQuestion& ask) {
+    telling.edit([&](Document& story) { return story.remove_question(ask.step, ask.question); });
+  }
+  void operator()(const MakeTask& ask) {
+    // The edit first takes in typed text, which may move the task's line.
+    telling.edit([&](Document& story) {
+      if (ask.task >= telling.tasks().size()) return ok();
+      return story.make_task(telling.step(), telling.tasks()[ask.task]);
+    });
+  }
+  void operator()(const RemoveTask& ask) {
+    telling.edit([&](Document& story) { return story.remove_task(ask.step); });
+  }
+
+  void operator()(const GoTo& ask) { telling.go_to(telling.view().event_at(ask.at)); }
+  void operator()(const DragHandle& ask) { telling.view().go_to(telling.view().event_at(ask.at)); }
+  void operator()(const MoveStepEnd& ask) {
+    const sim::Position to = telling.view().at();
+    telling.edit([&](Document& story) { return story.move_end(ask.step, to); });
+    telling.choose(ask.step);
+  }
+  void operator()(const MoveTrimEdge& ask) {
+    story::Span moved = ask.trim;
+    (ask.start ? moved.from : moved.to) = telling.view().at();
+    telling.edit([&](Document& story) { return story.move_trim(ask.trim, moved); });
+  }
+  void operator()(const Untrim& ask) {
+    telling.edit([&](Document& story) { return story.untrim(ask.trim); });
+  }
+};
+
+}  // namespace
+}  // namespace ui::in_story
+
+namespace ui {
+
+void carry_out(const InStory& request, Storytelling& story) {
+  std::visit(in_story::StoryHandler{story}, request.what);
+}
+
+}  // namespace ui

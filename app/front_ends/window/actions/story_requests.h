@@ -1,0 +1,95 @@
+// What Story's panels can ask for. Steps and questions count from 0.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <variant>
+
+#include "app/teaching/story/span.h"
+
+namespace ui {
+
+class Storytelling;
+
+namespace in_story {
+
+// The buttons that need no values.
+enum class Button : std::uint8_t {
+  kPlayOrPause,
+  kEndStepHere,
+  kTrimHere,
+  kTrimLulls,
+  kAddQuestion,
+  kRecordAgain,
+  kTryAsLearner,
+  kSave,
+  kDraftAgain,
+};
+struct OpenSpare {
+  std::string path;
+};
+
+// --- Steps
+struct ChooseStep {
+  std::size_t step = 0;
+};
+struct JoinWithNext {
+  std::size_t step = 0;
+};
+struct RemoveStep {
+  std::size_t step = 0;
+};
+struct ToggleFocus {
+  std::string item;
+};
+
+// --- Questions and tasks
+struct RewordQuestion {
+  std::size_t step = 0, question = 0;
+};
+struct RemoveQuestion {
+  std::size_t step = 0, question = 0;
+};
+struct MakeTask {
+  std::size_t task = 0;  // index into Storytelling::tasks()
+};
+struct RemoveTask {
+  std::size_t step = 0;
+};
+
+// --- The tape
+struct GoTo {
+  sim::Instant at;
+};
+// Shows the moment under a handle that is being dragged. The chosen step stays.
+struct DragHandle {
+  sim::Instant at;
+};
+// These two put a handle down at the moment that is shown.
+struct MoveStepEnd {
+  std::size_t step = 0;
+};
+struct MoveTrimEdge {
+  story::Span trim;
+  bool start = true;
+};
+struct Untrim {
+  story::Span trim;
+};
+
+}  // namespace in_story
+
+struct InStory {
+  std::variant<in_story::Button, in_story::OpenSpare, in_story::ChooseStep, in_story::JoinWithNext,
+               in_story::RemoveStep, in_story::ToggleFocus, in_story::RewordQuestion,
+               in_story::RemoveQuestion, in_story::MakeTask, in_story::RemoveTask, in_story::GoTo,
+               in_story::DragHandle, in_story::MoveStepEnd, in_story::MoveTrimEdge,
+               in_story::Untrim>
+      what;
+};
+
+// Errors appear as a notice. REQUIRES: `story` has a document.
+void carry_out(const InStory& request, Storytelling& story);
+
+}  // namespace ui

@@ -1,0 +1,159 @@
+#include "app/front_ends/window/state/shown.h"
+
+#include <array>
+
+#include "app/support/words/tr.h"
+
+namespace ui {
+namespace {
+
+using words::tr;
+using words::tr_later;
+
+constexpr Shows joined(std::initializer_list<Shows> sets) {
+  Shows all;
+  for (const Shows set : sets) all.add_all(set);
+  return all;
+}
+
+constexpr Shows kDrawnLogs{Show::kSetUp, Show::kPractice};
+constexpr Shows kHideTheRun = joined({kDrawnLogs, {Show::kStory}});
+constexpr Shows kOtherModes = joined({kHideTheRun, {Show::kStep}});
+constexpr Shows kLists{Show::kLessonList, Show::kPuzzleList};
+constexpr Shows kGuides{Show::kLesson, Show::kPuzzle};
+constexpr Shows kForAClass{Show::kDemo, Show::kNotes};
+constexpr Shows kGoWithTheRun =
+    joined({kHideTheRun, kGuides, {Show::kProof, Show::kTrial, Show::kComparison}});
+
+struct ShowRow {
+  Show show = Show::kWatch;
+  Shows closes{};            // when it opens
+  Shows covers{};            // these wait out of sight until it closes
+  const char* missing = "";  // why an action that needs it is disabled
+};
+
+// clang-format off
+constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows = {{
+    {.show = Show::kWatch, .closes = kOtherModes},
+    {.show = Show::kStep, .closes = joined({kOtherModes, kLists}), .missing = tr_later("Switch to Step first")},
+    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Set up first")},
+    {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof}})},
+    // Story opens the lesson for editing.
+    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial}})},
+    {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Set up first")},
+    {.show = Show::kTrial},
+    {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
+    {.show = Show::kPuzzle, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
+    {.show = Show::kComparison, .closes = kLists, .covers = kOtherModes, .missing = tr_later("No two branches are compared")},
+    {.show = Show::kLessonList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
+    {.show = Show::kPuzzleList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
+    {.show = Show::kDemo, .closes = joined({kLists, {Show::kComparison}}), .covers = {Show::kStep, Show::kStory}},
+    {.show = Show::kNotes, .closes = {Show::kDemo}, .covers = {Show::kStep, Show::kStory}},
+    {.show = Show::kLecture, .missing = tr_later("No lecture is open")},
+    // A mode that only waits must not come back while the game goes on.
+    {.show = Show::kGame, .closes = joined({kHideTheRun, kLists, {Show::kComparison}})},
+}};
+// clang-format on
+
+constexpr bool rows_are_in_order() {
+  for (std::size_t i = 0; i < kShowRows.size(); ++i) {
+    if (static_cast<std::size_t>(kShowRows[i].show) != i) return false;
+  }
+  return true;
+}
+static_assert(rows_are_in_order());
+
+const ShowRow& row_of(Show show) { return kShowRows[static_cast<std::size_t>(show)]; }
+
+// While one of `in` is in sight, `shows` cannot open and `uses` are disabled.
+struct Refusal {
+  Shows in;
+  Shows shows{};
+  SetOf<Use> uses{};
+  const char* why;
+};
+
+constexpr const char* kNoRunYet =
+    tr_later("Set up has no run yet. Play from here, or go back to Watch");
+constexpr const char* kCloseTheGuide = tr_later("Close the lesson or puzzle first");
+constexpr const char* kFindItYourself =
+    tr_later("In a lesson or a puzzle, the answer is yours to find");
+
+// The first row that applies gives the reason.
+// clang-format off
+constexpr auto kRefusals = std::to_array<Refusal>({
+    {.in = kDrawnLogs, .shows = {Show::kComparison, Show::kGame}, .uses = {Use::kRun, Use::kCaption, Use::kSaving, Use::kOtherRun}, .why = kNoRunYet},
+    {.in = {Show::kSetUp}, .uses = {Use::kPageDown}, .why = kNoRunYet},
+    {.in = {Show::kPractice}, .uses = {Use::kUndo, Use::kOptions}, .why = kNoRunYet},
+    {.in = {Show::kStory}, .shows = {Show::kComparison}, .uses = {Use::kRun, Use::kPageDown, Use::kOptions, Use::kCaption, Use::kOtherRun},
+     .why = tr_later("Story does not change the run. Go back to Watch for that")},
+    {.in = {Show::kStory}, .shows = {Show::kGame}, .why = tr_later("Go back to Watch first")},
+    {.in = {Show::kProof}, .shows = {Show::kStory}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
+    {.in = kGuides, .shows = {Show::kStep}, .why = tr_later("Step would give answers away. Close the lesson or puzzle first")},
+    {.in = kGuides, .shows = kDrawnLogs, .why = kCloseTheGuide},
+    {.in = kGuides, .uses = {Use::kQuestion}, .why = kFindItYourself},
+    {.in = {Show::kPuzzle}, .shows = {Show::kStory}, .why = kCloseTheGuide},
+    {.in = {Show::kPuzzle}, .shows = {Show::kGame}, .why = tr_later("Time stands still in a puzzle: choose what happens next")},
+    {.in = {Show::kPuzzle}, .uses = {Use::kOptions, Use::kCaption}, .why = tr_later("A puzzle allows only its moves")},
+    {.in = kForAClass, .shows = {Show::kStep, Show::kStory}, .uses = {Use::kLookInside}, .why = tr_later("Leave demo mode and the notes first")},
+    {.in = {Show::kDemo}, .shows = joined({kLists, {Show::kComparison}}), .why = tr_later("Leave demo mode first")},
+    {.in = {Show::kComparison}, .shows = kOtherModes, .uses = {Use::kCommand}, .why = tr_later("two branches are compared: Esc first, then act")},
+    {.in = {Show::kGame}, .shows = kHideTheRun, .why = tr_later("End the class's game first")},
+    {.in = joined({kForAClass, kHideTheRun, {Show::kComparison}}), .uses = {Use::kQuestion, Use::kQuestionAfterLesson},
+     .why = tr_later("This view has no room for an answer")},
+});
+// clang-format on
+
+}  // namespace
+
+Show Shown::mode() const {
+  for (const Show mode : {Show::kStep, Show::kSetUp, Show::kPractice, Show::kStory}) {
+    if (has(mode)) return mode;
+  }
+  return Show::kWatch;
+}
+
+std::string Shown::why_not(Show wanted) const {
+  if (has(wanted)) return "";
+  for (const Refusal& row : kRefusals) {
+    if (row.shows.has(wanted) && in_sight_.has_any(row.in)) return tr(row.why);
+  }
+  return "";
+}
+
+std::string Shown::why_not(Use wanted) const {
+  for (const Refusal& row : kRefusals) {
+    if (row.uses.has(wanted) && in_sight_.has_any(row.in)) return tr(row.why);
+  }
+  return "";
+}
+
+std::string Shown::why_missing(Show needed) const {
+  return has(needed) ? "" : tr(row_of(needed).missing);
+}
+
+void Shown::open(Show show) {
+  open_.remove_all(row_of(show).closes);
+  if (show != Show::kWatch) open_.add(show);
+  find_what_is_in_sight();
+}
+
+void Shown::close(Show show) {
+  open_.remove_all({show});
+  find_what_is_in_sight();
+}
+
+void Shown::leave_run() {
+  open_.remove_all(kGoWithTheRun);
+  find_what_is_in_sight();
+}
+
+void Shown::find_what_is_in_sight() {
+  in_sight_ = open_;
+  for (const ShowRow& row : kShowRows) {
+    if (open_.has(row.show)) in_sight_.remove_all(row.covers);
+  }
+  if (!in_sight_.has_any(kOtherModes)) in_sight_.add(Show::kWatch);
+}
+
+}  // namespace ui

@@ -1,0 +1,284 @@
+// Walks every pair of things that the window can show, and every value that the table can reach.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <ostream>
+
+#include "app/support/files/whole_file.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+#include "tests/ui/same_moment.h"
+
+namespace ui {
+namespace {
+
+// How a user gets to a thing, and what the window then has on its screen.
+struct WayTo {
+  Show show;
+  const char* name;
+  std::optional<Action> action{};
+  const char* file = nullptr;
+  const char* widget = nullptr;  // null: it has none of its own
+};
+std::ostream& operator<<(std::ostream& out, const WayTo& way) { return out << way.name; }
+
+constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
+    {Show::kWatch, "Watch", Action::kWatchMode},
+    {Show::kStep, "Step", Action::kStepMode, nullptr, "quick.session.next_stop"},
+    {Show::kSetUp, "SetUp", Action::kSetUpMode, nullptr, "button.set_up.play"},
+    {Show::kPractice, "Practice", Action::kPractice, nullptr, "practice.reveal"},
+    {Show::kStory, "Story", Action::kStoryMode, nullptr, "story.try"},
+    {Show::kProof, "Proof", Action::kSetUpMode, nullptr, "button.proof.keep"},
+    {Show::kTrial, "Trial", Action::kStoryMode, nullptr, "button.view.story"},
+    {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
+    {Show::kPuzzle, "Puzzle", {}, "puzzles/01-polite-voter.md", "puzzle.hint"},
+    {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.close"},
+    {Show::kLessonList, "LessonList", Action::kLessons, nullptr, "lesson.open:"},
+    {Show::kPuzzleList, "PuzzleList", Action::kPuzzles, nullptr, "puzzle.open:"},
+    {Show::kDemo, "Demo", Action::kDemo},
+    {Show::kNotes, "Notes", Action::kNotes},
+    {Show::kLecture, "Lecture", {}, "lessons/lecture.playlist"},
+    {Show::kGame, "Game", Action::kGremlins},
+}};
+
+class PairWalker {
+ public:
+  PairWalker() {
+    h_.state().reduced_motion = true;
+    h_.app().story().file().keep_in(testing::TempDir() + "stories");
+    h_.app().setting_up().start_from("8c");
+    h_.app().story().enter();
+    h_.app().story().typed.title = "Not saved";
+    h_.app().perform(Action::kWatchMode);
+    h_.frame();
+  }
+
+  void begin_in(const WayTo& way) {
+    ASSERT_EQ(go(way), "");
+    if (asks()) discard();
+    ASSERT_TRUE(shown().has(way.show));
+    make_unsaved_work();
+  }
+
+  void change_to(const WayTo& way) {
+    const Shown before = shown();
+    if (before.has(way.show)) return;  // as the notes are in a lecture
+    const Belongings had = belongings();
+    const std::string refusal = go(way);
+    if (!refusal.empty()) {
+      EXPECT_TRUE(shown() == before) << "refused, but something has changed: " << refusal;
+      EXPECT_EQ(belongings(), had);
+      return;
+    }
+    const bool asked = asks();
+    if (asked) {
+      EXPECT_EQ(belongings(), had) << "it has asked too late";
+      discard();
+    }
+    EXPECT_TRUE(shown().has(way.show)) << "neither shown nor refused";
+    EXPECT_EQ(misfit_of_shown(h_), "");
+    // Demo mode has no header and no panes.
+    if (way.widget != nullptr && !shown().has(Show::kDemo)) {
+      EXPECT_TRUE(draws_widget(way.widget)) << way.widget;
+    }
+    expect_nothing_lost(before, had, asked);
+  }
+
+ private:
+  struct Belongings {
+    std::string run, drawing, story;
+    bool unsaved = false;
+    bool operator==(const Belongings&) const = default;
+  };
+
+  const Shown& shown() { return h_.state().shown; }
+  bool asks() { return h_.state().dialog.open == Dialog::kUnsaved; }
+  void discard() {
+    h_.app().leaving().answer(false);
+    h_.frame(2);
+  }
+
+  bool draws_widget(const std::string& start) {
+    const auto& all = h_.app().gui().widgets.all();
+    return std::any_of(all.begin(), all.end(),
+                       [&](const auto& widget) { return widget.first.starts_with(start); });
+  }
+
+  Belongings belongings() {
+    App& app = h_.app();
+    const session::Session* aside = app.files().set_aside();
+    const session::Session& own = aside != nullptr ? *aside : h_.session();
+    std::string run = std::to_string(own.branches()) + " branches";
+    for (const auto& command : own.commands()) run += ", " + command.line;
+    return {run, app.setting_up().draft().scenario(), app.story().document()->text(),
+            app.files().unsaved()};
+  }
+
+  void make_unsaved_work() {
+    if (shown().has(Show::kLesson) && !shown().has(Show::kTrial)) {
+      h_.app().commands().run({"tick 2", "back 3", "crash n2"});
+      ASSERT_TRUE(h_.app().files().unsaved());
+    }
+    h_.frame(2);
+  }
+
+  // Story edits an open lesson. It then offers the story that was not saved.
+  bool is_offered_again(const std::string& story) {
+    const std::vector<std::string>& spares = h_.app().story().file().left_behind();
+    const auto text = files::read_file(spares.empty() ? "" : spares.front(), 1 << 20);
+    return text && *text == story && draws_widget("story.recover");
+  }
+
+  void expect_nothing_lost(const Shown& before, const Belongings& had, bool asked) {
+    const Belongings has = belongings();
+    EXPECT_EQ(has.drawing, had.drawing);
+    EXPECT_TRUE(has.story == had.story || is_offered_again(had.story));
+    // A game plays on a branch of its own.
+    const bool game = before.has(Show::kGame) || shown().has(Show::kGame);
+    if (had.unsaved && !asked) {
+      EXPECT_TRUE(has.unsaved && (game || has.run == had.run)) << has.run;
+    }
+    if (before.has(Show::kProof)) {
+      // Only the ways back to the drawing, and opening another run, leave a proof.
+      EXPECT_TRUE(shown().has(Show::kProof) || shown().sets_up() || asked);
+    }
+  }
+
+  // Returns the sentence that the user reads if the window refuses.
+  std::string go(const WayTo& way) {
+    App& app = h_.app();
+    if (way.file != nullptr) {
+      // In Story itself, opening a lesson means editing it. The list plays it.
+      if (shown().has(Show::kStory) && way.show == Show::kLesson) app.perform(Action::kLessons);
+      app.open_by_hand(in_source_tree(way.file));
+      h_.frame(2);
+      return "";
+    }
+    if (way.show == Show::kGame) open_room();
+    const std::string why = app.why_off(*way.action);
+    h_.state().notice.clear();
+    app.perform(*way.action);
+    if (!why.empty()) return h_.state().notice;
+    h_.frame(2);
+    if (way.show == Show::kProof) app.setting_up().show_proof("Proof", "nodes 3\ntick 3\n");
+    if (way.show == Show::kTrial) app.story().try_as_learner();
+    h_.frame(2);
+    return "";
+  }
+
+  // A game needs a room. Its code takes the wall at first, so put that away.
+  void open_room() {
+    const Shown before = shown();
+    h_.state().presenter.wall = true;  // or else this window would become the wall
+    ASSERT_TRUE(h_.app().classroom().open("127.0.0.1:0"));
+    ASSERT_TRUE(
+        h_.frames_until(100000, [&] { return h_.app().classroom().host()->report() != nullptr; }));
+    h_.app().classroom().put_away();
+    h_.state().presenter.wall = before.has(Show::kNotes);
+  }
+
+  Harness h_{two_futures(), 1600, 900};
+};
+
+class FromEachShow : public testing::TestWithParam<WayTo> {};
+
+TEST_P(FromEachShow, EachChangeLosesNothingOrIsRefusedWithASentence) {
+  for (const WayTo& to : kWaysTo) {
+    SCOPED_TRACE(std::string("to ") + to.name);
+    PairWalker walker;
+    ASSERT_NO_FATAL_FAILURE(walker.begin_in(GetParam()));
+    walker.change_to(to);
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Pairs, FromEachShow, testing::ValuesIn(kWaysTo),
+                         [](const testing::TestParamInfo<WayTo>& way) { return way.param.name; });
+
+// Returns every value that allowed changes can lead to.
+std::vector<Shown> reachable_values() {
+  std::vector<Shown> all{Shown{}};
+  const auto add = [&all](const Shown& next) {
+    if (std::find(all.begin(), all.end(), next) == all.end()) all.push_back(next);
+  };
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (const WayTo& way : kWaysTo) {
+      Shown opened = all[i], closed = all[i];
+      const bool offered = (way.show != Show::kProof || opened.sets_up()) &&
+                           (way.show != Show::kTrial || opened.has(Show::kLesson));
+      if (offered && opened.why_not(way.show).empty()) opened.open(way.show);
+      closed.close(way.show);
+      add(opened);
+      add(closed);
+    }
+  }
+  return all;
+}
+
+TEST(ShownTable, AnAllowedThingComesIntoSight) {
+  for (const Shown& before : reachable_values()) {
+    for (const WayTo& way : kWaysTo) {
+      Shown after = before;
+      after.open(way.show);
+      EXPECT_TRUE(after.has(way.show) || !before.why_not(way.show).empty()) << way.name;
+    }
+  }
+}
+
+TEST(ShownTable, NoWayLeadsToThingsThatExcludeEachOther) {
+  const std::vector<Shown> all = reachable_values();
+  EXPECT_GT(all.size(), 100U);
+  for (const Shown& shown : all) {
+    int modes = 0;
+    for (const Show mode : {Show::kWatch, Show::kStep, Show::kSetUp, Show::kPractice, Show::kStory})
+      modes += shown.has(mode) ? 1 : 0;
+    EXPECT_EQ(modes, 1);
+    for (const Show on_run :
+         {Show::kProof, Show::kLesson, Show::kPuzzle, Show::kComparison, Show::kGame})
+      EXPECT_FALSE(shown.hides_run() && shown.has(on_run));
+    EXPECT_NE(shown.hides_run(), shown.why_not(Use::kRun).empty());
+    EXPECT_FALSE(shown.has(Show::kStep) && (shown.has(Show::kLesson) || shown.has(Show::kPuzzle)));
+    EXPECT_FALSE(shown.has(Show::kDemo) && (shown.has_list() || shown.has(Show::kComparison)));
+  }
+}
+
+TEST(ShownTable, AnActionThatNeedsAThingSaysSo) {
+  for (const ActionInfo& row : action_table()) {
+    const auto* window = std::get_if<OnWindow>(&row.does);
+    if (window == nullptr || !window->within) continue;
+    EXPECT_NE(Shown{}.why_missing(*window->within), "") << row.name;
+  }
+}
+
+TEST(ShownInWindow, StepComesBackAfterDemoMode) {
+  Harness h(with_leader());
+  h.key('2', true);
+  h.key(key::kF11);
+  EXPECT_EQ(h.state().shown.mode(), Show::kWatch);
+  h.key(key::kF11);
+  EXPECT_EQ(h.state().shown.mode(), Show::kStep);
+}
+
+TEST(ShownInWindow, AClickOnTheVerdictInStepOpensTheChecks) {
+  Harness h(with_leader());
+  h.key('2', true);
+  ASSERT_TRUE(h.click("verdict"));
+  h.frame(2);
+  EXPECT_TRUE(h.draws("Election safety"));
+}
+
+TEST(ShownInWindow, ALectureEndsAndPageDownStaysInTheRun) {
+  Harness h(started());
+  EXPECT_EQ(h.app().why_off(Action::kEndLecture), "No lecture is open");
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+  h.app().perform(Action::kLessonClose);
+  ASSERT_TRUE(h.click("menu:Lesson"));
+  ASSERT_TRUE(h.click("lecture.end"));
+  EXPECT_TRUE(h.state().shown == Shown{});
+  const std::uint64_t runs = h.app().playback().runs();
+  for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
+  EXPECT_EQ(h.app().playback().runs(), runs);
+}
+
+}  // namespace
+}  // namespace ui
