@@ -27,7 +27,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_UI "Build the window" ON)
 option(RAFTARIUM_SANITIZE "Build with ASan and UBSan; with clang++ the fuzzers, too" OFF)
-option(RAFTARIUM_BUNDLES "In a unity build, compile several folders as one file" OFF)
+option(RAFTARIUM_BUNDLES "In a unity build, compile several folders as one file, and not each folder alone" OFF)
 option(RAFTARIUM_DOWNLOAD "Build one file with its libraries and files inside, for scripts/release" OFF)
 option(RAFTARIUM_WERROR "Stop at warnings, as developers and CI do" OFF)
 
@@ -37,7 +37,7 @@ option(RAFTARIUM_WERROR "Stop at warnings, as developers and CI do" OFF)
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   set(CMAKE_C_COMPILER_LAUNCHER
-      env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
       CCACHE_SLOPPINESS=pch_defines,time_macros ${CMAKE_SOURCE_DIR}/cmake/compile)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_C_COMPILER_LAUNCHER})
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
@@ -56,6 +56,9 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   add_compile_options(-mstringop-strategy=libcall -fno-tree-slp-vectorize -fno-plt)
 endif()
+
+# g++ then collects its garbage seldom, and still needs no more than 2 GB.
+add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=900000;--param=ggc-min-expand=40>")
 
 if(RAFTARIUM_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
@@ -137,8 +140,8 @@ if(EMSCRIPTEN)
   endforeach()
   return()
 endif()
-if(RAFTARIUM_BUNDLES AND CMAKE_UNITY_BUILD)
-  include(cmake/bundles.cmake)
+if(CMAKE_UNITY_BUILD)
+  include(cmake/optimisation.cmake)
 endif()
 if(RAFTARIUM_DOWNLOAD)
   return()

@@ -25,22 +25,76 @@ function(raftarium_tool name)
   endif()
 endfunction()
 
-# raftarium_test(NAME sources... LIBS libs... [PRECOMPILED header]): one executable of a folder's tests.
-# GoogleTest's header is precompiled where three sources or more use it, and with it the one that is
-# named. Tests are listed by the executable when ctest runs, and have its name as their label.
-function(raftarium_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "LIBS")
-  raftarium_tool(${name} ${arg_UNPARSED_ARGUMENTS} LIBS ${arg_LIBS} source_tree test_main)
-  list(LENGTH arg_UNPARSED_ARGUMENTS sources)
-  if(sources GREATER 2 AND NOT CMAKE_UNITY_BUILD)
+# Built by folder, all tests share three precompiled headers: for the libraries, for the program and for the window.
+if(COMMAND raftarium_precompiled)
+  raftarium_precompiled(core_tests_header HEADERS gtest/gtest.h OPTIONS -O0 LIBS GTest::gtest)
+  raftarium_precompiled(app_tests_header HEADERS gtest/gtest.h app/simulation/session/session.h OPTIONS -O0 LIBS GTest::gtest)
+  if(TARGET ui)
+    raftarium_precompiled(window_tests_header HEADERS gtest/gtest.h tests/ui/harness.h OPTIONS -O0 LIBS GTest::gtest raftarium::imgui)
+  endif()
+endif()
+
+# What is tested is optimised as the program is; the tests' own code runs once and is compiled each time.
+function(compile_as_tests name tested own_header)
+  target_compile_options(${name} PRIVATE -O0)
+  get_target_property(sources ${name} SOURCES)
+  list(LENGTH sources count)
+  if(COMMAND raftarium_precompiled)
+    set(header app_tests_header)
+    if(tested MATCHES "^ui")
+      set(header window_tests_header)
+    elseif(tested MATCHES "^(raft|kv|storage|os|characters|interact)$")
+      set(header core_tests_header)
+    endif()
+    target_precompile_headers(${name} REUSE_FROM ${header})
+    raftarium_units(${name} MOST_SOURCES 13)
+  elseif(count GREATER 2 AND NOT CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} PRIVATE <gtest/gtest.h>)
-    if(arg_PRECOMPILED)
-      target_precompile_headers(${name} PRIVATE <${arg_PRECOMPILED}>)
+    if(own_header)
+      target_precompile_headers(${name} PRIVATE <${own_header}>)
     endif()
   endif()
-  # What is tested is optimised as the program is; the tests' own code runs once and is compiled each time.
-  target_compile_options(${name} PRIVATE -O0)
+endfunction()
+
+# raftarium_test_library(NAME sources... LIBS libs...): code that several test programs use.
+function(raftarium_test_library name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBS")
+  raftarium_library(${name} ${arg_UNPARSED_ARGUMENTS})
+  target_link_libraries(${name} PUBLIC ${arg_LIBS} PRIVATE GTest::gtest)
+  list(GET arg_LIBS 0 tested)
+  compile_as_tests(${name} ${tested} "")
+endfunction()
+
+# raftarium_test(NAME sources... LIBS libs... [PRECOMPILED header]): one executable of a folder's tests. The first library is the one
+# that is tested. The header is precompiled when each source is compiled alone. Tests are listed by the executable when ctest runs,
+# and have its name as their label.
+function(raftarium_test name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "LIBS")
+  list(GET arg_LIBS 0 tested)
+  set(compiled ${name})
+  if(COMMAND raftarium_fast_objects)
+    # CMake links a program's own sources first. Their unoptimised copies of templates would then slow down what is tested.
+    set(compiled ${name}_objects)
+    add_library(${compiled} OBJECT ${arg_UNPARSED_ARGUMENTS})
+    target_include_directories(${compiled} PRIVATE ${PROJECT_SOURCE_DIR})
+    target_link_libraries(${compiled} PRIVATE ${arg_LIBS} GTest::gtest raftarium_warnings)
+    raftarium_fast_objects(fast ${arg_LIBS})
+    raftarium_tool(${name} ${fast} $<TARGET_OBJECTS:${compiled}> LIBS ${arg_LIBS} source_tree test_main)
+  else()
+    raftarium_tool(${name} ${arg_UNPARSED_ARGUMENTS} LIBS ${arg_LIBS} source_tree test_main)
+  endif()
+  compile_as_tests(${compiled} ${tested} "${arg_PRECOMPILED}")
+  if(MIMALLOC_LIBRARY AND NOT tested MATCHES "^(raft|kv|storage|os)$")
+    target_link_libraries(${name} PRIVATE ${MIMALLOC_LIBRARY}) # as the program does
+  endif()
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST PROPERTIES LABELS ${name})
+  # scripts/test reads the sources to learn which program has a test, before that program is built.
+  set(sources)
+  foreach(source ${arg_UNPARSED_ARGUMENTS})
+    cmake_path(ABSOLUTE_PATH source)
+    list(APPEND sources ${source})
+  endforeach()
+  set_property(GLOBAL APPEND_STRING PROPERTY test_programs "${name};${sources}\n")
 endfunction()
 
 foreach(folder os raft characters interact storage kv own sim words check lab scenario session core_check lesson progress puzzle fuzz explore drawn story scene explain why step export room pages ui stored cli cores fuzzers library limits tidy ui_smoke)
@@ -49,3 +103,6 @@ foreach(folder os raft characters interact storage kv own sim words check lab sc
   endif()
 endforeach()
 add_subdirectory(bench)
+
+get_property(programs GLOBAL PROPERTY test_programs)
+file(WRITE ${PROJECT_BINARY_DIR}/test_programs.txt "${programs}")

@@ -2,12 +2,16 @@
 """The parts that take too long for CI; started by `scripts/night`. parts.py runs them."""
 
 import sys
+from dataclasses import replace
+from typing import Sequence
 
 import parts
 from ci import sanitized_tests
+from night_results import Results
 from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
 
 RELEASE = ["build release"]
+THOROUGH_TESTS = r"^(cores\.(mistakes|etcd)|smoke\.keyboards|StoryMode\.Clicks.*)$"
 NO_ROOT = Excuse("", "only root can install a system into a folder", "test $EUID = 0 && unshare --mount --pid --fork true")
 
 
@@ -28,6 +32,9 @@ PARTS = [
     sanitized_tests("tests asan", 900),
     Part("journal", 300, shell("build dev session_tests; build/dev/session_tests --gtest_also_run_disabled_tests "
                                "--gtest_filter='*.DISABLED_*'")),
+    Part("build dev", 900, build("dev")),
+    # The slow cases of these tests run only here.
+    replace(tests("dev", 300, "--tests-regex", THOROUGH_TESTS, environment={"RAFTARIUM_THOROUGH": "1"}), name="thorough"),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
     Part("why", 600, shell("build dev why_tests; build/dev/why_tests --gtest_filter='WhyInCampaigns.*'"),
@@ -50,5 +57,19 @@ PARTS = [
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
 ]
 
+
+def main(night: Sequence[Part], arguments: Sequence[str], results: Results) -> int:
+    if arguments and arguments[0] == "--status":
+        results.print_status(night)
+        return 0
+    if arguments:
+        return parts.main(night, arguments, watcher=results)
+    names = results.still_to_run(night)
+    if len(names) < len(night):
+        print(f"{len(night) - len(names)} of {len(night)} parts keep their results at this commit. Name a part to run it again.", flush=True)
+    parts.run_all(parts.with_needs(night, names), results)
+    return parts.report([(part, results.of[part.name].outcome) for part in night])
+
+
 if __name__ == "__main__":
-    sys.exit(parts.main(PARTS, sys.argv[1:]))
+    sys.exit(main(PARTS, sys.argv[1:], Results()))

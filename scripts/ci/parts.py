@@ -17,7 +17,7 @@ import xml.etree.ElementTree
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Sequence
+from typing import Protocol, Sequence
 
 ROOT = Path(__file__).resolve().parents[2]
 SKIPPED = 77
@@ -81,6 +81,14 @@ class Outcome:
         else:
             self.failed += 1
             print(f"{name} was skipped, but this machine should be able to run it. That counts as a failure.", flush=True)
+
+
+class Watcher(Protocol):
+    """Learns how each part goes."""
+
+    def began(self, part: Part) -> None: ...
+    def ended(self, part: Part, outcome: Outcome) -> None: ...
+    def blocked(self, part: Part, broken: Sequence[str]) -> None: ...
 
 
 def shell(line: str) -> list[str]:
@@ -188,14 +196,14 @@ def run(part: Part, started: Future[Exit] | None) -> Outcome:
 def print_table(rows: Sequence[tuple[Part, Outcome]], limit: int) -> None:
     def row(name: str, outcome: Outcome, budget: int) -> None:
         late = "  over its budget" if outcome.seconds > budget else ""
-        print(f"{name:<16}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}"
+        print(f"{name:<18}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}"
               f"{outcome.cpu_seconds:>8.0f}{outcome.seconds:>9.0f}{budget:>8}{late}")
 
     # Often only the end of a long log is kept.
     for part, outcome in rows:
         if outcome.cause:
             print(f"\n=== why {part.name} failed", *outcome.cause, sep="\n")
-    print(f"\n{'part':<16}{'passed':>8}{'failed':>8}{'skipped':>9}{'CPU':>8}{'seconds':>9}{'budget':>8}")
+    print(f"\n{'part':<18}{'passed':>8}{'failed':>8}{'skipped':>9}{'CPU':>8}{'seconds':>9}{'budget':>8}")
     total = Outcome()
     for part, outcome in rows:
         row(part.name, outcome, part.budget)
@@ -219,18 +227,40 @@ def with_needs(parts: Sequence[Part], names: Sequence[str]) -> list[Part]:
     return [part for part in parts if part.name in wanted]
 
 
-def run_all(parts: Sequence[Part], lane: ThreadPoolExecutor) -> list[tuple[Part, Outcome]]:
+def run_in_turn(parts: Sequence[Part], lane: ThreadPoolExecutor, watcher: Watcher | None) -> list[tuple[Part, Outcome]]:
     rows: list[tuple[Part, Outcome]] = []
     started = {part.name: lane.submit(execute, part) for part in parts if part.beside}
     for part in parts:
         broken = [earlier.name for earlier, outcome in rows if earlier.name in part.needs and outcome.failed]
         if broken:
             print(f"\n=== {part.name}: not run, since this failed: {', '.join(broken)}", flush=True)
-        rows.append((part, Outcome(failed=1) if broken else run(part, started.get(part.name))))
+            rows.append((part, Outcome(failed=1)))
+            if watcher:
+                watcher.blocked(part, broken)
+            continue
+        if watcher:
+            watcher.began(part)
+        rows.append((part, run(part, started.get(part.name))))
+        if watcher:
+            watcher.ended(*rows[-1])
     return rows
 
 
-def main(parts: Sequence[Part], names: Sequence[str] = (), limit: int | None = None) -> int:
+def run_all(parts: Sequence[Part], watcher: Watcher | None = None) -> list[tuple[Part, Outcome]]:
+    lane = ThreadPoolExecutor(1)
+    try:
+        return run_in_turn(parts, lane, watcher)
+    finally:
+        lane.shutdown(cancel_futures=True)  # after Ctrl+C, no further part may start
+
+
+def report(rows: Sequence[tuple[Part, Outcome]], limit: int | None = None) -> int:
+    """Prints the table, and returns the exit code. Without a limit, the parts have the sum of their budgets."""
+    print_table(rows, limit or sum(part.budget for part, _ in rows))
+    return 1 if any(outcome.failed for _, outcome in rows) else 0
+
+
+def main(parts: Sequence[Part], names: Sequence[str] = (), limit: int | None = None, watcher: Watcher | None = None) -> int:
     """Runs the named parts, or all but those on request. `limit` is the time for those, in seconds. Returns the exit code."""
     known = [part.name for part in parts]
     for name in names:
@@ -238,10 +268,4 @@ def main(parts: Sequence[Part], names: Sequence[str] = (), limit: int | None = N
             print(f"There is no part '{name}'. The parts are: {', '.join(map(repr, known))}.", file=sys.stderr)
             return 1
     chosen = with_needs(parts, names or [part.name for part in parts if not part.on_request])
-    lane = ThreadPoolExecutor(1)
-    try:
-        rows = run_all(chosen, lane)
-    finally:
-        lane.shutdown(cancel_futures=True)  # after Ctrl+C, no further part may start
-    print_table(rows, limit if limit and not names else sum(part.budget for part in chosen))
-    return 1 if any(outcome.failed for _, outcome in rows) else 0
+    return report(run_all(chosen, watcher), None if names else limit)

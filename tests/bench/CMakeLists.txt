@@ -6,7 +6,7 @@ raftarium_tool(step_bench EXCLUDE_FROM_ALL step_bench.cc LIBS step)
 raftarium_tool(why_bench EXCLUDE_FROM_ALL why_bench.cc LIBS why)
 
 if(TARGET ui)
-  raftarium_tool(room_frames EXCLUDE_FROM_ALL room_frames.cc ${PROJECT_SOURCE_DIR}/tests/ui/harness.cc LIBS ui source_tree)
+  raftarium_tool(room_frames EXCLUDE_FROM_ALL room_frames.cc LIBS ui_harness source_tree)
 endif()
 
 find_package(simdjson QUIET)

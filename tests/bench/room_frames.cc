@@ -61,7 +61,8 @@ Cost frames_with_phones(ui::Harness& h) {
 
 int main() {
   ui::Harness h(ui::started());
-  h.state().presenter.wall = h.state().presenter.notes = true;
+  h.state().presenter.wall = true;
+  h.state().shown.open(ui::Show::kNotes);
   h.state().presenter.size = {1920, 1080};
   if (!h.app().open_file(in_source_tree("lessons/01-first-election.md"))) return 1;
   h.app().guide().pass_to(1);

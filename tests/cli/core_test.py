@@ -14,7 +14,7 @@ CORES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "as
 
 def command(core):
     # Not what `python3` is on the path: a wrapper there may take longer than the whole check.
-    return f"'{os.path.realpath(sys.executable)}' '{os.path.abspath(os.path.join(CORES, core))}'"
+    return f"'{os.path.realpath(sys.executable)}' -S '{os.path.abspath(os.path.join(CORES, core))}'"
 
 
 class CoreTest(CliCase):

@@ -1,13 +1,20 @@
 """What holds for every core that the project brings along."""
 
 import json
+import os
 import tempfile
 import unittest
 from pathlib import Path
+from typing import Any
 
 from host import Json, Process, Violation, play
 
 CORES = Path(__file__).resolve().parent.parent.parent / "assets" / "cores"
+
+
+def at_night(test: Any) -> Any:
+    """Makes a slow case a test only with RAFTARIUM_THOROUGH, which scripts/night sets."""
+    return test if "RAFTARIUM_THOROUGH" in os.environ else None
 
 
 def start(**more: object) -> Json:

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from core_case import CORES, CoreCase
+from core_case import CORES, CoreCase, at_night
 
 PACKAGES = Path("/usr/share/gocode")
 RAFTARIUM = sys.argv.pop() if len(sys.argv) > 1 else "raftarium"
@@ -25,7 +25,7 @@ class Etcd(CoreCase):
         cls.folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(cls.folder.cleanup)
         cls.command = [f"{cls.folder.name}/etcd"]
-        environment = {**os.environ, "GOPATH": str(PACKAGES), "GO111MODULE": "off", "GOCACHE": f"{cls.folder.name}/cache"}
+        environment = {**os.environ, "GOPATH": str(PACKAGES), "GO111MODULE": "off"}
         subprocess.run(["go", "build", "-o", *cls.command, str(CORES / "etcd.go")], env=environment, check=True)
 
     def test_runs_with_faults(self) -> None:
@@ -41,6 +41,7 @@ class Etcd(CoreCase):
         run = subprocess.run([RAFTARIUM, "core", "check", *self.command], stdout=subprocess.PIPE, text=True)
         self.assertRegex(run.stdout, r"\n(\d+) of \1 behaviours hold\n$")
 
+    @at_night
     def test_ten_thousand_writes_in_the_program(self) -> None:
         """Five nodes, their disks and all checks, in the program itself."""
         history = f"{self.folder.name}/history.jsonl"

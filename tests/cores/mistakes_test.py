@@ -8,7 +8,7 @@ import subprocess
 import sys
 import unittest
 
-from core_case import CORES, Changed
+from core_case import CORES, Changed, at_night
 from host import Json
 
 RAFTARIUM = sys.argv.pop() if len(sys.argv) > 1 else "raftarium"
@@ -37,30 +37,37 @@ class CoreCheck(unittest.TestCase):
         self.assertEqual([line["name"] for line in failed], [name], failed)
         self.assertIn(says, failed[0]["why"])
 
+    @at_night
     def test_snapshots_are_ignored(self) -> None:
         self.fails("2C", "self.handle_snapshot(m)", "pass", "snapshot", "does not install it")
 
+    @at_night
     def test_no_snapshot_is_sent(self) -> None:
         self.fails("2C", "self.send(to, Msg.SNAPSHOT, snapshot=self.snapshot)", "pass", "snapshot", "sends it no snapshot")
 
+    @at_night
     def test_a_compaction_drops_one_entry_too_few(self) -> None:
         self.fails("2C", "self.log[behind:]", "self.log[behind - 1:]", "compaction", "")
 
+    @at_night
     def test_an_old_snapshot_is_installed(self) -> None:
         self.fails("2C", IS_NEW, "        if index < self.commit:\n            self.snapshot, self.installed = m['snapshot'], True\n"
                    "        else:\n            self.commit = index\n", "old-snapshot", "though it has committed up to")
 
+    @at_night
     def test_a_snapshot_is_compared_with_the_last_snapshot(self) -> None:
         self.fails("2C", IS_NEW, "        if self.first <= index < self.commit:\n"
                    "            self.installed, self.snapshot = True, m['snapshot']\n" + IS_NEW,
                    "applied-snapshot", "though it has committed up to")
 
+    @at_night
     def test_a_matching_snapshot_drops_the_log(self) -> None:
         self.fails("2C", CONFLICTS, "            if True:\n", "matching-snapshot", "keep the entries after it")
 
     def test_a_snapshot_matches_by_its_index_alone(self) -> None:
         self.fails("2C", CONFLICTS, "            if index > self.last:\n", "conflicting-snapshot", "compare the term")
 
+    @at_night
     def test_a_conflicting_snapshot_keeps_later_entries(self) -> None:
         self.fails("2C", INSTALL, "                self.log = self.log[index + 1 - self.first:]\n                self.snapshot = m['snapshot']\n",
                    "conflicting-snapshot", "drop the whole log")
@@ -69,6 +76,7 @@ class CoreCheck(unittest.TestCase):
         self.fails("2C", ">= (self.term_at(self.last), self.last)", ">= (self.log[-1]['term'] if self.log else 0, self.last)",
                    "vote-after-snapshot", "your n3 votes for n4")
 
+    @at_night
     def test_a_candidate_forgets_its_snapshot(self) -> None:
         self.fails("2C", "log_term=self.term_at(self.last))", "log_term=self.log[-1]['term'] if self.log else 0)",
                    "vote-after-snapshot", "ask with the snapshot's index and term")
@@ -79,10 +87,12 @@ class CoreCheck(unittest.TestCase):
     def test_an_old_acknowledgement_counts(self) -> None:
         self.fails("2AB", IS_OLD, IS_OLD.replace(":\n", ' and m["msg_type"] != Msg.APPEND_RESPONSE:\n'), "late-acknowledgement", "commits")
 
+    @at_night
     def test_a_refusal_resets_the_timer(self) -> None:
         self.fails("2AB", "        granted = free and complete\n", "        granted = free and complete\n        self.elapsed = 0\n",
                    "refusal-keeps-timer", "not when you refuse one")
 
+    @at_night
     def test_one_cause_is_reported_once(self) -> None:
         for right, wrong in (("        self.vote = self.id\n", "        self.vote = self.idd\n"),
                              ("            self.become_leader()\n", "            pass\n")):
@@ -96,6 +106,7 @@ class CoreCheck(unittest.TestCase):
                  "            if True:\n                self.snapshot, self.log = m['snapshot'], rest\n")
         self.assertTrue(all(line["holds"] for line in self.lines(0, CONFLICTS + INSTALL, keeps, "--part", "2C")))
 
+    @at_night
     def test_a_leader_may_wait_for_each_reply(self) -> None:
         """It never has several entries on the way, so the behaviours that need this are not checked."""
         right = ("entries=self.log[progress.next - self.first:], commit=self.commit)\n"

@@ -29,7 +29,7 @@ class TinyKv(unittest.TestCase):
             shutil.copy(source, lab / package)
         (lab / "go.mod").write_text("module github.com/pingcap-incubator/tinykv\n\ngo 1.13\n")
         cls.program = lab / "core/core"
-        environment = {**os.environ, "GO111MODULE": "on", "CGO_ENABLED": "0", "GOCACHE": str(lab / "cache")}
+        environment = {**os.environ, "GO111MODULE": "on", "CGO_ENABLED": "0"}
         subprocess.run(["go", "build", "-o", cls.program, "./core"], cwd=lab, env=environment, check=True)
 
     def answers(self, members: str, *calls: Json) -> list[Json]:

@@ -22,7 +22,7 @@ class Trace(unittest.TestCase):
         cls.folder = Path(folder.name)
         shutil.copy(CORES / "trace.go", cls.folder)
         shutil.copy(Path(__file__).with_name("lab") / "lab_test.go", cls.folder)
-        environment = {**os.environ, "GO111MODULE": "off", "GOCACHE": str(cls.folder / "cache")}
+        environment = {**os.environ, "GO111MODULE": "off"}
         subprocess.run(["go", "test", "-c", "-vet=off", "-o", "lab"], cwd=cls.folder, env=environment, check=True)
 
     def setUp(self):

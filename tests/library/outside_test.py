@@ -1,5 +1,6 @@
 """Builds assets/library outside the checkout, in both ways of docs/library.md: outside_test.py BUILD_FOLDER."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -22,7 +23,9 @@ class Outside(unittest.TestCase):
         self.example = shutil.copytree(ROOT / "assets/library", self.folder / "example")
 
     def run_it(self, *words):
-        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
+        # With paths that count from this folder, ccache finds what the last run of this test compiled.
+        cached = {"CMAKE_CXX_COMPILER_LAUNCHER": "ccache", "CCACHE_BASEDIR": str(self.folder)} if shutil.which("ccache") else {}
+        done = subprocess.run(words, cwd=self.folder, env={**os.environ, **cached}, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stdout[-3000:] + done.stderr[-3000:])
         return done.stdout
 

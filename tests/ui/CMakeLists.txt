@@ -1,3 +1,6 @@
+# The window without a display, for all programs here.
+raftarium_test_library(ui_harness harness.cc unpainted_fonts.cc LIBS ui raftarium::stb)
+
 raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
   answers_test.cc
@@ -17,7 +20,6 @@ raftarium_test(ui_test
   every_size.cc
   export_test.cc
   search_test.cc
-  harness.cc
   history_test.cc
   hostile_test.cc
   keyboard_test.cc
@@ -52,17 +54,16 @@ raftarium_test(ui_test
   wire_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
-  LIBS ui network session sim)
+  LIBS ui_harness network)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].
-raftarium_tool(ui_shots shots.cc harness.cc LIBS ui session sim)
+raftarium_tool(ui_shots shots.cc LIBS ui_harness)
 target_compile_options(ui_shots PRIVATE -O0)
 set_target_properties(ui_shots PROPERTIES EXCLUDE_FROM_ALL ${RAFTARIUM_SANITIZE})
 
 # What lies between features. scripts/night runs the seeded tests for longer.
 raftarium_test(ui_together_test
   PRECOMPILED tests/ui/harness.h
-  harness.cc
   mistaken_input_test.cc
   random_test.cc
   same_marks_test.cc
@@ -70,4 +71,4 @@ raftarium_test(ui_together_test
   settling_test.cc
   shown_test.cc
   ways_test.cc
-  LIBS ui desk pages network session sim)
+  LIBS ui_harness desk pages network)

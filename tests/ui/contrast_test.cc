@@ -32,6 +32,7 @@ TEST_P(DrawnText, StandsOutFromWhatItIsDrawnOn) {
   h.frame();
   ASSERT_TRUE(
       h.frames_until(600, [&] { return !h.app().playback().readings().motion[0].moving(); }));
+  h.paint_glyphs();
   std::set<std::string> told;
   std::size_t looked = 0;
   for (const Page page :

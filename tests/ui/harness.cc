@@ -1,8 +1,10 @@
 #include "tests/ui/harness.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/front_ends/window/widgets/stand_ins.h"
+#include "tests/ui/unpainted_fonts.h"
 
 namespace ui {
 
@@ -12,6 +14,7 @@ Harness::Harness(session::Session session, float width, float height)
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {width, height};
   io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
+  paint_glyphs_in(*io.Fonts, false);
   imgui::add_pointer({-1, -1});
   app_ = std::make_unique<App>(session_);
   frame(2);
@@ -161,7 +164,15 @@ std::vector<std::string> Harness::words_over_words(const std::string& pane) {
   return out;
 }
 
+void Harness::paint_glyphs() {
+  if (std::exchange(painted_, true)) return;
+  ImGui::SetCurrentContext(context_);
+  paint_glyphs_in(*ImGui::GetIO().Fonts, true);
+  app_->look().reload_fonts();
+}
+
 Image Harness::picture() {
+  paint_glyphs();
   frame();
   return rasterise(*ImGui::GetDrawData(), *ImGui::GetIO().Fonts, im_color(state().theme->canvas));
 }

@@ -48,6 +48,8 @@ class Harness {
   // Types over what the focused field holds.
   void replace(const std::string& text);
   void key(int code, bool control = false, bool shift = false);
+  // From now on, letters are drawn as they look, and not as boxes. picture() calls it.
+  void paint_glyphs();
   Image picture();
   std::vector<Fonts::Drawn> drawn();  // the texts of a frame
   // Whether a frame has such a text, as a whole.
@@ -68,6 +70,7 @@ class Harness {
   ImGuiContext* context_;
   session::Session session_;
   std::unique_ptr<App> app_;
+  bool painted_ = false;
 };
 
 inline session::Session started(std::uint64_t seed = 1, std::uint64_t nodes = 5) {

@@ -323,6 +323,31 @@ TEST(Language, ClosingMarksOfAnyKindStayWithTheirWord) {
   }
 }
 
+// Otherwise the tests of the layout would say nothing about the real window.
+TEST(Language, UnpaintedLettersTakeTheRoomOfPaintedOnes) {
+  if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
+  const words::LanguageScope restore(words::language());
+  for (const auto& [language, scale] :
+       {std::pair{Language::kEnglish, 1.0}, {Language::kChinese, 1.25}}) {
+    Harness h(with_leader());
+    h.state().language = language;
+    h.state().scale = scale;
+    h.app().perform(Action::kKeys);
+    h.frame(4);
+    const auto places = [&h] {
+      std::vector<std::tuple<std::string, float, float, float, float>> all;
+      for (const Fonts::Drawn& one : h.drawn())
+        all.emplace_back(one.text, one.left, one.top, one.right, one.bottom);
+      return all;
+    };
+    const auto unpainted = places();
+    h.paint_glyphs();
+    h.frame(2);
+    EXPECT_GT(unpainted.size(), 100U);
+    EXPECT_EQ(places(), unpainted);
+  }
+}
+
 TEST(Language, TheMenuSwitchesAndTheFontFollows) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   Harness h(with_leader());

@@ -8,6 +8,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/library.h"
+#include "tests/seeds.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
 
@@ -93,6 +94,8 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   EXPECT_EQ(lesson::parts_of<lesson::Predict>(saved.parsed.lesson->steps).size(), 2U);
   EXPECT_EQ(lesson::parts_of<lesson::Goal>(saved.parsed.lesson->steps).size(), 1U);
   EXPECT_EQ(h.session().cluster().digest(), digest);
+  EXPECT_EQ(clicks, 21U);
+  if (!is_thorough()) return;  // encoding the film takes longer than a hundred other tests
   if (!films) GTEST_SKIP() << "no ffmpeg, so the film is not checked";
   share("Film");
   EXPECT_NE(bytes_of("a-run.vtt").find("两个 | leaders"), std::string::npos);

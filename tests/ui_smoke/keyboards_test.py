@@ -5,6 +5,7 @@ Each key is the one that prints the sign, as somebody would look for it: xdotool
 where the layout wants it.
 """
 
+import os
 import sys
 from functools import partial
 from pathlib import Path
@@ -12,7 +13,10 @@ from pathlib import Path
 from window import Display, Window, glfw_is_3_3, node, scratch, take_steps
 
 # How the list of keys and the menus have the slash.
-LAYOUTS = {"us": "/", "de": "Shift+7", "fr": "Shift+:", "es": "Shift+7", "cn": "/", "ch": "Shift+7"}
+LAYOUTS = {"de": "Shift+7", "fr": "Shift+:"}
+# All other tests have the US layout, and the others here are close to one of the three.
+if "RAFTARIUM_THOROUGH" in os.environ:
+    LAYOUTS |= {"us": "/", "es": "Shift+7", "cn": "/", "ch": "Shift+7"}
 
 
 def with_control(window: Window, name: str) -> None:

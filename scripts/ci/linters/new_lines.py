@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "ac030738aa7c97b01234cf0f85e275039d2f20fb"
+BASE = "7522537c12d965f2855a63106a39fa986f1750f5"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
