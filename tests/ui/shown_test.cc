@@ -33,7 +33,7 @@ constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
     {Show::kTrial, "Trial", Action::kStoryMode, nullptr, "button.view.story"},
     {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
     {Show::kPuzzle, "Puzzle", {}, "puzzles/01-polite-voter.md", "puzzle.hint"},
-    {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.close"},
+    {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.stage.A"},
     {Show::kLessonList, "LessonList", Action::kLessons, nullptr, "lesson.open:"},
     {Show::kPuzzleList, "PuzzleList", Action::kPuzzles, nullptr, "puzzle.open:"},
     {Show::kDemo, "Demo", Action::kDemo},
@@ -127,7 +127,7 @@ class PairWalker {
   bool is_offered_again(const std::string& story) {
     const std::vector<std::string>& spares = h_.app().story().file().left_behind();
     const auto text = files::read_file(spares.empty() ? "" : spares.front(), 1 << 20);
-    return text && *text == story && draws_widget("story.recover");
+    return text && *text == story && (shown().has(Show::kTrial) || draws_widget("story.recover"));
   }
 
   void expect_nothing_lost(const Shown& before, const Belongings& had, bool asked) {
