@@ -104,12 +104,13 @@ class Results:
     def print_status(self, parts: Sequence[Part]) -> None:
         now = version_of(self.root)
         width = max(len(part.name) for part in parts) + 2
-        print(f"{'part':<{width}}{'result':<9}{'commit':<18}remark")
+        rows = [f"{'part':<{width}}{'result':<9}{'commit':<18}remark"]
         for part in parts:
             result = self.of.get(part.name)
             if result is None:
-                print(f"{part.name:<{width}}not run")
+                rows.append(f"{part.name:<{width}}not run")
                 continue
             other = "" if result.version.is_same(now) else "not this version"
             remark = "; ".join(filter(None, [other, result.remark()]))
-            print(f"{part.name:<{width}}{result.state():<9}{str(result.version):<18}{remark}".rstrip())
+            rows.append(f"{part.name:<{width}}{result.state():<9}{str(result.version):<18}{remark}".rstrip())
+        sys.stdout.write("\n".join(rows) + "\n")  # at once, so that `| head` cannot end it halfway
