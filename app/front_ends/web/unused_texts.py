@@ -3,9 +3,22 @@
 import sys
 from pathlib import Path
 
-TABLE = Path(__file__).resolve().parents[2] / "support/words/zh.txt"
-# The compiler may turn a shorter text into numbers, and then no search finds it.
+APP = Path(__file__).resolve().parents[2]
+TABLE = APP / "support/words/zh.txt"
+WINDOW = APP / "front_ends/window"
+# The compiler may turn a shorter text into numbers, and then no search in the program finds it.
 SHORTEST = 17
+
+
+def texts_of_the_window_alone() -> set[bytes]:
+    """Returns the strings that only the window's sources have. The lessons' program does not link those sources."""
+    of_window: set[bytes] = set()
+    of_others: set[bytes] = set()
+    for folder in (APP, APP.parent / "raft", APP.parent / "kv", APP.parent / "storage"):
+        for source in folder.rglob("*"):
+            if source.suffix in (".cc", ".h", ".js"):
+                (of_window if source.is_relative_to(WINDOW) else of_others).update(source.read_bytes().split(b'"'))
+    return of_window - of_others
 
 
 def without_unused_texts(wasm: bytes) -> bytes:
@@ -16,6 +29,10 @@ def without_unused_texts(wasm: bytes) -> bytes:
         sys.exit(f"The program does not hold {TABLE.name} as it is now. Run scripts/web again.")
     rest = before + after
     lines = [line for line in table.splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
-    kept = b"".join(english + chinese for english, chinese in zip(lines[::2], lines[1::2])
-                    if len(english.rstrip(b"\n")) < SHORTEST or english.rstrip(b"\n") in rest)
+    unused = texts_of_the_window_alone()
+
+    def is_used(english: bytes) -> bool:
+        return (len(english) < SHORTEST and english not in unused) or english in rest
+
+    kept = b"".join(english + chinese for english, chinese in zip(lines[::2], lines[1::2]) if is_used(english.rstrip(b"\n")))
     return before + kept.ljust(len(table), b"\n") + after
