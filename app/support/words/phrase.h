@@ -59,6 +59,9 @@ class Phrase {
   bool empty() const { return key_.empty() && own_.empty(); }
   // Returns a copy that starts with a capital letter, unless the first word is a name such as n3.
   Phrase capitalised() const;
+  // The English template and its values. The template is empty for as_is() and of_key().
+  std::string_view key() const { return key_; }
+  const std::vector<Phrase>& arguments() const { return arguments_; }
 
   bool operator==(const Phrase&) const = default;
 

@@ -1,0 +1,6 @@
+# A second opinion on the program's sentences (docs/testing.md). The library links nothing that explains.
+raftarium_test_library(claims book.cc record.cc runs.cc LIBS session scenario sim source_tree)
+
+raftarium_test(claims_tests
+  record_test.cc
+  LIBS claims)

@@ -1,0 +1,133 @@
+#include "tests/claims/book.h"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <sstream>
+
+#include "tests/source_tree.h"
+
+namespace claims {
+namespace {
+
+std::uint64_t whole_number(const std::string& text) {
+  if (text.empty() || text.find_first_not_of("0123456789") != std::string::npos)
+    throw std::invalid_argument("'" + text + "' is no number");
+  return std::stoull(text);
+}
+
+// Reads the string literals that follow each other from `at` on.
+std::string literal_at(const std::string& source, std::size_t at) {
+  std::string text;
+  while ((at = source.find_first_not_of(" \n", at)) != std::string::npos && source[at] == '"') {
+    for (++at; source.at(at) != '"'; ++at) {
+      const bool escaped = source[at] == '\\';
+      if (escaped) ++at;
+      text += escaped && source[at] == 'n' ? '\n' : source[at];
+    }
+    ++at;
+  }
+  return text;
+}
+
+void add_templates(const std::filesystem::path& file, std::set<std::string>& templates) {
+  std::ifstream in(file);
+  if (!in) throw std::invalid_argument("cannot read " + file.string());
+  std::ostringstream read;
+  read << in.rdbuf();
+  const std::string source = read.str();
+  constexpr std::string_view kCall = "phrase(";
+  for (std::size_t at = source.find(kCall); at != std::string::npos; at = source.find(kCall, at)) {
+    at += kCall.size();
+    if (std::string key = literal_at(source, at); !key.empty()) templates.insert(std::move(key));
+  }
+}
+
+}  // namespace
+
+std::uint64_t Said::number(std::size_t place) const { return whole_number(text(place)); }
+
+sim::Endpoint Said::endpoint(std::size_t place) const {
+  const std::string name = text(place);
+  const std::uint64_t number = whole_number(name.substr(1));
+  if (name[0] == 'c') return {{}, number};
+  if (name[0] == 'n') return {{number}, 0};
+  throw std::invalid_argument("'" + name + "' is no node and no client");
+}
+
+NodeId Said::node(std::size_t place) const {
+  const NodeId id = endpoint(place).node;
+  if (id == raft::kNoNode) throw std::invalid_argument("'" + text(place) + "' is no node");
+  return id;
+}
+
+std::vector<NodeId> Said::nodes(std::size_t place) const {
+  std::vector<NodeId> all;
+  std::istringstream words(text(place));
+  for (std::string word; words >> word;) {
+    if (word == "and" || word == "or") continue;
+    if (word.ends_with(',')) word.pop_back();
+    all.push_back({whole_number(word.substr(word.starts_with('n') ? 1 : 0))});
+  }
+  return all;
+}
+
+EntryName Said::entry(std::size_t place) const {
+  const std::string name = text(place);
+  const std::size_t colon = name.find(':');
+  if (colon == std::string::npos) return {whole_number(name), 0};
+  return {whole_number(name.substr(0, colon)), whole_number(name.substr(colon + 1))};
+}
+
+sim::Instant Said::tick(std::size_t place) const {
+  const std::string time = text(place);
+  const std::size_t point = std::min(time.find('.'), time.size());
+  std::string thousandths = time.substr(std::min(point + 1, time.size()));
+  thousandths.resize(3, '0');
+  return {whole_number(time.substr(0, point) + thousandths)};
+}
+
+std::set<std::string> templates_in(std::initializer_list<std::string_view> paths) {
+  std::set<std::string> templates;
+  for (const std::string_view path : paths) {
+    const std::filesystem::path whole = in_source_tree(path);
+    if (!std::filesystem::is_directory(whole)) {
+      add_templates(whole, templates);
+      continue;
+    }
+    for (const auto& file : std::filesystem::directory_iterator(whole))
+      add_templates(file.path(), templates);
+  }
+  return templates;
+}
+
+std::string Tally::unclaimed(const std::set<std::string>& templates) const {
+  std::string lines;
+  for (const std::string& key : templates) {
+    if (!met_.contains(key)) lines += key + "\n";
+  }
+  return lines;
+}
+
+std::string Tally::outdated(const std::set<std::string>& templates) const {
+  std::string lines;
+  for (const auto& [key, count] : met_) {
+    if (!templates.contains(key)) lines += key + "\n";
+  }
+  return lines;
+}
+
+std::uint64_t Tally::print_reach() const {
+  std::uint64_t reached = 0, checked = 0;
+  for (const auto& [key, count] : met_) {
+    checked += count;
+    reached += count > 0 ? 1 : 0;
+    if (count == 0) std::cout << "never reached: " << key << "\n";
+  }
+  std::cout << checked << " claims, of " << reached << " templates out of " << met_.size() << ".\n";
+  return 100 * reached / met_.size();
+}
+
+}  // namespace claims

@@ -1,0 +1,108 @@
+// A book gives each template of a sentence its claim: what a reader takes from the words, as a test
+// on the run. It checks a sentence with all the clauses in it, and counts the templates that it
+// met.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <set>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/support/words/phrase.h"
+#include "tests/claims/record.h"
+
+namespace claims {
+
+// Reads the values of a template as a reader would. Places count from 1, as in "{1}". A value that
+// does not look as expected throws std::logic_error, which makes the claim false.
+class Said {
+ public:
+  explicit Said(const words::Phrase& phrase) : phrase_(phrase) {}
+
+  std::string_view key() const { return phrase_.key(); }
+  const words::Phrase& phrase(std::size_t place) const { return phrase_.arguments().at(place - 1); }
+  Said clause(std::size_t place) const { return Said(phrase(place)); }
+  std::string text(std::size_t place) const { return phrase(place).english(); }
+  std::uint64_t number(std::size_t place) const;
+  NodeId node(std::size_t place) const;                // "n3"
+  sim::Endpoint endpoint(std::size_t place) const;     // "n3" or "c1"
+  std::vector<NodeId> nodes(std::size_t place) const;  // "n1 n2", or "n1, n2 and n3"
+  EntryName entry(std::size_t place) const;            // "4:2"; "4" has the term 0
+  sim::Instant tick(std::size_t place) const;          // "12.5"
+
+ private:
+  const words::Phrase& phrase_;
+};
+
+// Returns the templates of all phrase() calls in these files or folders of the source tree.
+std::set<std::string> templates_in(std::initializer_list<std::string_view> paths);
+
+// How often each template was met, and the false claims.
+class Tally {
+ public:
+  void add_template(std::string_view key) { met_.emplace(key, 0); }
+  void meet(std::string_view key) { ++met_.find(key)->second; }
+  void refute(std::string text) { false_claims_.push_back(std::move(text)); }
+  // Returns the false claims since the last call.
+  std::vector<std::string> take_false_claims() { return std::exchange(false_claims_, {}); }
+
+  // Returns a line for each of these templates that has no claim.
+  std::string unclaimed(const std::set<std::string>& templates) const;
+  // Returns a line for each claim whose template is not among these.
+  std::string outdated(const std::set<std::string>& templates) const;
+  // Returns the share of templates that were met, in percent, and prints those that were not.
+  std::uint64_t print_reach() const;
+
+ private:
+  std::map<std::string, std::uint64_t, std::less<>> met_;
+  std::vector<std::string> false_claims_;
+};
+
+// `Scene` holds the run and what the sentence is about. A claim gets its own copy, and may change
+// it for the clauses inside: there "it" may mean another node.
+template <class Scene>
+class Book : public Tally {
+ public:
+  using Claim = std::function<bool(const Said&, Scene&)>;
+
+  void claim(std::string_view key, Claim claim) {
+    add_template(key);
+    if (!claims_.emplace(key, std::move(claim)).second)
+      throw std::logic_error("two claims for: " + std::string(key));
+  }
+  // For templates that state nothing about a run: rules of Raft, questions, and mere joints.
+  void states_nothing(std::initializer_list<std::string_view> keys) {
+    for (const std::string_view key : keys) claim(key, [](const Said&, Scene&) { return true; });
+  }
+
+  void check(const words::Phrase& sentence, const Scene& scene) {
+    check(sentence, scene, sentence);
+  }
+
+ private:
+  void check(const words::Phrase& phrase, Scene scene, const words::Phrase& whole) {
+    if (phrase.key().empty()) return;
+    const auto fails = [&](const std::string& how) {
+      refute(how + ": \"" + std::string(phrase.key()) + "\"\n  in: " + whole.english());
+    };
+    const auto found = claims_.find(phrase.key());
+    if (found == claims_.end()) return fails("no claim");
+    meet(phrase.key());
+    try {
+      if (!found->second(Said(phrase), scene)) fails("false");
+    } catch (const std::logic_error& error) {
+      fails(std::string("unreadable (") + error.what() + ")");
+    }
+    for (const words::Phrase& clause : phrase.arguments()) check(clause, scene, whole);
+  }
+
+  std::map<std::string, Claim, std::less<>> claims_;
+};
+
+}  // namespace claims
