@@ -37,8 +37,8 @@ PARTS = [
     replace(tests("dev", 300, "--tests-regex", THOROUGH_TESTS, environment={"RAFTARIUM_THOROUGH": "1"}), name="thorough"),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
-    Part("why", 600, shell("build dev why_tests; build/dev/why_tests --gtest_filter='WhyInCampaigns.*'"),
-         environment={"RAFTARIUM_SEEDS": "100"}),
+    Part("why", 1500, shell("build dev why_tests why_claims_tests; RAFTARIUM_SEEDS=100 build/dev/why_tests --gtest_filter='WhyInCampaigns.*'; "
+                            "RAFTARIUM_SEEDS=2000 build/dev/why_claims_tests")),
     Part("step", 1500, shell("build dev step_tests; build/dev/step_tests --gtest_filter='StepInCampaigns.*'"),
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),

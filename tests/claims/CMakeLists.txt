@@ -4,3 +4,5 @@ raftarium_test_library(claims book.cc record.cc runs.cc LIBS session scenario si
 raftarium_test(claims_tests
   record_test.cc
   LIBS claims)
+
+add_subdirectory(why)

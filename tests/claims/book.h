@@ -76,6 +76,11 @@ class Book : public Tally {
     if (!claims_.emplace(key, std::move(claim)).second)
       throw std::logic_error("two claims for: " + std::string(key));
   }
+  // For a template that quotes words from elsewhere. Its claim has to judge them, too.
+  void quotation(std::string_view key, Claim judge) {
+    claim(key, std::move(judge));
+    quotations_.emplace(key);
+  }
   // For templates that state nothing about a run: rules of Raft, questions, and mere joints.
   void states_nothing(std::initializer_list<std::string_view> keys) {
     for (const std::string_view key : keys) claim(key, [](const Said&, Scene&) { return true; });
@@ -99,10 +104,12 @@ class Book : public Tally {
     } catch (const std::logic_error& error) {
       fails(std::string("unreadable (") + error.what() + ")");
     }
+    if (quotations_.contains(phrase.key())) return;
     for (const words::Phrase& clause : phrase.arguments()) check(clause, scene, whole);
   }
 
   std::map<std::string, Claim, std::less<>> claims_;
+  std::set<std::string, std::less<>> quotations_;
 };
 
 }  // namespace claims

@@ -47,6 +47,8 @@ class User {
       if (rng_.chance(3, 4)) wait();
     }
     if (rng_.chance(1, 3)) repair_everything();
+    // Now the session no longer has the run's first facts.
+    if (rng_.chance(1, 100)) type("tick 1200");
     wait();
     return {text_, run_.recording()};
   }
@@ -74,6 +76,8 @@ class User {
     sometimes(12, "set max-inflight 1\n");
     sometimes(12, "set answer-old-terms on\n");
     sometimes(8, "set client-timeout 4\n");
+    sometimes(12, "set step-down-on-removal off\n");
+    sometimes(12, "set heartbeat-tick 3\n");
     return text;
   }
 
@@ -159,6 +163,26 @@ class User {
     wait();
     if (rng_.chance(1, 3)) type("get x read=local via " + old);
     if (rng_.chance(1, 2)) type("heal");
+  }
+  // A node misses a write and then stands for election. With a mistake, it wins.
+  void elect_laggard() {
+    const std::string old = leader(), laggard = node();
+    if (rng_.chance(1, 2)) type("mistake vote-without-log-check on");
+    type("cut " + old + " " + laggard);
+    type("put x " + value());
+    type("tick 6");
+    type((rng_.chance(1, 2) ? "crash " + old : "cut " + old + " *"));
+    type("campaign " + laggard);
+    wait();
+    if (rng_.chance(1, 2)) type("get x via " + laggard);
+  }
+  // The leader can commit no more, or is deposed again and again.
+  void disturb() {
+    const std::string who = node();
+    if (rng_.chance(1, 4)) type("clock " + who + one_of({" 3/1", " 1/4"}));
+    type("cut *->" + who);
+    for (int waited = 0; waited < 30 && run_.view().leader != raft::kNoNode; ++waited)
+      type("tick 1");
   }
   void harm_link() {
     const std::string which = link();
@@ -258,13 +282,13 @@ class User {
     type("mistake " + (rng_.chance(1, 2) ? any : loud) + " on");
   }
 
-  static constexpr std::array<Deed, 22> kDeeds = {
-      &User::write,          &User::write,         &User::write,         &User::read,
-      &User::crash,          &User::crash,         &User::pause,         &User::partition,
-      &User::harm_link,      &User::harm_link,     &User::harm_message,  &User::harm_disk,
-      &User::campaign,       &User::campaign,      &User::transfer,      &User::compact,
-      &User::repair,         &User::repair,        &User::start_clients, &User::strand_leader,
-      &User::change_members, &User::change_members};
+  static constexpr std::array<Deed, 24> kDeeds = {
+      &User::write,         &User::write,     &User::write,          &User::read,
+      &User::crash,         &User::crash,     &User::pause,          &User::partition,
+      &User::harm_link,     &User::harm_link, &User::harm_message,   &User::harm_disk,
+      &User::campaign,      &User::campaign,  &User::transfer,       &User::compact,
+      &User::repair,        &User::repair,    &User::start_clients,  &User::strand_leader,
+      &User::elect_laggard, &User::disturb,   &User::change_members, &User::change_members};
 
   raft::Rng rng_;
   bool patient_ = false;  // elections start only when the user says so

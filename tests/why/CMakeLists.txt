@@ -1,4 +1,5 @@
 raftarium_test(why_tests
   answers_test.cc
+  reasons_test.cc
   campaigns_test.cc
   LIBS why fuzz)

@@ -1,14 +1,11 @@
 // The answers for small runs whose cause is known.
 #include <gtest/gtest.h>
 
-#include "app/explaining/why/run_file.h"
-#include "app/simulation/session/run_scenario.h"
 #include "app/support/words/tr.h"
+#include "tests/why/asked.h"
 
 namespace why {
 namespace {
-
-using Standings = std::vector<Standing>;
 
 const std::string kLed = R"(set election-tick 100
 network perfect
@@ -31,43 +28,6 @@ tick 1.4
 drop m114
 tick 0.593
 )";
-
-session::Session run_of(const std::string& text) {
-  session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
-  EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
-  return std::move(outcome.session.value());
-}
-
-struct Asked {
-  Asked(session::Session run, const std::string& question)
-      : session(std::move(run)),
-        found(*answer(session, *parse_question(question))),
-        way(find_way_on(session, found)),
-        first(sentence(found.reason).english()),
-        text(text_of(found).english()),
-        how(way.text.english()) {
-    for (const NodeLine& line : found.nodes) standings.push_back(line.standing);
-  }
-  Asked(const std::string& scenario, const std::string& question)
-      : Asked(run_of(scenario), question) {}
-
-  // Returns the scenario that shows the missing thing, after running it.
-  std::string written() {
-    std::string scenario = *scenario_of(session, found, way, "");
-    run_of(scenario);
-    return scenario;
-  }
-
-  session::Session session;
-  Answer found;
-  WayOn way;
-  std::string first, text, how;
-  Standings standings;
-};
-
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
 
 std::string refusal(const std::string& scenario, const std::string& question) {
   session::Session session = run_of(scenario);

@@ -2,12 +2,18 @@ raftarium_library(why COLD
   PRECOMPILED app/simulation/session/session.h
   answer.cc
   ballots.cc
+  breaches.cc
+  catching_up.cc
   copies.cc
   elections.cc
   entries.cc
+  last_leader.cc
+  logs.cc
+  members.cc
   moment.cc
   origins.cc
   question.cc
+  repairs.cc
   requests.cc
   run_file.cc
   way_on.cc

@@ -4,42 +4,17 @@
 #include <array>
 #include <utility>
 
-#include "app/checking/drawn/occurrence.h"
+#include "app/explaining/why/breaches.h"
+#include "app/explaining/why/catching_up.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/origins.h"
 #include "app/explaining/why/requests.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/node_name.h"
 
 namespace why {
 namespace {
-
-// True if the command switches on a mistake, or makes a disk lose what it has confirmed.
-bool breaks_rules(const std::string& line) {
-  if (!line.starts_with("mistake ") && !line.starts_with("crash ") && !line.starts_with("disk "))
-    return false;
-  const auto command = scenario::parse_command(line);
-  if (!command) return false;
-  if (const auto* crash = std::get_if<sim::Crash>(&*command))
-    return crash->lose == sim::Lose::kDisk;
-  if (const auto* fault = std::get_if<sim::DiskFault>(&*command))
-    return fault->kind == sim::DiskFaultKind::kLie;
-  return true;
-}
-
-bool keeps_rules(const session::Session& session) {
-  const auto commands = session.commands();
-  const auto& violations = session.violations();
-  return !session::program_of(session) &&
-         drawn::warning_about_start(session.cluster().config()).empty() &&
-         std::none_of(commands.begin(), commands.end(),
-                      [](const auto& command) { return breaks_rules(command.line); }) &&
-         std::all_of(violations.begin(), violations.end(), [](const check::Violation& violation) {
-           return violation.property == check::Property::kLiveness;
-         });
-}
 
 Status check_names(const sim::ClusterView& view, const Question& question) {
   if (question.node != raft::kNoNode && view.node(question.node) == nullptr) {
@@ -89,18 +64,22 @@ void collect_events(Answer& answer) {
   for (const NodeLine& line : answer.nodes) {
     if (line.cause) events.push_back(*line.cause);
   }
-  std::sort(events.begin(), events.end(),
-            [](const Cause& a, const Cause& b) { return a.fact < b.fact; });
-  const auto same = [](const Cause& a, const Cause& b) { return a.fact == b.fact; };
+  std::stable_sort(events.begin(), events.end(), [](const Cause& a, const Cause& b) {
+    return std::pair(a.at.events, a.fact) < std::pair(b.at.events, b.fact);
+  });
+  const auto same = [](const Cause& a, const Cause& b) { return a.fact != 0 && a.fact == b.fact; };
   events.erase(std::unique(events.begin(), events.end(), same), events.end());
 }
 
 }  // namespace
 
 std::string_view standing_name(Standing standing) {
-  constexpr std::array<std::string_view, 15> kNames = {
-      "has-it", "voted",   "answer-on-its-way", "writes-it", "on-its-way", "held",   "disk-stalled",
-      "lost",   "refused", "not-sent-yet",      "lacks-it",  "paused",     "halted", "down",
+  constexpr std::array<std::string_view, 16> kNames = {
+      "has-it",       "voted",        "answer-on-its-way",
+      "writes-it",    "on-its-way",   "held",
+      "disk-stalled", "lost",         "refused",
+      "ignored",      "not-sent-yet", "lacks-it",
+      "paused",       "halted",       "down",
       "waits"};
   static_assert(kNames.size() == static_cast<std::size_t>(Standing::kWaits) + 1);
   return kNames[static_cast<std::size_t>(standing)];
@@ -109,7 +88,10 @@ std::string_view standing_name(Standing standing) {
 Result<Answer> answer(session::Session& session, const Question& question) {
   const bool sound = keeps_rules(session);
   const std::deque<Fact>& facts = session.facts();
-  const Moment moment{session.view(), facts, sound};
+  const sim::ClusterView& view = session.view();
+  // A copy of the cluster has no copy of the user's processes.
+  const sim::Cluster* boot = session::program_of(session) ? nullptr : session.checkpoint(0);
+  const Moment moment{view, facts, sound, boot != nullptr ? &boot->nodes_view() : nullptr};
   RAFT_TRY(check_names(moment.view, question));
   Question meant = question;
   if (question.asks == Asks::kNotCommitted || question.asks == Asks::kNotApplied) {
@@ -117,6 +99,10 @@ Result<Answer> answer(session::Session& session, const Question& question) {
   }
   Answer found = answer_to(moment, meant);
   found.question = std::move(meant);
+  // Predicates know only one committed entry at each index, and not which one a node has applied.
+  if (!sound && found.goal && scenario::evaluate(*found.goal, view) == found.holds)
+    found.goal.reset();
+  add_breaches(session, found);
   collect_events(found);
   return found;
 }
@@ -125,6 +111,8 @@ Phrase sentence(const Phrase& clause) { return phrase("{1}.", clause).capitalise
 
 Phrase text_of(const Answer& answer) {
   Phrase text = sentence(answer.reason);
+  for (auto clause = answer.breaches.rbegin(); clause != answer.breaches.rend(); ++clause)
+    text = phrase("{1} {2}", sentence(*clause), text);
   for (const Phrase& clause : answer.more) text = phrase("{1} {2}", text, sentence(clause));
   return text;
 }

@@ -16,8 +16,8 @@ namespace why {
 // An event that an answer rests on. The user can go there.
 struct Cause {
   sim::Position at;
-  std::uint64_t fact = 0;
-  words::Phrase text;  // what happened: "n3 crashes"
+  std::uint64_t fact = 0;  // 0 for a violation or a mistake
+  words::Phrase text;      // what happened: "n3 crashes"
 };
 
 // Where an entry, a vote or a request stands at one node. The first are the nearest to done.
@@ -31,6 +31,7 @@ enum class Standing : std::uint8_t {
   kDiskStalled,
   kLost,
   kRefused,
+  kIgnored,  // the node has received the message, and does not answer it
   kNotSentYet,
   kLacksIt,  // no leader is known to be sending it
   kPaused,
@@ -64,16 +65,19 @@ struct Answer {
   std::vector<Condition> conditions{};
   std::vector<NodeLine> nodes{};
   std::vector<Cause> events{};  // those of `nodes` too; oldest first
-  // It holds once the missing thing has happened. A question about a value has none.
+  // It holds once the missing thing has happened. A question about a value has none. Nor has one
+  // whose missing thing no predicate can name, such as a second entry committed at one index.
   std::optional<scenario::Predicate> goal{};
   bool never = false;  // no run can reach the goal, for the reason given
+  // The run's first violation, and the mistakes that were switched on. They come before `reason`.
+  std::vector<words::Phrase> breaches{};
 };
 
 // Errors: kNotFound if the node, entry or request does not exist. The message names those that do.
 Result<Answer> answer(session::Session& session, const Question& question);
 
 words::Phrase sentence(const words::Phrase& clause);
-// Returns `reason` and `more` as sentences.
+// Returns `breaches`, `reason` and `more` as sentences.
 words::Phrase text_of(const Answer& answer);
 
 }  // namespace why

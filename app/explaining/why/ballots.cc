@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "raft/quorum.h"
+#include "app/explaining/why/members.h"
+#include "app/pictures/scene/fact_sign.h"
 
 namespace why {
 namespace {
@@ -11,15 +12,27 @@ bool lists(const std::vector<NodeId>& nodes, NodeId node) {
   return std::count(nodes.begin(), nodes.end(), node) != 0;
 }
 
+bool grants(const raft::Event& event) { return event.kind == raft::EventKind::kVoteGranted; }
+
+bool ignores(const raft::Event& event) { return event.kind == raft::EventKind::kMessageIgnored; }
+
 bool turns_down(const raft::Event& event) {
-  return event.kind == raft::EventKind::kVoteRefused ||
-         (event.kind == raft::EventKind::kMessageIgnored &&
-          event.reason == raft::Reason::kLeaseNotExpired);
+  return event.kind == raft::EventKind::kVoteRefused || ignores(event);
 }
 
-Phrase refusal(const Fact& fact) {
+// False if the node had heard from no leader since it started.
+bool knew_a_leader(const Moment& moment, const Fact& refusal) {
+  const Fact* change = moment.latest([&](const Fact& fact) {
+    return fact.id < refusal.id && fact.node == refusal.node &&
+           (fact.kind == FactKind::kRole || fact.kind == FactKind::kRestart);
+  });
+  return change != nullptr ? change->core.leader != raft::kNoNode : !moment.knows_whole_run();
+}
+
+Phrase refusal(const Moment& moment, const Fact& fact) {
   const raft::Event& event = fact.core;
-  const Phrase refused = phrase("{1} refused {2}", fact.node, event.peer);
+  const Phrase refused = ignores(event) ? phrase("{1} ignored {2}'s request", fact.node, event.peer)
+                                        : phrase("{1} refused {2}", fact.node, event.peer);
   const auto because = [&](const Phrase& reason) {
     return phrase("{1}, because {2}", refused, reason);
   };
@@ -34,12 +47,20 @@ Phrase refusal(const Fact& fact) {
                          : phrase("it has voted for {1}", event.voted_for));
     case raft::Reason::kLeaderHeard:
     case raft::Reason::kLeaseNotExpired:
-      return because(phrase("it believes that a leader is still alive"));
+      if (fact.role == raft::Role::kLeader) return because(phrase("it was the leader itself"));
+      if (!knew_a_leader(moment, fact))
+        return because(phrase("it had just restarted, and a leader might still be alive"));
+      return because(phrase("it believed that a leader was still alive"));
     case raft::Reason::kTermOlder:
-      return because(phrase("it is already in term {1}", event.other_term));
+      return because(phrase("it was already in term {1}", event.other_term));
     default:
       return refused;
   }
+}
+
+// A pre-vote is not stored, but waits for earlier writes.
+NodeLine storing(const Moment& moment, const NodeView& voter, bool pre_vote) {
+  return writing(moment, voter, pre_vote ? phrase("its latest changes") : phrase("its vote"));
 }
 
 }  // namespace
@@ -71,66 +92,109 @@ bool Election::is_reply(const raft::Message* message) const {
              (pre_vote_ ? raft::MessageType::kPreVoteReply : raft::MessageType::kVoteReply);
 }
 
+const Fact* Election::counted(NodeId voter) const {
+  if (start_ == nullptr) return nullptr;
+  for (auto fact = scene::fact_after(moment_.facts, start_->id); fact != moment_.facts.end();
+       ++fact) {
+    if (fact->node == candidate_.id && fact->has_core && fact->core.peer == voter &&
+        fact->core.kind == raft::EventKind::kVoteCounted)
+      return &*fact;
+  }
+  return nullptr;
+}
+
+const Fact* Election::decision(NodeId voter, bool (*is)(const raft::Event&)) const {
+  return latest([&](const Fact& fact) {
+    if (fact.node != voter || !fact.has_core || fact.core.peer != candidate_.id || !is(fact.core))
+      return false;
+    const Fact* arrival = scene::find_fact(moment_.facts, fact.cause);
+    return arrival != nullptr && is_request(arrival->content.get());
+  });
+}
+
 bool Election::has_vote(NodeId voter) const {
-  return lists(candidate_.votes.granted, voter) ||
-         latest([&](const Fact& fact) {
-           return fact.node == candidate_.id && fact.has_core &&
-                  fact.core.kind == raft::EventKind::kVoteCounted && fact.core.peer == voter &&
-                  fact.core.granted;
-         }) != nullptr;
+  const Fact* answer = counted(voter);
+  return lists(candidate_.votes.granted, voter) || (answer != nullptr && answer->core.granted);
 }
 
 NodeLine Election::line(const NodeView& voter) const {
   const NodeId id = voter.id, candidate = candidate_.id;
-  if (!raft::is_voter(candidate_.config, id))
-    return {id, Standing::kWaits, phrase("{1} is not a voter", id)};
-  const Fact* decision = latest([&](const Fact& fact) {
-    return fact.node == id && fact.has_core && fact.core.peer == candidate &&
-           (turns_down(fact.core) || fact.core.kind == raft::EventKind::kVoteGranted);
-  });
+  if (const auto outside = no_voter(moment_, candidate_, id))
+    return {id, Standing::kWaits, phrase("{1}, so its vote does not count", *outside)};
+  const Fact* yes = decision(id, grants);
   if (has_vote(id)) {
     return {id, Standing::kVoted,
             id == candidate ? phrase("{1} has counted its own vote", id)
                             : phrase("{1} has counted the vote of {2}", candidate, id),
-            cause_of(id == candidate ? start_ : decision)};
+            cause_of(id == candidate ? start_ : yes)};
   }
-  if (decision != nullptr && turns_down(decision->core))
-    return {id, Standing::kRefused, refusal(*decision), cause_of(decision)};
-  if (lists(candidate_.votes.rejected, id))
-    return {id, Standing::kRefused, phrase("{1} refused {2}", id, candidate)};
+  // The candidate keeps the first answer of each voter.
+  const bool counted_no = counted(id) != nullptr || lists(candidate_.votes.rejected, id);
+  if (yes != nullptr && !counted_no) return after_yes(voter, *yes);
+  if (const Fact* no = decision(id, turns_down);
+      no != nullptr && !(counted_no && ignores(no->core)))
+    return {id, ignores(no->core) ? Standing::kIgnored : Standing::kRefused, refusal(moment_, *no),
+            cause_of(no)};
+  if (counted_no) return {id, Standing::kRefused, phrase("{1} refused {2}", id, candidate)};
+  return unanswered(voter);
+}
+
+NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
+  const NodeId id = voter.id, candidate = candidate_.id;
+  const auto of_reply = [&](FactKind kind) {
+    return moment_.latest(
+        [&](const Fact& fact) {
+          return fact.kind == kind && goes(fact, id, candidate) && is_reply(fact.content.get());
+        },
+        yes.id);
+  };
+  if (const Fact* arrival = of_reply(FactKind::kReceive)) {
+    return {id, Standing::kVoted,
+            phrase("{1} voted for {2}, but {2} had given up when the vote arrived", id, candidate),
+            cause_of(arrival)};
+  }
   const sim::MessageView* reply = moment_.message([&](const sim::MessageView& one) {
     return goes(one, id, candidate) && is_reply(one.message);
   });
-  if (reply == nullptr) return unanswered(voter);
-  NodeLine line = travelling(moment_, id, *reply);
-  line.text = phrase("{1} has said yes to {2}, and {3}", id, candidate, line.text);
-  return line;
+  if (reply != nullptr) {
+    NodeLine line = travelling(moment_, id, *reply);
+    line.text = phrase("{1} has said yes to {2}, and {3}", id, candidate, line.text);
+    return line;
+  }
+  const Fact* crash = moment_.latest(
+      [&](const Fact& fact) { return fact.node == id && fact.kind == FactKind::kCrash; }, yes.id);
+  std::optional<NodeLine> line;
+  if (const Fact* drop = of_reply(FactKind::kDrop)) {
+    line = lost(id, *drop);
+  } else if (crash != nullptr) {
+    line = {id, is_up(voter) ? Standing::kLost : Standing::kDown,
+            phrase("it crashed at tick {1}, before its answer left", tick_text(crash->at)),
+            cause_of(crash)};
+  } else {
+    line = not_running(moment_, voter);
+  }
+  if (!line) return storing(moment_, voter, pre_vote_);
+  line->text = phrase("{1} has said yes to {2}, but {3}", id, candidate, line->text);
+  return *line;
 }
 
 NodeLine Election::unanswered(const NodeView& voter) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   if (auto line = not_running(moment_, voter)) return *line;
-  // A pre-vote is not stored, but waits for earlier writes.
-  if (id == candidate)
-    return writing(moment_, voter, pre_vote_ ? phrase("its latest changes") : phrase("its vote"));
+  if (id == candidate) {
+    if (voter.pending_epochs > 0 || has_full_disk(voter)) return storing(moment_, voter, pre_vote_);
+    return {id, Standing::kVoted, phrase("{1} had given up before its own vote was stored", id)};
+  }
+  if (auto line = closed(moment_, id, candidate, id)) return *line;
   const sim::MessageView* request = moment_.message([&](const sim::MessageView& one) {
     return goes(one, candidate, id) && is_request(one.message);
   });
-  if (auto line = blocked(moment_, id, candidate)) return *line;
   if (request != nullptr) return travelling(moment_, id, *request);
   const Fact* drop = latest([&](const Fact& fact) {
-    return fact.kind == FactKind::kDrop &&
-           ((goes(fact, candidate, id) && is_request(fact.content.get())) ||
-            (goes(fact, id, candidate) && is_reply(fact.content.get())));
+    return fact.kind == FactKind::kDrop && goes(fact, candidate, id) &&
+           is_request(fact.content.get());
   });
   if (drop != nullptr) return lost(id, *drop);
-  if (voter.term > term_) {
-    return {id, Standing::kRefused, phrase("{1} is already in term {2}", id, voter.term),
-            cause_of(moment_.latest(id, FactKind::kTerm))};
-  }
-  const bool voted = !pre_vote_ && voter.term == term_ && voter.vote == candidate;
-  if (voted && (voter.pending_epochs > 0 || voter.disk_full))
-    return writing(moment_, voter, phrase("its vote"));
   return {id, Standing::kNotSentYet, phrase("{1} has sent {2} no vote", id, candidate)};
 }
 

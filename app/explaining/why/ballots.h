@@ -20,7 +20,12 @@ class Election {
 
  private:
   NodeLine line(const NodeView& voter) const;
+  NodeLine after_yes(const NodeView& voter, const Fact& yes) const;
   NodeLine unanswered(const NodeView& voter) const;
+  // Returns the first answer of this voter that the candidate has counted, or null.
+  const Fact* counted(NodeId voter) const;
+  // Returns the voter's latest decision of this kind about this election's request, or null.
+  const Fact* decision(NodeId voter, bool (*is)(const raft::Event&)) const;
   const Fact* latest(const std::function<bool(const Fact&)>& fits) const;
   bool is_request(const raft::Message* message) const;
   bool is_reply(const raft::Message* message) const;

@@ -1,5 +1,7 @@
 #include "app/explaining/why/copies.h"
 
+#include "app/explaining/why/logs.h"
+#include "app/explaining/why/members.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -31,14 +33,22 @@ class Delivery {
     });
     if (answer != nullptr) {
       NodeLine line = travelling(moment_, node_.id, *answer);
-      line.text = phrase("{1} has stored entry {2}, and {3}", node_.id, entry_.index, line.text);
+      // A mistake lets a node answer too early, and a disk can lose what it had.
+      const bool stored = has_entry(moment_, node_, entry_) && node_.durable >= entry_.index;
+      line.text =
+          stored
+              ? phrase("{1} has stored entry {2}, and {3}", node_.id, entry_.index, line.text)
+              : phrase("{1} has confirmed entry {2}, and {3}", node_.id, entry_.index, line.text);
       return line;
     }
     if (auto line = not_running(moment_, node_)) return *line;
-    if (node_.term > leader_.term) return in_newer_term();
     if (!raft::is_member(leader_.config, node_.id)) {
-      return say(Standing::kWaits,
-                 phrase("{1} is not a member, so {2} sends it nothing", node_.id, leader_.id));
+      return say(Standing::kWaits, phrase("{1}, so {2} sends it nothing",
+                                          *no_voter(moment_, leader_, node_.id), leader_.id));
+    }
+    if (node_.term > leader_.term) {
+      return closed(moment_, node_.id, leader_.id, node_.id)
+          .value_or(in_newer_term(moment_, leader_, node_));
     }
     if (!has_entry(moment_, node_, entry_)) return not_arrived();
     if (node_.durable < entry_.index)
@@ -81,21 +91,12 @@ class Delivery {
                first);
   }
 
-  NodeLine in_newer_term() const {
-    return say(Standing::kRefused,
-               phrase("{1} is in term {2}, and accepts nothing from a leader of term {3}", node_.id,
-                      node_.term, leader_.term),
-               moment_.latest(node_.id, FactKind::kTerm));
-  }
-
   // The node has the entry on its disk, and no message in flight says so.
   NodeLine not_confirmed() const {
-    const Fact* drop = moment_.latest([this](const Fact& fact) {
-      return fact.kind == FactKind::kDrop && goes(fact, node_.id, leader_.id) &&
-             confirms(fact.content.get(), entry_) && fact.content->term == leader_.term;
-    });
-    std::optional<NodeLine> line = blocked(moment_, node_.id, leader_.id);
+    const Fact* drop = loss_unless_repaired(node_.id, leader_.id, confirms);
+    std::optional<NodeLine> line = closed(moment_, node_.id, node_.id, leader_.id);
     if (!line && drop != nullptr) line = lost(node_.id, *drop);
+    if (!line) line = closed(moment_, node_.id, leader_.id, node_.id);
     if (!line) {
       const sim::MessageView* append = moment_.message(
           [this](const sim::MessageView& one) { return goes_out(one) && one.type == "append"; });
@@ -109,11 +110,12 @@ class Delivery {
     return *line;
   }
 
-  // Returns the loss of the latest message that carried the entry, or null if that arrived.
-  const Fact* last_loss() const {
-    const Fact* last = moment_.latest([this](const Fact& fact) {
+  // Returns the loss of the latest message that fits, or null if that one arrived.
+  const Fact* loss_unless_repaired(NodeId from, NodeId to,
+                                   bool (*fits)(const raft::Message*, EntryId)) const {
+    const Fact* last = moment_.latest([&](const Fact& fact) {
       return (fact.kind == FactKind::kDrop || fact.kind == FactKind::kReceive) &&
-             goes(fact, leader_.id, node_.id) && carries(fact.content.get(), entry_) &&
+             goes(fact, from, to) && fits(fact.content.get(), entry_) &&
              fact.content->term == leader_.term;
     });
     return last != nullptr && last->kind == FactKind::kDrop ? last : nullptr;
@@ -124,7 +126,7 @@ class Delivery {
     const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
       return goes_out(one) && carries(one.message, entry_);
     });
-    const Fact* loss = last_loss();
+    const Fact* loss = loss_unless_repaired(leader_.id, node_.id, carries);
     if (carrier != nullptr && !link->cut) {
       NodeLine line = travelling(moment_, node_.id, *carrier);
       if (loss == nullptr) return line;
@@ -156,6 +158,12 @@ class Delivery {
   }
 
   NodeLine snapshot() const {
+    if (has_entry(moment_, node_, {leader_.snapshot_index, leader_.snapshot_term})) {
+      return say(
+          Standing::kNotSentYet,
+          phrase("{1} has the entries that {2} has compacted, but {2} does not know that yet",
+                 node_.id, leader_.id));
+    }
     const Phrase needs = phrase("{1} needs a snapshot, because {2} has compacted entries 1–{3}",
                                 node_.id, leader_.id, leader_.snapshot_index);
     const Fact* compaction = moment_.latest([this](const Fact& fact) {
@@ -217,19 +225,6 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
 
 }  // namespace
 
-raft::Term term_at(const Moment& moment, const NodeView& node, raft::Index index) {
-  if (index > node.last || index.value == 0) return {};
-  if (index < node.first) return scenario::committed_term(moment.view, index);
-  const raft::EntryPtr entry = node.log->entry(index);
-  return entry ? entry->term : raft::Term{};
-}
-
-bool has_entry(const Moment& moment, const NodeView& node, EntryId entry) {
-  // A node that booted from a snapshot knows no terms of the entries in it.
-  if (entry.term.value == 0) return entry.index <= node.last && entry.index <= node.commit;
-  return term_at(moment, node, entry.index) == entry.term;
-}
-
 const raft::Progress* progress_of(const NodeView& leader, NodeId node) {
   for (const sim::ProgressView& peer : leader.progress) {
     if (peer.node == node) return &peer.progress;
@@ -244,6 +239,22 @@ bool counts_copy(const NodeView& leader, NodeId node, raft::Index index) {
   return progress != nullptr && progress->match >= index;
 }
 
+NodeLine in_newer_term(const Moment& moment, const NodeView& leader, const NodeView& node) {
+  const Fact* turned_down = moment.latest([&](const Fact& fact) {
+    return fact.node == node.id && fact.has_core && fact.core.reason == raft::Reason::kTermOlder &&
+           fact.core.peer == leader.id && fact.core.term == leader.term;
+  });
+  Standing standing = Standing::kLacksIt;
+  if (turned_down != nullptr) {
+    const bool silent = turned_down->core.kind == raft::EventKind::kMessageIgnored;
+    standing = silent ? Standing::kIgnored : Standing::kRefused;
+  }
+  return {node.id, standing,
+          phrase("{1} is in term {2}, and accepts nothing from a leader of term {3}", node.id,
+                 node.term, leader.term),
+          cause_of(moment.latest(node.id, FactKind::kTerm))};
+}
+
 NodeLine copy_line(const Moment& moment, const NodeView* leader, const NodeView& node,
                    EntryId entry) {
   // The user's own core may not report what it knows of its followers.
@@ -254,8 +265,18 @@ NodeLine copy_line(const Moment& moment, const NodeView* leader, const NodeView&
 
 std::vector<NodeLine> copy_lines(const Moment& moment, const NodeView* leader, EntryId entry) {
   std::vector<NodeLine> lines;
-  for (const NodeView& node : moment.view.nodes)
-    lines.push_back(copy_line(moment, leader, node, entry));
+  const NodeView& counter = leader != nullptr ? *leader : best_informed(moment);
+  for (const NodeView& node : moment.view.nodes) {
+    NodeLine line = copy_line(moment, leader, node, entry);
+    // A line that waits already says that the node is no member.
+    const auto outside = no_voter(moment, counter, node.id);
+    if (outside && line.standing != Standing::kWaits) {
+      line.text = has_entry(moment, node, entry)
+                      ? phrase("{1}; {2}, so its copy does not count", line.text, *outside)
+                      : phrase("{1}; {2}", line.text, *outside);
+    }
+    lines.push_back(std::move(line));
+  }
   return lines;
 }
 

@@ -1,11 +1,15 @@
 #include "app/explaining/why/elections.h"
 
 #include <algorithm>
+#include <functional>
 #include <tuple>
 #include <utility>
 
 #include "app/explaining/why/ballots.h"
 #include "app/explaining/why/copies.h"
+#include "app/explaining/why/last_leader.h"
+#include "app/explaining/why/logs.h"
+#include "app/explaining/why/members.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "raft/quorum.h"
 
@@ -20,8 +24,12 @@ bool is_candidate(const NodeView& node) {
 // Says why the node starts no election, whatever its timer does.
 std::optional<NodeLine> may_not_lead(const Moment& moment, const NodeView& node) {
   if (auto line = not_running(moment, node)) return line;
-  if (!raft::is_voter(node.config, node.id))
-    return NodeLine{node.id, Standing::kWaits, phrase("{1} is not a voter", node.id)};
+  if (const auto outside = no_voter(moment, node, node.id)) {
+    const bool learns = raft::is_learner(best_informed(moment).config, node.id);
+    return NodeLine{node.id, Standing::kWaits,
+                    learns ? phrase("{1}, so it cannot lead until it is promoted", *outside)
+                           : phrase("{1}, so it cannot lead", *outside)};
+  }
   if (node.reason.empty()) return std::nullopt;
   return NodeLine{node.id, node.damage ? Standing::kWaits : Standing::kDiskStalled,
                   phrase("{1} may not lead: {2}", node.id, words::trouble(node))};
@@ -48,12 +56,14 @@ Phrase timer_words(const NodeView& node) {
   return phrase("{1}'s election timer has {2} ticks left", node.id, ticks_left(node));
 }
 
+NodeLine timer_line(const Moment& moment, const NodeView& node) {
+  if (auto line = may_not_lead(moment, node)) return *line;
+  return {node.id, Standing::kWaits, left_out_unawares(moment, node).value_or(timer_words(node))};
+}
+
 std::vector<NodeLine> timer_lines(const Moment& moment) {
   std::vector<NodeLine> lines;
-  for (const NodeView& node : moment.view.nodes) {
-    lines.push_back(may_not_lead(moment, node)
-                        .value_or(NodeLine{node.id, Standing::kWaits, timer_words(node)}));
-  }
+  for (const NodeView& node : moment.view.nodes) lines.push_back(timer_line(moment, node));
   return lines;
 }
 
@@ -72,6 +82,50 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
   return answer;
 }
 
+// Returns a clause if enough voters have newer logs to stop the node.
+std::optional<Phrase> old_log_warning(const Moment& moment, const NodeView& node) {
+  std::vector<NodeId> newer;
+  for (const NodeView& other : moment.view.nodes) {
+    if (raft::is_voter(node.config, other.id) && has_newer_log(moment, other, node))
+      newer.push_back(other.id);
+  }
+  const auto missing = shortfall(
+      node.config, [&](NodeId id) { return std::count(newer.begin(), newer.end(), id) == 0; });
+  if (!missing || !moment.keeps_rules) return std::nullopt;
+  return phrase("{1} could not win now, because its log is older than that of {2} (§5.4.1)",
+                node.id, words::names(newer));
+}
+
+// Says that running nodes are no help, because `counter` does not count their votes.
+void name_those_without_vote(const Moment& moment, const NodeView& counter, Answer& answer) {
+  for (const NodeView& node : moment.view.nodes) {
+    const auto outside = no_voter(moment, counter, node.id);
+    if (outside && is_up(node))
+      answer.more.push_back(phrase("{1}, so its vote does not count", *outside));
+  }
+}
+
+// If refusals or an old log decide the election, a lost message or a node that is down is no cause.
+void name_the_obstacles(const Moment& moment, const NodeView& node, const Election& election,
+                        const Shortfall& missing, Answer& answer) {
+  std::vector<NodeId> against;
+  for (const NodeLine& line : answer.nodes) {
+    if (line.standing == Standing::kRefused || line.standing == Standing::kIgnored)
+      against.push_back(line.node);
+  }
+  const auto is_against = [&](NodeId id) {
+    return std::count(against.begin(), against.end(), id) != 0;
+  };
+  const auto warning = against.empty() ? std::nullopt : old_log_warning(moment, node);
+  if (!warning && !shortfall(node.config, std::not_fn(is_against)))
+    return name_the_missing(answer, missing);
+  if (warning) answer.more.push_back(*warning);
+  for (const NodeLine& line : answer.nodes) {
+    const bool too_late = line.standing == Standing::kVoted && !election.has_vote(line.node);
+    if (too_late || is_against(line.node)) answer.more.push_back(line.text);
+  }
+}
+
 // Explains an election that the node runs, or has just lost.
 void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
   const Election election(moment, node);
@@ -84,7 +138,7 @@ void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
                                  node.id, missing->have, missing->need, election.term())
                         : phrase("{1} has {2} of the {3} votes that it needs in term {4}", node.id,
                                  missing->have, missing->need, election.term());
-    return name_the_missing(answer, *missing);
+    return name_the_obstacles(moment, node, election, *missing, answer);
   }
   answer.reason = phrase("{1} has the votes of a majority, but has not become leader", node.id);
 }
@@ -116,29 +170,6 @@ std::optional<Phrase> split_vote(const Moment& moment) {
   return phrase("the votes of term {1} are split ({2}), and a leader needs {3}", term, list, need);
 }
 
-// The event that ended the latest leadership, or null.
-const Fact* end_of_last_leader(const Moment& moment) {
-  const Fact* led = moment.latest([](const Fact& fact) {
-    return fact.node != raft::kNoNode && fact.role == raft::Role::kLeader;
-  });
-  if (led == nullptr) return nullptr;
-  for (const Fact& fact : moment.facts) {
-    const bool ends = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt ||
-                      (fact.kind == FactKind::kRole && fact.core.role != raft::Role::kLeader);
-    if (fact.id >= led->id && fact.node == led->node && ends) return &fact;
-  }
-  return nullptr;
-}
-
-Phrase last_leader_words(const Fact& end) {
-  const std::string tick = tick_text(end.at);
-  if (end.kind == FactKind::kCrash)
-    return phrase("the last leader, {1}, crashed at tick {2}", end.node, tick);
-  if (end.kind == FactKind::kHalt)
-    return phrase("the last leader, {1}, halted at tick {2}", end.node, tick);
-  return phrase("the last leader, {1}, stepped down at tick {2}", end.node, tick);
-}
-
 void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& missing,
                    Answer& answer) {
   answer.reason = phrase("{1} reaches only {2} of the {3} voters that it needs, itself included",
@@ -146,27 +177,138 @@ void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& 
   answer.nodes.clear();
   for (const NodeView& other : moment.view.nodes) {
     std::optional<NodeLine> line = not_running(moment, other);
-    if (!line) line = blocked(moment, other.id, node.id);
-    answer.nodes.push_back(line.value_or(NodeLine{other.id, Standing::kWaits, timer_words(other)}));
+    if (!line && raft::is_voter(node.config, other.id)) line = blocked(moment, other.id, node.id);
+    answer.nodes.push_back(line.value_or(timer_line(moment, other)));
   }
+  name_those_without_vote(moment, node, answer);
   name_the_missing(answer, missing);
 }
 
-// Adds the nodes that would refuse the node's request for a vote, if they are enough to stop it.
-void warn_of_old_log(const Moment& moment, const NodeView& node, Answer& answer) {
-  const auto end_of = [&](const NodeView& one) {
-    return std::pair(term_at(moment, one, one.last), one.last);
-  };
-  std::vector<NodeId> newer;
-  for (const NodeView& other : moment.view.nodes) {
-    if (raft::is_voter(node.config, other.id) && end_of(other) > end_of(node))
-      newer.push_back(other.id);
+// The leader tells the node to start an election, once it knows that the node has all entries.
+void follow_transfer(const Moment& moment, const NodeView& leader, const NodeView& node,
+                     Answer& answer) {
+  answer.reason = *pending_transfer(moment);
+  const EntryId last{leader.last, term_at(moment, leader, leader.last)};
+  std::optional<NodeLine> line;
+  if (!counts_copy(leader, node.id, last.index)) {
+    answer.more.push_back(
+        phrase("first {1} has to know that {2} has entry {3}", leader.id, node.id, last.index));
+    line = copy_line(moment, &leader, node, last);
   }
-  const auto missing = shortfall(
-      node.config, [&](NodeId id) { return std::count(newer.begin(), newer.end(), id) == 0; });
-  if (!missing || !moment.keeps_rules) return;
-  answer.more.push_back(phrase("{1} could not win now, because {2} have newer logs (§5.4.1)",
-                               node.id, words::names(newer)));
+  const sim::MessageView* order = moment.message([&](const sim::MessageView& one) {
+    return goes(one, leader.id, node.id) && one.type == "timeout-now" && one.term == leader.term;
+  });
+  if (!line && order != nullptr) line = travelling(moment, node.id, *order);
+  const Fact* sent = moment.latest([&](const Fact& fact) {
+    return goes(fact, leader.id, node.id) && fact.message_type == "timeout-now" &&
+           fact.content != nullptr && fact.content->term == leader.term;
+  });
+  if (!line && sent != nullptr && sent->kind == FactKind::kDrop) line = lost(node.id, *sent);
+  if (!line) return;
+  answer.more.push_back(line->text);
+  if (line->cause) answer.events.push_back(*line->cause);
+}
+
+// The node runs, reaches a majority, and is a follower.
+void explain_follower(const Moment& moment, const NodeView& node, Answer& answer) {
+  const NodeView* leader = moment.view.node(node.leader);
+  if (leader != nullptr && is_up(*leader) && leader->role == sim::RoleName::kLeader &&
+      leader->term == node.term && moment.is_open(leader->id, node.id)) {
+    answer.reason = phrase("{1} leads term {2}, and each heartbeat resets {3}'s election timer",
+                           leader->id, leader->term, node.id);
+    add_event(answer, election_of(moment, *leader));
+  } else {
+    answer.reason = phrase("{1} is not a candidate; {2}", node.id, timer_words(node));
+  }
+}
+
+// Explains why a node does not lead, up to the first condition that fails.
+void explain_not_leading(const Moment& moment, const NodeView& node, Answer& answer) {
+  std::optional<Phrase> obstacle = left_out_unawares(moment, node);
+  if (const auto line = may_not_lead(moment, node)) obstacle = line->text;
+  if (!require(answer, phrase("The node runs, and may lead."), !obstacle)) {
+    answer.reason = *obstacle;
+    return;
+  }
+  const NodeView* leader = moment.view.node(moment.view.leader);
+  if (leader != nullptr && leader->transferee == node.id && !is_candidate(node)) {
+    require(answer, phrase("It has started an election."), false);
+    return follow_transfer(moment, *leader, node, answer);
+  }
+  const auto unreached = too_few(moment, node.config, node.id);
+  const Fact* change = moment.latest([&](const Fact& fact) {
+    return fact.node == node.id &&
+           (fact.kind == FactKind::kRole || fact.kind == FactKind::kRestart);
+  });
+  const bool has_lost = change != nullptr && change->term == node.term &&
+                        change->core.reason == raft::Reason::kLostElection;
+  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+    explain_reach(moment, node, *unreached, answer);
+  } else if (require(answer, phrase("It has started an election."),
+                     is_candidate(node) || has_lost)) {
+    count_votes(moment, node, answer);
+    if (has_lost) answer.reason = phrase("the election is lost: {1}", answer.reason);
+    return;
+  } else {
+    add_event(answer, change);
+    explain_follower(moment, node, answer);
+  }
+  if (const auto warning = old_log_warning(moment, node)) answer.more.push_back(*warning);
+}
+
+// Explains why nobody leads, up to the first condition that fails.
+void explain_no_leader(const Moment& moment, Answer& answer) {
+  // Each node counts by its own configuration. Take the one that is nearest to winning.
+  const NodeView* best = nullptr;
+  const auto rank = [&](const NodeView& node) {
+    const auto unreached = too_few(moment, node.config, node.id);
+    const bool stands = is_candidate(node);
+    return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
+                      !left_out_unawares(moment, node), stands, stands ? node.term : raft::Term{},
+                      node.votes.granted.size(), UINT64_MAX - ticks_left(node));
+  };
+  for (const NodeView& node : moment.view.nodes) {
+    if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;
+  }
+  const NodeView& counter = best != nullptr ? *best : best_informed(moment);
+  const auto down = too_few(moment, counter.config);
+  // If no disk can be read, nobody knows the voters.
+  if (!counter.config.voters.empty() &&
+      !require(answer, phrase("A majority of the voters runs."), !down)) {
+    answer.reason = phrase("a leader needs {1} votes, and only {2} of the {3} voters can vote",
+                           down->need, down->have, down->voters.size());
+    name_those_without_vote(moment, counter, answer);
+    name_the_missing(answer, *down);
+    return;
+  }
+  if (!require(answer, phrase("A node may start an election."), best != nullptr)) {
+    answer.reason = phrase("no node that runs may start an election");
+    for (const NodeLine& line : answer.nodes) answer.more.push_back(line.text);
+    return;
+  }
+  const auto unreached = too_few(moment, best->config, best->id);
+  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+    explain_reach(moment, *best, *unreached, answer);
+    answer.more.insert(answer.more.begin(), answer.reason);
+    answer.reason = phrase("no node that may lead can reach a majority");
+    return;
+  }
+  const auto split = split_vote(moment);
+  if (require(answer, phrase("It has started an election."), is_candidate(*best))) {
+    count_votes(moment, *best, answer);
+  } else {
+    const bool elsewhere =
+        std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), is_candidate);
+    answer.reason = elsewhere
+                        ? phrase("no candidate can reach a majority, and {1}", timer_words(*best))
+                        : phrase("no election is running, and {1}", timer_words(*best));
+  }
+  if (const auto left_out = left_out_unawares(moment, *best)) answer.more.push_back(*left_out);
+  // A pre-vote already asks for the next term.
+  if (split && best->role != sim::RoleName::kPreCandidate) {
+    answer.reason = *split;
+    answer.more = {phrase("a new election begins when a timer fires")};
+  }
 }
 
 }  // namespace
@@ -182,55 +324,8 @@ Answer no_leader(const Moment& moment) {
   if (const NodeView* leader = moment.view.node(moment.view.leader))
     return is_leader(moment, *leader, {});
   Answer answer{.nodes = timer_lines(moment), .goal = scenario::Predicate{scenario::LeaderIs{}}};
-  const Fact* end = end_of_last_leader(moment);
-  add_event(answer, end);
-  // Each node counts by its own configuration. Take the one that is nearest to winning.
-  const NodeView* best = nullptr;
-  const auto rank = [&](const NodeView& node) {
-    const auto unreached = too_few(moment, node.config, node.id);
-    const bool stands = is_candidate(node);
-    return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
-                      stands, stands ? node.term : raft::Term{}, node.votes.granted.size(),
-                      UINT64_MAX - ticks_left(node));
-  };
-  for (const NodeView& node : moment.view.nodes) {
-    if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;
-  }
-  const auto down = too_few(moment, best != nullptr ? best->config : *moment.view.members());
-  if (!require(answer, phrase("A majority of the voters runs."), !down)) {
-    answer.reason = phrase("a leader needs {1} votes, and only {2} of the {3} voters can vote",
-                           down->need, down->have, down->voters.size());
-    name_the_missing(answer, *down);
-    return answer;
-  }
-  if (!require(answer, phrase("A node may start an election."), best != nullptr)) {
-    answer.reason = phrase("no node that runs may start an election");
-    for (const NodeLine& line : answer.nodes) answer.more.push_back(line.text);
-    return answer;
-  }
-  const auto unreached = too_few(moment, best->config, best->id);
-  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
-    explain_reach(moment, *best, *unreached, answer);
-    answer.more.insert(answer.more.begin(), answer.reason);
-    answer.reason = phrase("no node that may lead can reach a majority");
-    return answer;
-  }
-  const auto split = split_vote(moment);
-  if (require(answer, phrase("It has started an election."), is_candidate(*best))) {
-    count_votes(moment, *best, answer);
-  } else {
-    const bool elsewhere =
-        std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), is_candidate);
-    answer.reason = elsewhere
-                        ? phrase("no candidate can reach a majority, and {1}", timer_words(*best))
-                        : phrase("no election is running, and {1}", timer_words(*best));
-    if (end != nullptr) answer.more.push_back(last_leader_words(*end));
-  }
-  // A pre-vote already asks for the next term.
-  if (split && best->role != sim::RoleName::kPreCandidate) {
-    answer.reason = *split;
-    answer.more = {phrase("a new election begins when a timer fires")};
-  }
+  explain_no_leader(moment, answer);
+  tell_end_of_last_leader(moment, answer);
   return answer;
 }
 
@@ -239,39 +334,17 @@ Answer not_leader(const Moment& moment, const NodeView& node) {
   if (runs && node.role == sim::RoleName::kLeader) return is_leader(moment, node, node.id);
   Answer answer{.nodes = timer_lines(moment),
                 .goal = scenario::Predicate{scenario::LeaderIs{node.id}}};
-  const auto obstacle = may_not_lead(moment, node);
-  if (!require(answer, phrase("The node runs, and may lead."), !obstacle)) {
-    answer.reason = obstacle->text;
-    return answer;
-  }
-  const auto unreached = too_few(moment, node.config, node.id);
-  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
-    explain_reach(moment, node, *unreached, answer);
-    return answer;
-  }
-  const Fact* change = moment.latest([&](const Fact& fact) {
-    return fact.node == node.id &&
-           (fact.kind == FactKind::kRole || fact.kind == FactKind::kRestart);
-  });
-  const bool has_lost = change != nullptr && change->term == node.term &&
-                        change->core.reason == raft::Reason::kLostElection;
-  if (require(answer, phrase("It has started an election."), is_candidate(node) || has_lost)) {
-    count_votes(moment, node, answer);
-    if (has_lost) answer.reason = phrase("the election is lost: {1}", answer.reason);
-    return answer;
-  }
-  add_event(answer, change);
-  const NodeView* leader = moment.view.node(node.leader);
-  if (leader != nullptr && is_up(*leader) && leader->role == sim::RoleName::kLeader &&
-      leader->term == node.term && moment.connected(node.id, leader->id)) {
-    answer.reason = phrase("{1} leads term {2}, and each heartbeat resets {3}'s election timer",
-                           leader->id, leader->term, node.id);
-    add_event(answer, election_of(moment, *leader));
-  } else {
-    answer.reason = phrase("{1} has not started an election; {2}", node.id, timer_words(node));
-  }
-  warn_of_old_log(moment, node, answer);
+  explain_not_leading(moment, node, answer);
+  const auto transfer = pending_transfer(moment);
+  if (transfer && *transfer != answer.reason) answer.more.push_back(*transfer);
   return answer;
+}
+
+std::optional<Phrase> pending_transfer(const Moment& moment) {
+  const NodeView* leader = moment.view.node(moment.view.leader);
+  if (leader == nullptr || leader->transferee == raft::kNoNode) return std::nullopt;
+  return phrase("{1} has begun a transfer of the leadership to {2}", leader->id,
+                leader->transferee);
 }
 
 }  // namespace why

@@ -8,6 +8,8 @@ namespace why {
 Answer no_leader(const Moment& moment);
 Answer not_leader(const Moment& moment, const NodeView& node);
 
+// Returns a clause if the leader is handing over to another node.
+std::optional<Phrase> pending_transfer(const Moment& moment);
 // Returns the fact in which the node became the leader of its term, or null.
 const Fact* election_of(const Moment& moment, const NodeView& leader);
 

@@ -1,78 +1,18 @@
 #include "app/explaining/why/entries.h"
 
 #include <algorithm>
-#include <memory>
 #include <set>
 #include <utility>
 
 #include "app/checking/drawn/fates.h"
-#include "app/explaining/explain/entry_words.h"
 #include "app/explaining/why/copies.h"
 #include "app/explaining/why/elections.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/explaining/why/logs.h"
+#include "app/explaining/why/members.h"
 #include "raft/quorum.h"
 
 namespace why {
 namespace {
-
-using scenario::Predicate;
-
-template <class Junction>
-Predicate both(Predicate a, Predicate b) {
-  return {Junction{{std::make_shared<const Predicate>(std::move(a)),
-                    std::make_shared<const Predicate>(std::move(b))}}};
-}
-
-Predicate has_applied(NodeId node, raft::Index index) {
-  return {scenario::NumberIs{scenario::Number::kApplied, node, scenario::Comparison::kAtLeast,
-                             index.value}};
-}
-
-bool covers(const Fact& fact, raft::Index index) {
-  return fact.core.index <= index && index <= fact.core.other_index;
-}
-
-const Fact* appending_of(const Moment& moment, EntryId entry) {
-  return moment.latest([&](const Fact& fact) {
-    return fact.kind == FactKind::kAppend && covers(fact, entry.index) &&
-           std::any_of(fact.entries.begin(), fact.entries.end(), [&](const raft::EntryPtr& one) {
-             return one && EntryId{one->index, one->term} == entry;
-           });
-  });
-}
-
-// Returns the fact in which a leader first committed this index, or null if that is too long ago.
-const Fact* commit_of(const Moment& moment, raft::Index index) {
-  for (const Fact& fact : moment.facts) {
-    // A new leader commits again what it did not know to be committed.
-    const bool reaches = fact.kind == FactKind::kCommit && fact.core.index >= index;
-    if (reaches && fact.core.other_index < index && fact.role == raft::Role::kLeader) return &fact;
-    if (fact.commit >= index) return nullptr;
-  }
-  return nullptr;
-}
-
-bool is_committed(const Moment& moment, raft::Index index) {
-  return scenario::committed_term(moment.view, index).value != 0 ||
-         std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(),
-                     [&](const NodeView& node) { return index <= node.snapshot_index; });
-}
-
-// Returns the newest leader if it has the entry, or else null.
-const NodeView* leader_with(const Moment& moment, EntryId entry) {
-  const NodeView* leader = moment.view.node(moment.view.leader);
-  return leader != nullptr && has_entry(moment, *leader, entry) ? leader : nullptr;
-}
-
-// Names the entry with its command, if any log still has that: "entry 4:3 (put x=1, …)".
-Phrase entry_name(const Moment& moment, EntryId entry) {
-  for (const NodeView& node : moment.view.nodes) {
-    if (entry.index < node.first || !has_entry(moment, node, entry)) continue;
-    return phrase("entry {1} ({2})", print(entry),
-                  explain::entry_words(*node.log->entry(entry.index)));
-  }
-  return phrase("entry {1}", print(entry));
-}
 
 Phrase known_copies(const NodeView& leader, const Shortfall& missing) {
   if (missing.have == 0)
@@ -94,6 +34,11 @@ void count_copies(const Moment& moment, const NodeView& leader, EntryId entry, A
       shortfall(leader.config, [&](NodeId node) { return counts_copy(leader, node, entry.index); });
   if (!require(answer, phrase("The leader knows that a majority has it (§5.3)."), !missing)) {
     answer.reason = known_copies(leader, *missing);
+    for (const NodeView& node : moment.view.nodes) {
+      const auto outside = no_voter(moment, leader, node.id);
+      if (outside && has_entry(moment, node, entry))
+        answer.more.push_back(phrase("{1}, so its copy does not count", *outside));
+    }
     return name_the_missing(answer, *missing);
   }
   const Fact* held = moment.latest([&](const Fact& fact) {
@@ -123,12 +68,11 @@ std::optional<EntryId> first_own_entry(const Moment& moment, const NodeView& lea
   return first;
 }
 
-void replaced(const Moment& moment, EntryId entry, EntryId winner, Answer& answer) {
-  const Fact* commit = commit_of(moment, entry.index);
-  add_event(answer, commit);
+void replaced(const Moment& moment, EntryId entry, const Commit& winner, Answer& answer) {
+  add_event(answer, winner.fact);
   answer.never = moment.keeps_rules;
   answer.reason =
-      since(phrase("{1} is committed in its place", entry_name(moment, winner)), commit);
+      since(phrase("{1} is committed in its place", entry_name(moment, winner.entry)), winner.fact);
   answer.more.push_back(
       answer.never
           ? phrase("a committed entry is never replaced, so entry {1} can never commit",
@@ -169,62 +113,41 @@ void missing_at_leader(const Moment& moment, const NodeView& leader, EntryId ent
   }
 }
 
-// The entry is committed and in the node's log, but the node's commit index is lower.
-void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
-  answer.reason =
-      phrase("entry {1} is committed, but {2} has not heard of that", entry.index, node.id);
-  const NodeView* leader = leader_with(moment, entry);
-  if (leader == nullptr) {
-    answer.more.push_back(phrase("no leader has the entry and could tell it"));
-    return;
+// Figure 8: an entry of an old term is not safe, however many nodes have it.
+void warn_of_rival(const Moment& moment, EntryId entry, Answer& answer) {
+  for (const NodeView& rival : moment.view.nodes) {
+    const raft::Term own = term_at(moment, rival, entry.index);
+    if (own.value == 0 || own == entry.term || !raft::is_voter(rival.config, rival.id)) continue;
+    const auto would_vote = [&](NodeId id) {
+      const NodeView* voter = moment.view.node(id);
+      return voter != nullptr && !has_newer_log(moment, *voter, rival);
+    };
+    if (shortfall(rival.config, would_vote)) continue;
+    return answer.more.push_back(
+        phrase("{1} can still be elected, and would replace the entry with its own {2} (figure 8)",
+               rival.id, print({entry.index, own})));
   }
-  if (leader->commit < entry.index) {
-    Answer inner = first_commit_of(moment, *leader);
+}
+
+// `commits` are those at the entry's index. They lack the entry if only a snapshot has it.
+Answer already_committed(const Moment& moment, EntryId entry, const std::vector<Commit>& commits) {
+  Answer answer{.holds = false, .nodes = copy_lines(moment, nullptr, entry)};
+  // The predicate `committed` knows only entries with a term.
+  if (entry.term.value != 0)
+    answer.goal = scenario::Predicate{scenario::IsCommitted{entry.index, entry.term}};
+  answer.reason = phrase("entry {1} is committed",
+                         print(moment.keeps_rules ? EntryId{entry.index, {}} : entry));
+  for (const Commit& commit : commits) {
+    add_event(answer, commit.fact);
+    if (commit.entry == entry) {
+      answer.reason = since(answer.reason, commit.fact);
+      continue;
+    }
     answer.more.push_back(
-        phrase("the leader {1} learns it only by committing an entry of its own term", leader->id));
-    answer.more.push_back(inner.reason);
-    answer.nodes.clear();
-    return take_details(answer, std::move(inner));
+        since(phrase("{1} is committed at the same index", entry_name(moment, commit.entry)),
+              commit.fact));
   }
-  const sim::MessageView* news = moment.message([&](const sim::MessageView& one) {
-    return goes(one, leader->id, node.id) && one.term == leader->term && one.message != nullptr &&
-           one.message->commit >= entry.index;
-  });
-  std::optional<NodeLine> line = blocked(moment, node.id, leader->id);
-  if (!line && news != nullptr) line = travelling(moment, node.id, *news);
-  if (!line) line = not_running(moment, *leader);
-  if (!line && (node.term > leader->term || !counts_copy(*leader, node.id, entry.index)))
-    line = copy_line(moment, leader, node, entry);
-  answer.more.push_back(line ? line->text
-                             : phrase("{1}'s next heartbeat carries the commit index", leader->id));
-  if (line && line->cause) answer.events.push_back(*line->cause);
-}
-
-// Says why the node lacks an entry, and adds the lines of all nodes.
-Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
-  const NodeView* leader = leader_with(moment, entry);
-  answer.nodes = copy_lines(moment, leader, entry);
-  if (auto line = not_running(moment, node)) return line->text;
-  if (leader != nullptr) {
-    const auto paused = not_running(moment, *leader);
-    return paused ? paused->text : copy_line(moment, leader, node, entry).text;
-  }
-  if (moment.view.leader != raft::kNoNode)
-    return phrase("no leader has the entry and could send it");
-  Answer inner = no_leader(moment);
-  answer.more.push_back(inner.reason);
-  take_details(answer, std::move(inner));
-  return phrase("there is no leader");
-}
-
-// The leader, or else the node with the most up-to-date log.
-const NodeView& best_log(const Moment& moment) {
-  if (const NodeView* leader = moment.view.node(moment.view.leader)) return *leader;
-  const auto rank = [&](const NodeView& node) {
-    return std::pair(term_at(moment, node, node.last), node.last);
-  };
-  return *std::max_element(moment.view.nodes.begin(), moment.view.nodes.end(),
-                           [&](const NodeView& a, const NodeView& b) { return rank(a) < rank(b); });
+  return answer;
 }
 
 Error no_such_entry(const Moment& moment, EntryId asked) {
@@ -247,9 +170,11 @@ Error no_such_entry(const Moment& moment, EntryId asked) {
 }  // namespace
 
 Result<EntryId> meant_entry(const Moment& moment, EntryId asked, NodeId node) {
-  const raft::Term committed = scenario::committed_term(moment.view, asked.index);
+  const std::vector<Commit> commits = commits_at(moment, asked.index);
+  const raft::Term committed = commits.empty() ? raft::Term{} : commits.back().entry.term;
   raft::Term newest;
-  bool exists = committed.value != 0 && committed == asked.term;
+  bool exists = std::any_of(commits.begin(), commits.end(),
+                            [asked](const Commit& commit) { return commit.entry == asked; });
   for (const NodeView& one : moment.view.nodes) {
     newest = std::max(newest, term_at(moment, one, asked.index));
     exists = exists || has_entry(moment, one, asked);
@@ -261,6 +186,8 @@ Result<EntryId> meant_entry(const Moment& moment, EntryId asked, NodeId node) {
     if (exists || forgotten || appending_of(moment, asked) != nullptr) return asked;
     return no_such_entry(moment, asked);
   }
+  if (const NodeView* one = moment.view.node(node); one != nullptr && one->applied >= asked.index)
+    return EntryId{asked.index, term_at(moment, *one, asked.index)};
   if (is_committed(moment, asked.index)) return EntryId{asked.index, committed};
   for (const NodeId id : {node, moment.view.leader}) {
     const NodeView* one = moment.view.node(id);
@@ -284,25 +211,20 @@ Answer first_commit_of(const Moment& moment, const NodeView& leader) {
 }
 
 Answer not_committed(const Moment& moment, EntryId entry) {
-  Answer answer{.goal = Predicate{scenario::IsCommitted{entry.index, entry.term}}};
-  const EntryId winner{entry.index, scenario::committed_term(moment.view, entry.index)};
-  if (winner == entry) {
-    const Fact* commit = commit_of(moment, entry.index);
-    add_event(answer, commit);
-    answer.holds = false;
-    answer.reason = since(phrase("entry {1} is committed", entry.index), commit);
-    answer.nodes = copy_lines(moment, nullptr, entry);
-    if (entry.term.value == 0) answer.goal.reset();  // `committed` knows only entries with a term
-    return answer;
-  }
+  const std::vector<Commit> commits = commits_at(moment, entry.index);
+  const auto is_it = [entry](const Commit& commit) { return commit.entry == entry; };
+  if (entry.term.value == 0 || std::any_of(commits.begin(), commits.end(), is_it))
+    return already_committed(moment, entry, commits);
+  Answer answer{.goal = scenario::Predicate{scenario::IsCommitted{entry.index, entry.term}}};
   const NodeView* leader = moment.view.node(moment.view.leader);
   answer.nodes = copy_lines(moment, leader_with(moment, entry), entry);
   if (!require(answer, phrase("No other entry is committed at its index (§5.4.3)."),
-               winner.term.value == 0)) {
-    replaced(moment, entry, winner, answer);
+               commits.empty())) {
+    replaced(moment, entry, commits.back(), answer);
   } else if (!require(answer, phrase("A leader runs."), leader != nullptr && is_up(*leader))) {
     if (leader != nullptr) {
-      answer.reason = phrase("the leader {1}", not_running(moment, *leader)->text);
+      answer.reason = since(phrase("the leader {1} is paused", leader->id),
+                            moment.latest(leader->id, FactKind::kPause));
     } else {
       Answer inner = no_leader(moment);
       answer.reason = phrase("only a leader commits, and there is none: {1}", inner.reason);
@@ -323,101 +245,15 @@ Answer not_committed(const Moment& moment, EntryId entry) {
     answer.more.push_back(inner.reason);
     if (!inner.nodes.empty()) answer.nodes.clear();
     take_details(answer, std::move(inner));
+    warn_of_rival(moment, entry, answer);
   }
-  if (winner.term.value == 0 && is_doomed(moment, entry)) {
+  if (commits.empty() && is_doomed(moment, entry)) {
     answer.never = true;
     answer.more.insert(
         answer.more.begin(),
         phrase("entry {1} is in no log that can still win an election, so it can never commit",
                print(entry)));
   }
-  return answer;
-}
-
-Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
-  Answer committed = not_committed(moment, entry);
-  Answer answer{.goal = has_applied(node.id, entry.index)};
-  if (committed.goal) answer.goal = both<scenario::And>(*committed.goal, *answer.goal);
-  if (!committed.holds && node.applied >= entry.index) {
-    const Fact* applying = moment.latest([&](const Fact& fact) {
-      return fact.node == node.id && fact.kind == FactKind::kApply && covers(fact, entry.index);
-    });
-    add_event(answer, applying);
-    answer.holds = false;
-    answer.reason = since(phrase("{1} has applied entry {2}", node.id, entry.index), applying);
-    return answer;
-  }
-  if (!require(answer, phrase("The entry is committed (§5.3)."), !committed.holds)) {
-    // If another entry is committed there, the index alone would be misleading.
-    const EntryId named = is_committed(moment, entry.index) ? entry : EntryId{entry.index, {}};
-    answer.reason = phrase("entry {1} is not committed: {2}", print(named), committed.reason);
-    answer.never = committed.never;
-    take_details(answer, std::move(committed));
-    return answer;
-  }
-  answer.events = std::move(committed.events);
-  answer.nodes = copy_lines(moment, leader_with(moment, entry), entry);
-  if (!require(answer, phrase("The node runs."), is_up(node))) {
-    answer.reason = not_running(moment, node)->text;
-  } else if (!require(answer, phrase("The node has the entry."), has_entry(moment, node, entry))) {
-    answer.reason = phrase("entry {1} is committed, but {2} lacks it: {3}", entry.index, node.id,
-                           why_lacking(moment, node, entry, answer));
-  } else if (!require(answer, phrase("The node knows that it is committed."),
-                      node.commit >= entry.index)) {
-    not_heard(moment, node, entry, answer);
-  } else {
-    answer.reason =
-        phrase("{1} knows that entry {2} is committed, and has applied entries up to {3}", node.id,
-               entry.index, node.applied);
-    if (node.durable < entry.index || node.disk_full)
-      answer.more.push_back(writing(moment, node, phrase("entry {1}", entry.index)).text);
-  }
-  return answer;
-}
-
-Answer behind(const Moment& moment, const NodeView& node) {
-  const NodeView& best = best_log(moment);
-  const auto best_entry = [&](raft::Index index) {
-    return EntryId{index, term_at(moment, best, index)};
-  };
-  raft::Index shared = std::min(node.last, best.last);
-  while (shared > node.commit && !has_entry(moment, node, best_entry(shared)))
-    shared = raft::previous_index(shared);
-  const raft::Index commit = std::min(best.commit, best.last);
-  Answer answer{.goal = has_applied(node.id, commit)};
-  if (shared == best.last && node.applied >= commit) {
-    answer.holds = false;
-    answer.reason = phrase("{1} is not behind: it has entries up to {2}, and has applied up to {3}",
-                           node.id, node.last, node.applied);
-    return answer;
-  }
-  if (shared == best.last) {
-    answer = not_applied(moment, node, best_entry(raft::next_index(node.applied)));
-    answer.goal = has_applied(node.id, commit);
-    answer.more.push_back(phrase("{1} has all entries of {2}, but has applied only up to {3}",
-                                 node.id, best.id, node.applied));
-    answer.never = false;
-    return answer;
-  }
-  // Without a majority the last entries cannot be applied. Then the leader's match index shows that
-  // they have arrived, if it can be trusted.
-  const Predicate matches{
-      scenario::MatchIs{best.id, node.id, scenario::Comparison::kAtLeast, best.last.value}};
-  const bool trusted = moment.keeps_rules && !scenario::evaluate(matches, moment.view);
-  const Predicate applied = has_applied(node.id, best.last);
-  answer.goal =
-      trusted ? both<scenario::Or>(both<scenario::And>(*answer.goal, matches), applied) : applied;
-  const raft::Index first = raft::next_index(shared);
-  require(answer, phrase("The node has all entries of the newest log."), false);
-  answer.reason = phrase(
-      "{1} lacks {2}: {3}", node.id,
-      first == best.last ? phrase("entry {1}", first) : phrase("entries {1}–{2}", first, best.last),
-      why_lacking(moment, node, best_entry(first), answer));
-  if (first <= best.snapshot_index) {
-    answer.more.push_back(phrase(
-        "{1}'s log starts at index {2}, so only a snapshot can fill the gap", best.id, best.first));
-  }
-  if (node.damage) answer.more.push_back(words::trouble(node));
   return answer;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
@@ -64,11 +65,12 @@ const sim::LinkView* Moment::link(sim::Endpoint from, sim::Endpoint to) const {
   return nullptr;
 }
 
+bool Moment::is_open(NodeId from, NodeId to) const {
+  const sim::LinkView* one = link({from}, {to});
+  return one != nullptr && !one->cut && !one->held;
+}
+
 bool Moment::connected(NodeId a, NodeId b) const {
-  const auto is_open = [this](NodeId from, NodeId to) {
-    const sim::LinkView* one = link({from}, {to});
-    return one != nullptr && !one->cut && !one->held;
-  };
   return a == b || (is_open(a, b) && is_open(b, a));
 }
 
@@ -105,7 +107,30 @@ Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id)
   return phrase("{1}'s {2} m{3}", sender, type, id);
 }
 
+const Fact* arrival_behind(const Moment& moment, const Fact& fact) {
+  for (const Fact* cause : explain::causes_of(moment.facts, fact.id, kLongestChain)) {
+    if (cause->kind == FactKind::kReceive && cause->event == fact.event) return cause;
+  }
+  return nullptr;
+}
+
+Phrase message_behind(const Moment& moment, const Fact& fact) {
+  const Fact* arrival = arrival_behind(moment, fact);
+  if (arrival == nullptr) return phrase("a message");
+  return message_name(arrival->from, arrival->message_type, arrival->message);
+}
+
+const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
+  const Fact* arrival = arrival_behind(moment, start);
+  return arrival != nullptr && arrival->message_type == "timeout-now" ? arrival : nullptr;
+}
+
 bool is_up(const NodeView& node) { return node.state == sim::NodeState::kUp; }
+
+bool has_full_disk(const NodeView& node) {
+  return node.reason.starts_with("its disk is full") ||
+         (node.disk_full && node.pending_epochs == 0);
+}
 
 bool goes(const sim::MessageView& message, NodeId from, NodeId to) {
   return message.from.node == from && message.to.node == to;
@@ -134,24 +159,24 @@ std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) 
   return std::nullopt;
 }
 
+std::optional<NodeLine> closed(const Moment& moment, NodeId node, NodeId from, NodeId to) {
+  const sim::LinkView* link = moment.link({from}, {to});
+  if (link == nullptr || moment.is_open(from, to)) return std::nullopt;
+  if (!link->cut)
+    return NodeLine{node, Standing::kHeld, phrase("the link from {1} to {2} is held", from, to)};
+  const Fact* drop = moment.latest(
+      [&](const Fact& fact) { return fact.kind == FactKind::kDrop && goes(fact, from, to); });
+  return NodeLine{node, Standing::kLost, phrase("the link from {1} to {2} is cut", from, to),
+                  cause_of(drop)};
+}
+
 std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other) {
-  for (const sim::LinkView* link : {moment.link({other}, {node}), moment.link({node}, {other})}) {
-    if (link == nullptr) continue;
-    const NodeId from = link->from.node, to = link->to.node;
-    if (link->cut) {
-      const Fact* drop = moment.latest(
-          [&](const Fact& fact) { return fact.kind == FactKind::kDrop && goes(fact, from, to); });
-      return NodeLine{node, Standing::kLost, phrase("the link from {1} to {2} is cut", from, to),
-                      cause_of(drop)};
-    }
-    if (link->held)
-      return NodeLine{node, Standing::kHeld, phrase("the link from {1} to {2} is held", from, to)};
-  }
-  return std::nullopt;
+  if (auto line = closed(moment, node, other, node)) return line;
+  return closed(moment, node, node, other);
 }
 
 NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what) {
-  if (node.disk_full) {
+  if (has_full_disk(node)) {
     return {node.id, Standing::kDiskStalled,
             phrase("{1} cannot store {2}, because its disk is full", node.id, what)};
   }
@@ -178,6 +203,11 @@ NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& m
   if (!message.due) return {node, Standing::kHeld, phrase("{1} to {2} is held", name, to), sent};
   const NodeView* receiver = moment.view.node(message.to.node);
   const bool waits = receiver != nullptr && receiver->state == sim::NodeState::kPaused;
+  const sim::LinkView* link = moment.link(message.from, message.to);
+  if (!waits && link != nullptr && link->cut) {
+    return {node, Standing::kLost,
+            phrase("{1} is on its way to {2}, but the link is cut", name, to), sent};
+  }
   return {node, is_answer ? Standing::kAnswerOnItsWay : Standing::kOnItsWay,
           waits ? phrase("{1} waits until {2} is resumed", name, to)
                 : phrase("{1} is on its way to {2}", name, to),

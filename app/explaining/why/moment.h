@@ -18,11 +18,15 @@ using sim::NodeView;
 using words::phrase;
 using words::Phrase;
 
+// Enough causes to reach the sender of a message, and what made it send.
+inline constexpr std::size_t kLongestChain = 6;
+
 struct Moment {
   const sim::ClusterView& view;
   const std::deque<Fact>& facts;  // only the latest; a fact that is missing proves nothing
   // False if a mistake, a violation or a disk that lost data voids Raft's guarantees.
   bool keeps_rules = true;
+  const sim::ClusterView* boot = nullptr;  // the nodes at tick 0; null if they are not known
 
   // True if the facts reach back to the boot, which itself has none.
   bool knows_whole_run() const { return facts.size() < session::kFactWindow; }
@@ -32,7 +36,9 @@ struct Moment {
   // Returns the message that fits and is due first, or null. Held messages come last.
   const sim::MessageView* message(const std::function<bool(const sim::MessageView&)>& fits) const;
   const sim::LinkView* link(sim::Endpoint from, sim::Endpoint to) const;
-  // True if the nodes are the same, or neither direction between them is cut or held.
+  // True if this direction is neither cut nor held.
+  bool is_open(NodeId from, NodeId to) const;
+  // True if the nodes are the same, or both directions between them are open.
   bool connected(NodeId a, NodeId b) const;
 };
 
@@ -48,13 +54,23 @@ void take_details(Answer& answer, Answer inner);
 
 // Returns a text such as "n5's append m12".
 Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id);
+// Returns the arrival of the message that the node was handling when the fact happened, or null.
+const Fact* arrival_behind(const Moment& moment, const Fact& fact);
+// Names that message, or says "a message".
+Phrase message_behind(const Moment& moment, const Fact& fact);
+// Returns the arrival of the leader's order that started this election, or null.
+const Fact* timeout_now_behind(const Moment& moment, const Fact& start);
 bool is_up(const NodeView& node);
+// True if a write is waiting for room. A disk at its limit may still take writes into free pages.
+bool has_full_disk(const NodeView& node);
 bool goes(const sim::MessageView& message, NodeId from, NodeId to);
 bool goes(const Fact& fact, NodeId from, NodeId to);
 
 // The lines that entries, votes and requests have in common. Those that return an optional give
 // nullopt if the node runs, or the links are open.
 std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node);
+std::optional<NodeLine> closed(const Moment& moment, NodeId node, NodeId from, NodeId to);
+// Like closed(), for both directions between the two nodes.
 std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other);
 // The node has `what` in memory only: it writes it, or its disk is stalled.
 NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what);

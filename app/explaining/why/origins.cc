@@ -10,9 +10,6 @@
 namespace why {
 namespace {
 
-// Enough to reach the sender of a message, and what made it send.
-constexpr std::size_t kLongestChain = 6;
-
 bool is_boot(const Fact& fact) {
   return fact.kind == FactKind::kStart || fact.kind == FactKind::kRestart;
 }
@@ -20,15 +17,6 @@ bool is_boot(const Fact& fact) {
 const Fact* latest_at(const Moment& moment, const NodeView& node,
                       const std::function<bool(const Fact&)>& fits) {
   return moment.latest([&](const Fact& fact) { return fact.node == node.id && fits(fact); });
-}
-
-// Names the message that the node was handling: "n5's heartbeat m12".
-Phrase message_behind(const Moment& moment, const Fact& fact) {
-  for (const Fact* cause : explain::causes_of(moment.facts, fact.id, kLongestChain)) {
-    if (cause->kind != FactKind::kReceive || cause->event != fact.event) continue;
-    return message_name(cause->from, cause->message_type, cause->message);
-  }
-  return phrase("a message");
 }
 
 // `state` says what the node has now. `how` describes `origin`, the fact that brought that about.
@@ -73,6 +61,8 @@ Phrase how_term_changed(const Moment& moment, const Fact& change) {
     case raft::Reason::kElectionTimeout:
       return phrase("its election timer fired, and it started an election");
     case raft::Reason::kAskedToCampaign:
+      if (const Fact* order = timeout_now_behind(moment, change))
+        return phrase("{1} handed over to it, and it started an election", order->from.node);
       return phrase("it was told to start an election");
     case raft::Reason::kWonElection:
       return phrase("it won a pre-vote, and started an election");
@@ -81,6 +71,31 @@ Phrase how_term_changed(const Moment& moment, const Fact& change) {
     default:
       return phrase("it moved to that term");
   }
+}
+
+// A crash can undo a vote, and so can a mistake.
+Answer no_vote(const Moment& moment, const NodeView& node) {
+  const Fact* given = latest_at(moment, node, [&](const Fact& fact) {
+    return fact.term == node.term && fact.vote != raft::kNoNode;
+  });
+  if (given == nullptr)
+    return nothing(node, phrase("{1} has not voted in term {2}", node.id, node.term));
+  Answer answer = nothing(node, phrase("{1} voted for {2} in term {3}, but has lost that vote",
+                                       node.id, given->vote, node.term));
+  add_event(answer, moment.latest(
+                        [&](const Fact& fact) {
+                          return fact.node == node.id && fact.kind == FactKind::kCrash;
+                        },
+                        given->id));
+  return answer;
+}
+
+// False if the message that raised the commit index had a lower one.
+bool was_told(const Moment& moment, const Fact& commit) {
+  const Fact* arrival = arrival_behind(moment, commit);
+  return arrival == nullptr || arrival->content == nullptr ||
+         arrival->content->commit >= commit.core.index ||
+         arrival->content->type == raft::MessageType::kSnapshot;
 }
 
 bool deletes(const raft::EntryPtr& entry, const std::string& key) {
@@ -123,15 +138,20 @@ std::string shortened(const std::string& value) {
 }  // namespace
 
 Answer origin_of_term(const Moment& moment, const NodeView& node) {
-  if (node.term.value == 0) return nothing(node, phrase("{1} is still in term 0", node.id));
+  if (node.term.value == 0) {
+    const bool had_one =
+        latest_at(moment, node, [](const Fact& fact) { return fact.term.value > 0; });
+    return nothing(node, had_one
+                             ? phrase("{1} is back in term 0: it lost its term in a crash", node.id)
+                             : phrase("{1} is still in term 0", node.id));
+  }
   const Fact* change = term_change(moment, node);
   return traced(moment, node, phrase("{1} is in term {2}", node.id, node.term), change,
                 [&] { return how_term_changed(moment, *change); });
 }
 
 Answer origin_of_vote(const Moment& moment, const NodeView& node) {
-  if (node.vote == raft::kNoNode)
-    return nothing(node, phrase("{1} has not voted in term {2}", node.id, node.term));
+  if (node.vote == raft::kNoNode) return no_vote(moment, node);
   if (node.vote == node.id) {
     const Fact* change = term_change(moment, node);
     return traced(moment, node, phrase("{1} has voted for itself in term {2}", node.id, node.term),
@@ -156,6 +176,9 @@ Answer origin_of_commit(const Moment& moment, const NodeView& node) {
   });
   const auto how = [&] {
     if (origin->kind == FactKind::kSnapshot) return phrase("it installed a snapshot");
+    if (origin->role != raft::Role::kLeader && !moment.keeps_rules && !was_told(moment, *origin))
+      return phrase("it took that entry for committed, although {1} did not say so",
+                    message_behind(moment, *origin));
     if (origin->role != raft::Role::kLeader)
       return phrase("it learned that from {1}", message_behind(moment, *origin));
     if (origin->core.members.empty()) return phrase("it committed that entry as the leader");

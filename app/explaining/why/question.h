@@ -42,6 +42,9 @@ struct Question {
   bool operator==(const Question&) const = default;
 };
 
+// False for the questions about where a value comes from.
+inline bool asks_for_missing_thing(const Question& question) { return question.asks < Asks::kTerm; }
+
 // Reads a text such as "not committed 4". Errors: kInvalidArgument, with the column.
 Result<Question> parse_question(std::string_view text);
 // Returns a text that parses back to an equal question.

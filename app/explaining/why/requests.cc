@@ -1,13 +1,17 @@
 #include "app/explaining/why/requests.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
+#include "app/explaining/why/catching_up.h"
 #include "app/explaining/why/copies.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
+#include "app/explaining/why/logs.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/scenario/print.h"
+#include "raft/quorum.h"
 
 namespace why {
 namespace {
@@ -19,6 +23,51 @@ scenario::Predicate answered(std::uint64_t request) {
         scenario::Predicate{scenario::Not{std::make_shared<const scenario::Predicate>(result)}});
   };
   return {scenario::And{{is_not(sim::Outcome::kPending), is_not(sim::Outcome::kUnknown)}}};
+}
+
+Phrase reason_to_drop(const Moment& moment, const Fact& drop) {
+  if (drop.core.reason == raft::Reason::kTooMuchUncommitted)
+    return phrase("its unapplied entries had reached the limit max-uncommitted-size");
+  if (drop.core.reason == raft::Reason::kNotMember) return phrase("it was no longer a member");
+  if (drop.core.reason != raft::Reason::kTransferring) return {};
+  const Fact* start = moment.latest([&](const Fact& fact) {
+    return fact.id < drop.id && fact.node == drop.node && fact.has_core &&
+           fact.core.kind == raft::EventKind::kTransferStarted;
+  });
+  if (start == nullptr) return {};
+  return phrase("a transfer of the leadership to {1} had begun", start->core.peer);
+}
+
+// Adds why the node's reply has no result, if the facts say so.
+void explain_refusal(const Moment& moment, const sim::RequestView& request, const Fact& reply,
+                     Answer& answer) {
+  const auto effect_of_request = [&](const std::function<bool(const Fact&)>& fits) {
+    return moment.latest([&](const Fact& fact) {
+      if (fact.id > reply.id || fact.event < request.call_event || fact.node != reply.node ||
+          !fits(fact))
+        return false;
+      const Fact* arrival = scene::find_fact(moment.facts, fact.cause);
+      return arrival != nullptr && arrival->kind == FactKind::kReceive && arrival->from == reply.to;
+    });
+  };
+  const Fact* drop = effect_of_request([&](const Fact& fact) {
+    return fact.event == reply.event && fact.has_core &&
+           fact.core.kind == raft::EventKind::kProposalDropped;
+  });
+  const Phrase reason = drop != nullptr ? reason_to_drop(moment, *drop) : Phrase();
+  const Fact* append =
+      effect_of_request([](const Fact& fact) { return fact.kind == FactKind::kAppend; });
+  if (!reason.empty()) {
+    add_event(answer, drop);
+    answer.more.push_back(phrase("{1} dropped it, because {2}", reply.node, reason));
+  } else if (request.reason == "stale-command" && append != nullptr) {
+    add_event(answer, append);
+    answer.more.push_back(
+        phrase("{1} had appended it as entry {2}, but a later leader's log lacked that", reply.node,
+               print({append->core.index, append->core.term})));
+  } else if (request.reason == "not-leader" && reply.role != raft::Role::kLeader) {
+    answer.more.push_back(phrase("{1} did not lead when it answered", reply.node));
+  }
 }
 
 // The latest attempt of a pending request: from the client to the node that it asked, and back.
@@ -65,7 +114,8 @@ class Attempt {
     add_event(answer_, arrived);
     answer_.reason = phrase("{1} turned r{2} away, so {3} is about to try again", node_.id,
                             request_.id, scenario::print(client_));
-    mention_no_leader();
+    explain_refusal(moment_, request_, *replied, answer_);
+    mention_leadership();
   }
 
  private:
@@ -98,6 +148,16 @@ class Attempt {
     return nullptr;
   }
 
+  // The attempt has failed. Returns true if there is no other, so that no answer can come.
+  bool give_up_if_sent_once() {
+    const auto is_copied = [this](const Fact& fact) {
+      return fact.kind == FactKind::kDuplicate && fact.event >= request_.call_event &&
+             (fact.from == client_ || fact.to == client_);
+    };
+    answer_.never = request_.request.via != raft::kNoNode && moment_.latest(is_copied) == nullptr;
+    return answer_.never;
+  }
+
   void state(const NodeLine& line) {
     answer_.reason = line.text;
     answer_.nodes = {line};
@@ -115,22 +175,24 @@ class Attempt {
         answer_.more.push_back(stopped->text);
     } else if (const Fact* drop = first(FactKind::kDrop, sent)) {
       state(lost(node_.id, *drop));
+      if (give_up_if_sent_once()) return;
     } else {
       answer_.reason = phrase("m{1} has not arrived", sent.message);
     }
-    if (to == server_) mention_no_leader();
+    if (to == server_) mention_leadership();
   }
 
   void at_the_node(const Fact& received) {
-    const auto at_node = [&](FactKind kind, bool same_event) {
+    const auto at_node = [&](FactKind kind, bool its_effect) {
       return moment_.latest(
           [&](const Fact& fact) {
             return fact.node == node_.id && fact.kind == kind &&
-                   (!same_event || fact.event == received.event);
+                   (!its_effect || fact.cause == received.id);
           },
           received.id);
     };
     if (const Fact* crash = at_node(FactKind::kCrash, false)) {
+      give_up_if_sent_once();
       return state({node_.id, is_up(node_) ? Standing::kLost : Standing::kDown,
                     phrase("{1} received r{2}, but crashed at tick {3} before it answered",
                            node_.id, request_.id, tick_text(crash->at)),
@@ -159,7 +221,7 @@ class Attempt {
   void waits_to_read() {
     if (node_.role != sim::RoleName::kLeader) {
       answer_.reason = phrase("{1} does not lead, and waits until it can serve the read", node_.id);
-      return mention_no_leader();
+      return mention_leadership();
     }
     if (term_at(moment_, node_, node_.commit) != node_.term) {
       Answer inner = first_commit_of(moment_, node_);
@@ -172,19 +234,23 @@ class Attempt {
       return waits_for({node_.commit, term_at(moment_, node_, node_.commit)});
     answer_.reason = phrase("{1} waits until a majority confirms that it still leads", node_.id);
     for (const NodeView& other : moment_.view.nodes) {
+      if (!raft::is_voter(node_.config, other.id)) continue;
       std::optional<NodeLine> line = not_running(moment_, other);
       if (!line) line = blocked(moment_, other.id, node_.id);
-      if (!line && other.term > node_.term) {
-        line = NodeLine{other.id, Standing::kRefused,
-                        phrase("{1} is already in term {2}", other.id, other.term)};
-      }
-      if (!line) continue;
-      answer_.nodes.push_back(*line);
-      answer_.more.push_back(line->text);
+      if (!line && other.term > node_.term) line = in_newer_term(moment_, node_, other);
+      if (line) answer_.nodes.push_back(*line);
     }
+    // These nodes are a cause only if the others are no majority.
+    const auto can_confirm = [this](NodeId id) {
+      return std::none_of(answer_.nodes.begin(), answer_.nodes.end(),
+                          [id](const NodeLine& line) { return line.node == id; });
+    };
+    if (const auto missing = shortfall(node_.config, can_confirm))
+      name_the_missing(answer_, *missing);
   }
 
-  void mention_no_leader() {
+  void mention_leadership() {
+    if (const auto transfer = pending_transfer(moment_)) answer_.more.push_back(*transfer);
     if (moment_.view.leader != raft::kNoNode) return;
     Answer inner = no_leader(moment_);
     answer_.more.push_back(phrase("there is no leader: {1}", inner.reason));
@@ -194,6 +260,11 @@ class Attempt {
 
   void foretell_retry(const Fact& sent) {
     const std::string client = scenario::print(client_);
+    if (answer_.never) {
+      answer_.more.push_back(
+          phrase("{1} sends this request only once, so it will get no answer", client));
+      return;
+    }
     answer_.more.push_back(request_.request.via != raft::kNoNode
                                ? phrase("{1} sends this request only once", client)
                                : phrase("{1}'s time-out for this attempt is at tick {2}", client,
@@ -227,7 +298,8 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
     answer.never = true;
     answer.reason = phrase("c{1} has given up on r{2}, and accepts no answer any more",
                            request.client, request.id);
-    answer.more.push_back(phrase("the request may have taken effect all the same"));
+    if (!sim::is_read(request.request.operation))
+      answer.more.push_back(phrase("the client cannot know whether it took effect"));
     return answer;
   }
   std::string outcome(sim::outcome_name(request.outcome));
@@ -235,6 +307,13 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
   answer.holds = false;
   answer.reason = phrase("r{1} has its answer from {2}, since tick {3}: {4}", request.id,
                          request.answered, tick_text(*request.returned), outcome);
+  const Fact* arrival = moment.latest([&](const Fact& fact) {
+    return fact.event == request.return_event && fact.kind == FactKind::kReceive &&
+           fact.client == request.client;
+  });
+  const Fact* reply = arrival != nullptr ? scene::find_fact(moment.facts, arrival->cause) : nullptr;
+  if (request.outcome != sim::Outcome::kOk && reply != nullptr && reply->kind == FactKind::kSend)
+    explain_refusal(moment, request, *reply, answer);
   return answer;
 }
 

@@ -56,6 +56,7 @@ Result<std::string> scenario_of(session::Session& session, const Answer& answer,
   for (const check::Property property : violated) session.expect_violation({property});
   RAFT_TRY_ASSIGN(const std::string text,
                   session::scenario_text(session.recording(), images_folder));
+  if (!answer.goal) return text;
   return text + scenario::print({scenario::Expect{*answer.goal}, {}}) + "\n";
 }
 

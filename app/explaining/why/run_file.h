@@ -8,8 +8,8 @@
 namespace why {
 
 // Plays the way, and returns the whole run from its boot, with a bookmark at the question. Its last
-// line expects the goal. It also expects each property that the run violates. `images_folder` is as
-// for session::scenario_text(). REQUIRES: way.can_happen is true.
+// line expects the goal, if any. It also expects each property that the run violates.
+// `images_folder` is as for session::scenario_text(). REQUIRES: way.can_happen is true.
 Result<std::string> scenario_of(session::Session& session, const Answer& answer, const WayOn& way,
                                 const std::string& images_folder);
 

@@ -3,117 +3,96 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/why/copies.h"
+#include "app/explaining/why/logs.h"
+#include "app/explaining/why/repairs.h"
 #include "app/explaining/why/requests.h"
 #include "app/simulation/session/own_program.h"
+#include "raft/quorum.h"
 
 namespace why {
 namespace {
 
-// One try lasts this many election timeouts, and at most this many events.
+// One try lasts at most this many election timeouts, and this many events.
 constexpr std::uint64_t kTimeoutsOfTry = 30;
 constexpr std::uint64_t kEventsOfTry = 200000;
-// A node with an old term needs one election to learn the new term, and another to win.
-constexpr std::uint64_t kMostElections = 3;
-constexpr sim::Duration kBetweenElections = sim::ticks(2);
+// A node with an old term needs one election to learn the new term, and another to win. Later
+// elections are further apart, so that slow links and leases do not spoil them.
+constexpr std::uint64_t kQuickElections = 3;
+constexpr std::uint64_t kMostElections = 8;
+constexpr sim::Duration kShortPause = sim::ticks(2);
+// The length of a way is its time, and this much for each thing that the user has to do.
+constexpr sim::Duration kLengthOfDeed = sim::ticks(5);
+constexpr sim::Duration kAnyLength{UINT64_MAX};
 
-// Something that the user could do, with its words: "restart n3".
-struct Repair {
-  std::vector<sim::Command> commands;
-  Phrase text;
-};
-
-// What a try does to put a node in the lead. `node` 0 leaves elections alone.
-struct Steering {
-  NodeId node{};
+// What a try does: first its repairs, and then, if `favourite` is set, it puts that node in the
+// lead.
+struct Plan {
+  std::vector<Repair> repairs{};
+  NodeId favourite{};
   bool by_transfer = false;
 };
 
-void add_repairs(const NodeView& node, sim::Instant now, std::vector<Repair>& repairs) {
-  const NodeId id = node.id;
-  if (!node.disk_faults.empty()) {
-    repairs.push_back(
-        {{sim::DiskFault{id, sim::DiskFaultKind::kOk}}, phrase("repair {1}'s disk", id)});
-  }
-  if (node.options.sync_latency > sim::kHealthyDelay) {
-    const std::string usual = sim::short_text(sim::NodeOptions().sync_latency);
-    repairs.push_back(
-        {{sim::SetOption{id, "sync-latency", usual}}, phrase("speed up {1}'s disk", id)});
-  }
-  if (node.clock != sim::Ratio{1, 1})
-    repairs.push_back({{sim::SetClock{id, {1, 1}}}, phrase("correct {1}'s clock", id)});
-  if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted) {
-    repairs.push_back({{sim::Restart{id}}, phrase("restart {1}", id)});
-    return;
-  }
-  if (node.state == sim::NodeState::kPaused)
-    repairs.push_back({{sim::Resume{id}}, phrase("resume {1}", id)});
-  // Only a crash ends writes that are already stalled, or removes a trap.
-  if (node.trap || node.disk_busy_until > now + sim::ticks(node.options.election_tick)) {
-    repairs.push_back({{sim::Crash{id, sim::Lose::kNothing}, sim::Restart{id}},
-                       phrase("switch {1} off and on", id)});
-  }
-}
+struct Found {
+  WayOn way;
+  sim::Duration length;
+};
 
-std::vector<Repair> repairs_for(const sim::ClusterView& view) {
-  std::vector<Repair> repairs;
-  const auto any_link = [&](auto is) {
-    return std::any_of(view.links.begin(), view.links.end(), is);
-  };
-  if (any_link([](const sim::LinkView& link) { return link.cut || link.held; }))
-    repairs.push_back({{sim::Heal{}}, phrase("heal the network")});
-  if (any_link([](const sim::LinkView& link) {
-        return link.quality.loss.numerator != 0 || link.quality.delay.high > sim::kHealthyDelay;
-      })) {
-    repairs.push_back({{sim::SetNetwork{"lan"}}, phrase("make the links fast and reliable")});
-  }
-  for (const NodeView& node : view.nodes) add_repairs(node, view.position.at, repairs);
-  return repairs;
-}
-
-std::vector<Steering> steerings_for(const sim::ClusterView& view, const Question& question) {
-  if (question.asks == Asks::kNotLeader) return {{question.node, true}, {question.node, false}};
-  std::vector<Steering> steerings;
-  if (question.entry.term.value == 0) return steerings;
+// Returns the plans that steer elections, the mildest first.
+std::vector<Plan> steered_plans(const sim::ClusterView& view, const Question& question,
+                                const std::vector<Repair>& repairs) {
+  if (question.asks == Asks::kNotLeader)
+    return {{repairs, question.node, true}, {repairs, question.node, false}};
+  if (question.entry.term.value == 0) return {};
   const std::deque<Fact> no_facts;
+  const Moment moment{view, no_facts};
+  std::vector<Plan> plans, sheltered;
   for (const NodeView& node : view.nodes) {
-    if (has_entry({view, no_facts}, node, question.entry)) steerings.push_back({node.id, false});
+    if (!has_entry(moment, node, question.entry)) continue;
+    plans.push_back({repairs, node.id});
+    const auto shelter = shelter_for(moment, node);
+    if (!shelter) continue;
+    sheltered.push_back(plans.back());
+    sheltered.back().repairs.insert(sheltered.back().repairs.end(), shelter->begin(),
+                                    shelter->end());
   }
-  return steerings;
+  plans.insert(plans.end(), sheltered.begin(), sheltered.end());
+  return plans;
 }
 
 // Plays one possible future on a copy of the cluster, and writes down its statements.
 class Try {
  public:
   Try(const sim::Cluster& start, const Answer& answer)
-      : cluster_(start.clone()), answer_(answer), began_(start.position()), noted_(began_.at) {}
+      : cluster_(start.clone()),
+        answer_(answer),
+        began_(start.position()),
+        noted_(began_.at),
+        first_leader_(start.nodes_view().leader),
+        first_term_(start.nodes_view().led_term()) {
+    for (const NodeView& node : start.nodes_view().nodes)
+      timeout_ = std::max(timeout_, node.options.election_tick);
+  }
 
-  // Returns nullopt if the goal was not reached.
-  std::optional<WayOn> run(const std::vector<Repair>& repairs, Steering steering) {
-    for (const Repair& repair : repairs) {
+  // Returns nullopt if the goal was not reached on a way of at most this length.
+  std::optional<Found> run(const Plan& plan, sim::Duration longest) {
+    for (const Repair& repair : plan.repairs) {
       for (const sim::Command& command : repair.commands) act(command);
       mention(repair.text);
     }
-    std::uint64_t timeout = 1;
-    for (const NodeView& node : cluster_.nodes_view().nodes)
-      timeout = std::max(timeout, node.options.election_tick);
-    const sim::Instant end = began_.at + sim::ticks(kTimeoutsOfTry * timeout);
-    for (std::uint64_t round = 0; !is_reached(); ++round) {
+    const sim::Instant end = began_.at + std::min(longest, sim::ticks(kTimeoutsOfTry * timeout_));
+    while (!is_reached()) {
       if (now() >= end || is_over()) return std::nullopt;
-      const bool steers =
-          steering.node != raft::kNoNode && (steering.by_transfer || round < kMostElections);
-      if (steers) steer(steering);
-      const sim::Duration pause =
-          steering.by_transfer ? sim::ticks(2 * timeout) : kBetweenElections;
-      wait_until(steers ? std::min(end, now() + pause) : end);
+      wait_until(plan.favourite == raft::kNoNode ? end : std::min(end, now() + steer(plan)));
     }
+    const sim::Duration length{(now() - began_.at).millis + deeds_.size() * kLengthOfDeed.millis};
+    if (length > longest) return std::nullopt;
     // A scenario fails if a trap expires.
     for (const sim::ArmedTrap& trap : cluster_.traps()) {
       if (trap.deadline >= began_.at && trap.deadline < now()) return std::nullopt;
     }
     const sim::Duration within = sim::ticks((now() - noted_).millis / 1000 + 1);
     steps_.push_back({scenario::Until{*answer_.goal, within}, {}});
-    return WayOn{true, std::move(steps_), summary()};
+    return Found{{true, std::move(steps_), summary()}, length};
   }
 
  private:
@@ -152,80 +131,150 @@ class Try {
     return true;
   }
 
-  void steer(Steering steering) {
-    const NodeId leader = cluster_.nodes_view().leader;
-    if (leader == steering.node) return;
-    if (!steering.by_transfer) {
-      if (act(sim::Campaign{steering.node}))
-        mention(phrase("start an election at {1}", steering.node));
-    } else if (leader != raft::kNoNode && act(sim::Transfer{steering.node})) {
-      mention(phrase("transfer the leadership to {1}", steering.node));
+  // Does the next thing that brings the favourite into the lead. Returns how long to wait then.
+  sim::Duration steer(const Plan& plan) {
+    const sim::ClusterView& view = cluster_.nodes_view();
+    const NodeId node = plan.favourite;
+    if (view.leader == node) return end_shelter();
+    if (!plan.by_transfer) return start_election(node);
+    const NodeView* leader = view.node(view.leader);
+    if (leader == nullptr) return kShortPause;
+    if (raft::is_learner(leader->config, node)) {
+      if (std::exchange(promoted_in_, leader->term) == leader->term) return kShortPause;
+      const raft::ConfChange promotion{{}, {{raft::ConfChangeType::kAddNode, node}}, {}};
+      if (act(sim::Change{promotion})) mention(phrase("promote {1} to a voter", node));
+      return kShortPause;
     }
+    // A node that does not know of its promotion yet would ignore the transfer.
+    if (!raft::is_voter(view.node(node)->config, node)) return kShortPause;
+    if (act(sim::Transfer{node})) mention(phrase("transfer the leadership to {1}", node));
+    return sim::ticks(2 * timeout_);
+  }
+
+  // The node that has to apply the entry may be among those that were cut off.
+  sim::Duration end_shelter() {
+    const Question& question = answer_.question;
+    const bool committed =
+        scenario::committed_term(cluster_.nodes_view(), question.entry.index).value != 0;
+    if (!committed || question.asks != Asks::kNotApplied) return kShortPause;
+    const std::vector<std::vector<NodeId>> groups = cluster_.view().partition;
+    const auto has_both = [&](const std::vector<NodeId>& group) {
+      return std::count(group.begin(), group.end(), question.node) != 0 &&
+             std::count(group.begin(), group.end(), cluster_.nodes_view().leader) != 0;
+    };
+    if (!groups.empty() && std::none_of(groups.begin(), groups.end(), has_both) && act(sim::Heal{}))
+      mention(phrase("restore all links"));
+    return kShortPause;
+  }
+
+  sim::Duration start_election(NodeId node) {
+    if (elections_ < kMostElections && act(sim::Campaign{node}))
+      mention(phrase("start an election at {1}", node));
+    return ++elections_ < kQuickElections ? kShortPause : sim::ticks(timeout_ / 2 + 1);
   }
 
   void mention(const Phrase& deed) {
     if (std::count(deeds_.begin(), deeds_.end(), deed) == 0) deeds_.push_back(deed);
   }
 
+  // An answer to a request need not be the one that its client hopes for.
+  Phrase what_happens() const {
+    const sim::RequestView* request = cluster_.request(answer_.question.request);
+    const std::string tick = tick_text(now());
+    if (request == nullptr || request->outcome == sim::Outcome::kOk)
+      return phrase("it happens at tick {1}", tick);
+    if (request->outcome == sim::Outcome::kDropped)
+      return phrase("the node drops r{1}: that answer comes at tick {2}", request->id, tick);
+    return phrase("the answer is a refusal ({1}): it comes at tick {2}", request->reason, tick);
+  }
+
+  // Returns an empty phrase if no election was won on the way, or if that was the question.
+  Phrase new_leader() const {
+    const sim::ClusterView& view = cluster_.nodes_view();
+    const Asks asks = answer_.question.asks;
+    if (asks == Asks::kNoLeader || asks == Asks::kNotLeader || view.leader == raft::kNoNode)
+      return {};
+    const bool had_one = first_leader_ != raft::kNoNode;
+    if (had_one && view.led_term() <= first_term_) return {};
+    const bool has_committed_it = asks == Asks::kNotCommitted &&
+                                  view.node(view.leader)->commit >= answer_.question.entry.index;
+    if (had_one && view.leader != first_leader_ && has_committed_it)
+      return phrase("another leader does the work: {1}, in term {2}", view.leader, view.led_term());
+    return phrase("before that, {1} is elected in term {2}", view.leader, view.led_term());
+  }
+
   Phrase summary() const {
-    if (deeds_.empty()) return phrase("It happens at tick {1} if you only wait.", tick_text(now()));
-    Phrase list = deeds_.front();
+    Phrase list = deeds_.empty() ? phrase("only wait") : deeds_.front();
     for (std::size_t i = 1; i < deeds_.size(); ++i) {
       list = i + 1 < deeds_.size() ? phrase("{1}, {2}", list, deeds_[i])
                                    : phrase("{1}, and then {2}", list, deeds_[i]);
     }
-    return phrase("It happens at tick {1} if you {2}.", tick_text(now()), list);
+    const Phrase way = sentence(phrase("{1} if you {2}", what_happens(), list));
+    const Phrase leader = new_leader();
+    return leader.empty() ? way : phrase("{1} {2}", way, sentence(leader));
   }
 
   sim::Cluster cluster_;
   const Answer& answer_;
   sim::Position began_;
   sim::Instant noted_;  // steps_ lead up to here
+  NodeId first_leader_;
+  raft::Term first_term_;
+  std::uint64_t timeout_ = 1;  // the longest election timeout, in ticks
+  std::uint64_t elections_ = 0;
+  raft::Term promoted_in_;
   std::vector<scenario::Statement> steps_;
   std::vector<Phrase> deeds_;
 };
 
-std::optional<WayOn> search(const sim::Cluster& cluster, const Answer& answer,
+std::optional<Found> search(const sim::Cluster& cluster, const Answer& answer,
                             const session::Progress& progress) {
   const sim::ClusterView view = cluster.view();
-  std::vector<Repair> repairs = repairs_for(view);
-  const std::vector<Steering> steerings = steerings_for(view, answer.question);
-  const std::uint64_t most = 2 + steerings.size() + repairs.size();
+  const std::vector<Repair> repairs = repairs_for(view, answer.question.asks == Asks::kNotAnswered);
+  const std::vector<Plan> steered = steered_plans(view, answer.question, repairs);
+  const std::uint64_t most = 4 + steered.size() + repairs.size() + view.nodes.size();
   std::uint64_t tried = 0;
   bool cancelled = false;
-  const auto attempt = [&](const std::vector<Repair>& with, Steering steering) {
+  std::optional<Found> best;
+  Plan best_plan;
+  const auto attempt = [&](const Plan& plan, sim::Duration longest) {
     cancelled = cancelled || (progress && !progress(1000 * tried++ / most));
-    return cancelled ? std::nullopt : Try(cluster, answer).run(with, steering);
+    if (cancelled) return;
+    std::optional<Found> found = Try(cluster, answer).run(plan, best ? best->length : longest);
+    if (!found) return;
+    best = std::move(found);
+    best_plan = plan;
   };
-  if (auto way = attempt({}, {})) return way;
-  Steering steering;
-  std::optional<WayOn> way;
-  if (!repairs.empty()) way = attempt(repairs, steering);
-  for (auto next = steerings.begin(); !way && next != steerings.end(); ++next)
-    way = attempt(repairs, steering = *next);
-  // Leave out each repair that is not needed.
-  for (std::size_t i = repairs.size(); way && i-- > 0;) {
-    std::vector<Repair> fewer = repairs;
-    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
-    if (auto shorter = attempt(fewer, steering)) {
-      way = std::move(shorter);
-      repairs = std::move(fewer);
+  // No way with a deed can be shorter than this one.
+  attempt({}, kLengthOfDeed);
+  if (best) return best;
+  // Tries the plan, and leaves out each repair that does not make the way shorter.
+  const auto attempt_and_trim = [&](const Plan& plan) {
+    attempt(plan, kAnyLength);
+    for (std::size_t i = best_plan.repairs.size(); i-- > 0;) {
+      Plan fewer = best_plan;
+      fewer.repairs.erase(fewer.repairs.begin() + static_cast<std::ptrdiff_t>(i));
+      attempt(fewer, kAnyLength);
     }
-  }
-  return way;
+  };
+  if (!repairs.empty()) attempt_and_trim({repairs});
+  attempt({}, kAnyLength);
+  for (auto plan = steered.begin(); !best && plan != steered.end(); ++plan) attempt_and_trim(*plan);
+  return best;
 }
 
 }  // namespace
 
 WayOn find_way_on(const session::Session& session, const Answer& answer,
                   const session::Progress& progress) {
-  if (!answer.goal) return {};
+  if (!asks_for_missing_thing(answer.question)) return {};
   if (!answer.holds) return {true, {}, {}};
+  if (!answer.goal) return {};
   if (answer.never) return {false, {}, {}};
   // A copy of the cluster has no copy of the user's processes.
   if (session::program_of(session))
     return {{}, {}, phrase("Raftarium cannot search for such a run with your own core.")};
-  if (auto way = search(session.cluster(), answer, progress)) return *std::move(way);
+  if (auto found = search(session.cluster(), answer, progress)) return std::move(found->way);
   return {{}, {}, phrase("The search gave up. There may still be a run in which it happens.")};
 }
 

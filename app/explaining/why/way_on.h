@@ -1,5 +1,5 @@
-// Searches for a run in which the missing thing of an answer happens. It tries copies of the
-// cluster: first it only waits, then it repairs what is broken, then it starts elections.
+// Searches for a short run in which the missing thing of an answer happens. It tries copies of the
+// cluster: it waits, or repairs what is broken. If neither is enough, it steers elections.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ struct WayOn {
   std::optional<bool> can_happen;
   // The statements that lead from the moment of the question to the goal. None if it is reached.
   std::vector<scenario::Statement> steps;
-  words::Phrase text;  // one sentence that names what the run has to do; may be empty
+  words::Phrase text;  // what the run has to do, and what then happens; may be empty
 };
 
 // `answer` is about the current moment of the session. If `progress` cancels, the search gives up.

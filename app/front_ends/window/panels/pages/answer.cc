@@ -31,6 +31,8 @@ const char* standing_title(Standing standing) {
       return tr_later("Lost");
     case Standing::kRefused:
       return tr_later("Refused");
+    case Standing::kIgnored:
+      return tr_later("Ignored");
     case Standing::kNotSentYet:
       return tr_later("Not sent yet");
     case Standing::kLacksIt:
@@ -167,6 +169,8 @@ void draw_open_question(PanelContext& c, Column& page) {
     return draw_ways_on(c, page, open);
   }
   const why::Answer& answer = *open.answer;
+  for (const words::Phrase& clause : answer.breaches)
+    page.paragraph(why::sentence(clause).text(), colored(type.body, page.theme().danger));
   page.paragraph(why::sentence(answer.reason).text(), bold(type.body));
   for (const words::Phrase& clause : answer.more)
     page.text(why::sentence(clause).text(), type.body);

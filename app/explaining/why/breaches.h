@@ -1,0 +1,14 @@
+// What in a run goes against Raft: mistakes, violations, and disks that lost what they had stored.
+#pragma once
+
+#include "app/explaining/why/answer.h"
+
+namespace why {
+
+// False if Raft's guarantees do not hold for the run up to its current moment.
+bool keeps_rules(const session::Session& session);
+
+// Lets the answer begin with the first violation, and with the mistakes that were switched on.
+void add_breaches(const session::Session& session, Answer& answer);
+
+}  // namespace why

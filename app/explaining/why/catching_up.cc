@@ -1,0 +1,285 @@
+#include "app/explaining/why/catching_up.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "app/explaining/why/copies.h"
+#include "app/explaining/why/elections.h"
+#include "app/explaining/why/entries.h"
+#include "app/explaining/why/logs.h"
+#include "app/simulation/fact_words/narrate.h"
+
+namespace why {
+namespace {
+
+using scenario::Predicate;
+
+template <class Junction>
+Predicate both(Predicate a, Predicate b) {
+  return {Junction{{std::make_shared<const Predicate>(std::move(a)),
+                    std::make_shared<const Predicate>(std::move(b))}}};
+}
+
+Predicate reaches(scenario::Number number, NodeId node, raft::Index index) {
+  return {scenario::NumberIs{number, node, scenario::Comparison::kAtLeast, index.value}};
+}
+
+Predicate has_applied(NodeId node, raft::Index index) {
+  return reaches(scenario::Number::kApplied, node, index);
+}
+
+// Returns the fact in which the node applied this index. Null if it has lost that since.
+const Fact* applying_of(const Moment& moment, const NodeView& node, raft::Index index) {
+  const auto applies = [index](const Fact& fact) {
+    return fact.kind == FactKind::kApply && fact.core.index <= index &&
+           index <= fact.core.other_index;
+  };
+  const Fact* last = moment.latest([&](const Fact& fact) {
+    return fact.node == node.id &&
+           (applies(fact) || (fact.kind == FactKind::kRestart && fact.applied < index));
+  });
+  return last != nullptr && applies(*last) ? last : nullptr;
+}
+
+// REQUIRES: the node has applied this index.
+EntryId applied_entry(const Moment& moment, const NodeView& node, raft::Index index) {
+  // Only a node that breaks Raft's rules replaces an entry that it has applied.
+  const Fact* applying = moment.keeps_rules ? nullptr : applying_of(moment, node, index);
+  if (applying != nullptr) {
+    for (const raft::EntryPtr& entry : applying->entries) {
+      if (entry && entry->index == index) return {index, entry->term};
+    }
+  }
+  return {index, term_at(moment, node, index)};
+}
+
+// The entry is committed and in the node's log, but the node's commit index is lower.
+void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
+  const bool knew = moment.latest([&](const Fact& fact) {
+    return fact.node == node.id && fact.commit >= entry.index;
+  }) != nullptr;
+  answer.reason =
+      knew ? phrase("entry {1} is committed, but {2} forgot that in a crash", entry.index, node.id)
+           : phrase("entry {1} is committed, but {2} has not heard of that", entry.index, node.id);
+  const NodeView* leader = leader_with(moment, entry);
+  if (leader == nullptr) {
+    answer.more.push_back(phrase("no leader has the entry and could tell it"));
+    return;
+  }
+  if (leader->commit < entry.index && term_at(moment, *leader, leader->commit) == leader->term) {
+    // Only a mistake lets another node commit ahead of such a leader.
+    answer.more.push_back(phrase("the leader {1} has not committed it", leader->id));
+    return;
+  }
+  if (leader->commit < entry.index) {
+    Answer inner = first_commit_of(moment, *leader);
+    answer.more.push_back(
+        phrase("the leader {1} learns it only by committing an entry of its own term", leader->id));
+    answer.more.push_back(inner.reason);
+    answer.nodes.clear();
+    return take_details(answer, std::move(inner));
+  }
+  const sim::MessageView* news = moment.message([&](const sim::MessageView& one) {
+    return goes(one, leader->id, node.id) && one.term == leader->term && one.message != nullptr &&
+           one.message->commit >= entry.index;
+  });
+  std::optional<NodeLine> line = closed(moment, node.id, leader->id, node.id);
+  if (!line && node.term > leader->term) line = in_newer_term(moment, *leader, node);
+  if (!line && news != nullptr) line = travelling(moment, node.id, *news);
+  if (!line) line = not_running(moment, *leader);
+  // A heartbeat carries the commit index only as far as the leader knows that the logs match.
+  if (!line && !counts_copy(*leader, node.id, entry.index))
+    line = copy_line(moment, leader, node, entry);
+  answer.more.push_back(line ? line->text
+                             : phrase("{1}'s next heartbeat carries the commit index", leader->id));
+  if (line && line->cause) answer.events.push_back(*line->cause);
+}
+
+// Says why the node lacks an entry, and adds the lines of all nodes.
+Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
+  const NodeView* leader = leader_with(moment, entry);
+  answer.nodes = copy_lines(moment, leader, entry);
+  if (auto line = not_running(moment, node)) return line->text;
+  if (leader != nullptr) {
+    const auto paused = not_running(moment, *leader);
+    return paused ? paused->text : copy_line(moment, leader, node, entry).text;
+  }
+  if (moment.view.leader != raft::kNoNode)
+    return phrase("no leader has the entry and could send it");
+  Answer inner = no_leader(moment);
+  answer.more.push_back(inner.reason);
+  take_details(answer, std::move(inner));
+  return phrase("there is no leader");
+}
+
+// The leader, unless a newer leader has written to some log. Or else the node with the newest log.
+const NodeView& best_log(const Moment& moment) {
+  const NodeView& newest = *std::max_element(
+      moment.view.nodes.begin(), moment.view.nodes.end(),
+      [&](const NodeView& a, const NodeView& b) { return has_newer_log(moment, b, a); });
+  const NodeView* leader = moment.view.node(moment.view.leader);
+  const bool current = leader != nullptr && term_at(moment, newest, newest.last) <= leader->term;
+  return current ? *leader : newest;
+}
+
+// After a violation, a node may have applied an entry that is not in the best log.
+std::optional<Answer> has_diverged(const Moment& moment, const NodeView& node,
+                                   const NodeView& best) {
+  if (moment.keeps_rules || node.id == best.id) return std::nullopt;
+  const Phrase who =
+      best.id == moment.view.leader ? phrase("the leader {1}", best.id) : phrase("{1}", best.id);
+  const raft::Index from = std::max({node.snapshot_index, best.snapshot_index, raft::Index{1}});
+  for (raft::Index index = from; index <= node.applied; index = raft::next_index(index)) {
+    const EntryId own{index, term_at(moment, node, index)},
+        other{index, term_at(moment, best, index)};
+    if (own == other || own.term.value == 0 || applied_entry(moment, node, index) != own) continue;
+    Answer answer;
+    answer.reason =
+        other.term.value == 0
+            ? phrase("{1} has applied {2}, which {3} lacks", node.id, entry_name(moment, own), who)
+            : phrase("{1} has applied another entry than {2} has: {3}, not {4}", node.id, who,
+                     entry_name(moment, own), entry_name(moment, other));
+    if (const auto stopped = not_running(moment, node)) answer.more.push_back(stopped->text);
+    add_event(answer, applying_of(moment, node, index));
+    answer.nodes = copy_lines(moment, nullptr, own);
+    return answer;
+  }
+  return std::nullopt;
+}
+
+// Says why the first entry after the node's durable ones is not on its disk.
+Phrase not_stored(const Moment& moment, const NodeView& node) {
+  if (const auto stopped = not_running(moment, node)) return stopped->text;
+  return writing(moment, node, phrase("entry {1}", raft::next_index(node.durable))).text;
+}
+
+Answer leader_is_not_behind(const Moment& moment, const NodeView& leader) {
+  Answer answer{.holds = false,
+                .reason = phrase("{1} is the leader, so it is not behind", leader.id)};
+  if (leader.durable < leader.last) answer.more.push_back(not_stored(moment, leader));
+  if (leader.applied < leader.commit) {
+    answer.more.push_back(phrase("{1} has committed up to {2}, but has applied only up to {3}",
+                                 leader.id, leader.commit, leader.applied));
+  }
+  return answer;
+}
+
+// The node has all entries of the best log, at least in memory.
+Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeView& best) {
+  const raft::Index commit = std::min(best.commit, best.last);
+  Answer answer{.goal = has_applied(node.id, commit)};
+  if (node.durable < best.last) {
+    require(answer, phrase("The node has stored these entries."), false);
+    answer.goal =
+        both<scenario::And>(*answer.goal, reaches(scenario::Number::kDurable, node.id, best.last));
+    answer.reason = phrase("{1} has entry {2} only in memory: {3}", node.id,
+                           raft::next_index(node.durable), not_stored(moment, node));
+    return answer;
+  }
+  if (node.applied >= commit) {
+    answer.holds = false;
+    answer.reason = phrase("{1} is not behind: it has entries up to {2}, and has applied up to {3}",
+                           node.id, node.last, node.applied);
+    return answer;
+  }
+  const raft::Index next = raft::next_index(node.applied);
+  answer = not_applied(moment, node, {next, term_at(moment, best, next)});
+  answer.goal = has_applied(node.id, commit);
+  answer.never = false;
+  if (node.id != best.id) {
+    answer.more.push_back(phrase("{1} has all entries of {2}, but has applied only up to {3}",
+                                 node.id, best.id, node.applied));
+  }
+  return answer;
+}
+
+}  // namespace
+
+Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
+  Answer committed = not_committed(moment, entry);
+  Answer answer{.goal = has_applied(node.id, entry.index)};
+  if (committed.goal) answer.goal = both<scenario::And>(*committed.goal, *answer.goal);
+  const bool passed = node.applied >= entry.index;
+  const EntryId applied = passed ? applied_entry(moment, node, entry.index) : EntryId{};
+  if (passed && (applied == entry || !committed.holds)) {
+    const Fact* applying = applying_of(moment, node, entry.index);
+    add_event(answer, applying);
+    answer.holds = applied != entry && applied.term.value != 0 && entry.term.value != 0;
+    answer.reason = since(answer.holds ? phrase("{1} has applied {2} in its place", node.id,
+                                                entry_name(moment, applied))
+                                       : phrase("{1} has applied entry {2}", node.id, entry.index),
+                          applying);
+    return answer;
+  }
+  if (!require(answer, phrase("The entry is committed (§5.3)."), !committed.holds)) {
+    // If another entry is committed there, the index alone would be misleading.
+    const EntryId named = is_committed(moment, entry.index) ? entry : EntryId{entry.index, {}};
+    answer.reason = phrase("entry {1} is not committed: {2}", print(named), committed.reason);
+    answer.never = committed.never;
+    take_details(answer, std::move(committed));
+    return answer;
+  }
+  answer.events = std::move(committed.events);
+  answer.nodes = copy_lines(moment, leader_with(moment, entry), entry);
+  if (!require(answer, phrase("The node runs."), is_up(node))) {
+    answer.reason = not_running(moment, node)->text;
+  } else if (!require(answer, phrase("The node has the entry."), has_entry(moment, node, entry))) {
+    answer.reason = phrase("entry {1} is committed, but {2} lacks it: {3}",
+                           print(moment.keeps_rules ? EntryId{entry.index, {}} : entry), node.id,
+                           why_lacking(moment, node, entry, answer));
+  } else if (!require(answer, phrase("The node knows that it is committed."),
+                      node.commit >= entry.index)) {
+    not_heard(moment, node, entry, answer);
+  } else {
+    answer.reason =
+        phrase("{1} knows that entry {2} is committed, and has applied entries up to {3}", node.id,
+               entry.index, node.applied);
+    if (node.durable < entry.index) {
+      answer.more.push_back(writing(moment, node, phrase("entry {1}", entry.index)).text);
+    } else if (has_full_disk(node)) {
+      answer.more.push_back(writing(moment, node, phrase("its latest changes")).text);
+    }
+  }
+  return answer;
+}
+
+Answer behind(const Moment& moment, const NodeView& node) {
+  const NodeView& best = best_log(moment);
+  if (node.id == best.id && node.id == moment.view.leader)
+    return leader_is_not_behind(moment, node);
+  if (auto diverged = has_diverged(moment, node, best)) return *std::move(diverged);
+  const auto best_entry = [&](raft::Index index) {
+    return EntryId{index, term_at(moment, best, index)};
+  };
+  raft::Index shared = std::min(node.last, best.last);
+  while (shared > node.snapshot_index && !has_entry(moment, node, best_entry(shared)) &&
+         (shared > node.commit || !moment.keeps_rules)) {
+    shared = raft::previous_index(shared);
+  }
+  if (shared == best.last) return has_all_entries(moment, node, best);
+  // Without a majority the last entries cannot be applied. Then the leader's match index shows that
+  // they have arrived, if it can be trusted.
+  const Predicate matches{
+      scenario::MatchIs{best.id, node.id, scenario::Comparison::kAtLeast, best.last.value}};
+  const bool trusted = moment.keeps_rules && !scenario::evaluate(matches, moment.view);
+  const Predicate applied = both<scenario::And>(
+      has_applied(node.id, best.last), reaches(scenario::Number::kDurable, node.id, best.last));
+  const Predicate arrived =
+      both<scenario::And>(has_applied(node.id, std::min(best.commit, best.last)), matches);
+  Answer answer{.goal = trusted ? both<scenario::Or>(arrived, applied) : applied};
+  const raft::Index first = raft::next_index(shared);
+  require(answer, phrase("The node has all entries of the newest log."), false);
+  answer.reason = phrase(
+      "{1} lacks {2}: {3}", node.id,
+      first == best.last ? phrase("entry {1}", first) : phrase("entries {1}–{2}", first, best.last),
+      why_lacking(moment, node, best_entry(first), answer));
+  if (first <= best.snapshot_index) {
+    answer.more.push_back(phrase(
+        "{1}'s log starts at index {2}, so only a snapshot can fill the gap", best.id, best.first));
+  }
+  if (node.damage) answer.more.push_back(phrase("{1}: {2}", node.id, words::trouble(node)));
+  return answer;
+}
+
+}  // namespace why

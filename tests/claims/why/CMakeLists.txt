@@ -1,0 +1,14 @@
+raftarium_test(why_claims_tests
+  why_test.cc
+  LIBS why why_claims claims)
+raftarium_test_library(why_claims
+  copies.cc
+  elections.cc
+  entries.cc
+  obstacles.cc
+  origins.cc
+  reading.cc
+  requests.cc
+  votes.cc
+  ways.cc
+  LIBS claims)

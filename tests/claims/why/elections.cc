@@ -1,0 +1,273 @@
+// Claims of the sentences about who leads, who could, and what deposed the last leader.
+#include <algorithm>
+
+#include "tests/claims/why/reading.h"
+
+namespace claims {
+namespace {
+
+bool is_eligible(const Reading& r, NodeId id) { return r.may_lead(id) && r.reaches_majority(id); }
+
+// A condition is about the node that was asked about, or else about the best placed one.
+bool of_subject(const Reading& r, const std::function<bool(NodeId)>& is) {
+  return r.question.node != raft::kNoNode ? is(r.question.node) : r.any_node(is);
+}
+
+bool has_running_majority(const Reading& r, NodeId id) {
+  return !r.node(id).members.voters.empty() &&
+         is_majority(r.node(id).members, [&](NodeId voter) { return r.runs(voter); });
+}
+
+void add_election_conditions(WhyBook& book) {
+  condition(book, "The node runs, and may lead.", [](const Reading& r) {
+    return r.may_lead(r.question.node) && votes_in(r.newest_members(), r.question.node);
+  });
+  condition(book, "A majority of the voters runs.", [](const Reading& r) {
+    if (!r.any_node([&](NodeId id) { return r.may_lead(id); }))
+      return is_majority(r.newest_members(), [&](NodeId id) { return r.runs(id); });
+    return r.any_node([&](NodeId id) { return r.may_lead(id) && has_running_majority(r, id); });
+  });
+  condition(book, "A node may start an election.",
+            [](const Reading& r) { return r.any_node([&](NodeId id) { return r.may_lead(id); }); });
+  condition(book, "It can exchange messages with a majority.", [](const Reading& r) {
+    return of_subject(r, [&](NodeId id) { return is_eligible(r, id); });
+  });
+  condition(book, "It has started an election.", [](const Reading& r) {
+    if (r.question.node == raft::kNoNode)
+      return r.any_node([&](NodeId id) { return r.is_candidate(id) && is_eligible(r, id); });
+    return r.is_candidate(r.question.node) || r.ballot.has_value();
+  });
+}
+
+bool has_ticks_left(const Reading& r, NodeId id, std::uint64_t left) {
+  const std::optional<raft::Timer>& timer = r.view.node(id)->timer;
+  return r.runs(id) && timer && left == std::max(timer->limit, timer->elapsed + 1) - timer->elapsed;
+}
+
+void add_standing(WhyBook& book) {
+  book.claim("{1} leads term {2}", [](const Said& s, Reading& r) {
+    return r.node(s.node(1)).leads() && r.node(s.node(1)).term == s.number(2);
+  });
+  book.claim("{1} is already in term {2}",
+             [](const Said& s, Reading& r) { return r.node(s.node(1)).term == s.number(2); });
+  book.claim("{1}'s election timer has 1 tick left",
+             [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), 1); });
+  book.claim("{1}'s election timer has {2} ticks left",
+             [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), s.number(2)); });
+  book.claim("{1} does not report its election timer",
+             [](const Said& s, Reading& r) { return !r.view.node(s.node(1))->timer; });
+  book.claim("{1} is not a candidate; {2}",
+             [](const Said& s, Reading& r) { return !r.is_candidate(s.node(1)); });
+  book.claim("{1} leads term {2}, and each heartbeat resets {3}'s election timer", [](const Said& s,
+                                                                                      Reading& r) {
+    const NodeState& leader = r.node(s.node(1));
+    return leader.leads() && leader.runs() && leader.term == s.number(2) &&
+           r.node(s.node(3)).term == leader.term && r.is_open(s.node(1), s.node(3)) &&
+           (votes_in(leader.members, s.node(3)) || lists(leader.members.learners, s.node(3)));
+  });
+  book.claim("{1} could not win now, because its log is older than that of {2} (§5.4.1)",
+             [](const Said& s, Reading& r) {
+               const std::vector<NodeId> newer = s.nodes(2);
+               const auto is_so = [&](NodeId id) {
+                 return is_newer(r.node(id).last_entry(), r.node(s.node(1)).last_entry());
+               };
+               return std::all_of(newer.begin(), newer.end(), is_so) &&
+                      !is_majority(r.node(s.node(1)).members,
+                                   [&](NodeId id) { return !lists(newer, id); });
+             });
+  book.claim("{1} reaches only {2} of the {3} voters that it needs, itself included",
+             [](const Said& s, Reading& r) {
+               const NodeId id = s.node(1);
+               return falls_short(
+                   r.node(id).members,
+                   [&](NodeId other) {
+                     return r.runs(other) && r.is_open(id, other) && r.is_open(other, id);
+                   },
+                   s.number(2), s.number(3));
+             });
+  book.claim("{1} has begun a transfer of the leadership to {2}",
+             [](const Said& s, Reading& r) { return r.node(s.node(1)).transferee == s.node(2); });
+  book.claim("first {1} has to know that {2} has entry {3}", [](const Said& s, Reading& r) {
+    r.entry = r.node(s.node(1)).last_entry();
+    return r.entry.index == s.number(3) && !r.counts(s.node(1), s.node(2), s.number(3));
+  });
+}
+
+bool has_voted_for(const Reading& r, NodeId voter, NodeId candidate) {
+  return r.exists(voter) && r.node(voter).term == r.that_term && r.node(voter).vote == candidate;
+}
+
+void add_vacancy(WhyBook& book) {
+  book.claim("a leader needs {1} votes, and only {2} of the {3} voters can vote",
+             [](const Said& s, Reading& r) {
+               return s.number(1) == s.number(3) / 2 + 1 && r.any_node([&](NodeId id) {
+                 return falls_short(
+                     r.node(id).members, [&](NodeId voter) { return r.runs(voter); }, s.number(2),
+                     s.number(1));
+               });
+             });
+  book.claim("no node that runs may start an election", [](const Said&, Reading& r) {
+    return !r.any_node([&](NodeId id) { return r.may_lead(id); });
+  });
+  book.claim("no node that may lead can reach a majority", [](const Said&, Reading& r) {
+    return !r.any_node([&](NodeId id) { return is_eligible(r, id); });
+  });
+  book.claim("no candidate can reach a majority, and {1}", [](const Said&, Reading& r) {
+    return !r.any_node([&](NodeId id) { return r.is_candidate(id) && r.reaches_majority(id); });
+  });
+  book.claim("no election is running, and {1}", [](const Said&, Reading& r) {
+    return !r.any_node([&](NodeId id) { return r.is_candidate(id); });
+  });
+  book.claim("the votes of term {1} are split ({2}), and a leader needs {3}",
+             [](const Said& s, Reading& r) {
+               r.that_term = s.number(1);
+               // No candidate may still win with the votes that are open.
+               return !r.any_node([&](NodeId id) {
+                 const auto may_vote = [&](NodeId voter) {
+                   return has_voted_for(r, voter, id) ||
+                          (r.runs(voter) && (r.node(voter).term < r.that_term ||
+                                             r.node(voter).vote == raft::kNoNode));
+                 };
+                 return has_voted_for(r, id, id) && is_majority(r.node(id).members, may_vote);
+               });
+             });
+  book.claim("{1} for {2}", [](const Said& s, Reading& r) {
+    const std::vector<NodeId> all = r.record.nodes(r.now);
+    return s.number(1) ==
+           static_cast<std::uint64_t>(std::count_if(all.begin(), all.end(), [&](NodeId id) {
+             return votes_in(r.node(s.node(2)).members, id) && has_voted_for(r, id, s.node(2));
+           }));
+  });
+  book.states_nothing({"a new election begins when a timer fires"});
+}
+
+// Tests that {1} led last, until tick {2}, and that its state was then as given.
+bool ended_as(const Said& s, Reading& r, sim::NodeState state) {
+  const Fact* won = r.last([&](const Fact& fact) {
+    return fact.node == s.node(1) && fact.kind == FactKind::kRole &&
+           fact.role == raft::Role::kLeader;
+  });
+  if (won == nullptr) return false;
+  r.it = r.deposed = s.node(1);
+  r.act = r.record.first(won->event, r.now, [&](const Fact& fact) {
+    const bool stops = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt ||
+                       fact.kind == FactKind::kRole;
+    return fact.node == r.it && fact.id >= won->id && stops &&
+           (fact.kind != FactKind::kRole || fact.role != raft::Role::kLeader);
+  });
+  if (r.act == nullptr) return false;
+  r.then = r.act->event;
+  const bool newest = r.last([&](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader &&
+           fact.term > won->term;
+  }) == nullptr;
+  const bool is_so = state == sim::NodeState::kUp ? r.act->kind == FactKind::kRole
+                                                  : r.record.node(r.it, r.then).state == state;
+  return newest && is_so && r.act->at == s.tick(2);
+}
+
+// Makes {1} the subject, and finds the start of the election with which it began that term.
+bool started_that_term(const Said& s, Reading& r) {
+  r.it = s.node(1);
+  const auto stands = [&](raft::Role role, std::uint64_t term) {
+    return r.record.last(0, r.then, [&](const Fact& fact) {
+      return fact.kind == FactKind::kRole && fact.node == r.it && fact.role == role &&
+             fact.term.value == term;
+    });
+  };
+  r.act = stands(raft::Role::kCandidate, r.that_term);
+  if (r.act != nullptr && r.act->core.reason == raft::Reason::kWonElection)
+    r.act = stands(raft::Role::kPreCandidate, r.that_term - 1);
+  return r.act != nullptr;
+}
+
+void add_last_leader(WhyBook& book) {
+  const auto ended = [](sim::NodeState state) {
+    return [state](const Said& s, Reading& r) { return ended_as(s, r, state); };
+  };
+  book.claim("the last leader, {1}, crashed at tick {2}", ended(sim::NodeState::kDown));
+  book.claim("the last leader, {1}, halted at tick {2}", ended(sim::NodeState::kHalted));
+  book.claim("the last leader, {1}, stepped down at tick {2}", ended(sim::NodeState::kUp));
+  book.claim("the last leader, {1}, stepped down at tick {2}, because {3}",
+             ended(sim::NodeState::kUp));
+  book.claim("it saw term {1} in {2}", [](const Said& s, Reading& r) {
+    r.that_term = s.number(1);
+    return r.record.last(r.then, r.then, [&](const Fact& fact) {
+      return fact.kind == FactKind::kReceive && fact.node == r.it &&
+             fact.role == raft::Role::kLeader &&
+             s.text(2).ends_with(" m" + std::to_string(fact.message)) &&
+             (fact.content == nullptr || fact.content->term.value == r.that_term);
+    }) != nullptr;
+  });
+  book.claim("it had heard from no majority for an election timeout (check-quorum)",
+             [](const Said&, Reading& r) {
+               // The leader counts its own ticks, of which the first may be short.
+               const sim::NodeView& leader = *r.view.node(r.it);
+               const sim::Duration timeout{1000 * (leader.options.election_tick - 1) /
+                                           leader.clock.numerator};
+               const auto was_heard = [&](NodeId id) {
+                 return id == r.it || r.record.last(0, r.then, [&](const Fact& fact) {
+                   return goes(fact, FactKind::kReceive, id, r.it) &&
+                          fact.at + timeout > r.record.time_of(r.then) &&
+                          (fact.message_type == "heartbeat-reply" ||
+                           fact.message_type == "append-reply") &&
+                          fact.content->term == fact.term;
+                 }) != nullptr;
+               };
+               return r.view.node(r.it)->options.check_quorum &&
+                      !is_majority(r.record.node(r.it, r.then).members, was_heard);
+             });
+  book.claim("it was no longer a voter", [](const Said&, Reading& r) {
+    return !votes_in(r.record.node(r.it, r.then).members, r.it);
+  });
+  const auto after_command = [](const std::string& verb, const std::string& rest) {
+    return [=](const Said&, Reading& r) {
+      return std::any_of(
+          r.record.commands().begin(), r.record.commands().end(), [&](const auto& command) {
+            return command.at.events < r.then &&
+                   command.line.starts_with(verb + " n" + std::to_string(r.it.value) + " " + rest);
+          });
+    };
+  };
+  book.claim("its disk was full", after_command("disk", "full"));
+  book.claim("its disk was stalled", after_command("set", "sync-latency"));
+  book.claim(
+      "{1} had started that term, because its election timer fired", [](const Said& s, Reading& r) {
+        return started_that_term(s, r) && command_of(r, *r.act).empty() && !order_of(r, *r.act);
+      });
+  book.claim("{1} had started that term, because it was told to", [](const Said& s, Reading& r) {
+    return started_that_term(s, r) && command_of(r, *r.act) == "campaign " + s.text(1);
+  });
+  book.claim("{1} had started that term, because {2} handed over to it",
+             [](const Said& s, Reading& r) {
+               return started_that_term(s, r) && order_of(r, *r.act) == s.node(2);
+             });
+  book.claim("{1} had last heard from {2} at tick {3}", [](const Said& s, Reading& r) {
+    if (r.act == nullptr) return false;
+    const Fact* heard = r.record.last(0, r.act->event, [&](const Fact& fact) {
+      return goes(fact, FactKind::kReceive, s.node(2), s.node(1));
+    });
+    return heard != nullptr && heard->at == s.tick(3);
+  });
+  book.claim("{1} can send, but hears nothing: all links to it are cut or held", [](const Said& s,
+                                                                                    Reading& r) {
+    return r.is_open(s.node(1), r.deposed) &&
+           !r.any_node([&](NodeId id) { return id != s.node(1) && r.is_open(id, s.node(1)); });
+  });
+  book.claim("so {1} keeps starting elections, and its higher terms depose each leader",
+             [](const Said& s, Reading& r) {
+               const sim::NodeOptions& options = r.view.node(s.node(1))->options;
+               return r.may_lead(s.node(1)) && !options.pre_vote && !options.check_quorum;
+             });
+}
+
+}  // namespace
+
+void add_election_claims(WhyBook& book) {
+  add_election_conditions(book);
+  add_standing(book);
+  add_vacancy(book);
+  add_last_leader(book);
+}
+
+}  // namespace claims

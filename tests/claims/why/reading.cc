@@ -1,0 +1,181 @@
+#include "tests/claims/why/reading.h"
+
+#include <algorithm>
+
+#include "kv/command.h"
+
+namespace claims {
+
+using raft::MessageType;
+
+bool goes(const Fact& fact, FactKind kind, NodeId from, NodeId to) {
+  return fact.kind == kind && fact.from.node == from && fact.to.node == to;
+}
+
+std::string command_of(const Reading& r, const Fact& fact) {
+  for (const session::RecordedCommand& command : r.record.commands()) {
+    if (command.at.events + 1 == fact.event) return command.line;
+  }
+  return "";
+}
+
+std::optional<NodeId> order_of(const Reading& r, const Fact& fact) {
+  const Fact* order = r.record.last(fact.event, fact.event, [&](const Fact& one) {
+    return one.kind == FactKind::kReceive && one.node == fact.node &&
+           one.message_type == "timeout-now";
+  });
+  return order != nullptr ? std::optional(order->from.node) : std::nullopt;
+}
+
+bool describes(const std::string& words, const raft::EntryPtr& entry) {
+  const auto has = [&words](const std::string& part) {
+    return words.find(part) != std::string::npos;
+  };
+  if (entry == nullptr) return false;
+  if (entry->type != raft::EntryType::kNormal) return has("members") || has("joint");
+  // A refused change of members leaves an empty entry, too.
+  if (entry->data.empty()) return has("empty");
+  const Result<kv::Command> command = kv::decode(entry->data);
+  if (!command) return false;
+  if (command->op == kv::Op::kCompact)
+    return has("through " + std::to_string(command->compact_index.value));
+  return has(command->key) && has(command->value);
+}
+
+void condition(WhyBook& book, std::string_view key,
+               const std::function<bool(const Reading&)>& is_so) {
+  book.claim(key, [is_so](const Said&, Reading& r) { return is_so(r) == r.condition_holds; });
+}
+
+bool is_newer(EntryName a, EntryName b) {
+  return std::pair(a.term, a.index) > std::pair(b.term, b.index);
+}
+
+bool falls_short(const raft::ConfState& members, const std::function<bool(NodeId)>& counts,
+                 std::uint64_t have, std::uint64_t need) {
+  const auto in = [&](const std::vector<NodeId>& half) {
+    return !half.empty() && need == half.size() / 2 + 1 &&
+           have == static_cast<std::uint64_t>(std::count_if(half.begin(), half.end(), counts));
+  };
+  return have < need && (in(members.voters) || in(members.outgoing));
+}
+
+bool Ballot::is_request(const Fact& fact, NodeId voter) const {
+  return fact.content != nullptr && fact.from.node == candidate && fact.to.node == voter &&
+         fact.content->term.value == term &&
+         fact.content->type == (pre_vote ? MessageType::kPreVote : MessageType::kVote);
+}
+
+bool Ballot::is_reply(const Fact& fact, NodeId voter) const {
+  return fact.content != nullptr && fact.from.node == voter && fact.to.node == candidate &&
+         (fact.content->reject || fact.content->term.value == term) &&
+         fact.content->type == (pre_vote ? MessageType::kPreVoteReply : MessageType::kVoteReply);
+}
+
+bool Reading::any_node(const std::function<bool(NodeId)>& is) const {
+  const std::vector<NodeId> all = record.nodes(now);
+  return std::any_of(all.begin(), all.end(), is);
+}
+
+bool Reading::is_committed(EntryName name) const {
+  if (name.term == 0) return !record.commits(name.index, now).empty();
+  return record.commit(name, now).has_value();
+}
+
+EntryName Reading::meant(EntryName name) const {
+  if (name.term != 0) return name;
+  if (name.index == entry.index && entry.term != 0) return entry;
+  if (leader() != raft::kNoNode && node(leader()).last >= name.index)
+    return {name.index, record.term_at(leader(), name.index, now)};
+  const std::vector<Commit> commits = record.commits(name.index, now);
+  return commits.empty() ? name : commits.back().name;
+}
+
+bool Reading::has_broken_rules() const {
+  const auto breaks = [this](const session::RecordedCommand& command) {
+    const std::string& line = command.line;
+    return command.at.events < now &&
+           (line.starts_with("mistake") || line.ends_with("lose=disk") || line.ends_with(" lie"));
+  };
+  const auto is_past = [this](const check::Violation& violation) {
+    return violation.event <= now && violation.property != check::Property::kLiveness;
+  };
+  return std::any_of(record.commands().begin(), record.commands().end(), breaks) ||
+         std::any_of(record.violations().begin(), record.violations().end(), is_past);
+}
+
+const Fact* Reading::at(sim::Instant tick, const std::function<bool(const Fact&)>& fits) const {
+  return last([&](const Fact& fact) { return fact.at == tick && fits(fact); });
+}
+
+const sim::MessageView* Reading::in_flight(std::uint64_t id) const {
+  const auto found = std::find_if(view.messages.begin(), view.messages.end(),
+                                  [id](const sim::MessageView& one) { return one.id == id; });
+  return found == view.messages.end() ? nullptr : &*found;
+}
+
+const sim::LinkView& Reading::link(NodeId from, NodeId to) const {
+  for (const sim::LinkView& one : view.links) {
+    if (one.from.node == from && one.to.node == to) return one;
+  }
+  throw std::invalid_argument("no such link");
+}
+
+bool Reading::is_open(NodeId from, NodeId to) const {
+  return from == to || (!link(from, to).cut && !link(from, to).held);
+}
+
+bool Reading::counts(NodeId leader, NodeId id, std::uint64_t index) const {
+  const sim::NodeView& counter = *view.node(leader);
+  if (id == leader)
+    return counter.durable.value >= index ||
+           counter.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
+  return std::any_of(counter.progress.begin(), counter.progress.end(),
+                     [&](const sim::ProgressView& peer) {
+                       return peer.node == id && peer.progress.match.value >= index;
+                     });
+}
+
+Ballot Reading::ballot_of(NodeId candidate) const {
+  const Fact* start = last([candidate](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.node == candidate &&
+           (fact.role == raft::Role::kCandidate || fact.role == raft::Role::kPreCandidate);
+  });
+  if (start == nullptr) throw std::invalid_argument("it never stood for election");
+  const bool pre_vote = start->role == raft::Role::kPreCandidate;
+  return {candidate, start, pre_vote, start->term.value + (pre_vote ? 1 : 0)};
+}
+
+const raft::ConfState& Reading::newest_members() const {
+  const NodeState* newest = nullptr;
+  for (const NodeId id : record.nodes(now)) {
+    const NodeState& one = node(id);
+    if (!one.members.voters.empty() && (newest == nullptr || one.applied > newest->applied))
+      newest = &one;
+  }
+  if (newest == nullptr) throw std::invalid_argument("no node knows the members");
+  return newest->members;
+}
+
+bool Reading::reaches_majority(NodeId id) const {
+  return runs(id) && is_majority(node(id).members, [&](NodeId other) {
+           return runs(other) && is_open(id, other) && is_open(other, id);
+         });
+}
+
+bool Reading::may_lead(NodeId id) const {
+  return runs(id) && votes_in(node(id).members, id) && view.node(id)->reason.empty();
+}
+
+bool Reading::is_best(NodeId id) const {
+  return leader() == id || !any_node([&](NodeId other) {
+           return is_newer(node(other).last_entry(), node(id).last_entry());
+         });
+}
+
+bool Reading::is_candidate(NodeId id) const {
+  const sim::RoleName role = node(id).role;
+  return runs(id) && (role == sim::RoleName::kCandidate || role == sim::RoleName::kPreCandidate);
+}
+
+}  // namespace claims

@@ -1,0 +1,279 @@
+// Asks every kind of question at five moments of each run, and checks each clause of the answers.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <set>
+#include <sstream>
+
+#include "app/explaining/why/way_on.h"
+#include "app/simulation/scenario/print.h"
+#include "raft/rng.h"
+#include "tests/claims/runs.h"
+#include "tests/claims/why/reading.h"
+#include "tests/source_tree.h"
+
+namespace claims {
+namespace {
+
+using why::Asks;
+using why::Standing;
+
+constexpr std::uint64_t kMomentsOfRun = 5;
+
+WhyBook whole_book() {
+  WhyBook book;
+  for (const auto add :
+       {add_entry_claims, add_copy_claims, add_election_claims, add_vote_claims,
+        add_obstacle_claims, add_origin_claims, add_request_claims, add_way_claims})
+    add(book);
+  return book;
+}
+
+// Most questions are about the newest entries and the open requests, as those of users are.
+std::vector<why::Question> questions_at(const sim::ClusterView& view, raft::Rng& rng) {
+  const auto any_node = [&] { return &view.nodes[rng.below(view.nodes.size())]; };
+  std::vector<why::Question> questions = {{Asks::kNoLeader}};
+  for (const sim::NodeView& node : view.nodes) {
+    questions.push_back({Asks::kNotLeader, node.id});
+    questions.push_back({Asks::kBehind, node.id});
+    if (node.last < node.first) continue;
+    const std::uint64_t back =
+        rng.below(rng.chance(1, 4) ? node.last.value : std::min<std::uint64_t>(2, node.last.value));
+    const raft::Index index{node.last.value - back};
+    const raft::Term term =
+        index >= node.first && rng.chance(2, 3) ? node.log->entry(index)->term : raft::Term{};
+    questions.push_back({Asks::kNotCommitted, {}, {index, term}});
+    questions.push_back({Asks::kNotApplied, any_node()->id, {index, term}});
+  }
+  for (const Asks asks : {Asks::kTerm, Asks::kVote, Asks::kCommit})
+    questions.push_back({asks, any_node()->id});
+  questions.push_back({Asks::kValue, any_node()->id, {}, 0, rng.chance(2, 3) ? "x" : "k1"});
+  for (const sim::RequestView& request : view.requests) {
+    if (request.outcome != sim::Outcome::kOk || request.id == view.requests.size())
+      questions.push_back({Asks::kNotAnswered, {}, {}, request.id});
+  }
+  return questions;
+}
+
+// Returns whether the thing is missing, where the states alone say so.
+std::optional<bool> is_missing(const Reading& r) {
+  switch (r.question.asks) {
+    case Asks::kNotCommitted:
+      return !r.is_committed(r.entry);
+    case Asks::kNotApplied:
+      return r.node(r.it).applied < r.entry.index ? std::optional(true) : std::nullopt;
+    case Asks::kNoLeader:
+      return r.leader() == raft::kNoNode;
+    case Asks::kNotLeader:
+      return !r.node(r.it).leads();
+    case Asks::kNotAnswered:
+      return !r.view.requests[r.question.request - 1].returned;
+    default:
+      return std::nullopt;
+  }
+}
+
+bool mentions(const std::string& text, std::initializer_list<const char*> words) {
+  return std::any_of(words.begin(), words.end(),
+                     [&](const char* word) { return text.find(word) != std::string::npos; });
+}
+
+// Returns what the answer should have said and has not, or "".
+std::string omission(const why::Answer& answer, const Reading& r) {
+  const std::string text = why::text_of(answer).english();
+  if (const auto missing = is_missing(r); missing && *missing != answer.holds)
+    return "the premise is misjudged";
+  for (const check::Violation& violation : r.record.violations()) {
+    // Linearizability is checked only on request.
+    const bool known =
+        violation.event <= r.now && violation.property < check::Property::kLinearizability;
+    if (known && !text.starts_with("This run violated")) return "the violation does not come first";
+  }
+  const bool has_led =
+      r.last([](const Fact& fact) { return fact.role == raft::Role::kLeader; }) != nullptr;
+  const bool whole_run = r.record.facts().size() < session::kFactWindow;
+  if (r.question.asks == Asks::kNoLeader && answer.holds && has_led && whole_run &&
+      !mentions(text, {"crashed at", "halted at", ", because"}))
+    return "nothing deposed the last leader";
+  if (r.question.asks == Asks::kNotAnswered && whole_run && mentions(text, {": dropped"}) &&
+      !mentions(text, {"because"}))
+    return "the request is dropped for no reason";
+  std::set<std::string> sentences;
+  for (const words::Phrase& clause : answer.more) {
+    if (!sentences.insert(clause.english()).second) return "a sentence is repeated";
+  }
+  return "";
+}
+
+// The window shows a label above each node's line.
+bool label_fits(const why::NodeLine& line, const Reading& r) {
+  const auto has_heard = [&] {
+    return r.last([&](const Fact& fact) {
+      const bool turns_down = fact.kind == FactKind::kVote || fact.kind == FactKind::kNote;
+      return fact.node == line.node && fact.has_core && turns_down &&
+             fact.core.peer != raft::kNoNode &&
+             (r.node(fact.core.peer).leads() ||
+              (r.ballot && fact.core.peer == r.ballot->candidate) ||
+              r.is_candidate(fact.core.peer));
+    }) != nullptr;
+  };
+  switch (line.standing) {
+    case Standing::kRefused:
+    case Standing::kIgnored:
+      return has_heard();
+    case Standing::kDown:
+      return !r.runs(line.node);
+    case Standing::kPaused:
+      return r.node(line.node).state == sim::NodeState::kPaused;
+    default:
+      return true;
+  }
+}
+
+struct Counts {
+  std::uint64_t answers = 0, ways = 0, never = 0, gave_up = 0;
+};
+
+class Examiner {
+ public:
+  void examine(const Run& run, std::uint64_t seed) {
+    const Record record(run.recording);
+    Result<session::Session> session = session::Session::replay(run.recording);
+    ASSERT_TRUE(session);
+    raft::Rng rng(seed);
+    for (std::uint64_t moment = 0; moment < kMomentsOfRun && record.end() > 0; ++moment) {
+      const Event event = moment == 0 ? record.end() : lively_moment(record, rng);
+      ASSERT_TRUE(session->open_branch(0, session::AtEvent{event}));
+      std::vector<why::Answer> missing;
+      for (const why::Question& question : questions_at(session->view(), rng)) {
+        const Result<why::Answer> answer = why::answer(*session, question);
+        ASSERT_TRUE(answer) << answer.error().message;
+        read(*answer, {record, session->view(), answer->question});
+        report(seed, event, question);
+        if (answer->holds && answer->goal) missing.push_back(*answer);
+      }
+      // A search costs a hundred answers, so each moment has one. Most lead to "not leader".
+      std::stable_partition(missing.begin(), missing.end(),
+                            [](const auto& one) { return one.question.asks != Asks::kNotLeader; });
+      if (missing.empty()) continue;
+      const why::Answer& chosen =
+          missing[std::min(rng.below(missing.size()), rng.below(missing.size()))];
+      follow_way_on(*session, record, chosen);
+      report(seed, event, chosen.question);
+    }
+  }
+
+  std::uint64_t print_counts() const {
+    std::cout << counts_.answers << " answers. The search found " << counts_.ways
+              << " runs, and gave up " << counts_.gave_up << " times. It found nothing for "
+              << counts_.never << " things that can never happen.\n";
+    return book_.print_reach();
+  }
+
+ private:
+  // Users ask soon after something has happened.
+  static Event lively_moment(const Record& record, raft::Rng& rng) {
+    const std::vector<session::RecordedCommand>& commands = record.commands();
+    if (commands.empty() || rng.chance(1, 4)) return 1 + rng.below(record.end());
+    const Event command = commands[rng.below(commands.size())].at.events + 1;
+    return std::min(record.end(), command + rng.below(rng.chance(1, 2) ? 20 : 120));
+  }
+
+  void read(const why::Answer& answer, const Reading& fresh) {
+    ++counts_.answers;
+    Reading reading = fresh;
+    book_.check(why::title(answer.question), reading);
+    if (const std::string omitted = omission(answer, reading); !omitted.empty())
+      book_.refute(omitted + ": " + why::text_of(answer).english());
+    Reading of_text = fresh;
+    book_.check(why::text_of(answer), of_text);
+    Reading of_conditions = fresh;
+    of_conditions.ballot = of_text.ballot;
+    // A node that is behind waits for the next entry to apply.
+    if (answer.question.asks == Asks::kBehind)
+      of_conditions.entry = fresh.meant({fresh.node(fresh.it).applied + 1, 0});
+    for (const why::Condition& one : answer.conditions) {
+      of_conditions.condition_holds = one.holds;
+      book_.check(one.text, of_conditions);
+    }
+    for (const why::NodeLine& line : answer.nodes) {
+      Reading of_line = of_text;
+      of_line.it = line.node;
+      book_.check(line.text, of_line);
+      if (!label_fits(line, of_line))
+        book_.refute("false label " + std::string(why::standing_name(line.standing)) + ": " +
+                     line.text.english());
+    }
+    for (const why::Cause& cause : answer.events) {
+      if (cause.at.events > fresh.now || fresh.record.time_of(cause.at.events) != cause.at.at)
+        book_.refute("no such event: " + cause.text.english());
+      if (cause.fact == 0) book_.check(cause.text, reading);
+    }
+  }
+
+  void follow_way_on(session::Session& session, const Record& record, why::Answer answer) {
+    const bool never = std::exchange(answer.never, false);
+    const why::WayOn way = why::find_way_on(session, answer);
+    if (way.can_happen != true) {
+      ++(never ? counts_.never : counts_.gave_up);
+      Reading reading{record, session.view(), answer.question};
+      return book_.check(way.text, reading);
+    }
+    if (never) return book_.refute("it can never happen, but: " + way.text.english());
+    ++counts_.ways;
+    const Event now = session.position().events;
+    ASSERT_TRUE(why::play(session, way));
+    PlayedWay played{session.view(), {}};
+    for (const session::RecordedCommand& command : session.commands()) {
+      if (command.at.events >= now) played.commands.push_back(command.line);
+    }
+    Reading reading{record, played.end, answer.question, now};
+    reading.way = &played;
+    book_.check(way.text, reading);
+  }
+
+  void report(std::uint64_t seed, Event event, const why::Question& question) {
+    for (const std::string& text : book_.take_false_claims())
+      ADD_FAILURE() << "seed " << seed << " --at event:" << event << " \"" << why::print(question)
+                    << "\"\n"
+                    << text;
+  }
+
+  WhyBook book_ = whole_book();
+  Counts counts_;
+};
+
+TEST(WhyClaims, EveryTemplateHasOne) {
+  const std::set<std::string> templates = templates_in({"app/explaining/why"});
+  EXPECT_EQ(whole_book().unclaimed(templates), "");
+  EXPECT_EQ(whole_book().outdated(templates), "");
+}
+
+TEST(WhyClaims, HoldInTheRunsThatOnceFailed) {
+  Examiner examiner;
+  for (const auto& file : std::filesystem::directory_iterator(in_source_tree("tests/why/runs"))) {
+    SCOPED_TRACE(file.path().string());
+    std::ostringstream text;
+    text << std::ifstream(file.path()).rdbuf();
+    examiner.examine(run_of_text(text.str()), 1);
+  }
+}
+
+TEST(WhyClaims, HoldInRunsAsUsersMakeThem) {
+  Examiner examiner;
+  const std::vector<std::uint64_t> seeds = seeds_to_play(60);
+  for (const std::uint64_t seed : seeds) {
+    const claims::Run run = run_of_seed(seed);
+    if (const char* folder = std::getenv("RAFTARIUM_RUNS"))
+      std::ofstream(std::string(folder) + "/" + std::to_string(seed) + ".scenario") << run.scenario;
+    examiner.examine(run, seed);
+  }
+  const std::uint64_t reach = examiner.print_counts();
+  EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 60U);
+}
+
+}  // namespace
+}  // namespace claims

@@ -1,0 +1,163 @@
+// Answers that were once false, or true but useless. The runs are in tests/why/runs.
+#include "tests/source_tree.h"
+#include "tests/why/asked.h"
+
+namespace why {
+namespace {
+
+session::Session played(const std::string& path) {
+  return session::run_scenario(in_source_tree(path), {}).session.value();
+}
+
+Asked ask(const std::string& run, const std::string& question) {
+  return {played("tests/why/runs/" + run + ".scenario"), question};
+}
+
+TEST(WhyAfterAViolation, TheAnswerBeginsWithItAndLinksItsEvent) {
+  const Asked asked = ask("two-commits", "term n2");
+  EXPECT_TRUE(asked.text.starts_with("This run violated leader-completeness at tick 10: n3, "));
+  EXPECT_TRUE(has(asked.text, "The mistake vote-without-log-check was switched on at tick 0."));
+  EXPECT_TRUE(std::any_of(asked.found.events.begin(), asked.found.events.end(),
+                          [](const Cause& cause) { return cause.at.events == 137; }));
+  session::Session earlier = played("tests/why/runs/two-commits.scenario");
+  ASSERT_TRUE(earlier.seek(session::AtEvent{136}));
+  EXPECT_TRUE(Asked(std::move(earlier), "term n2").text.starts_with("The mistake"));
+}
+
+TEST(WhyAfterAViolation, EachCommitKeepsItsOwnTick) {
+  const Asked later = ask("two-commits", "not committed 2:2");
+  EXPECT_EQ(later.first, "Entry 2:2 is committed, since tick 11.");
+  EXPECT_TRUE(later.text.ends_with("is committed at the same index, since tick 4.4."));
+  const Asked earlier = ask("two-commits", "not committed 2:1");
+  EXPECT_EQ(earlier.first, "Entry 2:1 is committed, since tick 4.4.");
+  EXPECT_EQ(earlier.way.can_happen, true);
+}
+
+TEST(WhyAfterAViolation, ANodeHasAppliedAnotherEntry) {
+  const Asked asked = ask("two-commits", "behind n2");
+  EXPECT_TRUE(asked.found.holds);
+  EXPECT_TRUE(
+      asked.first.starts_with("n2 has applied another entry than the leader n3 has: entry 2:1"));
+  EXPECT_TRUE(has(ask("two-commits", "not applied n2 2:2").first, "has applied entry 2:1"));
+}
+
+TEST(WhyVotes, ALateVoteWasGiven) {
+  const Asked asked = ask("late-vote", "not leader n3");
+  EXPECT_TRUE(asked.text.ends_with("n7 voted for n3, but n3 had given up when the vote arrived."));
+  EXPECT_EQ(asked.standings.back(), Standing::kVoted);
+}
+
+TEST(WhyVotes, ACutLinkIsNoCauseIfTheLogIsTooOld) {
+  const Asked asked = ask("prevote", "not leader n3");
+  EXPECT_TRUE(has(asked.text, "its log is older than that of n1 n2"));
+  EXPECT_TRUE(has(asked.text, "n2 ignored n3's request"));
+  EXPECT_FALSE(has(asked.text, "is cut"));
+  EXPECT_EQ(asked.standings[1], Standing::kIgnored);
+}
+
+TEST(WhyVotes, ANodeBehindACutLinkHasRefusedNothing) {
+  const Asked asked(
+      "nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\n"
+      "partition {n1}\ncampaign n2\nuntil leader n2\nput x 1 via n1\ncrash n2\ntick 3\n",
+      "not committed 2:1");
+  EXPECT_EQ(asked.standings[2], Standing::kLost);
+  EXPECT_EQ(asked.found.nodes[2].text.english(), "the link from n1 to n3 is cut");
+}
+
+TEST(WhyNoLeader, SaysWhatDeposedTheLastOne) {
+  const std::string deaf = ask("deaf_node_deposes", "no leader").text;
+  EXPECT_TRUE(has(deaf, "n3 can send, but hears nothing"));
+  EXPECT_TRUE(deaf.ends_with("its higher terms depose each leader."));
+  EXPECT_TRUE(
+      ask("check_quorum_deposes", "no leader")
+          .text.ends_with("it had heard from no majority for an election timeout (check-quorum)."));
+}
+
+TEST(WhyMembers, LearnersDoNotCount) {
+  EXPECT_TRUE(ask("learners_hold_the_entry", "not committed 4")
+                  .text.starts_with("n1 knows of 1 copy and needs 2. n4 is a learner, so its copy "
+                                    "does not count. n5 is"));
+  EXPECT_TRUE(
+      has(ask("learner", "not committed 3").found.nodes[3].text.english(), "n4 is a learner"));
+}
+
+TEST(WhyMembers, ALearnerLeadsOnlyAfterItsPromotion) {
+  Asked asked = ask("learner", "not leader n4");
+  EXPECT_EQ(asked.first, "n4 is a learner, so it cannot lead until it is promoted.");
+  EXPECT_TRUE(has(asked.written(), "\nchange +n4\n"));
+}
+
+TEST(WhyMembers, ARemovedNodeMayNotKnow) {
+  const Asked asked = ask("removed_while_down", "not leader n3");
+  EXPECT_EQ(asked.first, "n3 was removed from the cluster, and does not know it.");
+  EXPECT_FALSE(asked.found.conditions.front().holds);
+}
+
+TEST(WhyRequests, ADroppedOneSaysWhy) {
+  const std::string transfer =
+      "n1 dropped it, because a transfer of the leadership to n2 had begun.";
+  EXPECT_TRUE(ask("dropped_in_a_handover", "not answered r1").text.ends_with(transfer));
+  EXPECT_TRUE(ask("transfer", "not answered r2").text.ends_with(transfer));
+  const Asked limit(
+      "set max-uncommitted-size 8\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\n"
+      "cut n1 *\nput x 1 via n1\ntick 2\nput y 2 via n1\ntick 3\n",
+      "not answered r2");
+  EXPECT_TRUE(limit.text.ends_with("had reached the limit max-uncommitted-size."));
+}
+
+TEST(WhyRequests, AnAnswerThatIsARefusalIsCalledOne) {
+  EXPECT_TRUE(ask("oldleader", "not answered r1")
+                  .how.starts_with("The answer is a refusal (stale-command)"));
+}
+
+TEST(WhyRequests, AnOnlyAttemptThatIsLostGetsNoAnswer) {
+  const Asked asked("crash n1\nput x 1 via n1\ntick 3\n", "not answered r1");
+  EXPECT_TRUE(asked.text.ends_with("c1 sends this request only once, so it will get no answer."));
+  EXPECT_FALSE(has(asked.text, "no leader"));
+  EXPECT_EQ(asked.way.can_happen, false);
+}
+
+TEST(WhyNotLeader, APendingTransferIsNamed) {
+  EXPECT_EQ(
+      ask("transfer", "not leader n2").text,
+      "n1 has begun a transfer of the leadership to n2. First n1 has to know that n2 has entry 2. "
+      "The link from n1 to n2 is cut.");
+}
+
+TEST(WhyBehind, AnEntryInMemoryIsNotStored) {
+  const Asked asked = ask("stall", "behind n3");
+  EXPECT_EQ(asked.text,
+            "n3 has entry 2 only in memory: n3 cannot store entry 2, because its disk is full.");
+  EXPECT_TRUE(asked.how.ends_with("if you repair n3's disk."));
+}
+
+TEST(WhyBehind, TheLeaderIsNot) {
+  EXPECT_EQ(ask("leaderfull", "behind n1").first, "n1 is the leader, so it is not behind.");
+  EXPECT_TRUE(has(ask("leaderfull", "not answered r1").how, "let n1's disk finish its writes"));
+}
+
+TEST(WhyWayOn, FindsFigure8d) {
+  Asked asked = ask("figure-8", "not committed 2:3");
+  EXPECT_TRUE(asked.how.ends_with("Another leader does the work: n5, in term 5.")) << asked.how;
+  EXPECT_TRUE(asked.written().ends_with("\nexpect committed 2:3\n"));
+  Asked outside = ask("figure-8", "not applied n2 2:3");
+  ASSERT_EQ(outside.way.can_happen, true);
+  outside.written();
+}
+
+TEST(WhyWayOn, PrefersReleasingAMessageToALongWait) {
+  const Asked asked = ask("figure-8", "not committed 2");
+  EXPECT_EQ(asked.how, "It happens at tick 4.6 if you release the messages from n1 to n3.");
+  EXPECT_TRUE(has(asked.text, "n5 can still be elected, and would replace the entry"));
+}
+
+TEST(WhyWayOn, KeepsARivalCandidateAway) {
+  session::Session session = played("assets/examples/old-leader.scenario");
+  ASSERT_TRUE(session.seek(session::AtEvent{299}));
+  Asked asked(std::move(session), "not committed 5:1");
+  ASSERT_EQ(asked.way.can_happen, true);
+  EXPECT_TRUE(asked.written().ends_with("\nexpect committed 5:1\n"));
+}
+
+}  // namespace
+}  // namespace why
