@@ -159,5 +159,37 @@ TEST(WhyWayOn, KeepsARivalCandidateAway) {
   EXPECT_TRUE(asked.written().ends_with("\nexpect committed 5:1\n"));
 }
 
+TEST(WhyWayOn, ADeedThatHasToWaitNamesItsTick) {
+  EXPECT_TRUE(
+      has(ask("booted_logs", "not leader n3").how, "transfer the leadership to n3 at tick "));
+  EXPECT_TRUE(has(ask("figure-8", "not committed 2:3").how, "repeat that at tick "));
+}
+
+TEST(WhyAfterAViolation, TwoLeadersOfOneTermAreBothNamed) {
+  EXPECT_TRUE(ask("two_leaders", "no leader")
+                  .text.ends_with("n3 also takes itself for the leader, in term 1."));
+  EXPECT_EQ(ask("two_leaders", "behind n3").first,
+            "n3 has another command in entry 2:1 than the leader n1 has.");
+}
+
+TEST(WhyNoLeader, AHopelessElectionIsNotTheReason) {
+  EXPECT_TRUE(ask("stale_pre_vote", "no leader")
+                  .first.starts_with("The election of n5 cannot succeed, and n"));
+}
+
+TEST(WhyNotCommitted, AnEntryThatIsInNoLogNeverCommits) {
+  EXPECT_EQ(ask("overwritten", "not committed 4:1").way.can_happen, false);
+}
+
+TEST(WhyRequests, ALostReplyHidesASuccess) {
+  EXPECT_TRUE(
+      has(ask("no_dedupe", "not answered r1").text, "An earlier attempt is already committed"));
+  EXPECT_TRUE(has(ask("transfer", "not answered r3").text, "n1 has turned r3 away"));
+}
+
+TEST(WhyBehind, ANodeThatHearsNothingNeedsMoreThanALeader) {
+  EXPECT_TRUE(ask("one_way_cuts", "behind n3").first.ends_with("all links to n3 are cut or held."));
+}
+
 }  // namespace
 }  // namespace why

@@ -105,6 +105,7 @@ Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, An
     const auto paused = not_running(moment, *leader);
     return paused ? paused->text : copy_line(moment, leader, node, entry).text;
   }
+  if (is_deaf(moment, node)) return phrase("all links to {1} are cut or held", node.id);
   if (moment.view.leader != raft::kNoNode)
     return phrase("no leader has the entry and could send it");
   Answer inner = no_leader(moment);
@@ -144,6 +145,14 @@ std::optional<Answer> has_diverged(const Moment& moment, const NodeView& node,
     add_event(answer, applying_of(moment, node, index));
     answer.nodes = copy_lines(moment, nullptr, own);
     return answer;
+  }
+  for (raft::Index index = from; index <= node.last; index = raft::next_index(index)) {
+    const EntryId name{index, term_at(moment, node, index)};
+    const raft::EntryPtr own = entry_in_log(node, name), other = entry_in_log(best, name);
+    if (!own || !other || *own == *other) continue;
+    return Answer{.reason = phrase("{1} has another command in entry {2} than {3} has", node.id,
+                                   print(name), who),
+                  .nodes = copy_lines(moment, nullptr, name)};
   }
   return std::nullopt;
 }
@@ -274,6 +283,13 @@ Answer behind(const Moment& moment, const NodeView& node) {
       "{1} lacks {2}: {3}", node.id,
       first == best.last ? phrase("entry {1}", first) : phrase("entries {1}–{2}", first, best.last),
       why_lacking(moment, node, best_entry(first), answer));
+  if (best.id != moment.view.leader) {
+    answer.more.push_back(phrase("the newest log is that of {1}", best.id));
+  }
+  if (first <= node.last) {
+    answer.more.push_back(
+        phrase("{1} has entry {2} instead", node.id, print({first, term_at(moment, node, first)})));
+  }
   if (first <= best.snapshot_index) {
     answer.more.push_back(phrase(
         "{1}'s log starts at index {2}, so only a snapshot can fill the gap", best.id, best.first));

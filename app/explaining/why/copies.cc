@@ -1,5 +1,6 @@
 #include "app/explaining/why/copies.h"
 
+#include "app/explaining/explain/entry_words.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "raft/quorum.h"
@@ -78,9 +79,13 @@ class Delivery {
         break;
       }
     }
-    // A disk that cannot be read says nothing either way.
-    const bool readable = node_.state == sim::NodeState::kUp || node_.reason.empty();
-    if (readable && !has_entry(moment_, node_, entry_)) {
+    if (node_.config.voters.empty() && !is_up(node_) && !node_.reason.empty()) {
+      return say(not_running(moment_, node_)->standing,
+                 phrase("{1} counts {2}'s copy of entry {3}, but {2}'s disk cannot be read",
+                        leader_.id, node_.id, entry_.index),
+                 first);
+    }
+    if (!has_entry(moment_, node_, entry_)) {
       return say(Standing::kLacksIt,
                  phrase("{1} counts {2}'s copy of entry {3}, although {2} does not have it",
                         leader_.id, node_.id, entry_.index),
@@ -274,6 +279,10 @@ std::vector<NodeLine> copy_lines(const Moment& moment, const NodeView* leader, E
       line.text = has_entry(moment, node, entry)
                       ? phrase("{1}; {2}, so its copy does not count", line.text, *outside)
                       : phrase("{1}; {2}", line.text, *outside);
+    }
+    if (const raft::EntryPtr own = entry_in_log(node, entry); own && is_ambiguous(moment, entry)) {
+      line.text = phrase("{1}; {2}", line.text,
+                         phrase("in {1}'s log that is {2}", node.id, explain::entry_words(*own)));
     }
     lines.push_back(std::move(line));
   }

@@ -1,7 +1,6 @@
 #include "app/explaining/why/elections.h"
 
 #include <algorithm>
-#include <functional>
 #include <tuple>
 #include <utility>
 
@@ -75,6 +74,11 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
   add_event(answer, won);
   if (const auto paused = not_running(moment, leader)) answer.more.push_back(paused->text);
   for (const NodeView& node : moment.view.nodes) {
+    if (node.id != leader.id && leads(node))
+      answer.more.push_back(
+          phrase("{1} also takes itself for the leader, in term {2}", node.id, node.term));
+  }
+  for (const NodeView& node : moment.view.nodes) {
     if (node.term <= leader.term) continue;
     answer.more.push_back(phrase("{1} is already in term {2}", node.id, node.term));
     break;
@@ -105,24 +109,30 @@ void name_those_without_vote(const Moment& moment, const NodeView& counter, Answ
   }
 }
 
+bool says_no(const NodeLine& line) {
+  return line.standing == Standing::kRefused || line.standing == Standing::kIgnored;
+}
+
+// True if the voters that have not said no are no majority.
+bool is_turned_down(const NodeView& candidate, const std::vector<NodeLine>& lines) {
+  return shortfall(candidate.config,
+                   [&](NodeId id) {
+                     return std::none_of(lines.begin(), lines.end(), [id](const NodeLine& line) {
+                       return line.node == id && says_no(line);
+                     });
+                   })
+      .has_value();
+}
+
 // If refusals or an old log decide the election, a lost message or a node that is down is no cause.
 void name_the_obstacles(const Moment& moment, const NodeView& node, const Election& election,
                         const Shortfall& missing, Answer& answer) {
-  std::vector<NodeId> against;
-  for (const NodeLine& line : answer.nodes) {
-    if (line.standing == Standing::kRefused || line.standing == Standing::kIgnored)
-      against.push_back(line.node);
-  }
-  const auto is_against = [&](NodeId id) {
-    return std::count(against.begin(), against.end(), id) != 0;
-  };
-  const auto warning = against.empty() ? std::nullopt : old_log_warning(moment, node);
-  if (!warning && !shortfall(node.config, std::not_fn(is_against)))
-    return name_the_missing(answer, missing);
+  const auto warning = old_log_warning(moment, node);
   if (warning) answer.more.push_back(*warning);
+  if (!warning && !is_turned_down(node, answer.nodes)) return name_the_missing(answer, missing);
   for (const NodeLine& line : answer.nodes) {
     const bool too_late = line.standing == Standing::kVoted && !election.has_vote(line.node);
-    if (too_late || is_against(line.node)) answer.more.push_back(line.text);
+    if (too_late || says_no(line)) answer.more.push_back(line.text);
   }
 }
 
@@ -172,8 +182,12 @@ std::optional<Phrase> split_vote(const Moment& moment) {
 
 void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& missing,
                    Answer& answer) {
-  answer.reason = phrase("{1} reaches only {2} of the {3} voters that it needs, itself included",
-                         node.id, missing.have, missing.need);
+  const bool counts = std::count(missing.voters.begin(), missing.voters.end(), node.id) != 0;
+  answer.reason =
+      counts ? phrase("{1} reaches only {2} of the {3} voters that it needs, itself included",
+                      node.id, missing.have, missing.need)
+             : phrase("{1} reaches only {2} of the {3} voters that it needs", node.id, missing.have,
+                      missing.need);
   answer.nodes.clear();
   for (const NodeView& other : moment.view.nodes) {
     std::optional<NodeLine> line = not_running(moment, other);
@@ -256,6 +270,23 @@ void explain_not_leading(const Moment& moment, const NodeView& node, Answer& ans
   if (const auto warning = old_log_warning(moment, node)) answer.more.push_back(*warning);
 }
 
+// True if the node's log is too old to win, or if too many voters have said no to its election.
+bool is_hopeless(const Moment& moment, const NodeView& node) {
+  return old_log_warning(moment, node) ||
+         (is_candidate(node) && is_turned_down(node, Election(moment, node).lines()));
+}
+
+// Says that no election is under way that could succeed, and when the node starts one.
+Phrase wait_for_timer(const Moment& moment, const NodeView& node) {
+  std::vector<NodeId> candidates;
+  for (const NodeView& other : moment.view.nodes) {
+    if (is_candidate(other)) candidates.push_back(other.id);
+  }
+  if (candidates.empty()) return phrase("no election is running, and {1}", timer_words(node));
+  return phrase("the election of {1} cannot succeed, and {2}", words::names(candidates),
+                timer_words(node));
+}
+
 // Explains why nobody leads, up to the first condition that fails.
 void explain_no_leader(const Moment& moment, Answer& answer) {
   // Each node counts by its own configuration. Take the one that is nearest to winning.
@@ -264,8 +295,9 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     const auto unreached = too_few(moment, node.config, node.id);
     const bool stands = is_candidate(node);
     return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
-                      !left_out_unawares(moment, node), stands, stands ? node.term : raft::Term{},
-                      node.votes.granted.size(), UINT64_MAX - ticks_left(node));
+                      !is_hopeless(moment, node), stands, !left_out_unawares(moment, node),
+                      stands ? node.term : raft::Term{}, node.votes.granted.size(),
+                      UINT64_MAX - ticks_left(node));
   };
   for (const NodeView& node : moment.view.nodes) {
     if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;
@@ -297,11 +329,7 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
   if (require(answer, phrase("It has started an election."), is_candidate(*best))) {
     count_votes(moment, *best, answer);
   } else {
-    const bool elsewhere =
-        std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), is_candidate);
-    answer.reason = elsewhere
-                        ? phrase("no candidate can reach a majority, and {1}", timer_words(*best))
-                        : phrase("no election is running, and {1}", timer_words(*best));
+    answer.reason = wait_for_timer(moment, *best);
   }
   if (const auto left_out = left_out_unawares(moment, *best)) answer.more.push_back(*left_out);
   // A pre-vote already asks for the next term.
@@ -330,11 +358,17 @@ Answer no_leader(const Moment& moment) {
 }
 
 Answer not_leader(const Moment& moment, const NodeView& node) {
-  const bool runs = is_up(node) || node.state == sim::NodeState::kPaused;
-  if (runs && node.role == sim::RoleName::kLeader) return is_leader(moment, node, node.id);
+  if (leads(node)) return is_leader(moment, node, node.id);
   Answer answer{.nodes = timer_lines(moment),
                 .goal = scenario::Predicate{scenario::LeaderIs{node.id}}};
   explain_not_leading(moment, node, answer);
+  const auto among = [&](const std::vector<NodeId>& half) {
+    return std::count(half.begin(), half.end(), node.id) != 0;
+  };
+  if (among(node.config.outgoing) && !among(node.config.voters))
+    answer.more.push_back(phrase(
+        "{1} is only among the old voters, and loses its vote when the change of members ends",
+        node.id));
   const auto transfer = pending_transfer(moment);
   if (transfer && *transfer != answer.reason) answer.more.push_back(*transfer);
   return answer;

@@ -97,6 +97,23 @@ bool is_doomed(const Moment& moment, EntryId entry) {
   return fates.assumption().empty() && fates.of({entry.index, entry.term}) == drawn::Fate::kDoomed;
 }
 
+// True if no log, disk or message has the entry.
+bool is_gone(const Moment& moment, EntryId entry) {
+  // A disk that writes or cannot be read may have other entries than those in view.
+  const auto may_have_it = [&](const NodeView& node) {
+    return has_entry(moment, node, entry) || node.pending_epochs > 0 || !node.reason.empty();
+  };
+  const auto may_carry_it = [&](const sim::MessageView& one) {
+    return one.message != nullptr &&
+           std::any_of(one.message->entries.begin(), one.message->entries.end(),
+                       [entry](const raft::EntryPtr& carried) {
+                         return EntryId{carried->index, carried->term} == entry;
+                       });
+  };
+  return moment.keeps_rules && moment.message(may_carry_it) == nullptr &&
+         std::none_of(moment.view.nodes.begin(), moment.view.nodes.end(), may_have_it);
+}
+
 void missing_at_leader(const Moment& moment, const NodeView& leader, EntryId entry,
                        Answer& answer) {
   const raft::Term other = term_at(moment, leader, entry.index);
@@ -107,7 +124,7 @@ void missing_at_leader(const Moment& moment, const NodeView& leader, EntryId ent
                                leader.term, entry_name(moment, {entry.index, other}));
   add_event(answer, election_of(moment, leader));
   for (const NodeView& node : moment.view.nodes) {
-    if (node.role != sim::RoleName::kLeader || !has_entry(moment, node, entry)) continue;
+    if (!leads(node) || !has_entry(moment, node, entry)) continue;
     answer.more.push_back(
         phrase("{1} has the entry, and believes that it still leads term {2}", node.id, node.term));
   }
@@ -247,7 +264,15 @@ Answer not_committed(const Moment& moment, EntryId entry) {
     take_details(answer, std::move(inner));
     warn_of_rival(moment, entry, answer);
   }
-  if (commits.empty() && is_doomed(moment, entry)) {
+  if (commits.empty() && is_gone(moment, entry)) {
+    answer.never = true;
+    answer.more.insert(
+        answer.more.begin(),
+        phrase("no log has entry {1} any more, so it can never commit", print(entry)));
+    add_event(answer, moment.latest([&](const Fact& fact) {
+      return fact.kind == FactKind::kTruncate && fact.core.index <= entry.index;
+    }));
+  } else if (commits.empty() && is_doomed(moment, entry)) {
     answer.never = true;
     answer.more.insert(
         answer.more.begin(),

@@ -1,7 +1,5 @@
 #include "app/explaining/why/last_leader.h"
 
-#include <algorithm>
-
 #include "app/explaining/why/members.h"
 
 namespace why {
@@ -12,9 +10,9 @@ const Fact* end_of_last_leader(const Moment& moment) {
   const Fact* led = nullptr;
   for (const Fact& fact : moment.facts) {
     // A leader that is being deposed takes the new term before it changes its role.
-    const bool leads = fact.role == raft::Role::kLeader &&
-                       (fact.kind == FactKind::kRole || fact.kind == FactKind::kSend);
-    if (leads && (led == nullptr || fact.term > led->term)) led = &fact;
+    const bool as_leader = fact.role == raft::Role::kLeader &&
+                           (fact.kind == FactKind::kRole || fact.kind == FactKind::kSend);
+    if (as_leader && (led == nullptr || fact.term > led->term)) led = &fact;
   }
   if (led == nullptr) return nullptr;
   for (const Fact& fact : moment.facts) {
@@ -52,14 +50,6 @@ const Fact* start_of_term(const Moment& moment, const Fact& end) {
   const Fact* own =
       moment.latest([&](const Fact& fact) { return fact.node == end.core.peer && starts(fact); });
   return own != nullptr ? own : moment.latest(starts);
-}
-
-// True if the node runs, and every link from another running node to it is cut or held.
-bool is_deaf(const Moment& moment, const NodeView& node) {
-  const auto& nodes = moment.view.nodes;
-  return is_up(node) && std::none_of(nodes.begin(), nodes.end(), [&](const NodeView& other) {
-           return other.id != node.id && moment.is_open(other.id, node.id);
-         });
 }
 
 void tell_timeout(const Moment& moment, const Fact& start, NodeId leader, Answer& answer) {

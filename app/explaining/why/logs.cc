@@ -59,6 +59,21 @@ bool has_entry(const Moment& moment, const NodeView& node, EntryId entry) {
   return term_at(moment, node, entry.index) == entry.term;
 }
 
+raft::EntryPtr entry_in_log(const NodeView& node, EntryId entry) {
+  const bool has = entry.index >= node.first && term_in_log(node, entry.index) == entry.term;
+  return has && entry.index <= node.last ? node.log->entry(entry.index) : nullptr;
+}
+
+bool is_ambiguous(const Moment& moment, EntryId entry) {
+  raft::EntryPtr first;
+  for (const NodeView& node : moment.view.nodes) {
+    const raft::EntryPtr own = entry_in_log(node, entry);
+    if (own && first && *own != *first) return true;
+    if (own) first = own;
+  }
+  return false;
+}
+
 bool has_newer_log(const Moment& moment, const NodeView& a, const NodeView& b) {
   return std::pair(term_at(moment, a, a.last), a.last) >
          std::pair(term_at(moment, b, b.last), b.last);
@@ -71,9 +86,9 @@ const NodeView* leader_with(const Moment& moment, EntryId entry) {
 
 Phrase entry_name(const Moment& moment, EntryId entry) {
   for (const NodeView& node : moment.view.nodes) {
-    if (entry.index < node.first || !has_entry(moment, node, entry)) continue;
-    return phrase("entry {1} ({2})", print(entry),
-                  explain::entry_words(*node.log->entry(entry.index)));
+    const raft::EntryPtr own = entry_in_log(node, entry);
+    if (own && !is_ambiguous(moment, entry))
+      return phrase("entry {1} ({2})", print(entry), explain::entry_words(*own));
   }
   return phrase("entry {1}", print(entry));
 }

@@ -11,6 +11,10 @@ namespace why {
 raft::Term term_at(const Moment& moment, const NodeView& node, raft::Index index);
 // True if the entry is in the node's log or snapshot, even if only in memory.
 bool has_entry(const Moment& moment, const NodeView& node, EntryId entry);
+// Returns null if the node lacks the entry, or has compacted it.
+raft::EntryPtr entry_in_log(const NodeView& node, EntryId entry);
+// True if logs have different commands under this name. That takes two leaders in one term.
+bool is_ambiguous(const Moment& moment, EntryId entry);
 // True if `a` would refuse `b` its vote (§5.4.1).
 bool has_newer_log(const Moment& moment, const NodeView& a, const NodeView& b);
 // Returns the newest leader if it has the entry, or else null.

@@ -127,6 +127,19 @@ const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
 
 bool is_up(const NodeView& node) { return node.state == sim::NodeState::kUp; }
 
+bool leads(const NodeView& node) {
+  return node.role == sim::RoleName::kLeader &&
+         (is_up(node) || node.state == sim::NodeState::kPaused);
+}
+
+bool is_deaf(const Moment& moment, const NodeView& node) {
+  const auto& nodes = moment.view.nodes;
+  return is_up(node) && nodes.size() > 1 &&
+         std::none_of(nodes.begin(), nodes.end(), [&](const NodeView& other) {
+           return other.id != node.id && moment.is_open(other.id, node.id);
+         });
+}
+
 bool has_full_disk(const NodeView& node) {
   return node.reason.starts_with("its disk is full") ||
          (node.disk_full && node.pending_epochs == 0);

@@ -61,6 +61,10 @@ Phrase message_behind(const Moment& moment, const Fact& fact);
 // Returns the arrival of the leader's order that started this election, or null.
 const Fact* timeout_now_behind(const Moment& moment, const Fact& start);
 bool is_up(const NodeView& node);
+// A paused leader still leads, but a halted one does not.
+bool leads(const NodeView& node);
+// True if the node runs, and every link to it is cut or held.
+bool is_deaf(const Moment& moment, const NodeView& node);
 // True if a write is waiting for room. A disk at its limit may still take writes into free pages.
 bool has_full_disk(const NodeView& node);
 bool goes(const sim::MessageView& message, NodeId from, NodeId to);

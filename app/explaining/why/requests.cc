@@ -70,6 +70,36 @@ void explain_refusal(const Moment& moment, const sim::RequestView& request, cons
   }
 }
 
+// The client may be trying again only because it has not heard of its success.
+void tell_earlier_success(const Moment& moment, const sim::RequestView& request, Answer& answer) {
+  const sim::Endpoint client{{}, request.client};
+  const Fact* latest_try = moment.latest(
+      [&](const Fact& fact) { return fact.kind == FactKind::kSend && fact.from == client; });
+  const Fact* append = moment.latest([&](const Fact& fact) {
+    if (fact.kind != FactKind::kAppend || latest_try == nullptr || fact.id > latest_try->id)
+      return false;
+    const Fact* arrival = scene::find_fact(moment.facts, fact.cause);
+    const Fact* sent =
+        arrival != nullptr ? scene::find_fact(moment.facts, arrival->cause) : nullptr;
+    return sent != nullptr && sent->kind == FactKind::kSend && sent->from == client &&
+           sent->event >= request.call_event &&
+           scenario::committed_term(moment.view, fact.core.index) == fact.core.term;
+  });
+  if (append == nullptr) return;
+  add_event(answer, append);
+  answer.more.push_back(phrase(
+      "an earlier attempt is already committed as entry {1}, but the client does not know that",
+      print({append->core.index, append->core.term})));
+  const Fact* drop = moment.latest(
+      [&](const Fact& fact) {
+        return fact.kind == FactKind::kDrop && fact.from.node == append->node && fact.to == client;
+      },
+      append->id);
+  if (drop == nullptr || drop->id > latest_try->id) return;
+  add_event(answer, drop);
+  answer.more.push_back(lost(append->node, *drop).text);
+}
+
 // The latest attempt of a pending request: from the client to the node that it asked, and back.
 class Attempt {
  public:
@@ -169,7 +199,12 @@ class Attempt {
     });
     if (message != nullptr) {
       NodeLine line = travelling(moment_, node_.id, *message);
-      if (from == server_) line.text = phrase("{1} has replied, and {2}", node_.id, line.text);
+      if (message->refusal) {
+        line.text = phrase("{1} has turned r{2} away, and {3}", node_.id, request_.id, line.text);
+        explain_refusal(moment_, request_, sent, answer_);
+      } else if (from == server_) {
+        line.text = phrase("{1} has replied, and {2}", node_.id, line.text);
+      }
       state(line);
       if (const auto stopped = not_running(moment_, node_); stopped && to == server_)
         answer_.more.push_back(stopped->text);
@@ -288,6 +323,7 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
   Answer answer{.goal = answered(request.id)};
   if (request.outcome == sim::Outcome::kPending) {
     Attempt(moment, request, answer).follow();
+    tell_earlier_success(moment, request, answer);
     return answer;
   }
   add_event(answer, moment.latest([&](const Fact& fact) {

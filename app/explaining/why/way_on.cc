@@ -145,8 +145,13 @@ class Try {
       if (act(sim::Change{promotion})) mention(phrase("promote {1} to a voter", node));
       return kShortPause;
     }
-    // A node that does not know of its promotion yet would ignore the transfer.
-    if (!raft::is_voter(view.node(node)->config, node)) return kShortPause;
+    // Both must know that the node is a voter. And a leader that has not committed yet may be
+    // waiting for the lease of the last one.
+    const bool refused = !raft::is_voter(view.node(node)->config, node) ||
+                         !raft::is_voter(leader->config, node) ||
+                         (leader->options.check_quorum &&
+                          scenario::committed_term(view, leader->commit) != leader->term);
+    if (refused) return kShortPause;
     if (act(sim::Transfer{node})) mention(phrase("transfer the leadership to {1}", node));
     return sim::ticks(2 * timeout_);
   }
@@ -173,8 +178,20 @@ class Try {
     return ++elections_ < kQuickElections ? kShortPause : sim::ticks(timeout_ / 2 + 1);
   }
 
+  // A deed without a tick is done at once. A repeated deed gets all its ticks.
   void mention(const Phrase& deed) {
-    if (std::count(deeds_.begin(), deeds_.end(), deed) == 0) deeds_.push_back(deed);
+    const std::string tick = tick_text(now());
+    if (deed != last_deed_) {
+      repeats_.clear();
+      deeds_.push_back(now() == began_.at ? deed : phrase("{1} at tick {2}", deed, tick));
+    } else if (repeats_.empty()) {
+      repeats_ = tick;
+      deeds_.push_back(phrase("repeat that at tick {1}", tick));
+    } else {
+      repeats_ += ", " + tick;
+      deeds_.back() = phrase("repeat that at the ticks {1}", repeats_);
+    }
+    last_deed_ = deed;
   }
 
   // An answer to a request need not be the one that its client hopes for.
@@ -225,6 +242,8 @@ class Try {
   raft::Term promoted_in_;
   std::vector<scenario::Statement> steps_;
   std::vector<Phrase> deeds_;
+  Phrase last_deed_;
+  std::string repeats_;  // the ticks at which it was repeated
 };
 
 std::optional<Found> search(const sim::Cluster& cluster, const Answer& answer,

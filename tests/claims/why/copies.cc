@@ -51,15 +51,22 @@ void add_holding(WhyBook& book) {
   book.claim("{1} has entry {2} instead",
              [](const Said& s, Reading& r) { return has(s, r) && s.entry(2) != r.entry; });
   book.claim("{1} knows that {2} has entry {3}", [](const Said& s, Reading& r) {
-    const bool unreadable = !r.view.node(s.node(2))->reason.empty() && !r.runs(s.node(2));
     const EntryName entry{s.number(3), r.record.term_at(s.node(1), s.number(3), r.now)};
-    return r.counts(s.node(1), s.node(2), entry.index) && (unreadable || r.holds(s.node(2), entry));
+    return r.counts(s.node(1), s.node(2), entry.index) && r.holds(s.node(2), entry);
   });
   book.claim("{1} counts {2}'s copy of entry {3}, although {2} does not have it",
              [](const Said& s, Reading& r) {
                const EntryName entry{s.number(3), r.record.term_at(s.node(1), s.number(3), r.now)};
                return r.counts(s.node(1), s.node(2), entry.index) && !r.holds(s.node(2), entry);
              });
+  book.claim("{1} counts {2}'s copy of entry {3}, but {2}'s disk cannot be read",
+             [](const Said& s, Reading& r) {
+               return r.counts(s.node(1), s.node(2), s.number(3)) && !r.runs(s.node(2)) &&
+                      r.node(s.node(2)).members.voters.empty();
+             });
+  book.quotation("in {1}'s log that is {2}", [](const Said& s, Reading& r) {
+    return describes(s.text(2), r.node(s.node(1)).entry(r.entry.index));
+  });
   book.claim("{1} has stored entry {2}, and {3}", [](const Said& s, Reading& r) {
     return has_stored(s, r) && is_confirming(r, r.it, s.number(2));
   });

@@ -32,10 +32,17 @@ void add_election_conditions(WhyBook& book) {
   condition(book, "It can exchange messages with a majority.", [](const Reading& r) {
     return of_subject(r, [&](NodeId id) { return is_eligible(r, id); });
   });
-  condition(book, "It has started an election.", [](const Reading& r) {
-    if (r.question.node == raft::kNoNode)
-      return r.any_node([&](NodeId id) { return r.is_candidate(id) && is_eligible(r, id); });
-    return r.is_candidate(r.question.node) || r.ballot.has_value();
+  book.claim("It has started an election.", [](const Said&, Reading& r) {
+    if (r.question.node != raft::kNoNode)
+      return r.condition_holds == (r.is_candidate(r.question.node) || r.ballot.has_value());
+    const auto stands = [&](NodeId id) { return r.is_candidate(id) && is_eligible(r, id); };
+    const auto has_hope = [&](NodeId id) { return is_eligible(r, id) && !r.is_hopeless(id); };
+    if (!r.condition_holds)
+      return !r.any_node([&](NodeId id) { return stands(id) && has_hope(id); });
+    // A hopeless election is no reason for the lack of a leader, if another node could win.
+    return r.ballot ? stands(r.ballot->candidate) &&
+                          (has_hope(r.ballot->candidate) || !r.any_node(has_hope))
+                    : r.any_node(stands);
   });
 }
 
@@ -75,16 +82,30 @@ void add_standing(WhyBook& book) {
                       !is_majority(r.node(s.node(1)).members,
                                    [&](NodeId id) { return !lists(newer, id); });
              });
+  const auto reaches_only = [](bool itself) {
+    return [itself](const Said& s, Reading& r) {
+      const NodeId id = s.node(1);
+      const auto reaches = [&](NodeId other) {
+        return r.runs(other) && r.is_open(id, other) && r.is_open(other, id);
+      };
+      const auto in = [&](const std::vector<NodeId>& half) {
+        return lists(half, id) == itself &&
+               falls_short({half, {}, {}, {}}, reaches, s.number(2), s.number(3));
+      };
+      return in(r.node(id).members.voters) || in(r.node(id).members.outgoing);
+    };
+  };
   book.claim("{1} reaches only {2} of the {3} voters that it needs, itself included",
+             reaches_only(true));
+  book.claim("{1} reaches only {2} of the {3} voters that it needs", reaches_only(false));
+  book.claim("{1} is only among the old voters, and loses its vote when the change of members ends",
              [](const Said& s, Reading& r) {
-               const NodeId id = s.node(1);
-               return falls_short(
-                   r.node(id).members,
-                   [&](NodeId other) {
-                     return r.runs(other) && r.is_open(id, other) && r.is_open(other, id);
-                   },
-                   s.number(2), s.number(3));
+               const raft::ConfState& members = r.node(s.node(1)).members;
+               return lists(members.outgoing, s.node(1)) && !lists(members.voters, s.node(1));
              });
+  book.claim("{1} also takes itself for the leader, in term {2}", [](const Said& s, Reading& r) {
+    return r.node(s.node(1)).leads() && r.node(s.node(1)).term == s.number(2);
+  });
   book.claim("{1} has begun a transfer of the leadership to {2}",
              [](const Said& s, Reading& r) { return r.node(s.node(1)).transferee == s.node(2); });
   book.claim("first {1} has to know that {2} has entry {3}", [](const Said& s, Reading& r) {
@@ -112,8 +133,11 @@ void add_vacancy(WhyBook& book) {
   book.claim("no node that may lead can reach a majority", [](const Said&, Reading& r) {
     return !r.any_node([&](NodeId id) { return is_eligible(r, id); });
   });
-  book.claim("no candidate can reach a majority, and {1}", [](const Said&, Reading& r) {
-    return !r.any_node([&](NodeId id) { return r.is_candidate(id) && r.reaches_majority(id); });
+  book.claim("the election of {1} cannot succeed, and {2}", [](const Said& s, Reading& r) {
+    return !r.any_node([&](NodeId id) {
+      return r.is_candidate(id) != lists(s.nodes(1), id) ||
+             (r.is_candidate(id) && is_eligible(r, id) && !r.is_hopeless(id));
+    });
   });
   book.claim("no election is running, and {1}", [](const Said&, Reading& r) {
     return !r.any_node([&](NodeId id) { return r.is_candidate(id); });

@@ -44,6 +44,11 @@ bool leads(const Reading& r, NodeId id, std::uint64_t term) {
   return r.node(id).leads() && r.node(id).term == term;
 }
 
+bool is_deaf(const Reading& r, NodeId id) {
+  return r.record.nodes(r.now).size() > 1 &&
+         !r.any_node([&](NodeId other) { return other != id && r.is_open(other, id); });
+}
+
 bool no_leader_has_it(const Said& /*said*/, Reading& r) {
   return r.leader() == raft::kNoNode || !r.holds(r.leader(), r.entry);
 }
@@ -97,6 +102,11 @@ void add_commits(WhyBook& book) {
              [](const Said& s, Reading& r) { return !ever_commits(r, s.entry(1)); });
   book.claim("entry {1} is in no log that can still win an election, so it can never commit",
              [](const Said& s, Reading& r) { return !ever_commits(r, s.entry(1)); });
+  book.claim("no log has entry {1} any more, so it can never commit",
+             [](const Said& s, Reading& r) {
+               return !ever_commits(r, s.entry(1)) &&
+                      !r.any_node([&](NodeId id) { return r.holds(id, s.entry(1)); });
+             });
   book.claim("Raft never replaces a committed entry, but this run has broken its rules",
              [](const Said&, Reading& r) { return r.has_broken_rules(); });
   book.claim("{1} knows of no copy and needs {2}",
@@ -201,8 +211,10 @@ void add_applying(WhyBook& book) {
              });
   book.claim("no leader has the entry and could tell it", no_leader_has_it);
   book.claim("no leader has the entry and could send it", no_leader_has_it);
-  book.claim("there is no leader",
-             [](const Said&, Reading& r) { return r.leader() == raft::kNoNode; });
+  // No leader could help a node that hears nothing.
+  book.claim("there is no leader", [](const Said&, Reading& r) {
+    return r.leader() == raft::kNoNode && !is_deaf(r, r.it);
+  });
   book.claim("the leader {1} learns it only by committing an entry of its own term",
              [](const Said& s, Reading& r) {
                return r.leader() == s.node(1) && r.node(s.node(1)).commit < r.entry.index;
@@ -218,6 +230,12 @@ void add_applying(WhyBook& book) {
 }
 
 bool has_all_of(const Reading& r, NodeId id, NodeId other) {
+  // Two leaders of one term give different commands the same name.
+  for (std::uint64_t index = std::max(r.node(id).first, r.node(other).first);
+       index <= r.node(other).last; ++index) {
+    const raft::EntryPtr own = r.node(id).entry(index), theirs = r.node(other).entry(index);
+    if (own && theirs && *own != *theirs) return false;
+  }
   return r.node(other).last == 0 || r.holds(id, r.node(other).last_entry());
 }
 
@@ -271,6 +289,15 @@ void add_lagging(WhyBook& book) {
                return r.entry != named(s, 4) && has_applied(r, s.node(1), r.entry) &&
                       r.holds(who(s, 2), named(s, 4));
              });
+  book.claim("{1} has another command in entry {2} than {3} has", [](const Said& s, Reading& r) {
+    r.entry = s.entry(2);
+    return r.holds(s.node(1), r.entry) && r.holds(who(s, 3), r.entry) &&
+           !has_all_of(r, s.node(1), who(s, 3));
+  });
+  book.claim("the newest log is that of {1}",
+             [](const Said& s, Reading& r) { return r.is_best(s.node(1)); });
+  book.claim("all links to {1} are cut or held",
+             [](const Said& s, Reading& r) { return is_deaf(r, s.node(1)); });
   book.claim("the leader {1}", [](const Said& s, Reading& r) { return r.leader() == s.node(1); });
 }
 

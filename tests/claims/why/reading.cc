@@ -12,6 +12,22 @@ bool goes(const Fact& fact, FactKind kind, NodeId from, NodeId to) {
   return fact.kind == kind && fact.from.node == from && fact.to.node == to;
 }
 
+const Fact* in_election(const Reading& r, const Ballot& ballot,
+                        const std::function<bool(const Fact&)>& fits) {
+  return r.last([&](const Fact& fact) { return fact.id > ballot.start->id && fits(fact); },
+                ballot.start->event);
+}
+
+const Fact* reaction(const Reading& r, const Ballot& ballot, NodeId voter,
+                     const std::function<bool(const Fact&)>& fits) {
+  return in_election(r, ballot, [&](const Fact& fact) {
+    if (fact.node != voter || !fact.has_core || !fits(fact)) return false;
+    return r.record.last(fact.event, fact.event, [&](const Fact& arrival) {
+      return arrival.id == fact.cause && ballot.is_request(arrival, voter);
+    }) != nullptr;
+  });
+}
+
 std::string command_of(const Reading& r, const Fact& fact) {
   for (const session::RecordedCommand& command : r.record.commands()) {
     if (command.at.events + 1 == fact.event) return command.line;
@@ -165,6 +181,28 @@ bool Reading::reaches_majority(NodeId id) const {
 
 bool Reading::may_lead(NodeId id) const {
   return runs(id) && votes_in(node(id).members, id) && view.node(id)->reason.empty();
+}
+
+bool Reading::is_hopeless(NodeId id) const {
+  const NodeState& own = node(id);
+  const auto would_vote = [&](NodeId voter) {
+    return !is_newer(node(voter).last_entry(), own.last_entry());
+  };
+  if (!has_broken_rules() && !is_majority(own.members, would_vote)) return true;
+  if (!is_candidate(id)) return false;
+  const auto is_no = [](const Fact& fact) {
+    return fact.core.kind == raft::EventKind::kVoteRefused ||
+           fact.core.kind == raft::EventKind::kMessageIgnored;
+  };
+  const auto is_yes = [](const Fact& fact) {
+    return fact.core.kind == raft::EventKind::kVoteGranted;
+  };
+  const Ballot ballot = ballot_of(id);
+  return !is_majority(own.members, [&](NodeId voter) {
+    const bool said_no = reaction(*this, ballot, voter, is_no) != nullptr &&
+                         reaction(*this, ballot, voter, is_yes) == nullptr;
+    return !said_no && !lists(view.node(id)->votes.rejected, voter);
+  });
 }
 
 bool Reading::is_best(NodeId id) const {

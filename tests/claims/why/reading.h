@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,7 +27,11 @@ struct Ballot {
 // A way on, after it was played.
 struct PlayedWay {
   const sim::ClusterView& end;
-  std::vector<std::string> commands;
+  sim::Instant start;
+  std::vector<session::RecordedCommand> commands;
+  // The instant of the deed that is being read, and of all that were read.
+  sim::Instant when = start;
+  std::set<sim::Instant> named{};
 };
 
 struct Reading {
@@ -44,7 +49,7 @@ struct Reading {
   NodeId deposed{};  // the last leader
   std::uint64_t that_term = 0;
   bool condition_holds = true;  // what the answer says of the condition that is being read
-  const PlayedWay* way = nullptr;
+  PlayedWay* way = nullptr;
 
   const NodeState& node(NodeId id) const { return record.node(id, now); }
   NodeId leader() const { return record.leader(now); }
@@ -76,6 +81,8 @@ struct Reading {
   // True if the node runs, is a voter, and has no trouble with its disk.
   bool may_lead(NodeId id) const;
   bool is_candidate(NodeId id) const;
+  // True if the node's log is too old to win, or if too many voters have turned down its election.
+  bool is_hopeless(NodeId id) const;
   // True for the leader, and for a node whose log is the newest.
   bool is_best(NodeId id) const;
 };
@@ -83,6 +90,12 @@ struct Reading {
 using WhyBook = Book<std::reference_wrapper<Reading>>;
 
 bool goes(const Fact& fact, FactKind kind, NodeId from, NodeId to);
+// Returns the last fact since the start of the election that fits, or null.
+const Fact* in_election(const Reading& r, const Ballot& ballot,
+                        const std::function<bool(const Fact&)>& fits);
+// The same among the things that the voter did on a request of this election.
+const Fact* reaction(const Reading& r, const Ballot& ballot, NodeId voter,
+                     const std::function<bool(const Fact&)>& fits);
 // Returns the command that was this fact's event, or "".
 std::string command_of(const Reading& r, const Fact& fact);
 // Returns the leader whose timeout-now led to the fact.

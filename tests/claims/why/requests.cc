@@ -59,7 +59,11 @@ void add_waiting(WhyBook& book) {
   book.claim("{1} answers r{2} when it applies entry {3}, but {4}", [](const Said& s, Reading& r) {
     r.entry = s.entry(3);
     const std::vector<EntryName> own = r.record.entries_of(request(r));
-    const bool is_its_entry = std::find(own.begin(), own.end(), r.entry) != own.end();
+    // Two leaders of one term give the same name to different entries.
+    const raft::EntryPtr held = r.node(s.node(1)).entry(r.entry.index);
+    const bool is_its_entry = std::find(own.begin(), own.end(), r.entry) != own.end() ||
+                              (held != nullptr && *held != *r.record.entry(r.entry));
+
     return works_on_it(s, r) && (is_its_entry || serves_read(s, r)) &&
            s.clause(4).key().find("has applied") != 4;
   });
@@ -80,9 +84,24 @@ void add_waiting(WhyBook& book) {
              });
   book.claim("{1} waits until a majority confirms that it still leads",
              [](const Said& s, Reading& r) { return serves_read(s, r) && r.node(r.it).leads(); });
-  book.claim("{1} has replied, and {2}", [](const Said& s, Reading& r) {
-    return works_on_it(s, r) && of_attempt(r, FactKind::kSend, "reply") != nullptr;
-  });
+  // A reader expects a result from a reply, unless it is called a refusal.
+  const auto replied = [](bool refusal) {
+    return [refusal](const Said& s, Reading& r) {
+      const Fact* reply = of_attempt(r, FactKind::kSend, "reply");
+      const sim::MessageView* flying = reply != nullptr ? r.in_flight(reply->message) : nullptr;
+      return works_on_it(s, r) && reply != nullptr &&
+             (flying == nullptr || flying->refusal == refusal);
+    };
+  };
+  book.claim("{1} has replied, and {2}", replied(false));
+  book.claim("{1} has turned r{2} away, and {3}", replied(true));
+  book.claim(
+      "an earlier attempt is already committed as entry {1}, but the client does not know that",
+      [](const Said& s, Reading& r) {
+        const std::vector<EntryName> own = r.record.entries_of(request(r));
+        return std::find(own.begin(), own.end(), s.entry(1)) != own.end() &&
+               r.is_committed(s.entry(1));
+      });
   book.claim("{1} turned r{2} away, so {3} is about to try again", [](const Said& s, Reading& r) {
     const sim::Instant due = r.view.position.at + sim::ticks(1);
     const Fact* next = r.record.first(r.now + 1, r.record.end(), [&](const Fact& fact) {

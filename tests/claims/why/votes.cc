@@ -6,23 +6,6 @@
 namespace claims {
 namespace {
 
-const Fact* in_election(const Reading& r, const Ballot& ballot,
-                        const std::function<bool(const Fact&)>& fits) {
-  return r.last([&](const Fact& fact) { return fact.id > ballot.start->id && fits(fact); },
-                ballot.start->event);
-}
-
-// Returns the last thing that the voter did on a request of this election, and that fits.
-const Fact* reaction(const Reading& r, const Ballot& ballot, NodeId voter,
-                     const std::function<bool(const Fact&)>& fits) {
-  return in_election(r, ballot, [&](const Fact& fact) {
-    if (fact.node != voter || !fact.has_core || !fits(fact)) return false;
-    return r.record.last(fact.event, fact.event, [&](const Fact& arrival) {
-      return arrival.id == fact.cause && ballot.is_request(arrival, voter);
-    }) != nullptr;
-  });
-}
-
 const Fact* yes_of(const Reading& r, const Ballot& ballot, NodeId voter) {
   return reaction(r, ballot, voter, [](const Fact& fact) {
     return fact.kind == FactKind::kVote && fact.core.granted;

@@ -1,5 +1,6 @@
 // Claims of the sentences that frame an answer: the breaches before it, and the way on after it.
 #include <algorithm>
+#include <sstream>
 
 #include "tests/claims/why/reading.h"
 
@@ -8,9 +9,23 @@ namespace {
 
 using why::Asks;
 
+// True if the way has this command at the instant that the sentence gives for it.
 bool does(const Reading& r, const std::string& start) {
-  return std::any_of(r.way->commands.begin(), r.way->commands.end(),
-                     [&](const std::string& line) { return line.starts_with(start); });
+  const sim::Instant when = std::exchange(r.way->when, r.way->start);
+  r.way->named.insert(when);
+  return std::any_of(r.way->commands.begin(), r.way->commands.end(), [&](const auto& command) {
+    return command.at.at == when && command.line.starts_with(start);
+  });
+}
+
+bool repeats(const Said& s, Reading& r) {
+  std::istringstream ticks(s.text(1));
+  for (std::string tick; std::getline(ticks >> std::ws, tick, ',');) {
+    const words::Phrase one = words::phrase("{1}", tick);
+    r.way->when = Said(one).tick(1);
+    if (!does(r, "")) return false;
+  }
+  return true;
 }
 
 // True if the missing thing has happened at the end of the way.
@@ -60,10 +75,15 @@ void add_deeds(WhyBook& book) {
     return does(r, "release " + s.text(1) + "->" + s.text(2));
   });
   book.claim("heal the network", [](const Said&, Reading& r) { return does(r, "heal"); });
-  book.claim("restore all links",
-             [](const Said&, Reading& r) { return r.way->commands.back() == "heal"; });
+  book.claim("restore all links", [](const Said&, Reading& r) { return does(r, "heal"); });
   book.claim("make the links fast and reliable",
              [](const Said&, Reading& r) { return does(r, "network lan"); });
+  book.claim("{1} at tick {2}", [](const Said& s, Reading& r) {
+    r.way->when = s.tick(2);
+    return r.way->when > r.way->start;
+  });
+  book.claim("repeat that at tick {1}", repeats);
+  book.claim("repeat that at the ticks {1}", repeats);
   book.claim("only wait", [](const Said&, Reading& r) { return r.way->commands.empty(); });
 }
 

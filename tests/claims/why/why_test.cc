@@ -33,7 +33,8 @@ WhyBook whole_book() {
 }
 
 // Most questions are about the newest entries and the open requests, as those of users are.
-std::vector<why::Question> questions_at(const sim::ClusterView& view, raft::Rng& rng) {
+std::vector<why::Question> questions_at(const Record& record, const sim::ClusterView& view,
+                                        raft::Rng& rng) {
   const auto any_node = [&] { return &view.nodes[rng.below(view.nodes.size())]; };
   std::vector<why::Question> questions = {{Asks::kNoLeader}};
   for (const sim::NodeView& node : view.nodes) {
@@ -47,6 +48,20 @@ std::vector<why::Question> questions_at(const sim::ClusterView& view, raft::Rng&
         index >= node.first && rng.chance(2, 3) ? node.log->entry(index)->term : raft::Term{};
     questions.push_back({Asks::kNotCommitted, {}, {index, term}});
     questions.push_back({Asks::kNotApplied, any_node()->id, {index, term}});
+  }
+  // An entry that was replaced.
+  const Event now = view.position.events;
+  if (const Fact* cut = record.last(now - std::min<Event>(now, 500), now, [](const Fact& fact) {
+        return fact.kind == FactKind::kTruncate;
+      })) {
+    const EntryName last = record.node(cut->node, cut->event - 1).last_entry();
+    if (last.index > 0 &&
+        record.first(0, now,
+                     [&](const Fact& fact) {
+                       return fact.kind == FactKind::kAppend && fact.core.term.value == last.term;
+                     }) != nullptr &&
+        record.facts().size() < session::kFactWindow)
+      questions.push_back({Asks::kNotCommitted, {}, {{last.index}, {last.term}}});
   }
   for (const Asks asks : {Asks::kTerm, Asks::kVote, Asks::kCommit})
     questions.push_back({asks, any_node()->id});
@@ -101,6 +116,31 @@ std::string omission(const why::Answer& answer, const Reading& r) {
   if (r.question.asks == Asks::kNotAnswered && whole_run && mentions(text, {": dropped"}) &&
       !mentions(text, {"because"}))
     return "the request is dropped for no reason";
+  if (r.question.asks == Asks::kNoLeader && r.any_node([&](NodeId id) {
+        return r.node(id).leads() &&
+               text.find("n" + std::to_string(id.value) + " ") == std::string::npos;
+      }))
+    return "a leader is not named";
+  const bool is_held = r.any_node([&](NodeId id) {
+    return r.holds(id, r.entry) || r.view.node(id)->pending_epochs > 0 ||
+           !r.view.node(id)->reason.empty();
+  });
+  const bool travels = std::any_of(r.view.messages.begin(), r.view.messages.end(),
+                                   [](const auto& one) { return one.type == "append"; });
+  if (r.question.asks == Asks::kNotCommitted && answer.holds && !is_held && !travels &&
+      !r.has_broken_rules() && !answer.never)
+    return "an entry that is gone may still commit";
+  if (r.question.asks == Asks::kNotAnswered && whole_run && !r.has_broken_rules() &&
+      !mentions(text, {"earlier attempt"})) {
+    const sim::RequestView& request = r.view.requests[r.question.request - 1];
+    const Fact* retry = r.last([&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.client == request.client;
+    });
+    for (const EntryName entry : r.record.entries_of(request)) {
+      if (request.outcome == sim::Outcome::kPending && r.record.commit(entry, retry->event - 1))
+        return "the request has already taken effect";
+    }
+  }
   std::set<std::string> sentences;
   for (const words::Phrase& clause : answer.more) {
     if (!sentences.insert(clause.english()).second) return "a sentence is repeated";
@@ -148,7 +188,7 @@ class Examiner {
       const Event event = moment == 0 ? record.end() : lively_moment(record, rng);
       ASSERT_TRUE(session->open_branch(0, session::AtEvent{event}));
       std::vector<why::Answer> missing;
-      for (const why::Question& question : questions_at(session->view(), rng)) {
+      for (const why::Question& question : questions_at(record, session->view(), rng)) {
         const Result<why::Answer> answer = why::answer(*session, question);
         ASSERT_TRUE(answer) << answer.error().message;
         read(*answer, {record, session->view(), answer->question});
@@ -224,15 +264,19 @@ class Examiner {
     }
     if (never) return book_.refute("it can never happen, but: " + way.text.english());
     ++counts_.ways;
-    const Event now = session.position().events;
+    const auto [start, now] = session.position();
     ASSERT_TRUE(why::play(session, way));
-    PlayedWay played{session.view(), {}};
+    PlayedWay played{session.view(), start, {}};
     for (const session::RecordedCommand& command : session.commands()) {
-      if (command.at.events >= now) played.commands.push_back(command.line);
+      if (command.at.events >= now) played.commands.push_back(command);
     }
     Reading reading{record, played.end, answer.question, now};
     reading.way = &played;
     book_.check(way.text, reading);
+    for (const session::RecordedCommand& command : played.commands) {
+      if (!played.named.contains(command.at.at))
+        book_.refute("the way hides '" + command.line + "': " + way.text.english());
+    }
   }
 
   void report(std::uint64_t seed, Event event, const why::Question& question) {
