@@ -1,6 +1,9 @@
 // Runs that start from `boot` lines, with the features that take a run.
 #include <gmock/gmock.h>
 
+#include <filesystem>
+#include <utility>
+
 #include "app/explaining/why/answer.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/scenario_text.h"
@@ -85,6 +88,26 @@ TEST(Boot, AStartThatCannotOccurShowsWhatGoesWrong) {
     EXPECT_THAT(warning_about_start(run.session->cluster().config()).english(),
                 testing::StartsWith("This start cannot occur"));
   }
+}
+
+// A `boot` line has no open term, so a lesson must give one if its logs need it.
+TEST(Boot, TheStartsOfLessonsAndPuzzlesCanOccur) {
+  std::size_t starts = 0;
+  for (const char* folder : {"lessons", "puzzles"}) {
+    for (const auto& entry :
+         std::filesystem::recursive_directory_iterator(in_source_tree(folder))) {
+      if (entry.path().extension() != ".md") continue;
+      std::ifstream file(entry.path());
+      std::string boots;
+      for (std::string line; std::getline(file, line);) {
+        if (line.starts_with("boot ")) boots += line + "\n";
+        if (line != "```" || boots.empty()) continue;
+        EXPECT_EQ(can_occur(drawn_as(std::exchange(boots, ""))).can, true) << entry.path();
+        ++starts;
+      }
+    }
+  }
+  EXPECT_GE(starts, 4U);
 }
 
 TEST(Boot, WhyNotKnowsAnEntryThatIsDoomedBeforeAnyCommit) {
