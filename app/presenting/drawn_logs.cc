@@ -37,7 +37,7 @@ std::size_t longest_log(const drawn::Drawing& drawing) {
 bool needs_fields(const drawn::Drawing& drawing) {
   std::vector<drawn::Log> logs;
   for (const drawn::Node& node : drawing) logs.push_back(node.log);
-  return drawing != drawn::with_logs(logs);
+  return drawn::all_terms_given(drawing) != drawn::with_logs(logs);
 }
 
 float rows_before_cells(const DrawnLogs& logs) {
@@ -111,7 +111,10 @@ void draw_fields(const scene::Pen& pen, const DrawnLogs& logs, const DrawnLayout
   for (const Cell::Kind kind : kFields) {
     const Box box = layout.box_of({place, kind});
     const std::string text = value_text(kind, drawn::value_of(logs.drawing, {place, kind}));
-    pen.list.rect(box, 5, {.fill = pen.t.sunken, .stroke = pen.t.divider, .width = 1});
+    const bool open = kind == Cell::Kind::kTerm && logs.drawing[place].term_open;
+    pen.list.rect(box, 5,
+                  open ? pen.dashed(pen.t.control, 1, 3, 3)
+                       : scene::Paint{.fill = pen.t.sunken, .stroke = pen.t.divider, .width = 1});
     const Style style{.size = std::min(0.44F * layout.row, box.w / 2.8F),
                       .color = pen.t.ink,
                       .face = scene::is_plain(text) ? Face::kMono : Face::kSans,
@@ -254,6 +257,7 @@ void draw_drawn_logs(const scene::Pen& pen, const DrawnLogs& logs, const DrawnLa
 }
 
 std::string value_text(Cell::Kind kind, std::uint64_t value) {
+  if (kind == Cell::Kind::kTerm && value == drawn::Edit::kTermOpen) return "?";
   if (kind != Cell::Kind::kVote) return std::to_string(value);
   if (value == drawn::Edit::kVoteNotDrawn) return "?";
   return value == drawn::Edit::kNoVote ? tr("none") : raft::node_name({value});

@@ -1,6 +1,7 @@
 """`raftarium logs`, and runs that start from `boot` lines."""
 import json
 import os
+import random
 import re
 import shlex
 import sys
@@ -31,7 +32,7 @@ class Logs(CliCase):
         self.assertEqual(answers["elections"][3], {"node": 4, "wins": False, "voters": [4], "refusers": [1, 2, 3, 5]})
 
     def test_a_no_and_a_not_known_exit_with_0_and_write_no_witness(self):
-        for text, verdict in (("1\n2\n3\n", False), ("1\n1\n2\n4\n4 4\n4 6\n", None)):
+        for text, verdict in (("1\n2\n3\n", False), ("term 6\n1\n1\n2\n4\n4 4\n4 6\n", None)):
             answers = self.answers(text, "--witness", self.path("w.scenario"))
             self.assertIs(answers["can_occur"], verdict)
             self.assertEqual(answers["entries"] is None, verdict is False)
@@ -50,6 +51,28 @@ class Logs(CliCase):
         table = "Index;1;2;3\r\nS1;1;2;4\r\nS2;1;2;\r\nS3;1;2;\r\nS4;1;;\r\nS5;1;3;\r\n"
         for data in (table.encode("utf-8-sig"), table.replace(";", "\t").encode("utf-16"), table.replace(";", ",").encode()):
             self.assertEqual(self.answers(data), self.answers(FIGURE_8))
+
+    def test_open_terms_further_nodes_and_remarks(self):
+        answers = self.answers("Figure 8\n" + FIGURE_8.replace("1 2 4", "1 2"))
+        self.assertEqual([answers["can_occur"], answers["terms"], answers["terms_open"]], [True, [4] * 5, [True] * 5])
+        self.assertEqual(answers["remarks"], ['Line 1 is no log, and is skipped: "Figure 8".'])
+        self.assertIn("logs.txt: " + answers["remarks"][0], self.run_cli("logs", self.path("logs.txt")).err)
+        answers = self.answers("S1: 2 3 3\nS2: 2 5 5 5\n")
+        self.assertEqual([answers["can_occur"], answers["larger_cluster"]], [False, 3])
+
+    def test_it_reads_back_all_that_it_prints(self):
+        chance = random.Random(64)
+        for _ in range(20):
+            nodes, text = chance.randint(1, 6), ""
+            for node in range(1, nodes + 1):
+                log = sorted(chance.randint(1, 3) for _ in range(chance.randint(0, 3)))
+                fields = [f"term {chance.randint(2, 5)}", f"vote n{chance.randint(1, nodes)}", f"commit {len(log)}", "down"]
+                text += f"S{node} {' '.join(field for field in fields if chance.random() < 0.2)}: {log}\n"
+            first = self.answers(text)
+            self.assertEqual(self.answers(json.dumps(first)), first, text)
+            again = self.answers(self.run_cli("logs", self.write("first.txt", text)).out)
+            for field in ("logs", "terms", "votes", "commits", "down", "can_occur", "entries", "remarks"):
+                self.assertEqual(again[field], first[field], text)
 
     def test_refusals(self):
         file = self.write("logs.txt", FIGURE_8)

@@ -5,7 +5,10 @@ raftarium_test(drawn_tests
   campaigns_test.cc
   edit_test.cc
   exercises_test.cc
+  forms_test.cc
+  open_terms_test.cc
   practice_test.cc
+  read_back_test.cc
   reader_test.cc
   witnesses_test.cc
   LIBS drawn exercises fuzz presenting why nlohmann_json::nlohmann_json)

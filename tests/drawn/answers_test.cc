@@ -48,7 +48,7 @@ TEST(DrawnLogs, ANoNamesItsCells) {
 }
 
 TEST(DrawnLogs, ANoSaysIfHigherTermsWouldDo) {
-  EXPECT_THAT(can_occur(drawn_as("1\n1\n2")).reason.english(), HasSubstr("are in term 3."));
+  EXPECT_THAT(can_occur(drawn_as("term 2\n1\n1\n2")).reason.english(), HasSubstr("are in term 3."));
   EXPECT_THAT(can_occur(drawn_as("1\n2\n3")).reason.english(), testing::Not(HasSubstr("The same")));
 }
 

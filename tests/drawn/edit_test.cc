@@ -19,7 +19,7 @@ TEST(Edits, TermsFollowTheLogsUntilOneIsDrawn) {
   drawing = edited(drawing, {{0, Cell::Kind::kVote}, 1});
   drawing = edited(drawing, {entry_of(0, 3), 5});
   EXPECT_EQ(boot_lines(drawing),
-            "nodes 3\nboot n1 log=1,4,5 term=5\nboot n2 log=1 term=4\nboot n3 log= term=1\n");
+            "nodes 3\nboot n1 log=1,4,5 term=5\nboot n2 log=1 term=5\nboot n3 log= term=1\n");
 }
 
 TEST(Edits, KeepTheDrawingWithinItsLimits) {
@@ -61,7 +61,13 @@ TEST(Starts, TheFiguresAreThoseOfTheCases) {
     for (const std::string_view name : figure_names()) {
       const std::string letter = name.size() > 1 ? "-" + std::string(name.substr(1)) : "";
       if (one.name != "figure-" + std::string(name.substr(0, 1)) + letter) continue;
-      EXPECT_EQ(figure(name), one.drawing) << name;
+      // Only (d) is in a term that its logs do not show.
+      Drawing wanted = all_terms_open(one.drawing, name != "8d");
+      for (std::size_t place = 0; name == "8d" && place < wanted.size(); ++place) {
+        wanted[place].term = {5};
+        if (place > 0) wanted[place].vote = id_of(4);
+      }
+      EXPECT_EQ(figure(name), wanted) << name;
       ++found;
     }
   }
@@ -78,10 +84,10 @@ TEST(Starts, RandomLogsCanOccur) {
 }
 
 TEST(Down, ANodeMissesTheNextElectionButCountsForTheFates) {
-  Drawing drawing = figure("8c");
+  Drawing drawing = all_terms_given(figure("8c"));
   drawing[3].down = true;
   EXPECT_EQ(drawn_as(boot_lines(drawing)), drawing);
-  EXPECT_EQ(drawn_as(boot_lines(drawing) + "tick 1\n"), figure("8c"))
+  EXPECT_EQ(drawn_as(boot_lines(drawing) + "tick 1\n"), all_up(drawing))
       << "that crash is part of a story";
   EXPECT_EQ(electable(drawing), (Places{0, 4}));
   EXPECT_EQ(ballot_words(drawing, 1).english(),

@@ -4,6 +4,7 @@
 
 #include "app/checking/drawn/witness.h"
 #include "app/teaching/exercises/generator.h"
+#include "app/teaching/exercises/sheets.h"
 #include "tests/drawn/drawings.h"
 
 namespace exercises {
@@ -99,6 +100,22 @@ TEST_P(Exercises, EachOptionDiffersAndEachWrongOneHasFeedback) {
         EXPECT_EQ(one.options[i].feedback.empty(), i == one.right) << one.question.english();
       }
       EXPECT_GT(one.why.english().size(), 30U);
+    }
+  }
+}
+
+TEST_P(Exercises, StateTheTermAndTheClusterWhereTheyMatter) {
+  for (const Kind kind : {Kind::kOccur, Kind::kElect, Kind::kEntry}) {
+    for (const Problem& one : problems_of(kind, GetParam(), 40)) {
+      const std::string question = one.question.english();
+      const std::string term = std::to_string(drawn::highest_term(one.drawing).value);
+      // A candidate raises its own term, so no election depends on it.
+      EXPECT_EQ(question.starts_with("All nodes are in term " + term + "."), kind != Kind::kElect);
+      EXPECT_EQ(question.ends_with("with no other nodes?"), kind == Kind::kOccur);
+      if (kind != Kind::kOccur) continue;
+      // A student who types the logs without their term gets the answer of the key.
+      const drawn::Drawing typed = drawn::drawn_as(logs_in_words(one).english());
+      EXPECT_EQ(drawn::can_occur(typed).can, one.right == 0) << drawn::log_lines(typed);
     }
   }
 }

@@ -95,7 +95,7 @@ LIBRARIES = [
     (re.compile(r"^(microhttpd|qrcodegen)"), "the network", ("app/classroom/network", "tests")),
     # These parse JSON. Everything is written with app/support/characters/json_writer.h.
     (re.compile(r"^nlohmann/"), "the JSON parser",
-     ("app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
+     ("app/checking/drawn/text", "app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/step", "tests/bench")),

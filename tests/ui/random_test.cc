@@ -211,9 +211,9 @@ class RandomUser {
       return h_.state().notice;
     const Draft& draft = h_.app().setting_up().draft();
     const Result<drawn::Drawing> copied = drawn::read_drawing(draft.scenario(), "copy");
-    if (!copied || *copied != draft.drawing())
+    if (!copied || *copied != drawn::all_terms_given(draft.drawing()))
       return "the copied scenario differs:\n" + draft.scenario();
-    if (drawn::can_occur(*copied).reason != draft.answers().occurrence.reason)
+    if (drawn::answers_for(draft.drawing()).occurrence.reason != draft.answers().occurrence.reason)
       return "the answers are stale";
     const session::Session* aside = h_.app().files().set_aside();
     const session::Session& own = aside != nullptr ? *aside : h_.session();

@@ -1,6 +1,8 @@
 // The mode Set up, and Practice.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/widgets/clipboard.h"
@@ -22,6 +24,12 @@ void click_all(Harness& h, const std::vector<std::string>& widgets) {
 
 const drawn::Drawing& drawn_now(Harness& h) { return h.app().setting_up().draft().drawing(); }
 drawn::Drawing typed_logs(const std::string& text) { return *drawn::read_drawing(text, "test"); }
+
+bool draws_part(Harness& h, const std::string& part) {
+  return std::ranges::any_of(h.drawn(), [&part](const Fonts::Drawn& one) {
+    return one.text.find(part) != std::string::npos;
+  });
+}
 
 ImVec2 middle_of(Harness& h, const std::string& name) {
   const auto place = h.app().gui().widgets.find(name).value_or(WidgetRegistry::Place{});
@@ -87,6 +95,44 @@ TEST(SetUp, AChoiceShowsItsEffectAndLogsThatCannotOccurHaveOneAnswer) {
   EXPECT_TRUE(h.has("start")) << "the run warns";
 }
 
+TEST(SetUp, TermsAreOpenUntilTheyAreSet) {
+  Harness h(started(), 1440, 900);
+  click_all(h, {"mode:Set up", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2",
+                "drawn.add:n2", "drawn.add:n3", "drawn.add:n3", "drawn.add:n4", "drawn.add:n5",
+                "drawn.add:n5", "drawn.choice:3"});
+  const drawn::Drawing open = typed_logs("1 2\n1 2\n1 2\n1\n1 3");
+  EXPECT_EQ(drawn_now(h), open);
+  EXPECT_TRUE(h.draws("Yes.") && draws_part(h, "from term 4 on"));
+  click_all(h, {"start:8c", "drawn.entry:n1:3", "drawn.choice:remove"});
+  EXPECT_EQ(drawn_now(h), open);
+  for (const std::string node : {"n1", "n2", "n3"})
+    click_all(h, {"drawn.term:" + node, "drawn.choice:3"});
+  EXPECT_TRUE(h.draws("No."));
+  h.key(key::kBackspace);
+  click_all(h, {"drawn.term:n1", "drawn.choice:?", "drawn.term:n2", "drawn.choice:?"});
+  EXPECT_EQ(drawn_now(h), open);
+}
+
+TEST(SetUp, Figure8dIsInTerm5AndN5Leads) {
+  Harness h(started(), 1440, 900);
+  click_all(h, {"mode:Set up", "start:8c", "start:8d"});
+  for (const drawn::Node& node : drawn_now(h)) EXPECT_EQ(node.term.value, 5U);
+  click_all(h, {"proof:past"});
+  EXPECT_TRUE(h.frames_until(
+      20'000, [&] { return h.view().leader == raft::NodeId{5} && h.view().term.value == 5; }));
+}
+
+TEST(SetUp, PastedTextGetsItsRemarksAndPartsOfAClusterAreNamed) {
+  Harness h(started(), 1440, 900);
+  click_all(h, {"mode:Set up"});
+  clipboard::set("Figure 8\nS1: 2 3 3\nS2: 2 5 5 5\n");
+  h.key('V', true);
+  h.frame(2);
+  EXPECT_TRUE(draws_part(h, "Line 1 is no log") && draws_part(h, "except in a larger cluster"));
+  click_all(h, {"nodes.more"});
+  EXPECT_TRUE(h.draws("Yes.") && !draws_part(h, "Line 1 is no log"));
+}
+
 TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   Harness h(with_leader(), 1440, 900);
   const std::string path = testing::TempDir() + "waits.raftrec";
@@ -115,7 +161,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
             there);
   EXPECT_TRUE(h.state().playing && !h.state().shown.sets_up() && h.state().file.empty());
   EXPECT_EQ(h.view().node({1})->state, sim::NodeState::kDown);
-  EXPECT_EQ(drawn::drawing_of(h.view().config), drawn::figure("8c"));
+  EXPECT_EQ(drawn::drawing_of(h.view().config), drawn::all_terms_given(drawn::figure("8c")));
   EXPECT_TRUE(h.view().config.options[1].pre_vote);
 }
 
@@ -136,7 +182,7 @@ TEST(SetUp, LogsArePastedAndCopiedAndBadTextLosesNothing) {
   const drawn::Drawing pasted = typed_logs("n1: 1 2\nn2: 1\nn3: 1 3");
   EXPECT_EQ(drawn_now(h), pasted);
   click_all(h, {"button.set_up.copy"});
-  EXPECT_EQ(typed_logs(clipboard::get()), pasted);
+  EXPECT_EQ(typed_logs(clipboard::get()), drawn::all_terms_given(pasted));
   clipboard::set("n1: 1\nn2: 1 x");
   h.key('V', true);
   EXPECT_TRUE(h.state().dialog.error.starts_with("Line 2, column 7: ")) << h.state().dialog.error;

@@ -3,11 +3,22 @@ raftarium_library(drawn
   drawing.cc
   edit.cc
   fates.cc
+  figure_8.cc
   futures.cc
+  larger_cluster.cc
   occurrence.cc
+  open_terms.cc
   past.cc
   reader.cc
-  row.cc
   starts.cc
+  text/indexes.cc
+  text/json_logs.cc
+  text/lines.cc
+  text/log_rows.cc
+  text/node_names.cc
+  text/row.cc
+  text/row_values.cc
+  text/tokens.cc
+  text/vocabulary.cc
   witness.cc)
-target_link_libraries(drawn PUBLIC scenario sim words PRIVATE characters)
+target_link_libraries(drawn PUBLIC scenario sim words PRIVATE characters nlohmann_json::nlohmann_json)

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "app/checking/drawn/larger_cluster.h"
+#include "app/checking/drawn/open_terms.h"
+
 namespace drawn {
 namespace {
 
@@ -23,6 +26,7 @@ bool continues(const Drawing& drawing, const Stretch& stretch, const Stretch& ne
 }
 
 Phrase joined(const Phrase& text, const Phrase& more) {
+  if (more.empty()) return text;
   return text.empty() ? more : phrase("{1} {2}", text, more);
 }
 
@@ -65,7 +69,16 @@ const Stretch* Answers::about(Entry entry) const {
 
 Answers answers_for(const Drawing& drawing) {
   Answers answers{can_occur(drawing)};
-  if (answers.occurrence.can == false) return answers;
+  Phrase& reason = answers.occurrence.reason;
+  if (answers.occurrence.can == false) {
+    if (const std::optional<Drawing> larger = larger_cluster(drawing)) {
+      answers.larger_cluster = larger->size();
+      reason = joined(larger_cluster_words(drawing, *larger), reason);
+    }
+    return answers;
+  }
+  answers.raised_term = raised_term(drawing);
+  if (answers.raised_term) reason = joined(raised_term_words(drawing, answers.occurrence), reason);
   for (std::size_t place = 0; place < drawing.size(); ++place)
     answers.ballots.push_back(ballot_of(drawing, place));
   const Fates fates(drawing);
@@ -89,13 +102,17 @@ Answers answers_for(const Drawing& drawing) {
 }
 
 Phrase change_words(const Answers& before, const Answers& after) {
+  if (after.larger_cluster) return after.occurrence.reason;
   if (after.occurrence.can == false)
     return phrase("These logs cannot occur. {1}", after.occurrence.reason);
+  Phrase text;
+  if (after.raised_term && after.raised_term != before.raised_term)
+    text = phrase("The open terms become {1}.", *after.raised_term);
   if (before.occurrence.can == false) {
-    return after.occurrence.can ? phrase("These logs can occur.")
-                                : phrase("It is not known if these logs can occur.");
+    return joined(text, after.occurrence.can ? phrase("These logs can occur.")
+                                             : phrase("It is not known if these logs can occur."));
   }
-  Phrase text = changed_fates(before, after);
+  text = joined(text, changed_fates(before, after));
   Places winners, losers;
   for (std::size_t place = 0; place < std::min(before.ballots.size(), after.ballots.size());
        ++place) {

@@ -19,7 +19,11 @@ struct Stretch {
 words::Phrase stretch_words(const Stretch& stretch);
 
 struct Answers {
-  Occurrence occurrence;
+  Occurrence occurrence;  // its reason also tells of open terms and of a larger cluster
+  // The open terms, if the logs need them higher than the term of any entry.
+  std::optional<raft::Term> raised_term{};
+  // For a no: the size of a cluster that can have these logs among its own.
+  std::optional<std::size_t> larger_cluster{};
   // These are empty if the logs cannot occur.
   std::vector<Ballot> ballots{};  // by place
   std::vector<Stretch> stretches{};
@@ -29,6 +33,7 @@ struct Answers {
   // Returns null if there is no answer about this entry.
   const Stretch* about(Entry entry) const;
 };
+// REQUIRES: open terms are those of with_lowest_terms().
 Answers answers_for(const Drawing& drawing);
 
 // Says which answers differ, in a few sentences.

@@ -6,6 +6,7 @@
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
+#include "raft/node_name.h"
 
 namespace drawn {
 namespace {
@@ -48,6 +49,14 @@ raft::Term highest_term(const Drawing& drawing) {
   return highest;
 }
 
+raft::Term highest_in_logs(const Drawing& drawing) {
+  raft::Term highest;
+  for (const Node& node : drawing) {
+    for (const raft::Term term : node.log) highest = std::max(highest, term);
+  }
+  return highest;
+}
+
 words::Phrase listed(const Places& places) {
   const raft::NodeId last = id_of(places.back());
   return places.size() == 1 ? words::phrase("{1}", last)
@@ -83,12 +92,10 @@ std::size_t common_length(const Log& a, const Log& b) {
 }
 
 Drawing with_logs(const std::vector<Log>& logs) {
-  raft::Term highest;
-  for (const Log& log : logs) {
-    for (const raft::Term term : log) highest = std::max(highest, term);
-  }
   Drawing drawing;
-  for (const Log& log : logs) drawing.push_back({log, highest});
+  for (const Log& log : logs) drawing.push_back({log, {}});
+  const raft::Term highest = highest_in_logs(drawing);
+  for (Node& node : drawing) node.term = highest;
   return drawing;
 }
 
@@ -122,6 +129,26 @@ std::string boot_lines(const Drawing& drawing) {
     if (drawing[place].down) text += scenario::print(sim::Crash{id_of(place)}) + "\n";
   }
   return text;
+}
+
+std::string log_lines(const Drawing& drawing) {
+  std::string text;
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    const Node& node = drawing[place];
+    text += raft::node_name(id_of(place)) + " in term " + std::to_string(node.term.value);
+    if (node.vote)
+      text += ", vote " + (node.vote == raft::kNoNode ? "none" : raft::node_name(*node.vote));
+    if (node.commit.value != 0) text += ", commit " + std::to_string(node.commit.value);
+    text += node.down ? ", down:" : ":";
+    for (const raft::Term term : node.log) text += " " + std::to_string(term.value);
+    text += node.log.empty() ? " empty\n" : "\n";
+  }
+  return text;
+}
+
+Drawing all_terms_open(Drawing drawing, bool open) {
+  for (Node& node : drawing) node.term_open = open;
+  return drawing;
 }
 
 Drawing all_up(Drawing drawing) {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/support/words/phrase.h"
@@ -25,6 +26,7 @@ struct Node {
   std::optional<raft::NodeId> vote{};  // nullopt: not drawn
   raft::Index commit{};                // 0: not drawn
   bool down = false;                   // it misses the next election, but may return later
+  bool term_open = false;              // nobody gave its term, so open_terms.h chooses it
   bool operator==(const Node&) const = default;
 };
 // A node's place in it is its id minus 1.
@@ -34,6 +36,7 @@ using Places = std::vector<std::size_t>;
 constexpr raft::NodeId id_of(std::size_t place) { return {place + 1}; }
 inline std::size_t majority(const Drawing& drawing) { return drawing.size() / 2 + 1; }
 raft::Term highest_term(const Drawing& drawing);
+raft::Term highest_in_logs(const Drawing& drawing);
 // Returns "n1", "n1 and n2" or "n1, n2 and n3". REQUIRES: there is at least one.
 words::Phrase listed(const Places& places);
 // The same with "or".
@@ -74,6 +77,13 @@ Drawing drawing_of(const sim::ClusterConfig& config);
 std::optional<Drawing> drawing_of(const sim::ClusterView& view);
 // Returns the header lines `nodes` and `boot`, and a `crash` for each node that is down.
 std::string boot_lines(const Drawing& drawing);
+// Returns a line for each node, such as "n1 in term 4, commit 2: 1 2 4". reader.h reads them.
+std::string log_lines(const Drawing& drawing);
 Drawing all_up(Drawing drawing);
+// The same state, with every term open, or with every term as if it had been given.
+Drawing all_terms_open(Drawing drawing, bool open = true);
+inline Drawing all_terms_given(Drawing drawing) {
+  return all_terms_open(std::move(drawing), false);
+}
 
 }  // namespace drawn

@@ -2,33 +2,16 @@
 
 #include <algorithm>
 
+#include "app/checking/drawn/open_terms.h"
 #include "app/simulation/cluster/config.h"
 
 namespace drawn {
 namespace {
 
-raft::Term highest_in_logs(const Drawing& drawing) {
-  raft::Term highest;
-  for (const Node& node : drawing) {
-    for (const raft::Term term : node.log) highest = std::max(highest, term);
-  }
-  return highest;
-}
-
-bool in_one_term(const Drawing& drawing) {
-  return std::all_of(drawing.begin(), drawing.end(),
-                     [&drawing](const Node& node) { return node.term == drawing.front().term; });
-}
-
-bool terms_follow_logs(const Drawing& drawing) {
-  const raft::Term highest = highest_in_logs(drawing);
-  return std::all_of(drawing.begin(), drawing.end(),
-                     [highest](const Node& node) { return node.term == highest && !node.vote; });
-}
-
-void put_in_highest_term(Drawing& drawing) {
-  const raft::Term highest = highest_in_logs(drawing);
-  for (Node& node : drawing) node.term = highest;
+bool given_one_term(const Drawing& drawing) {
+  return std::all_of(drawing.begin(), drawing.end(), [&drawing](const Node& node) {
+    return !node.term_open && node.term == drawing.front().term;
+  });
 }
 
 // A vote belongs to its term.
@@ -38,14 +21,13 @@ void set_term(Node& node, raft::Term term) {
 }
 
 Drawing with_log(Drawing drawing, std::size_t place, Log log) {
-  const bool follow = terms_follow_logs(drawing), together = in_one_term(drawing);
+  const bool together = given_one_term(drawing);
   Node& node = drawing[place];
   node.log = std::move(log);
   node.commit.value = std::min<std::uint64_t>(node.commit.value, node.log.size());
   for (const raft::Term term : node.log) set_term(node, std::max(node.term, term));
   for (Node& other : drawing) set_term(other, together ? node.term : other.term);
-  if (follow) put_in_highest_term(drawing);
-  return drawing;
+  return with_lowest_terms(std::move(drawing));
 }
 
 Log resized(const Drawing& drawing, Log log, std::size_t length) {
@@ -93,28 +75,34 @@ Drawing edited(Drawing drawing, const Edit& edit) {
       return with_log(std::move(drawing), cell.place, std::move(log));
     }
     case Cell::Kind::kTerm:
-      if (edit.value <= sim::kHighestBootTerm) set_term(node, {edit.value});
+      if (edit.value == Edit::kTermOpen) {
+        node.term_open = true;
+        node.vote.reset();
+      } else if (edit.value <= sim::kHighestBootTerm) {
+        node.term_open = false;
+        set_term(node, {edit.value});
+      }
       break;
     case Cell::Kind::kVote:
       if (edit.value == Edit::kVoteNotDrawn) node.vote.reset();
-      if (edit.value <= drawing.size()) node.vote = raft::NodeId{edit.value};
+      if (edit.value > drawing.size()) break;
+      node.vote = raft::NodeId{edit.value};
+      node.term_open = false;
       break;
     case Cell::Kind::kCommit:
       if (edit.value <= node.log.size()) node.commit = {edit.value};
       break;
   }
-  return drawing;
+  return with_lowest_terms(std::move(drawing));
 }
 
 Drawing with_nodes(Drawing drawing, std::size_t count) {
-  const bool follow = terms_follow_logs(drawing);
-  const Node added{{}, highest_term(drawing)};
+  const Node added{.log = {}, .term = highest_term(drawing), .term_open = !given_one_term(drawing)};
   drawing.resize(std::clamp<std::size_t>(count, 1, sim::kMaxNodes), added);
   for (Node& node : drawing) {
     if (node.vote && node.vote->value > drawing.size()) node.vote.reset();
   }
-  if (follow) put_in_highest_term(drawing);
-  return drawing;
+  return with_lowest_terms(std::move(drawing));
 }
 
 std::uint64_t value_of(const Drawing& drawing, const Cell& cell) {
@@ -143,8 +131,11 @@ std::vector<std::uint64_t> values_for(const Drawing& drawing, const Cell& cell) 
   }
   // Drawings often skip a term or two.
   constexpr std::uint64_t kMoreTerms = 3;
-  return values_around(now, cell.kind == Cell::Kind::kEntry ? 1 : 0,
-                       std::min(highest_term(drawing).value + kMoreTerms, sim::kHighestBootTerm));
+  const auto most = std::min(highest_term(drawing).value + kMoreTerms, sim::kHighestBootTerm);
+  if (cell.kind == Cell::Kind::kEntry) return values_around(now, 1, most);
+  std::vector<std::uint64_t> terms = values_around(now, 0, most);
+  terms.insert(terms.begin(), Edit::kTermOpen);
+  return terms;
 }
 
 words::Phrase edit_words(const Edit& edit) {
@@ -156,6 +147,7 @@ words::Phrase edit_words(const Edit& edit) {
                  ? phrase("If {1} loses its entries from index {2} on", node, edit.cell.index)
                  : phrase("If {1} has entry {2}", node, print({{edit.cell.index}, {edit.value}}));
     case Cell::Kind::kTerm:
+      if (edit.value == Edit::kTermOpen) return phrase("If the term of {1} is left open", node);
       return phrase("If {1} is in term {2}", node, edit.value);
     case Cell::Kind::kVote:
       if (edit.value == Edit::kVoteNotDrawn) return phrase("If the vote of {1} is left open", node);

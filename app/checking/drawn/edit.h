@@ -6,16 +6,18 @@
 namespace drawn {
 
 // Gives a cell a value. For an entry, 0 removes it and all after it, and an index after the log's
-// end adds entries up to there. For a vote, the value is a node's id, or one of the two below.
+// end adds entries up to there. For a vote, the value is a node's id, or one of the first two
+// below.
 struct Edit {
-  static constexpr std::uint64_t kNoVote = 0, kVoteNotDrawn = UINT64_MAX;
+  static constexpr std::uint64_t kNoVote = 0, kVoteNotDrawn = UINT64_MAX, kTermOpen = UINT64_MAX;
   Cell cell;
   std::uint64_t value = 0;
   bool operator==(const Edit&) const = default;
 };
 
-// A new entry raises its node's term, and those of all nodes if they are in one term. While that is
-// the highest term of any log, it also falls with the logs. An edit beyond a limit changes nothing.
+// Open terms follow the logs, and a drawn vote fixes its term. A given term only rises if its node
+// gets an entry of a higher one; if all nodes were given that term, all rise. An edit beyond a
+// limit changes nothing.
 Drawing edited(Drawing drawing, const Edit& edit);
 // Shortens or extends a log. A new entry is that of another log, if one goes on from there.
 Drawing with_length(Drawing drawing, std::size_t place, std::size_t length);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/checking/drawn/fates.h"
+#include "app/checking/drawn/figure_8.h"
 #include "app/checking/drawn/past.h"
 #include "app/simulation/cluster/config.h"
 
@@ -212,9 +213,25 @@ Occurrence can_occur(const Drawing& drawing) {
   Past past = find_past(drawing);
   if (past.exists == false) return without_votes(drawing, past.lost);
   if (Refusal found = check_votes_and_commits(drawing)) return *std::move(found);
-  if (past.exists == true) return with_a_run(drawing, std::move(past.reigns));
+  if (past.exists == true) {
+    if (std::optional<Reigns> story = story_of_figure_8(drawing)) {
+      Occurrence as_in_paper = with_a_run(drawing, *std::move(story));
+      if (as_in_paper.covers_votes) return as_in_paper;
+    }
+    return with_a_run(drawing, std::move(past.reigns));
+  }
   return {std::nullopt, phrase("The search found no run, and no rule against these logs. They may "
                                "need an entry that has since vanished from every log.")};
+}
+
+bool surely_occurs(const Drawing& drawing) {
+  return !check_shape(drawing) && !check_votes_and_commits(drawing) && finds_a_run(drawing);
+}
+
+bool logs_fit_together(const Drawing& drawing) {
+  Drawing late = drawing;
+  for (Node& node : late) node.term = highest_in_logs(drawing);
+  return !check_shape(late);
 }
 
 Phrase warning_about_start(const sim::ClusterConfig& config) {

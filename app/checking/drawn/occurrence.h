@@ -25,7 +25,12 @@ struct Occurrence {
   bool covers_votes = false, covers_commits = false;
 };
 
+// Takes the drawing as it stands: these are all nodes, and they are in these terms.
 Occurrence can_occur(const Drawing& drawing);
+// Is true if can_occur() says yes, and is quicker.
+bool surely_occurs(const Drawing& drawing);
+// False if the logs break a rule that no term and no further node can mend.
+bool logs_fit_together(const Drawing& drawing);
 
 // Returns a warning if the `boot` lines cannot occur, and else an empty phrase.
 words::Phrase warning_about_start(const sim::ClusterConfig& config);

@@ -65,7 +65,12 @@ Drawing figure(std::string_view name) {
       logs.back().push_back({static_cast<std::uint64_t>(digit - '0')});
     }
   }
-  return with_logs(logs);
+  if (name != "8d") return all_terms_open(with_logs(logs));
+  // Only here does the leader leave no entry, so the logs do not show its term.
+  Drawing drawing = with_logs(logs);
+  for (Node& node : drawing) node.term = {5};
+  for (std::size_t place = 1; place < drawing.size(); ++place) drawing[place].vote = id_of(4);
+  return drawing;
 }
 
 Drawing random_drawing(std::uint64_t seed, std::size_t nodes) {
@@ -75,7 +80,7 @@ Drawing random_drawing(std::uint64_t seed, std::size_t nodes) {
     play(random_reign(rng, state), state);
   std::vector<Log> logs;
   for (Node& node : state) logs.push_back(std::move(node.log));
-  return with_logs(logs);
+  return all_terms_open(with_logs(logs));
 }
 
 Result<Drawing> drawing_of_moment(const sim::ClusterView& view) {

@@ -13,6 +13,9 @@ std::vector<std::string_view> figure_names();
 // REQUIRES: figure_names() has the name.
 Drawing figure(std::string_view name);
 
+// Empty logs, with open terms.
+inline Drawing empty_drawing(std::size_t nodes) { return all_terms_open(Drawing(nodes)); }
+
 // The logs after a random series of leaders, each of which crashes. REQUIRES: 1 to 9 nodes.
 Drawing random_drawing(std::uint64_t seed, std::size_t nodes);
 

@@ -43,16 +43,28 @@ void add_futures(json::Object& out, const drawn::Drawing& drawing, const drawn::
       .add("assumes", json::text_or_null(answers.assumption.english()));
 }
 
-void print_drawing_json(const drawn::Drawing& drawing, const drawn::Answers& answers) {
+void print_drawing_json(const drawn::Drawing& drawing, const drawn::Answers& answers,
+                        const std::vector<words::Phrase>& remarks) {
   const drawn::Occurrence& found = answers.occurrence;
   const auto terms = [](const drawn::Node& node) {
     return json::list_of(node.log, [](raft::Term term) { return term.value; });
+  };
+  const auto vote = [](const drawn::Node& node) {
+    return node.vote ? json::Value(node.vote->value) : nullptr;
   };
   const auto if_yes = [&](bool value) { return found.can == true ? json::Value(value) : nullptr; };
   json::Object out{
       {"logs", json::list_of(drawing, terms)},
       {"terms", json::list_of(drawing, [](const drawn::Node& node) { return node.term.value; })},
+      {"terms_open",
+       json::list_of(drawing, [](const drawn::Node& node) { return node.term_open; })},
+      {"votes", json::list_of(drawing, vote)},
+      {"commits",
+       json::list_of(drawing, [](const drawn::Node& node) { return node.commit.value; })},
+      {"down", json::list_of(drawing, [](const drawn::Node& node) { return node.down; })},
+      {"remarks", json::list_of(remarks, [](const words::Phrase& one) { return one.english(); })},
       {"can_occur", found.can},
+      {"larger_cluster", answers.larger_cluster},
       {"why", found.reason.english()},
       {"rule", json::text_or_null(found.rule.english())},
       {"cells", json::list_of(found.cells, drawn_cell_json)},
@@ -80,14 +92,8 @@ void print_fates(const drawn::Answers& answers) {
 
 void print_drawing(const drawn::Drawing& drawing, const drawn::Answers& answers) {
   const drawn::Occurrence& found = answers.occurrence;
-  for (std::size_t place = 0; place < drawing.size(); ++place) {
-    std::string line = "n" + std::to_string(place + 1) + " in term " +
-                       std::to_string(drawing[place].term.value) +
-                       (drawing[place].down ? ", down:" : ":");
-    for (const raft::Term term : drawing[place].log) line += " " + std::to_string(term.value);
-    print_line(drawing[place].log.empty() ? line + " empty" : line);
-  }
-  print_line("\nCan these logs occur?");
+  print_line(drawn::log_lines(drawing));
+  print_line(drawn::kFirstQuestion);
   const std::string verdict = !found.can ? "Not known" : *found.can ? "Yes" : "No";
   print_line("  " + verdict + ". " + found.reason.english());
   if (found.can == false) return print_line("  " + found.rule.english());
@@ -130,7 +136,10 @@ Result<Exit> logs_command(const Arguments& arguments) {
   }
   RAFT_TRY_ASSIGN(const std::string text,
                   or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
-  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, or_usage_error(drawn::read_drawing(text, file)));
+  std::vector<words::Phrase> remarks;
+  RAFT_TRY_ASSIGN(const drawn::Drawing drawing,
+                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
+  for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
   const drawn::Answers answers = drawn::answers_for(drawing);
   const drawn::Occurrence& found = answers.occurrence;
   std::string witness;
@@ -140,7 +149,7 @@ Result<Exit> logs_command(const Arguments& arguments) {
     witness = drawn::past_witness(drawing, found.reigns);
   }
   if (arguments.has("--json")) {
-    print_drawing_json(drawing, answers);
+    print_drawing_json(drawing, answers, remarks);
   } else {
     print_drawing(drawing, answers);
   }

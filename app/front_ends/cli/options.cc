@@ -87,7 +87,8 @@ constexpr std::string_view kQuestions =
 constexpr std::string_view kLogForms =
     "the file\n"
     "  has one log on each line, as terms:  n1: 1 1 4   S2 [1, 1]   1,1,4   (a) 1 1   -\n"
-    "  or a spreadsheet's cells, or a scenario's lines such as  boot n1 log=1,1,4 term=7\n";
+    "  or a table (spreadsheet, Markdown, LaTeX), or a scenario's boot lines\n"
+    "  a term that is not given is open; this gives one:  n1 in term 7: 1 1 4\n";
 
 constexpr std::array kLogsOptions = {
     OptionSpec{"--json", "", "print the answers as JSON (docs/logs.md)"},

@@ -188,8 +188,9 @@ std::optional<Attempt> attempt_entry(raft::Rng& rng, std::uint64_t level, std::s
 Problem occur_problem(const Drawing& drawing) {
   const drawn::Occurrence found = drawn::can_occur(drawing);
   const bool yes = found.can == true;
-  Problem problem{Kind::kOccur, drawing,
-                  asked_in_term(drawing, phrase("Can Raft produce these logs?"))};
+  Problem problem{
+      Kind::kOccur, drawing,
+      asked_in_term(drawing, phrase("Can Raft produce these logs, with no other nodes?"))};
   problem.options = {
       {phrase("Yes"), phrase("Check each pair of logs, and the votes of each leader.")},
       {phrase("No"), phrase("Logs may differ a lot, because a leader can crash at any time.")}};

@@ -108,7 +108,7 @@ void SettingUp::start_from(const std::string& origin) {
   const std::size_t nodes = draft_.drawing().size();
   Result<drawn::Drawing> drawing =
       origin == "moment"   ? drawn::drawing_of_moment(playback_.run().view())
-      : origin == "empty"  ? drawn::Drawing(nodes)
+      : origin == "empty"  ? drawn::empty_drawing(nodes)
       : origin == "random" ? drawn::random_drawing(++random_seed_, nodes)
                            : drawn::figure(origin);
   state_.notice = drawing ? "" : drawing.error().message;
@@ -118,7 +118,8 @@ void SettingUp::start_from(const std::string& origin) {
 Status SettingUp::read(const std::string& text) {
   const std::string name = "text";
   RAFT_TRY_ASSIGN(const std::string plain, files::plain_text(text));
-  Result<drawn::Drawing> drawing = drawn::read_drawing(plain, name);
+  std::vector<words::Phrase> remarks;
+  Result<drawn::Drawing> drawing = drawn::read_drawing(plain, name, &remarks);
   if (!drawing) {
     // "text:2:5: what"
     const std::string& message = drawing.error().message;
@@ -130,6 +131,7 @@ Status SettingUp::read(const std::string& text) {
                     message.substr(column, what - column), message.substr(what + 2))};
   }
   draft_.replace(*std::move(drawing), "text");
+  draft_.remarks = std::move(remarks);
   state_.notice.clear();
   return ok();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/checking/drawn/starts.h"
 #include "app/simulation/cluster/config.h"
 
 namespace ui {
@@ -17,12 +18,13 @@ Result<sim::ClusterConfig> config_with(const std::map<std::string, std::string>&
 
 }  // namespace
 
-Draft::Draft() { show(drawn::Drawing(static_cast<std::size_t>(sim::ClusterConfig{}.nodes))); }
+Draft::Draft() { show(drawn::empty_drawing(static_cast<std::size_t>(sim::ClusterConfig{}.nodes))); }
 
 void Draft::show(drawn::Drawing drawing) {
   now_.answers = drawn::answers_for(drawing);
   now_.drawing = std::move(drawing);
   tried_.clear();
+  remarks.clear();
   offered.reset();
   pointed.reset();
   const std::size_t nodes = now_.drawing.size();
@@ -36,6 +38,7 @@ void Draft::replace(drawn::Drawing drawing, std::string origin) {
   if (!origin.empty()) {
     cursor.reset();
     first_index = 1;
+    remarks.clear();
   }
   if (drawing == now_.drawing && origin.empty()) return;
   origin_ = std::move(origin);

@@ -54,6 +54,7 @@ class Draft {
   bool follows_cursor = false;          // scroll to it in the next frame
   std::optional<drawn::Entry> pointed;  // the mouse is on its answer
   bool hidden = false;                  // the class must not see the answers yet
+  std::vector<words::Phrase> remarks;   // on the pasted text, until the drawing changes
 
  private:
   void show(drawn::Drawing drawing);

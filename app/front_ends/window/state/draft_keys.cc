@@ -38,6 +38,11 @@ std::optional<drawn::Cell> moved_by_key(const drawn::Drawing& drawing, const dra
   return std::nullopt;
 }
 
+std::uint64_t cleared_value(drawn::Cell::Kind kind) {
+  if (kind == drawn::Cell::Kind::kTerm) return drawn::Edit::kTermOpen;
+  return kind == drawn::Cell::Kind::kVote ? drawn::Edit::kVoteNotDrawn : 0;
+}
+
 // Returns the cursor after the edit, or nullopt if no such key was pressed.
 std::optional<drawn::Cell> edited_by_key(Draft& draft, drawn::Cell at) {
   const bool entry = at.kind == drawn::Cell::Kind::kEntry;
@@ -54,7 +59,7 @@ std::optional<drawn::Cell> edited_by_key(Draft& draft, drawn::Cell at) {
     if (more || value > (entry ? 1U : 0U)) draft.edit({at, more ? value + 1 : value - 1});
   } else if (back || key_pressed(key::kDelete)) {
     if (back && entry && at.index > 1 && drawn::value_of(draft.drawing(), at) == 0) --at.index;
-    draft.edit({at, at.kind == drawn::Cell::Kind::kVote ? drawn::Edit::kVoteNotDrawn : 0});
+    draft.edit({at, cleared_value(at.kind)});
   } else if (key_pressed('C', false)) {
     draft.switch_down(at.place);
   } else {

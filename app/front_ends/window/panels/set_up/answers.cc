@@ -19,6 +19,7 @@ class AnswersPane {
 
   void add(Column& page) {
     draft_.pointed.reset();
+    add_remarks(page);
     if (draft_.hidden) return add_questions(page);
     if (answers_.occurrence.can == false) return add_occurrence(page);
     // Below the logs there is more width than height.
@@ -57,6 +58,13 @@ class AnswersPane {
     page.line({piece::label(title, c_.layout.small ? page.type().heading : page.type().subtitle),
                piece::fill(), piece::text(aside, page.type().faint), more});
     page.gap(Gap::kTight);
+  }
+
+  void add_remarks(Column& page) const {
+    if (draft_.remarks.empty()) return;
+    add_title(page, tr("How the text was read"), "");
+    for (const words::Phrase& remark : draft_.remarks) page.text(remark.text(), page.type().body);
+    page.rule();
   }
 
   void add_occurrence(Column& page) const {

@@ -22,7 +22,12 @@ std::string widget_of(const drawn::Cell& cell) {
 }
 
 Tip tip_of(const Draft& draft, const drawn::Cell& cell) {
-  if (cell.kind == CellKind::kTerm) return {tr("The node's current term")};
+  if (cell.kind == CellKind::kTerm) {
+    return {tr("The node's current term"),
+            draft.drawing()[cell.place].term_open
+                ? tr("It is open, so it takes the lowest value with which the logs can occur")
+                : tr("It stays as it is. A question mark leaves it open")};
+  }
   if (cell.kind == CellKind::kVote)
     return {tr("Its vote in that term. A question mark leaves it open")};
   if (cell.kind == CellKind::kCommit) return {tr("The last entry that it knows to be committed")};
@@ -186,7 +191,9 @@ void draw_choice(PanelContext& c, Surface& s, const Box& box, const drawn::Edit&
   const bool entry = edit.cell.kind == CellKind::kEntry, removes = entry && edit.value == 0;
   const std::string text =
       removes ? tr("remove") : presenting::value_text(edit.cell.kind, edit.value);
-  const bool current = drawn::value_of(draft.drawing(), edit.cell) == edit.value;
+  const bool open = edit.cell.kind == CellKind::kTerm && draft.drawing()[edit.cell.place].term_open;
+  const bool current =
+      edit.value == (open ? drawn::Edit::kTermOpen : drawn::value_of(draft.drawing(), edit.cell));
   const Touch touch = s.touch("drawn.choice:" + (removes ? "remove" : text), box, true, false);
   if (entry && !removes) {
     scene::draw_cell(

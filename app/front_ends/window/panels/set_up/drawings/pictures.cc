@@ -11,6 +11,8 @@ namespace {
 
 std::string ring_sentence(const Draft& draft) {
   if (draft.hidden) return "";
+  if (draft.answers().larger_cluster)
+    return tr("These logs cannot occur, except in a larger cluster.");
   if (draft.answers().occurrence.can == false) return tr("These logs cannot occur.");
   if (const drawn::Stretch* stretch =
           draft.pointed ? draft.answers().about(*draft.pointed) : nullptr)
