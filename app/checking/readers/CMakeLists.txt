@@ -17,6 +17,8 @@ raftarium_library(readers
   pattern.cc
   plain_json.cc
   print_rules.cc
+  printed_groups.cc
+  printed_order.cc
   printed_trace.cc
   ready_rules.cc
   rule_fields.cc

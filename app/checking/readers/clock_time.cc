@@ -21,7 +21,8 @@ constexpr std::uint64_t kAnyLeapYear = 2000;
 constexpr std::string_view kClockTime =
     R"((?i)^(?:(?:(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?))"
     R"(|(?<day>\d\d?)\.(?<month>\d\d?)\.(?<year>\d{4}))"
-    R"(|(?<year>\d{4})?(?<month>\d\d)[-/]?(?<day>\d\d))"           // glog
+    R"(|(?<year>\d{4})?(?<month>\d\d)[-/]?(?<day>\d\d))"  // glog
+    R"(|(?:(?<year>\d{4}) ?[年년] ?)?(?<month>\d\d?) ?[月월] *(?<day>\d\d?)[日일]?)"
     R"(|(?<month>[a-z]{3}) +(?<day>\d\d?)(?:,? (?<year>\d{4}))?)"  // syslog, Java
     R"(|(?<day>\d\d?)[-/ ](?<month>[a-z]{3})[-/ ](?<year>\d{4}))[T_:, ]+)?)"
     R"((?:(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,:](?<fraction>\d+))?)"
@@ -106,6 +107,10 @@ std::optional<ClockTime> read_clock_time(std::string_view text) {
                                : parts.has("hour") ? kDay
                                                    : kHour;
   return ClockTime{{parts.text("sign") == "-" ? local + zone : local - zone}, {period}};
+}
+
+bool is_time_of_day(const ClockTime& time) {
+  return time.period.millis != 0 && time.period.millis <= kDay;
 }
 
 }  // namespace check

@@ -18,5 +18,7 @@ struct ClockTime {
 
 // Returns nullopt if the text is not a time, or if its date is ambiguous, like 02/11/2026.
 std::optional<ClockTime> read_clock_time(std::string_view text);
+// Returns true if the time has no date.
+bool is_time_of_day(const ClockTime& time);
 
 }  // namespace check

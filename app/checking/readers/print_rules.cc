@@ -62,6 +62,11 @@ Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
       rules.tick_power = *power;
       continue;
     }
+    if (rule.kind == "line" && name == "terms") {
+      if (value != "rise") return bad_rule("'terms' can only be rise");
+      rules.terms_rise = true;
+      continue;
+    }
     if (!form_of_field(name, rule.kind)) return bad_rule("there is no field '" + name + "'");
     rule.fields.emplace_back(name, value);
   }
@@ -97,6 +102,18 @@ Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
 }
 
 }  // namespace
+
+bool gives(const PrintRule& rule, std::string_view name) {
+  const auto& names = rule.pattern.names();
+  return std::find(names.begin(), names.end(), name) != names.end() ||
+         std::any_of(rule.fields.begin(), rule.fields.end(),
+                     [&](const auto& field) { return field.first == name; });
+}
+
+bool reads_times(const PrintRules& rules) {
+  return std::any_of(rules.rules.begin(), rules.rules.end(),
+                     [](const PrintRule& rule) { return gives(rule, "tick"); });
+}
 
 Result<PrintRules> read_print_rules(std::string_view text) {
   PrintRules out;

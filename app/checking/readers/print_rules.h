@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "app/checking/readers/pattern.h"
+#include "app/checking/readers/printed_groups.h"
+#include "app/checking/readers/printed_order.h"
 #include "raft/result.h"
 
 namespace check {
@@ -30,8 +32,14 @@ struct PrintRule {
 
 struct PrintRules {
   std::vector<PrintRule> rules;
-  int tick_power = 0;  // ticks = printed time * 10^tick_power
+  int tick_power = 0;       // ticks = printed time * 10^tick_power
+  bool terms_rise = false;  // the program never lowers the term of a running server
 };
+
+// Returns true if the rule captures or sets this field.
+bool gives(const PrintRule& rule, std::string_view name);
+// Rules without times take the order of the lines for granted.
+bool reads_times(const PrintRules& rules);
 
 // Returns the built-in rules "dslogs" or "etcd", or nullopt for any other name.
 std::optional<std::string_view> ready_rules(std::string_view name);
@@ -51,7 +59,12 @@ struct UnreadValue {
 };
 
 struct PrintedTrace {
-  std::string text;  // one line for each printed line; empty if the line gave no event
+  // One line for each printed line; empty if the line gave no event. If `order` has numbers, there
+  // is one line for each of them instead.
+  std::string text;
+  LineOrder order;
+  std::vector<PrintedLine> shown;  // the lines that have a server or begin a run, oldest first
+  bool without_date = false;       // a time was read without the date that stands before it
   std::uint64_t lines = 0, events = 0, words = 0;  // `words`: unmatched lines, kept as notes
   std::vector<bool> used;                          // for each rule, whether it has matched
   std::uint64_t titles = 0;          // events of kind `run`, which belong to no server
@@ -63,9 +76,10 @@ struct PrintedTrace {
 using LongNumbers = std::map<std::string, std::uint64_t>;
 
 // Converts one printed log to a trace. `servers` holds the long server numbers from earlier files,
-// and this call adds to it. `name` is the file's name, for `file` rules. Errors: kInvalidArgument
-// if the file exceeds the limits of a trace.
+// and this call adds to it. `name` is the file's name, for `file` rules. `groups` is for lines to
+// which no rule gives a group. Errors: kInvalidArgument if the file exceeds the limits of a trace.
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
-                                    LongNumbers& servers, std::string_view name = {});
+                                    LongNumbers& servers, std::string_view name = {},
+                                    const ServerGroups& groups = {});
 
 }  // namespace check

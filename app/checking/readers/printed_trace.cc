@@ -62,24 +62,32 @@ std::string decimal_of(std::string_view hexadecimal) {
   return read.ec == std::errc() && read.ptr == end ? std::to_string(number) : "";
 }
 
-// Returns nullopt if the pattern does not match.
-std::optional<Values> values_of(const PrintRule& rule, std::string_view text) {
+// Returns nullopt if the pattern does not match. Blanks out what it captures in `unmatched`, which
+// is empty or as long as the text.
+std::optional<Values> values_of(const PrintRule& rule, std::string_view text,
+                                std::string& unmatched) {
   const auto caught = rule.pattern.find(text);
   if (!caught) return std::nullopt;
   Values values(rule.fields.begin(), rule.fields.end());
   for (std::size_t i = 0; i < caught->size(); ++i) {
-    if (const auto& group = (*caught)[i]) values.emplace(rule.pattern.names()[i], *group);
+    const auto& group = (*caught)[i];
+    if (!group) continue;
+    values.emplace(rule.pattern.names()[i], *group);
+    const auto at = static_cast<std::size_t>(group->data() - text.data());
+    if (at < unmatched.size()) unmatched.replace(at, group->size(), group->size(), ' ');
   }
   return values;
 }
+
+bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 bool is_event_rule(const PrintRule& rule) { return rule.kind != "line" && rule.kind != "file"; }
 
 class Printer {
  public:
   // If `names` is set, a server may be a word instead of a number.
-  Printer(const PrintRules& rules, LongNumbers servers, bool names)
-      : rules_(rules), servers_(std::move(servers)), names_(names) {
+  Printer(const PrintRules& rules, const ServerGroups& groups, LongNumbers servers, bool names)
+      : rules_(rules), groups_(groups), servers_(std::move(servers)), names_(names) {
     out_.used.resize(rules.rules.size());
   }
 
@@ -90,10 +98,23 @@ class Printer {
       for (; last + 1 < number; ++last) out_.text += '\n';
       last = number;
       ++out_.lines;
-      keep_unread(number, take(plain(line)));
-      out_.text += '\n';
+      take_line(number, line);
       return ok();
     });
+  }
+
+  // Reads only the lines with these numbers, in this order.
+  Status read(std::string_view printed, std::string_view name,
+              const std::vector<std::uint64_t>& numbers) {
+    RAFT_TRY(apply_file_rules(printed, name));
+    std::vector<std::string_view> lines;
+    RAFT_TRY(for_each_line(printed, [&](std::uint64_t number, std::string_view line) {
+      lines.resize(number);
+      lines.back() = line;
+      return ok();
+    }));
+    for (const std::uint64_t number : numbers) take_line(number, lines[number - 1]);
+    return ok();
   }
 
   // Returns true if some field was read as a server's name, although every line comes from a server
@@ -115,10 +136,18 @@ class Printer {
     std::string voted_in;  // the last term in which it granted a vote to another server
   };
 
+  void take_line(std::uint64_t number, std::string_view printed) {
+    const std::string line = plain(printed);
+    number_ = number;
+    unmatched_ = line;
+    keep_unread(number, take(line));
+    out_.text += '\n';
+  }
+
   // Returns the values that a rule captures, or nullopt if it does not match or a value is invalid.
   std::optional<Values> apply(std::size_t place, std::string_view text) {
     const PrintRule& rule = rules_.rules[place];
-    auto values = values_of(rule, text);
+    auto values = values_of(rule, text, unmatched_);
     if (!values) return values;
     for (const auto& [field, value] : *values) {
       const std::string_view expected = expected_instead(form_of(field, rule.kind), value, names_);
@@ -205,7 +234,11 @@ class Printer {
     const auto node = values.find("node");
     if (node == values.end()) return false;
     own_is_named_ = own_is_named_ || !is_digits(node->second) || is_long(node->second);
-    if (const auto tick = values.find("tick"); tick != values.end()) set_tick(tick->second);
+    const auto tick = values.find("tick");
+    const bool timed = tick != values.end() && set_tick(tick->second, line);
+    const json::Value own = json_of(FieldForm::kNode, node->second);
+    if (const auto found = groups_.find(own.text()); found != groups_.end() && kind != kRunKind)
+      values.try_emplace("group", found->second);
     const auto group = values.find("group");
     Server& server = known_[{group == values.end() ? "" : group->second, node->second}];
     const auto term = values.find("term");
@@ -218,7 +251,7 @@ class Printer {
     if (has_term) server.term = json_of(FieldForm::kTerm, term->second).text();
     const std::string no_term = kind == kRunKind ? "0" : "null";
     json::Object out{{"tick", tick_},
-                     {"node", json_of(FieldForm::kNode, node->second)},
+                     {"node", own},
                      {"kind", kind},
                      {"term", json::raw(has_term ? server.term : no_term)}};
     if (kind == "role" && has_term && may_be_early(server, values)) out.add("term_guessed", true);
@@ -235,11 +268,38 @@ class Printer {
     }
     if (!values.contains("reason")) out.add("reason", line);
     out_.text += out.text();
+    keep_shown(kind, own.text(), values, timed);
     if (kind == kRunKind) {
       ++out_.titles;
       known_.clear();
     }
     return true;
+  }
+
+  void keep_shown(const std::string& kind, std::string node, const Values& values, bool timed) {
+    const auto value = [&](std::string_view field) {
+      const auto found = values.find(field);
+      return found == values.end() ? std::string() : found->second;
+    };
+    PrintedLine& shown = out_.shown.emplace_back();
+    shown.number = number_;
+    shown.kind = kind;
+    shown.node = std::move(node);
+    shown.group = value("group");
+    shown.term = scaled_number(value("term"), 0);
+    shown.commit = scaled_number(value("commit"), 0);
+    shown.time = time_;
+    shown.timed = timed;
+    shown.counted = counted_;
+    for (const char* field : {"from", "to", "candidate"}) {
+      const std::string peer = value(field);
+      if (!peer.empty() && form_of(field, kind) == FieldForm::kChoice && !is_nobody(peer))
+        shown.peers.push_back(server(peer).text());
+    }
+    shown.canvasses = (kind == "send" && value("type") == "vote") || value("from") == value("node");
+    if (kind != "role") return;
+    shown.role = role_word(value("role"));
+    shown.unmatched = unmatched_;
   }
 
   // Many programs print "starts an election" before they raise the term. So distrust a candidate's
@@ -251,19 +311,30 @@ class Printer {
   }
 
   // The first time in a file sets the format. A line whose time has another format gets the time of
-  // the previous line.
-  void set_tick(const std::string& time) {
+  // the previous line, and the result is false.
+  bool set_tick(const std::string& time, std::string_view line) {
     const auto clock = is_counted_time(time) ? std::nullopt : read_clock_time(time);
     const auto form = clock ? std::optional(clock->period) : std::nullopt;
-    if (std::exchange(has_tick_, true) && form != tick_form_) return;
+    if (std::exchange(has_tick_, true) && form != tick_form_) return false;
     tick_form_ = form;
     if (clock) {
       tick_ = time;
+      time_ = *clock;
+      const std::string_view before = line.substr(0, line.find(time));
+      out_.without_date |= is_time_of_day(*clock) && before.size() < line.size() &&
+                           std::count_if(before.begin(), before.end(), is_digit) > 1;
     } else {
       const std::string power =
           rules_.tick_power == 0 ? "" : "e" + std::to_string(rules_.tick_power);
       tick_ = json::raw(plain_number(time) + power);
+      // The fraction may be finer than a tick, but a large number leaves no room for it.
+      const auto fine = scaled_number(time, 6);
+      const std::uint64_t whole = scaled_number(time, 0).value_or(0);
+      constexpr std::uint64_t kUnixFrom = 1'200'000'000, kFineBelow = 1'000'000'000'000;
+      time_ = {{whole < kFineBelow ? fine.value_or(0) : whole}, {}};
+      counted_ = whole < kUnixFrom;
     }
+    return true;
   }
 
   void add_entry(Values& values, json::Object& out) {
@@ -331,7 +402,7 @@ class Printer {
     json::List list;
     std::string item;
     for (const char c : value + ' ') {
-      if (names_ ? kSeparators.find(c) == std::string_view::npos : c >= '0' && c <= '9') {
+      if (names_ ? kSeparators.find(c) == std::string_view::npos : is_digit(c)) {
         item += c;
       } else if (!item.empty()) {
         list.add(server(std::exchange(item, {})));
@@ -341,12 +412,17 @@ class Printer {
   }
 
   const PrintRules& rules_;
+  const ServerGroups& groups_;
   LongNumbers servers_;
   bool names_;
   PrintedTrace out_;
   Values of_file_;
   std::vector<UnreadValue> unread_;  // the invalid values of the current line
   json::Value tick_ = 0;             // the most recent time
+  ClockTime time_;                   // the same, for comparisons
+  bool counted_ = false;
+  std::uint64_t number_ = 0;  // of the current line
+  std::string unmatched_;     // the current line, with blanks where rules have captured something
   bool has_tick_ = false;
   std::optional<sim::Duration> tick_form_;  // the clock's period; nullopt: times are plain numbers
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
@@ -358,11 +434,12 @@ class Printer {
 }  // namespace
 
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
-                                    LongNumbers& servers, std::string_view name) {
+                                    LongNumbers& servers, std::string_view name,
+                                    const ServerGroups& groups) {
   // Only the whole file shows whether servers have names. Assume that they do, and read it again if
   // they do not.
   for (bool names = true;;) {
-    Printer printer(rules, servers, names);
+    Printer printer(rules, groups, servers, names);
     RAFT_TRY(printer.read(printed, name));
     if (names && printer.took_stray_word()) {
       names = false;
@@ -370,7 +447,17 @@ Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view pr
     }
     const bool again = printer.took_number_for_name();
     servers = printer.take_servers();
-    if (!again) return printer.take_trace();
+    if (again) continue;
+    PrintedTrace trace = printer.take_trace();
+    if (reads_times(rules)) trace.order = order_of(trace.shown);
+    if (trace.order.numbers.empty()) return trace;
+    // What a line means depends on the lines before it, so read them again.
+    Printer in_order(rules, groups, servers, names);
+    RAFT_TRY(in_order.read(printed, name, trace.order.numbers));
+    PrintedTrace ordered = in_order.take_trace();
+    trace.text = std::move(ordered.text);
+    trace.shown = std::move(ordered.shown);
+    return trace;
   }
 }
 

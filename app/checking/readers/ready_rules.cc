@@ -47,9 +47,21 @@ constexpr std::string_view kEtcd =
     R"RULES(# etcd: etcd's own logs, as JSON or text, and what its raft writes when it is built with the tag with_tla.
 line : "ts\\?":\\?"?(?<tick>\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+][\d:]+)?|\d+\.\d+)
 line : (?<tick>\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:?\d\d)?)
-line : ^(?<tick>[A-Z][a-z]{2} +\d\d? \d\d:\d\d:\d\d(?:\.\d+)?)\s
+line : (?:^|\s)(?<tick>(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) +\d\d? \d\d:\d\d:\d\d(?:\.\d+)?)\s
+line : (?<tick>(?:\d{4} ?[年년] ?)?\d\d? ?[月월] *\d\d?[日일]? +\d\d:\d\d:\d\d(?:\.\d+)?)\s
+line : (?:^|\s)(?:[IWEF](?<tick>\d{4} \d\d:\d\d:\d\d\.\d+)|(?<tick>\d\d\.\d\d\.\d{4},? \d\d:\d\d:\d\d(?:[.,]\d+)?))\s
+line : ^(?<tick>1\d{9}\.\d+)\s
+# With any other date, only the time of day is read.
+line : (?:^|[^\d:])(?<tick>\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: [AP]M)?)(?:$|[^\d:])
+
+# Many programs run several Raft groups: Fabric's channels, CockroachDB's ranges, TiKV's regions.
+line : (?i)\b(?:channel|(?:raft[-_]?)?group|shard|partition)(?:[-_]?id)?\\?"?(?:=|: ?)\\?"?(?<group>[\w.-]+)
+line : (?i)[\[ ,{"](?:region|range|group|shard|partition)(?:[-_]?id)?\\?"?[=: -] ?(?<group>\d+)\b
+line : [\[,]n\d+,(?:s\d+,)?r(?<group>\d+)/
+
 line : "nid":"(?<node>\d+)","state":\{"term":(?<term>\d+),"vote":"(?<vote>\d+)","commit":(?<commit>\d+)\},"role":"State(?<role>\w+)","log":(?<last>\d+)
-line : \b(?<node>[0-9a-f]{1,16}) (?:became |is starting a new election|\[(?:logterm|term)[: ]|(?:has )?received |(?:elected|changed|lost) leader|stepped down|switched to configuration)
+line terms=rise : \b(?<node>[0-9a-f]{1,16}) (?:became |is starting a new election|\[(?:logterm|term)[: ]|(?:has )?received |(?:elected|changed|lost) leader|stepped down|switched to configuration)
+line : (?: received (?:Msg(?:Pre)?VoteResp(?: rejection)?|a Msg\w+ message with higher term) from| elected leader| changed leader from \w+ to) (?<from>[0-9a-f]{1,16}) (?:at term|\[term)
 
 # etcd's own logs. They show elections, but no entries.
 # A new node prints this just before newRaft, which is its start.

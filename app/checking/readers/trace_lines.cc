@@ -6,6 +6,7 @@
 
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/plain_json.h"
+#include "app/simulation/checks/trace_doubts.h"
 
 namespace check {
 namespace {
@@ -343,7 +344,9 @@ Status read_record(const MemberIndex& object, TraceClock& clock, ServerNames& na
     }
     RAFT_TRY_ASSIGN(record.term.value, term);
   }
-  if (record.kind == kRunKind && object["reason"].is(Kind::kText)) {
+  const bool explains =
+      record.kind == kRunKind || record.kind == kUnsureOrderKind || record.kind == kUnsureRunKind;
+  if (explains && object["reason"].is(Kind::kText)) {
     RAFT_TRY_ASSIGN(record.reason, object["reason"].bytes("reason"));
   }
   record.group = object["group"].text;

@@ -8,6 +8,7 @@
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/trace_file.h"
 #include "app/checking/readers/trace_steps.h"
+#include "app/simulation/checks/trace_doubts.h"
 
 namespace check {
 namespace {
@@ -120,6 +121,29 @@ void begin_at_first_line(PackedTrace& records) {
   records.edit([&](TraceRecord& record) { record.at.millis -= first.millis; });
 }
 
+// Lets each line name its place in the user's file.
+void renumber_lines(TraceFile& file) {
+  const auto name = std::make_shared<const std::string>(file.name);
+  file.lines.records.edit([&](TraceRecord& record) {
+    record.file = name;
+    record.file_line = file.numbers[record.line - 1];
+  });
+}
+
+void add_doubt(PackedTrace& run, std::string_view kind, const std::string& why) {
+  if (why.empty()) return;
+  TraceRecord doubt;
+  run.look([&](const TraceRecord& record) {
+    doubt.at = std::max(doubt.at, record.at);
+    doubt.line = doubt.file_line = record.line + 1;
+  });
+  doubt.kind = kind;
+  doubt.reason = why;
+  doubt.json =
+      json::Object{{"tick", 0}, {"node", 0}, {"kind", kind}, {"term", 0}, {"reason", why}}.text();
+  run.add(doubt);
+}
+
 }  // namespace
 
 Status TraceReader::add(std::string_view part) {
@@ -145,6 +169,7 @@ Result<std::vector<PackedRun>> TraceReader::finish() && {
       of_files.push_back(file.name + " has no line of a server");
       continue;
     }
+    if (!file.numbers.empty()) renumber_lines(file);
     give_time_to_first_lines(file.lines);
     wall_clock = file.lines.clock.wall_clock();
     files.push_back(std::move(file));
@@ -161,6 +186,8 @@ Result<std::vector<PackedRun>> TraceReader::finish() && {
     if (!wall_clock.empty() || &run != &runs.front()) begin_at_first_line(run.records);
     number_messages(run.records);
     settle_terms(run.records);
+    add_doubt(run.records, kUnsureOrderKind, doubts_.order);
+    add_doubt(run.records, kUnsureRunKind, doubts_.run);
     run.remarks.insert(run.remarks.begin(), remarks.begin(), remarks.end());
   }
   for (std::string& remark : of_files) runs.back().remarks.push_back(std::move(remark));

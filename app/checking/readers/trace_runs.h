@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/checking/readers/printed_line.h"
 #include "app/checking/readers/trace_lines.h"
 #include "app/simulation/checks/packed_trace.h"
 
@@ -30,6 +31,7 @@ using PackedRun = RunOf<PackedTrace>;
 struct TraceFile {
   std::string name;
   TraceLines lines;
+  std::vector<std::uint64_t> numbers;  // what the user's file calls each line; empty: the same
 };
 
 // Reads files piece by piece, and keeps none of their text unless it is asked to. All errors are
@@ -37,7 +39,12 @@ struct TraceFile {
 class TraceReader {
  public:
   explicit TraceReader(Originals originals) : originals_(originals) {}
-  void begin_file(std::string name) { files_.push_back({std::move(name), {}}); }
+  // `numbers` is for a text whose lines are in another order than those of the user's file.
+  void begin_file(std::string name, std::vector<std::uint64_t> numbers = {}) {
+    files_.push_back({std::move(name), {}, std::move(numbers)});
+  }
+  // Ends each run with a line for each doubt (app/simulation/checks/trace_doubts.h).
+  void doubt(LogDoubts doubts) { doubts_ = std::move(doubts); }
   // Takes the next part of that file. Each part but the last must end with a line.
   Status add(std::string_view part);
   // Returns true if the current file has had a valid line.
@@ -49,6 +56,7 @@ class TraceReader {
   Originals originals_;
   std::vector<TraceFile> files_;
   ServerNames names_;
+  LogDoubts doubts_;
   std::uint64_t bytes_ = 0;
 };
 

@@ -105,10 +105,11 @@ Result<Exit> view_command(const Arguments& arguments) {
   if (by_rules) {
     RAFT_TRY_ASSIGN(auto texts, or_file_error(read_files(names)));
     RAFT_TRY_ASSIGN(rules, apply_rules(*by_rules, texts));
-    for (const check::TraceText& text : texts) {
-      reader.begin_file(text.name);
-      RAFT_TRY(or_file_error(add_part(reader, text.text)));
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      reader.begin_file(texts[i].name, std::move(rules.line_numbers[i]));
+      RAFT_TRY(or_file_error(add_part(reader, texts[i].text)));
     }
+    reader.doubt(rules.doubts);
   } else {
     RAFT_TRY(or_file_error(stream_files(names, reader)));
   }

@@ -4,6 +4,7 @@
 
 #include "app/checking/readers/print_rules.h"
 #include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/output.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
@@ -71,19 +72,12 @@ std::string why_nothing(const std::string& name, const Totals& totals, const std
          " match a rule, but no `line` or `file` rule finds their 'node'";
 }
 
-bool gives_terms(const check::PrintRule& rule) {
-  const auto& names = rule.pattern.names();
-  return std::find(names.begin(), names.end(), "term") != names.end() ||
-         std::any_of(rule.fields.begin(), rule.fields.end(),
-                     [](const auto& field) { return field.first == "term"; });
-}
-
 // Returns an empty text if a rule that has matched gives a term.
 std::string missing_term(const std::string& name, const check::PrintRules& rules,
                          const Totals& totals) {
   std::string unused;
   for (std::size_t i = 0; i < totals.used.size(); ++i) {
-    if (!gives_terms(rules.rules[i])) continue;
+    if (!gives(rules.rules[i], "term")) continue;
     if (totals.used[i]) return "";
     if (unused.empty()) unused = std::to_string(rules.rules[i].line);
   }
@@ -93,6 +87,72 @@ std::string missing_term(const std::string& name, const check::PrintRules& rules
            ", match nothing";
   }
   return text + ": add (?<term>\\d+) to the patterns in " + name + " where the log prints one";
+}
+
+// Says which times were not read. Returns an empty text if all were.
+std::string unread_times(const check::PrintedTrace& printed) {
+  std::uint64_t untimed = 0, of_servers = 0, first = 0;
+  for (const check::PrintedLine& line : printed.shown) {
+    if (line.kind == check::kRunKind) continue;
+    ++of_servers;
+    if (!line.timed && untimed++ == 0) first = line.number;
+  }
+  if (untimed == 0)
+    return printed.without_date ? "the dates were not read, only the times of day" : "";
+  if (untimed == of_servers) {
+    return "the times were not read, so every event is at tick 0; a `line` rule can capture them "
+           "as (?<tick>...)";
+  }
+  return "the time was not read in " + counted(untimed, "line") + ", first in line " +
+         std::to_string(first) + "; each has the time of the line before";
+}
+
+struct Converted {
+  std::vector<check::PrintedTrace> traces;
+  std::vector<check::PrintedFile> files;
+  check::LongNumbers servers;
+  std::vector<std::string> remarks;  // about times, order and groups
+};
+
+Result<Converted> convert(const check::PrintRules& rules,
+                          const std::vector<check::TraceText>& files,
+                          const check::ServerGroups& groups) {
+  Converted out;
+  for (const check::TraceText& file : files) {
+    RAFT_TRY_ASSIGN(auto printed, or_file_error(check::trace_of_print(rules, file.text, out.servers,
+                                                                      file.name, groups),
+                                                file.name + ": "));
+    for (const std::string& remark :
+         {reads_times(rules) ? unread_times(printed) : "", printed.order.remark}) {
+      if (!remark.empty()) out.remarks.push_back(file.name + ": " + remark);
+    }
+    out.files.push_back({file.name, std::move(printed.shown)});
+    out.traces.push_back(std::move(printed));
+  }
+  return out;
+}
+
+// Only all files together show whether the servers form separate clusters.
+Result<Converted> convert(const check::PrintRules& rules,
+                          const std::vector<check::TraceText>& files) {
+  RAFT_TRY_ASSIGN(Converted all, convert(rules, files, {}));
+  const check::ServerGroups groups = check::separate_clusters(all.files);
+  if (groups.empty()) return all;
+  RAFT_TRY_ASSIGN(all, convert(rules, files, groups));
+  all.remarks.emplace_back(
+      "the servers form sets that never name each other, so each set is checked as its own group");
+  return all;
+}
+
+check::LogDoubts doubts_about(const Converted& all, const check::PrintRules& rules) {
+  check::LogDoubts doubts = check::doubts_about(all.files, rules.terms_rise);
+  for (std::size_t i = 0; i < all.traces.size(); ++i) {
+    const check::LogDoubts& own = all.traces[i].order.doubts;
+    const std::string file = all.files.size() > 1 ? all.files[i].name + ": " : "";
+    if (!own.order.empty()) doubts.order = file + own.order;
+    if (!own.run.empty()) doubts.run = file + own.run;
+  }
+  return doubts;
 }
 
 }  // namespace
@@ -125,12 +185,13 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   RAFT_TRY_ASSIGN(const auto rules, or_file_error(check::read_print_rules(text), name + ": "));
   RulesOutcome outcome;
   Totals totals;
-  check::LongNumbers servers;
+  RAFT_TRY_ASSIGN(Converted all, convert(rules, files));
+  outcome.doubts = doubts_about(all, rules);
   std::string hint;
-  for (check::TraceText& file : files) {
-    RAFT_TRY_ASSIGN(auto printed,
-                    or_file_error(check::trace_of_print(rules, file.text, servers, file.name),
-                                  file.name + ": "));
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    check::TraceText& file = files[i];
+    check::PrintedTrace& printed = all.traces[i];
+    outcome.line_numbers.push_back(std::move(printed.order.numbers));
     totals.add(printed);
     if (hint.empty() && totals.events + totals.words == totals.titles) {
       hint = ready_rules_hint(file.text);
@@ -145,7 +206,8 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   outcome.why_nothing =
       why_nothing(name, totals, outcome.unread.empty() ? any_unread : outcome.unread);
   if (totals.events + totals.words == totals.titles) {
-    return file_error(outcome.why_nothing + (hint.empty() ? "" : "; " + hint));
+    return file_error(files.front().name + ": " + outcome.why_nothing +
+                      (hint.empty() ? "" : "; " + hint));
   }
   if (const std::string missing = missing_term(name, rules, totals); !missing.empty()) {
     outcome.remarks.push_back(missing);
@@ -153,7 +215,8 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
       outcome.why_nothing = "nothing was checked: " + missing;
     }
   }
-  outcome.remarks.insert(outcome.remarks.begin(), summary(name, rules, totals, servers));
+  outcome.remarks.insert(outcome.remarks.begin(), all.remarks.begin(), all.remarks.end());
+  outcome.remarks.insert(outcome.remarks.begin(), summary(name, rules, totals, all.servers));
   return outcome;
 }
 

@@ -18,6 +18,8 @@ std::string ready_rules_hint(std::string_view printed);
 std::string ready_rules_hint_for_file(const std::string& name);
 
 struct RulesOutcome {
+  std::vector<std::vector<std::uint64_t>> line_numbers;  // for each file, see TraceReader
+  check::LogDoubts doubts;
   std::vector<std::string> remarks;
   std::string unread;       // describes the first event with an unreadable value, if any
   std::string why_nothing;  // the error message if no line can be checked

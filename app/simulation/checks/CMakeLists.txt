@@ -27,6 +27,7 @@ raftarium_library(check
   trace_check.cc
   trace_holders.cc
   trace_old_leaders.cc
+  trace_doubts.cc
   trace_seen.cc
   violation.cc
 )

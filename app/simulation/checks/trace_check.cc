@@ -8,6 +8,7 @@
 #include "app/simulation/checks/packed_trace.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/checks/trace_causes.h"
+#include "app/simulation/checks/trace_doubts.h"
 #include "app/simulation/checks/trace_seen.h"
 #include "app/support/words/server_names.h"
 
@@ -459,13 +460,18 @@ class Adapter {
 template <class Look>
 TraceReport check_lines(const Look& look) {
   Seen seen;
-  look([&](const TraceRecord& record) { seen.add(record); });
+  TraceDoubts doubts;
+  look([&](const TraceRecord& record) {
+    seen.add(record);
+    doubts.add(record);
+  });
   const words::ServerNumbers numbers(seen.first_server);
   TraceReport report;
   Adapter adapter(seen, report);
   look([&](const TraceRecord& record) { adapter.take(record); });
   report.violations = adapter.finish();
   say_what_was_checked(seen, report);
+  doubts.withdraw(report);
   if (seen.server && !seen.term) {
     report.remarks.emplace_back("no line gives a term: nothing that depends on terms was checked");
   } else if (seen.server && !seen.commit) {

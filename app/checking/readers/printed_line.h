@@ -1,0 +1,34 @@
+// What one printed line shows about its server. It is enough to judge the order of a log, and to
+// tell its Raft groups apart.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/checking/readers/clock_time.h"
+
+namespace check {
+
+struct PrintedLine {
+  std::uint64_t number = 0;  // in its file
+  std::string kind, role;
+  std::string node, group;
+  std::optional<std::uint64_t> term, commit;
+  // The line's own time, or else that of the line before. A counted time has no period.
+  ClockTime time;
+  bool timed = false;    // the time is its own
+  bool counted = false;  // the time is a plain number, which may begin again with the program
+  std::vector<std::string> peers;  // the other servers that it names
+  bool canvasses = false;          // it asks for a vote, or counts the server's own
+  std::string unmatched;  // for a line of kind `role`: the text around what the rules have captured
+};
+
+// Why a violation in a log would rest on a guess. Both texts are empty if there is no doubt.
+struct LogDoubts {
+  std::string order;  // the lines may have happened in another order
+  std::string run;    // the lines may come from several groups or runs
+};
+
+}  // namespace check

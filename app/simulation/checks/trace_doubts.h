@@ -1,0 +1,26 @@
+// A trace that was made from a printed log may say that its order, or its being one run, is a
+// guess. No violation may rest on that guess (docs/trace-your-own.md).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "app/simulation/checks/trace.h"
+
+namespace check {
+
+// The kinds of the lines that say so. Their `reason` says why, and what to do.
+inline constexpr std::string_view kUnsureOrderKind = "unsure-order";
+inline constexpr std::string_view kUnsureRunKind = "unsure-run";
+
+class TraceDoubts {
+ public:
+  void add(const TraceRecord& record);
+  // Withdraws the violations that rest on a guess. Their properties then count as not checked.
+  void withdraw(TraceReport& report) const;
+
+ private:
+  std::string order_, run_;
+};
+
+}  // namespace check
