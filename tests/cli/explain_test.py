@@ -26,6 +26,26 @@ class Explain(CliCase):
         result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[0], comments=True)[1:], cwd=ROOT)
         self.assertIn(BLOCKS["text"], re.sub(r"\.cc:\d+", ".cc:N", result.out))
 
+    def test_a_finished_write_is_named_by_what_it_stored(self):
+        scenario = self.write("vote.scenario", "set election-tick 100\nboot n1 log=1,2 term=3\nboot n2 log=1,2 term=3\nboot n3 log=1 term=3\n"
+                              "network perfect\ncampaign n1\ntick 3\n")
+        self.assertEqual(self.run_cli("run", scenario, "--trace", self.path("t.jsonl")).exit, 0)
+        with open(self.path("t.jsonl"), encoding="utf-8") as file:
+            writes = [line for line in map(json.loads, file) if line["kind"] == "durable"]
+
+        def told(node):
+            accounts = [self.account(scenario, "--at", f"event:{write['event']}") for write in writes if write["node"] == node]
+            return [(account["text"], account["reason"]) for account in accounts]
+
+        self.assertEqual(told(1)[0][0], "n1's disk holds term 4 and its vote for itself")
+        vote, entry = told(2)[:2]
+        self.assertEqual(vote[0], "n2's disk holds term 4 and its vote for n1")
+        self.assertRegex(vote[1], r"^Now n2 sends .*vote.* to n1")
+        self.assertEqual(entry[0], "n2's disk holds its log up to 3")
+        # In a trace, an event is a line.
+        in_trace = [self.account(self.path("t.jsonl"), "--at", f"event:{write['id']}")["text"] for write in writes if write["node"] == 2]
+        self.assertEqual(in_trace[:2], [vote[0], entry[0]])
+
     def test_json(self):
         account = self.account(OLD_LEADER, "--at", "event:513")
         self.assertEqual((account["event"], account["node"], account["input"]["fields"]["prevLogTerm"]), (513, 1, 2))

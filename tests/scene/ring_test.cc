@@ -288,6 +288,62 @@ TEST(Ring, OnAPhoneCardsLieBelowTheirNodes) {
   }
 }
 
+// Returns the middles of the strokes that make the crosses of lost messages.
+std::vector<Point> crosses_of(const sim::ClusterView& view, RingInput input, LostMessage lost) {
+  const auto red_strokes = [&] {
+    const Drawn drawn(view, input);
+    std::vector<Point> middles;
+    for (const Shape& shape : drawn.list.shapes()) {
+      if (shape.kind != ShapeKind::kPath || shape.count != 2) continue;
+      const Color red = dark_theme().danger, own = shape.paint.stroke;
+      if (own.r != red.r || own.g != red.g || own.b != red.b) continue;
+      const auto ends = drawn.list.points(shape);
+      middles.push_back({(ends[0].x + ends[1].x) / 2, (ends[0].y + ends[1].y) / 2});
+    }
+    return middles;
+  };
+  const std::vector<Point> without = red_strokes();
+  input.lost = {std::move(lost)};
+  std::vector<Point> with = red_strokes();
+  std::erase_if(with, [&](Point p) { return std::count(without.begin(), without.end(), p) > 0; });
+  return with;
+}
+
+TEST(Ring, NoCrossLiesOnANodeThatRuns) {
+  for (std::uint64_t alone = 1; alone <= 5; ++alone) {
+    Sample sample;
+    for (sim::LinkView& link : sample.view.links)
+      link.cut = (link.from.node.value == alone) != (link.to.node.value == alone);
+    for (const float width : {700.0f, 960.0f, 1412.0f}) {
+      RingInput input;
+      input.stage = {0, 0, width, 480};
+      const RingLayout layout = layout_ring(sample.view, input.stage, false, true);
+      input.layout = &layout;
+      for (const sim::LinkView& link : sample.view.links) {
+        if (!link.cut) continue;
+        for (const sim::Loss why : {sim::Loss::kCut, sim::Loss::kCutMeanwhile}) {
+          const auto crosses =
+              crosses_of(sample.view, input, {40, "append", link.from, link.to, {4}, why});
+          ASSERT_EQ(crosses.size(), 2u) << "a cross has two strokes";
+          for (const auto& [node, place] : layout.places) {
+            ASSERT_GT(std::hypot(crosses[0].x - place.x, crosses[0].y - place.y),
+                      layout.r + layout.message_r)
+                << "on n" << node.value << " while n" << alone << " is cut off, at " << width;
+          }
+        }
+      }
+    }
+  }
+}
+
+TEST(Ring, ANodeThatIsBackIsNotSaidToBeDown) {
+  Sample sample;
+  const LostMessage lost{40, "append", {{2}, 0}, {{3}, 0}, {4}, sim::Loss::kReceiverDown};
+  EXPECT_TRUE(crosses_of(sample.view, {}, lost).empty());
+  sample.view.nodes[2].state = sim::NodeState::kDown;
+  EXPECT_EQ(crosses_of(sample.view, {}, lost).size(), 2u);
+}
+
 TEST(Ring, LabelsOfLostMessagesKeepApart) {
   Sample sample;
   sample.view.messages.clear();

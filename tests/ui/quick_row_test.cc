@@ -86,6 +86,31 @@ TEST_F(QuickRow, AChosenLeaderThatIsCutOffGetsTheWrite) {
   EXPECT_EQ(h.view().node(old)->commit.value, 1u);
 }
 
+TEST_F(QuickRow, TheTipOfWriteAgreesWithWhereTheWriteGoes) {
+  const auto shows_tip = [&](const std::string& begin) {
+    EXPECT_TRUE(h.hover("quick.write"));
+    h.frame(60);
+    const std::vector<Fonts::Drawn> texts = h.drawn();
+    return std::any_of(texts.begin(), texts.end(),
+                       [&](const Fonts::Drawn& one) { return one.text.starts_with(begin); });
+  };
+  // A new client asks n1 first.
+  do {
+    press("quick.crash");
+    pass(40);
+    press("quick.crash");
+  } while (h.view().leader.value == 1);
+  EXPECT_TRUE(shows_tip("A client writes a key. It may ask other nodes"));
+  press("quick.write");
+  EXPECT_NE(h.view().requests[0].asked, h.view().leader);
+  pass(10);
+  EXPECT_EQ(h.view().requests[0].answered, h.view().leader);
+  ASSERT_TRUE(h.click("node:" + leader()));
+  EXPECT_TRUE(shows_tip("A client writes a key at " + leader()));
+  press("quick.write");
+  EXPECT_EQ(h.view().requests[1].asked, h.view().leader);
+}
+
 TEST_F(QuickRow, CompactNeedsALeader) {
   press("quick.crash");
   EXPECT_FALSE(h.enabled("quick.compact"));

@@ -1,7 +1,9 @@
 #include "app/explaining/explain/first_start.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/tr.h"
 
@@ -34,7 +36,23 @@ const sim::NodeView* silent_leader(session::Session& session) {
   return node != nullptr && node->state != sim::NodeState::kUp ? node : nullptr;
 }
 
+// True if a majority of the voters runs and is connected, not counting `without`.
+bool can_elect(const sim::ClusterView& view, raft::NodeId without) {
+  auto islands = scene::islands_of(view);
+  return std::any_of(islands.begin(), islands.end(), [&](std::vector<raft::NodeId>& island) {
+    std::erase(island, without);
+    return scene::strength_of(view, island).majority;
+  });
+}
+
 }  // namespace
+
+std::string after_crash_of_leader(const sim::ClusterView& view) {
+  if (view.leader == raft::kNoNode) return tr("Nobody leads.");
+  return can_elect(view, view.leader)
+             ? tr("The others will choose a new leader.")
+             : tr("The others have no majority, so they cannot choose a new leader.");
+}
 
 void play_first_election(session::Session& session) {
   auto stops = std::exchange(session.breakpoints(), {{scenario::Converged{}}});
@@ -51,18 +69,14 @@ FirstWords first_words(session::Session& session) {
   const bool failed = former != nullptr;
   if (view.leader != raft::kNoNode) {
     const std::string leader = node_label(view.leader);
-    if (!failed)
-      return {tr("{1} leads. Switch it off.", leader), tr("The others will choose a new leader.")};
+    if (!failed) return {tr("{1} leads. Switch it off.", leader), after_crash_of_leader(view)};
     return {tr("{1} leads term {2}.", leader, view.led_term().value),
             tr("{1} fell silent, and a majority elected {2}.", node_label(former->id), leader),
             true};
   }
-  std::vector<raft::NodeId> all;
-  for (const sim::NodeView& node : view.nodes) all.push_back(node.id);
   return {failed ? tr("{1} is silent. Who is next?", node_label(former->id)) : tr("Nobody leads."),
-          tr(scene::strength_of(view, all).majority
-                 ? "The first node whose timer runs out asks for votes."
-                 : "Without a majority, nobody can be elected."),
+          tr(can_elect(view, raft::kNoNode) ? "The first node whose timer runs out asks for votes."
+                                            : "Without a majority, nobody can be elected."),
           true};
 }
 

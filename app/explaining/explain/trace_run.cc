@@ -98,6 +98,29 @@ struct TraceRun::State {
   void build_view();
 };
 
+namespace {
+
+// True if the `durable` line names a term and a vote, and shows the same log as the disk had
+// before.
+bool stores_only_term(const std::vector<TraceRecord>& records, std::size_t place) {
+  const TraceRecord& record = records[place];
+  if (!record.stored_term || !record.stored_vote) return false;
+  while (place-- > 0) {
+    const TraceRecord& before = records[place];
+    if (before.node != record.node) continue;
+    if (before.known == FactKind::kTruncate) return false;
+    if (before.known == FactKind::kDurable || before.known == FactKind::kStart ||
+        before.known == FactKind::kRestart) {
+      const bool same =
+          before.stored_term == record.stored_term && before.stored_vote == record.stored_vote;
+      return before.last == record.last && !same;
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
 // Converts a record to a fact, filling the fields that narration and pictures read.
 sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   const TraceRecord& record = records[place];
@@ -123,6 +146,11 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   }
   if (fact.kind == FactKind::kCommit) fact.core.index = fact.commit;
   if (fact.kind == FactKind::kDurable) fact.core.index = fact.last;
+  if (fact.kind == FactKind::kDurable && stores_only_term(records, place)) {
+    fact.core.kind = raft::EventKind::kDurable;
+    fact.durable_term = *record.stored_term;
+    fact.durable_vote = *record.stored_vote;
+  }
   if (fact.kind == FactKind::kTruncate) fact.core.index = record.from_index.value_or(raft::Index{});
   if (fact.kind == FactKind::kSnapshot) {
     fact.core.index = record.index.value_or(raft::Index{});

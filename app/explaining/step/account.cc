@@ -45,6 +45,18 @@ bool is_involved(const NodeAccount& node) {
          !node.transactions.empty();
 }
 
+// Names the messages that leave in the event, or returns an empty phrase.
+Phrase leaving(const std::deque<sim::Fact>& facts) {
+  std::vector<const sim::Fact*> sends;
+  for (const sim::Fact& fact : facts) {
+    if (fact.kind == sim::FactKind::kSend) sends.push_back(&fact);
+  }
+  if (sends.empty()) return {};
+  const Phrase first = explain::plain_words(*sends.front()).what;
+  if (sends.size() == 1) return phrase("now {1}", first);
+  return phrase("now {1}, and {2} more", first, sends.size() - 1);
+}
+
 // Describes an event that has no fact worth a sentence.
 void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
                       const std::deque<sim::Fact>& facts) {
@@ -62,6 +74,9 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
     const words::Narration told = explain::plain_words(facts.front());
     account.what = told.what;
     if (!told.reason.empty()) account.why = told.reason;
+    if (const Phrase sent = leaving(facts);
+        facts.front().kind == sim::FactKind::kDurable && !sent.empty())
+      account.why = sent;
   } else if (input.message != 0) {
     account.what = phrase("m{1} waits at {2}", input.message, input.to.node);
     account.why = phrase("{1} is paused, or its program takes no calls now", input.to.node);

@@ -480,14 +480,46 @@ bool is_newest(const RingContext& c, std::size_t place) {
                       });
 }
 
+// True if the message was lost because its receiver had stopped, and that node is back.
+bool is_outdated(const RingContext& c, const LostMessage& lost) {
+  const sim::NodeView* receiver = c.view.node(lost.to.node);
+  if (receiver == nullptr || receiver->state == sim::NodeState::kDown ||
+      receiver->state == sim::NodeState::kHalted)
+    return false;
+  return lost.why == sim::Loss::kReceiverDown || lost.why == sim::Loss::kReceiverHalted ||
+         lost.why == sim::Loss::kReceiverCrashed;
+}
+
+// A cross on a node would say that the node has failed, and a lane may pass over a node. Returns
+// the free point that is nearest to the place of the loss, or nullopt if the lane has none.
+std::optional<Point> place_of_cross(const RingContext& c, const Lane& way, float share) {
+  const float clear = c.layout.r + c.layout.rim + c.layout.message_r;
+  const auto is_free = [&](Point p) {
+    return std::none_of(c.layout.places.begin(), c.layout.places.end(), [&](const auto& node) {
+      const sim::NodeView* view = c.view.node(node.first);
+      return view != nullptr && view->state != sim::NodeState::kDown &&
+             std::hypot(p.x - node.second.x, p.y - node.second.y) < clear;
+    });
+  };
+  constexpr int kSteps = 50;
+  for (int step = 0; step <= kSteps; ++step) {
+    const float away = static_cast<float>(step) / kSteps;
+    for (const float other : {share - away, share + away}) {
+      if (other >= 0 && other <= 1 && is_free(way.at(other))) return way.at(other);
+    }
+  }
+  return std::nullopt;
+}
+
 std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels) {
   std::vector<Point> broken;
   for (std::size_t i = 0; i < c.input.lost.size(); ++i) {
     const LostMessage& lost = c.input.lost[i];
-    if (at_water(c, lost) && !is_newest(c, i)) continue;
+    if ((at_water(c, lost) && !is_newest(c, i)) || is_outdated(c, lost)) continue;
     const auto way = way_of(c, lost.from, lost.to);
-    if (!way) continue;
-    const Point p = way->at(lost_share(lost.why));
+    const auto place = way ? place_of_cross(c, *way, lost_share(lost.why)) : std::nullopt;
+    if (!place) continue;
+    const Point p = *place;
     MessageGlyph glyph{.type = lost.type, .term = lost.term, .r = c.layout.message_r, .lost = true};
     glyph.answer = is_reply_type(lost.type) ? Answer::kYes : Answer::kRequest;
     c.list.push_alpha(0.85f);

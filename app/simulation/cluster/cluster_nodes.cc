@@ -453,6 +453,8 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
   fact.durable_term = write.hard_state.term;
   fact.durable_vote = write.hard_state.vote;
   fact.durable_applied = write.applied;
+  // This kind tells the narration that the write has stored only the term and the vote.
+  if (write.last.value == 0 && !write.installed) fact.core.kind = raft::EventKind::kDurable;
   cause = tell(fact);
   // Later Ready rounds that share this write (see schedule_syncs) keep their own causes.
   auto& causes = slot.round_causes;

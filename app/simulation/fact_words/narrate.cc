@@ -218,12 +218,26 @@ Phrase deed(const Fact& fact) {
   return {};
 }
 
+// Names what a finished write has stored. `core.kind` is kDurable if that is only term and vote.
+Phrase stored(const Fact& fact) {
+  if (fact.core.kind == EventKind::kDurable && fact.durable_term.value > 0) {
+    if (fact.durable_vote == raft::kNoNode)
+      return phrase("{1}'s disk holds term {2}", fact.node, fact.durable_term);
+    if (fact.durable_vote == fact.node)
+      return phrase("{1}'s disk holds term {2} and its vote for itself", fact.node,
+                    fact.durable_term);
+    return phrase("{1}'s disk holds term {2} and its vote for {3}", fact.node, fact.durable_term,
+                  fact.durable_vote);
+  }
+  return fact.core.index.value == 0
+             ? phrase("{1}'s term and vote are on its disk", fact.node)
+             : phrase("{1}'s disk holds its log up to {2}", fact.node, fact.core.index);
+}
+
 Phrase other_sentence(const Fact& fact) {
   switch (fact.kind) {
     case FactKind::kDurable:
-      return fact.core.index.value == 0
-                 ? phrase("{1}'s term and vote are on its disk", fact.node)
-                 : phrase("{1}'s disk holds its log up to {2}", fact.node, fact.core.index);
+      return stored(fact);
     case FactKind::kDrop:
       return phrase("{1} from {2} to {3} is lost", message(fact), name(fact.from), name(fact.to));
     case FactKind::kDuplicate:

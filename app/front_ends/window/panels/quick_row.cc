@@ -28,8 +28,10 @@ bool acts_as_leader(const sim::NodeView* node) {
 // A leader that is cut off accepts the write but cannot commit it.
 QuickAction quick_write(const sim::ClusterView& view, raft::NodeId chosen) {
   sim::Request put = presenting::next_write(view);
-  if (!acts_as_leader(view.node(chosen)))
-    return {"quick.write", tr("Write"), tr("A client writes a key at the leader"), put};
+  if (!acts_as_leader(view.node(chosen))) {
+    return {"quick.write", tr("Write"),
+            tr("A client writes a key. It may ask other nodes before it finds a leader"), put};
+  }
   put.via = chosen;
   return {"quick.write", tr("Write"), tr("A client writes a key at {1}", scene::node_label(chosen)),
           put};

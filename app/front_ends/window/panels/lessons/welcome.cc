@@ -76,7 +76,7 @@ void add_welcome_text(const PanelContext& c, Column& column) {
       {.label = led ? tr("Crash {1}", scene::node_label(c.view.leader)) : tr("Crash the leader"),
        .kind = ButtonKind::kPrimary,
        .enabled = led,
-       .tip = {tr("The others will choose a new leader.")}},
+       .tip = {explain::after_crash_of_leader(c.view)}},
       c.sends(SwitchOffLeader{}))});
   column.gap(Gap::kMedium);
 }
