@@ -4,6 +4,7 @@ raftarium_library(presenting
   drawn_board.cc
   drawn_logs.cc
   drawn_ring.cc
+  file_kind.cc
   lecture.cc
   movement.cc
   offers.cc
@@ -11,5 +12,6 @@ raftarium_library(presenting
   proof.cc
   stage.cc
   way_in.cc
+  wrong_file.cc
 )
 target_link_libraries(presenting PUBLIC drawn exercises explain lesson scene session step story)

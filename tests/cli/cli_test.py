@@ -252,7 +252,7 @@ class CliTest(CliCase):
 
     def test_files_that_cannot_be_used(self):
         self.check(2, "cannot be opened: No such file", "run", self.path("no"))
-        self.check(2, "is a directory", "run", self.folder.name)
+        self.check(2, "is a folder, but raftarium run takes a scenario", "run", self.folder.name)
         self.check(2, "cannot be written", "run", LEADER_CRASH, "--state", "--record",
                    self.path("no/r"))
         self.check(2, "not a regular file", "run", LEADER_CRASH, "--state", "--record",
@@ -369,7 +369,7 @@ class CliTest(CliCase):
         self.check(1, "there is no branch 'side'; there is main", "diff", path, "main", "side")
         self.check(1, "expected", "diff", path)
         self.check(2, "no.raftrec", "branches", self.path("no.raftrec"))
-        self.check(2, "is not a recording", "diff", path, LEADER_CRASH)
+        self.check(2, "is a scenario, but raftarium diff takes a recording", "diff", path, LEADER_CRASH)
 
     def test_log_tail(self):
         path, _ = self.record()
@@ -411,12 +411,12 @@ class CliTest(CliCase):
         with open(path, "rb") as file:
             good = file.read()
         self.check(2, "is empty", "replay", self.write("e", b""))
-        self.check(2, "is not a recording", "replay", self.write("t", "tick 5\n"))
+        self.check(2, "is not a recording", "replay", self.write("t", "some words\n"))
         self.check(2, "is not a recording", "replay", PROGRAM)
         self.check(2, "made by a newer Raftarium", "replay",
                    self.write("v", good[:8] + b"\x04" + good[9:]))
         self.check(2, "No such file", "replay", self.path("no"))
-        self.check(2, "is a directory", "replay", self.folder.name)
+        self.check(2, "is a folder, but raftarium replay takes a recording", "replay", self.folder.name)
         cut = self.write("cut", good[:-100])
         self.check(2, "was cut short", "replay", cut, "--verify")
         result = self.check(0, "was cut short", "replay", cut)

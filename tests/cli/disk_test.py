@@ -99,10 +99,10 @@ class DiskTest(CliCase):
         self.check(2, "cannot be written", "disk", "extract", record, self.path("no/o"), "--node",
                    "n1")
         self.check(2, "there is no such folder", "disk", "boot", self.path("no"))
-        self.check(2, "is not a folder", "disk", "boot", record)
+        self.check(2, "is a recording, but raftarium disk boot takes a folder", "disk", "boot", record)
         self.check(2, "n1.sqlite: is missing", "disk", "boot", self.folder.name)
         self.check(2, "No such file", "disk", "check", self.path("no"))
-        self.check(2, "is a directory", "disk", "check", self.folder.name)
+        self.check(2, "is a folder, but raftarium disk check takes a database", "disk", "check", self.folder.name)
         self.assertFalse(os.path.exists(out))
         told = self.run_cli("disk", "--help")
         self.assertEqual(told.exit, 0)

@@ -140,7 +140,7 @@ class HostileTest(CliCase):
                    "SELECT x FROM c")
         bad = {
             "an empty file": (b"", "is empty"),
-            "a text": (b"seed 42\n", "is not an SQLite database"),
+            "a text": (b"some words\n", "is not an SQLite database"),
             "a header alone": (good[:100], "is damaged"),
             "half a file": (good[:len(good) // 2], "is damaged"),
             "zeros behind the header": (good[:100] + bytes(len(good) - 100), "is damaged"),

@@ -8,6 +8,8 @@
 
 #include "app/front_ends/window/actions/completion.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/support/files/scratch_folder.h"
+#include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -378,6 +380,51 @@ TEST(Window, ABandOnTheTapeEndsWhereItsLeaderStepsDown) {
   EXPECT_EQ(tape.input.bands[0].leader, leader);
   EXPECT_EQ(tape.input.bands[0].to, down->at.at);
   EXPECT_GT(tape.input.bands[1].from, down->at.at);
+}
+
+TEST(Window, TheFirstCardPromisesALeaderOnlyIfOneCanBeElected) {
+  Harness h(started());
+  h.app().begin_first_start();
+  h.frame(2);
+  const auto tip_has = [&](const std::string& words) {
+    EXPECT_TRUE(h.hover("welcome.crash"));
+    h.frame(60);
+    const std::vector<Fonts::Drawn> texts = h.drawn();
+    return std::any_of(texts.begin(), texts.end(), [&](const Fonts::Drawn& one) {
+      return one.text.find(words) != std::string::npos;
+    });
+  };
+  for (int crashed = 0; crashed < 3; ++crashed) {
+    ASSERT_TRUE(h.frames_until(60 * 20, [&] { return h.view().leader.value != 0; }));
+    EXPECT_EQ(tip_has("will choose a new leader"), crashed < 2) << crashed;
+    EXPECT_EQ(tip_has("have no majority"), crashed == 2) << crashed;
+    ASSERT_TRUE(h.click("welcome.crash"));
+  }
+  EXPECT_FALSE(tip_has("new leader"));
+  EXPECT_TRUE(h.draws("Without a majority, nobody can be elected."));
+}
+
+TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
+  const auto folder = files::ScratchFolder::make("raftarium-test-");
+  ASSERT_TRUE(folder);
+  Harness h(started());
+  const auto error_for = [&](const std::string& name, const std::string& bytes) {
+    const std::string path = folder->path() + "/" + name;
+    EXPECT_TRUE(files::write_file(path, bytes));
+    const Status opened = h.app().open_file(path);
+    return opened ? "" : opened.error().message.substr(path.size());
+  };
+  const std::string history =
+      R"({"client":1,"op":"put","key":"x","value":"1","call":1,"return":2,"ok":true})";
+  EXPECT_EQ(
+      error_for("h.jsonl", history),
+      ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
+      "lesson, a puzzle, a playlist or an interaction test of etcd; raftarium check reads it");
+  EXPECT_EQ(error_for("run.txt", "nodes 3\ntick 5\n"),
+            ": is a scenario; give it a name that ends in .scenario");
+  const words::LanguageScope chinese(words::Language::kChinese);
+  EXPECT_TRUE(
+      error_for("logs.txt", "n1: 1 1 2\nn2: 1 1\n").starts_with(" 是画出的日志，但窗口只接受"));
 }
 
 TEST(Window, FirstStartShowsALeaderAndTheNextOneWithinThreeSecondsOfItsCrash) {

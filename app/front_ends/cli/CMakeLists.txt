@@ -30,6 +30,7 @@ raftarium_library(raftarium_cli COLD
   cmd_view.cc
   cmd_why.cc
   generate.cc
+  inputs.cc
   opened.cc
   options.cc
   output.cc

@@ -9,6 +9,7 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/generate.h"
+#include "app/front_ends/cli/inputs.h"
 #include "app/front_ends/cli/options.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/job_entry.h"
@@ -44,9 +45,7 @@ Exit run_spec(const CommandSpec& command, const std::vector<std::string>& words)
     std::cout << command_help(command);
     return Exit::kOk;
   }
-  const Result<Exit> exit = command.handler(*arguments);
-  if (exit) return *exit;
-  return fail(exit.error().code == Code::kIo ? Exit::kFile : Exit::kUsage, exit.error());
+  return run_on_inputs(command, *arguments);
 }
 
 Exit run_words(const std::vector<std::string>& words) {

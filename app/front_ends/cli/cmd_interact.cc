@@ -7,6 +7,7 @@
 #include "app/checking/interact/run.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
+#include "app/simulation/session/link_file.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/files/text_file.h"
 
@@ -14,6 +15,8 @@ namespace cli {
 
 Result<Exit> interact_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
+  // A link without an address begins with #, and would pass for a comment.
+  if (session::holds_link(file)) return usage_error(file + ": holds a link");
   RAFT_TRY_ASSIGN(const auto text,
                   or_file_error(files::read_text_file(file, session::kMaxFileBytes)));
   if (arguments.has("--trace")) {

@@ -2,7 +2,6 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/front_ends/cli/printed_files.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/text_file.h"
@@ -28,11 +27,6 @@ Exit exit_of(const Status& drawn, Exit exit = Exit::kOk) {
   if (drawn) return exit;
   return fail(drawn.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile,
               drawn.error());
-}
-
-void suggest_rules(const std::string& file) {
-  const std::string hint = ready_rules_hint_for_file(file);
-  if (!hint.empty()) message(hint + "; its --out writes a trace for this command");
 }
 
 Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
@@ -80,17 +74,9 @@ Result<Exit> shot_command(const Arguments& arguments) {
     return exit_of(ui::render_lesson_png(file, step, options, out));
   }
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
-  if (is_trace(file)) {
-    const Status drawn = ui::render_trace_png(file, target, options, out);
-    const Exit exit = exit_of(drawn);
-    if (!drawn && drawn.error().code == Code::kCorruption) suggest_rules(file);
-    return exit;
-  }
+  if (is_trace(file)) return exit_of(ui::render_trace_png(file, target, options, out));
   Opened opened = open_run(file, target, arguments.value("--core").value_or(""));
-  if (!opened.session) {
-    suggest_rules(file);
-    return opened.exit;
-  }
+  if (!opened.session) return opened.exit;
   return exit_of(ui::render_window_png(*opened.session, options, out), opened.exit);
 }
 

@@ -12,6 +12,17 @@
 #include "os/system.h"
 
 namespace cli {
+namespace {
+
+thread_local std::function<bool(std::string_view)> holds_message;
+
+}  // namespace
+
+HeldMessages::HeldMessages(std::function<bool(std::string_view)> holds) {
+  holds_message = std::move(holds);
+}
+
+HeldMessages::~HeldMessages() { holds_message = nullptr; }
 
 void print(std::string_view text) { std::cout << scenario::printable_lines(text); }
 
@@ -28,6 +39,7 @@ void print_line_now(std::string_view text) {
 void print_one_line(std::string_view text) { print_line(scenario::printable(text)); }
 
 void message(std::string_view text) {
+  if (holds_message && holds_message(text)) return;
   std::cout.flush();
   std::cerr << "raftarium: " << scenario::printable(text) << '\n';
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,15 @@ void tell_start(const session::Session& session, std::string_view file);
 // Prints the state for --state, or the outcome for --json. Returns false if neither is given.
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
                    std::string_view text);
+
+// While it exists, message() prints only the texts for which `holds` returns false.
+class HeldMessages {
+ public:
+  explicit HeldMessages(std::function<bool(std::string_view)> holds);
+  ~HeldMessages();
+  HeldMessages(const HeldMessages&) = delete;
+  HeldMessages& operator=(const HeldMessages&) = delete;
+};
 
 // Shows progress on stderr if that is a terminal. The line is erased at the end.
 class StatusLine {

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
+#include "app/presenting/wrong_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -128,7 +129,25 @@ void App::begin_first_start() {
   state_.lower_page = Page::kEvents;  // this page lists the run's key moments
 }
 
+namespace {
+
+Status naming_wrong_kind(const std::string& path, Status opened) {
+  if (opened) return opened;
+  const Error& error = opened.error();
+  const presenting::WrongFile wrong = presenting::wrong_file(path, presenting::window_as_taker());
+  if (!wrong.instead.empty()) return Error{error.code, wrong.instead};
+  if (wrong.addition.empty()) return opened;
+  return Error{error.code, tr("{1}; {2}", error.message, wrong.addition)};
+}
+
+}  // namespace
+
 Status App::open_file(const std::string& path, const session::Target& at, const std::string& core) {
+  return naming_wrong_kind(path, open_by_name(path, at, core));
+}
+
+Status App::open_by_name(const std::string& path, const session::Target& at,
+                         const std::string& core) {
   const std::string ending = files::ending_of(path);
   if (ending == ".scenario") return files_.open_scenario(path, at, core);
   if (ending == ".jsonl") return files_.open_trace(path, at);
@@ -150,7 +169,7 @@ void App::open_by_hand(const std::string& path) {
   // A story does not replace the run.
   if (state_.shown.has(Show::kStory) && files::names_lesson(path) && !files::is_stream(path) &&
       !Puzzling::takes(path))
-    return close_dialog_if(state_, story_.open(path));
+    return close_dialog_if(state_, naming_wrong_kind(path, story_.open(path)));
   files_.leave([this, path]() -> Status {
     // Reading from a pipe would freeze the window until the writer closes it.
     if (files::is_stream(path)) {

@@ -109,6 +109,7 @@ class App {
   OwnCores& cores() { return cores_; }
 
  private:
+  Status open_by_name(const std::string& path, const session::Target& at, const std::string& core);
   std::optional<sim::Command> command_of(Action action);
   std::string why_no_move(Action action);
   std::string why_not_while_shown(Action action) const;

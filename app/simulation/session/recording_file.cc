@@ -26,6 +26,7 @@ Result<LoadedRecording> read_recording(const std::string& path) {
                                         ": holds a link among other words; remove everything but "
                                         "the link, or open the link itself"};
   }
+  if (is_text && !bytes.empty() && files::ending_of(path) != ".raftrec") return loaded;
   return Error{Code::kCorruption, loaded.error().message + "; use an undamaged copy of it"};
 }
 

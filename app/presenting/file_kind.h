@@ -1,0 +1,44 @@
+// Recognises a file by its content, so that an error can say what the user has given. It never
+// decides how a file is read.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace presenting {
+
+enum class FileKind : std::uint8_t {
+  kUnknown,  // also a file that is missing, and a pipe, which can be read only once
+  kRecording,
+  kLink,
+  kScenario,
+  kTrace,
+  kLesson,
+  kPuzzle,
+  kPlaylist,
+  kInteraction,
+  kPrintedLog,
+  kRules,
+  kHistory,
+  kDrawnLogs,
+  kDatabase,
+  kHandIn,
+  kRunData,
+  kPicture,
+  kFolder,
+  kOther,  // a file of another program, such as a PDF document
+};
+
+struct RecognisedFile {
+  FileKind kind = FileKind::kUnknown;
+  // For kOther, the error of files::plain_text(). For kPrintedLog, the built-in rules that match.
+  std::string detail{};
+  bool boots = false;  // a scenario with `boot` lines, which are also drawn logs
+};
+
+// Looks only at the beginning of a long file.
+RecognisedFile recognise_file(const std::string& path);
+// Returns the kind that the name's ending stands for, or kUnknown.
+FileKind kind_by_name(const std::string& path);
+
+}  // namespace presenting
