@@ -116,7 +116,7 @@ class Orderer {
   // it.
   static bool is_newest_first(const Steps& steps) {
     if (steps.forward > 0 || (steps.back == 0 && steps.lines_go_forward)) return false;
-    return steps.back > 1 || steps.all.falls >= steps.all.rises;
+    return steps.back > 1 || (steps.all.falls > 0 && steps.all.falls >= steps.all.rises);
   }
 
   Places reversed() const { return {in_file_.rbegin(), in_file_.rend()}; }
