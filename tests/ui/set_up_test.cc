@@ -122,6 +122,16 @@ TEST(SetUp, Figure8dIsInTerm5AndN5Leads) {
       20'000, [&] { return h.view().leader == raft::NodeId{5} && h.view().term.value == 5; }));
 }
 
+TEST(SetUp, ALostElectionEndsWithTheCountOfVotes) {
+  Harness h(started(), 1440, 900);
+  click_all(h, {"mode:Set up", "start:7", "proof:elect:n6"});
+  EXPECT_TRUE(h.draws("n6 starts an election"));
+  EXPECT_TRUE(h.frames_until(
+      20'000, [&] { return h.draws("n6 gets only 3 of the 4 votes that it needs"); }));
+  h.frame(120);
+  EXPECT_FALSE(draws_part(h, "follows nobody yet"));
+}
+
 TEST(SetUp, PastedTextGetsItsRemarksAndPartsOfAClusterAreNamed) {
   Harness h(started(), 1440, 900);
   click_all(h, {"mode:Set up"});

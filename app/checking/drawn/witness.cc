@@ -185,11 +185,15 @@ std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
 
 std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   WitnessWriter out(boot_lines(drawing), drawing);
-  out.say(ballot_words(drawing, candidate));
+  out.say(phrase("{1} starts an election", id_of(candidate)));
   out.ask(candidate, {highest_term(drawing).value + 1}, all_but(drawing, candidate));
   const std::string leads = "leader " + name_of(candidate);
   const Ballot ballot = ballot_of(drawing, candidate);
   out.line(ballot.wins ? "until " + leads : "never " + leads + " for 2");
+  out.say(ballot.wins ? phrase("{1} has the votes that it needs ({2}), and leads", id_of(candidate),
+                               majority(drawing))
+                      : phrase("{1} gets only {2} of the {3} votes that it needs", id_of(candidate),
+                               ballot.voters.size(), majority(drawing)));
   for (const std::size_t place : ballot.refusers)
     out.line("expect vote " + name_of(place) + " = none");
   out.line(ballot.wins ? "expect " + leads : "expect not " + leads);
