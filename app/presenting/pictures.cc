@@ -101,7 +101,7 @@ scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView&
   if (look.islands) input.islands = scene::islands_of(view);
   for (const sim::NodeView& node : view.nodes) {
     std::string note =
-        look.notes && marks.foretells ? explain::row_note(view, node, marks.gone) : "";
+        look.notes && marks.foretells ? explain::row_note(view, node, marks.gone).text() : "";
     if (!note.empty()) input.notes.emplace_back(node.id, std::move(note));
   }
   scene::SimpleLogsLayout layout = scene::layout_simple_logs(view, input);

@@ -6,3 +6,4 @@ raftarium_test(claims_tests
   LIBS claims)
 
 add_subdirectory(why)
+add_subdirectory(story)

@@ -54,7 +54,8 @@ TEST(Gone, WhatANewLeaderReplacesStaysUntilTheNextMoment) {
   GoneEntries gone;
   gone.update(session.facts(), session.view(), session.milestones());
   EXPECT_TRUE(gone.list().empty());
-  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), gone.list()), "will lose x=mine");
+  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), gone.list()).english(),
+            "will lose x=mine");
   // As long as the rival is in its leader's memory alone either may stay.
   session = session_after(R"(seed 7
 nodes 5
@@ -68,7 +69,7 @@ tick 4
 campaign n3
 until leader n3
 )");
-  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), {}), "may lose x=mine");
+  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), {}).english(), "may lose x=mine");
 
   session = session_after(std::string(kCut) + std::string(kHealed));
   gone = {};
@@ -97,7 +98,7 @@ until not up n3 within 20
   gone.update(session.facts(), session.view(), session.milestones());
   ASSERT_EQ(labels(gone.list()), std::vector<std::string>{"n3 x=8"});
   EXPECT_TRUE(gone.list().front().crash);
-  EXPECT_EQ(row_note(session.view(), *session.view().node({3}), gone.list()),
+  EXPECT_EQ(row_note(session.view(), *session.view().node({3}), gone.list()).english(),
             "lost x=8 in its crash");
 }
 

@@ -1,6 +1,7 @@
 // What the picture claims is so: doomed entries, counted votes, the headline, old terms.
 #include <gtest/gtest.h>
 
+#include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/leadership.h"
@@ -54,7 +55,7 @@ TEST(Truth, AnEntryStaysDoomedWhenTheOnlyNodeThatKnewItCrashes) {
   const sim::ClusterView& view = session.view();
   ASSERT_EQ(view.node({4})->commit, raft::Index{1});
   EXPECT_TRUE(cell(view, 1, 2).doomed);
-  EXPECT_EQ(row_note(view, *view.node({2}), {}), "will lose x=mine");
+  EXPECT_EQ(row_note(view, *view.node({2}), {}).english(), "will lose x=mine");
   // n1 is the only leader now, and n4's committed entry differs from its own.
   EXPECT_EQ(cell(view, 4, 2).state, scene::CellState::kDurable);
 }
@@ -113,6 +114,22 @@ TEST(Truth, TheHeadlineNamesNoLeaderThatCannotCommit) {
   EXPECT_EQ(headline(kCutOff), "n1, no majority");
   EXPECT_EQ(headline(kCutOff + "campaign n3\n"), "n1 of term 1");
   EXPECT_EQ(headline(kOtherLeader), "n3");
+  EXPECT_EQ(headline("campaign n1\nuntil converged\ncut *->n1\n"), "n1, no majority");
+}
+
+TEST(Truth, ANoteCountsAllEntriesAndKnowsOfASecondTry) {
+  const auto note = [](const std::string& scenario) {
+    session::Session session = run_of(scenario);
+    GoneEntries gone;
+    gone.update(session.facts(), session.view(), session.milestones());
+    return row_note(session.view(), *session.view().node({1}), gone.list()).english();
+  };
+  const std::string cut_off = "nodes 3\ncampaign n1\nuntil converged\ncut n1 n2\ncut n1 n3\n";
+  std::string writes;
+  for (int i = 0; i < 15; ++i) writes += "put x 1 via n1\n";
+  EXPECT_EQ(note(cut_off + writes + "tick 2\ncampaign n2\ntick 5\n"), "will lose 15 entries");
+  EXPECT_EQ(note(cut_off + "put x 5\nuntil result r1 = ok within 100\n"), "will lose its copy of x=5");
+  EXPECT_EQ(note(cut_off + "crash n1 lose=disk\n"), "lost its whole log in its crash");
 }
 
 TEST(Truth, ALeaderThatHasHandedOverIsNotSaidToKeepLeadership) {

@@ -26,12 +26,13 @@ void GoneEntries::take(raft::NodeId node, std::uint64_t first, bool crash,
                        const sim::Position& at) {
   Tail& tail = tails_[node];
   for (auto entry = tail.lower_bound(first); entry != tail.end(); entry = tail.erase(entry)) {
-    list_.push_back({node, entry->first, entry->second->term, entry->second, crash});
+    list_.push_back({node, entry->first, entry->second->term, entry->second, crash,
+                     crash && wiped_.contains(node)});
     when_.push_back(at);
   }
 }
 
-// After a disk fault, the disk no longer shows what the crash alone has lost.
+// After a disk fault or another crash, the disk no longer shows what this crash alone has lost.
 void GoneEntries::forget_crash(raft::NodeId node) {
   crashed_.erase(node);
   for (std::size_t i = list_.size(); i-- > 0;) {
@@ -56,7 +57,10 @@ void GoneEntries::see(const sim::Fact& fact) {
       tails_[fact.node].clear();
       return;
     case sim::FactKind::kCrash:
+      forget_crash(fact.node);
       crashed_[fact.node] = at;
+      wiped_.erase(fact.node);
+      if (std::holds_alternative<sim::DiskLost>(fact.detail)) wiped_.insert(fact.node);
       return;
     case sim::FactKind::kCommand:
       if (std::holds_alternative<sim::DiskFault>(fact.detail)) forget_crash(fact.node);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "app/pictures/scene/simple_logs.h"
@@ -30,6 +31,7 @@ class GoneEntries {
   std::map<raft::NodeId, Tail> tails_;  // the newest entries of each log
   // Crashed nodes whose lost entries are not known yet, and when they crashed.
   std::map<raft::NodeId, sim::Position> crashed_;
+  std::set<raft::NodeId> wiped_;  // their last crash has destroyed the disk
   std::vector<scene::GoneEntry> list_;
   std::vector<sim::Position> when_;  // when_[i] is when list_[i] was removed
   std::uint64_t last_ = 0;           // id of the newest fact seen

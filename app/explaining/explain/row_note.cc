@@ -4,77 +4,104 @@
 
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
-#include "app/support/words/tr.h"
+#include "app/simulation/scenario/predicate.h"
 
 namespace explain {
 
-using words::tr;
+using words::phrase;
+using words::Phrase;
 
 namespace {
 
-std::string named_or_counted(const std::vector<raft::EntryPtr>& entries) {
-  if (entries.size() == 1 && entries.front() != nullptr) {
-    const std::string label = scene::entry_label(*entries.front());
-    constexpr std::size_t kShort = 10;
-    if (label.size() <= kShort) return label;
+// A note is worked out in every frame, so it does not search further back than this.
+constexpr std::uint64_t kLooked = 64;
+
+// True if a log has another entry with the same content, as after a client has tried again.
+bool has_other_copy(const sim::ClusterView& view, const raft::Entry& entry) {
+  if (entry.type != raft::EntryType::kNormal || entry.data.empty()) return false;
+  for (const sim::NodeView& node : view.nodes) {
+    for (raft::Index i = node.last;
+         node.log != nullptr && i >= node.first && i.value + kLooked > node.last.value; --i.value) {
+      const raft::EntryPtr other = node.log->entry(i);
+      if (other != nullptr && other->data == entry.data &&
+          (other->index != entry.index || other->term != entry.term))
+        return true;
+    }
   }
-  return tr(entries.size() == 1 ? "{1} entry" : "{1} entries", entries.size());
+  return false;
 }
 
-std::size_t holders(const sim::ClusterView& view, const raft::Entry& entry) {
-  std::size_t count = 0;
-  for (const sim::NodeView& node : view.nodes) {
-    // A node that could not start shows no log, whatever its disk had before.
-    const raft::Index end = std::min(node.durable, node.last);
-    if (node.log == nullptr || entry.index > end || entry.index < node.first) continue;
-    const raft::EntryPtr held = node.log->entry(entry.index);
-    count += held != nullptr && held->term == entry.term ? 1 : 0;
+// `one` is the entry, if there is just one and it is known.
+Phrase named_or_counted(const sim::ClusterView& view, std::uint64_t count,
+                        const raft::EntryPtr& one) {
+  if (count != 1) return phrase("{1} entries", count);
+  constexpr std::size_t kShort = 10;
+  const std::string label = one == nullptr ? "" : scene::entry_label(*one);
+  if (label.empty() || label.size() > kShort) return phrase("{1} entry", count);
+  return has_other_copy(view, *one) ? phrase("its copy of {1}", label) : Phrase::as_is(label);
+}
+
+// Returns the first index of the entries that a leader will replace, or 0. What follows a replaced
+// entry goes with it.
+std::uint64_t first_conflict(const sim::NodeView& node, const sim::NodeView* leader) {
+  std::uint64_t first = 0;
+  const std::uint64_t settled = std::max(node.first.value - 1, node.commit.value);
+  for (std::uint64_t i = node.last.value; i > settled; --i) {
+    if (scene::cell_view(node, i, leader).state == scene::CellState::kConflict) first = i;
+    if (first != i && i + kLooked <= node.last.value) break;
   }
-  return count;
+  return first;
+}
+
+// The leader of an older term has nothing that the node must catch up on.
+bool is_behind(const sim::NodeView& node, const sim::NodeView& leader) {
+  if (leader.last.value <= node.last.value + 1) return false;
+  if (leader.term >= node.term || leader.unknown.term) return true;
+  return leader.commit >= leader.last;
 }
 
 }  // namespace
 
-std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
-                     const std::vector<scene::GoneEntry>& gone) {
-  std::vector<raft::EntryPtr> lost, waiting, wrong;
-  bool for_sure = true;  // the entries that will replace `wrong` are committed
-  for (const scene::GoneEntry& entry : gone) {
-    if (entry.node == node.id && entry.crash) lost.push_back(entry.entry);
-  }
+Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
+                const std::vector<scene::GoneEntry>& gone) {
   const bool covered = std::any_of(view.nodes.begin(), view.nodes.end(), [](const auto& one) {
     return one.unknown.last.is_covered() || one.unknown.commit.is_covered();
   });
-  if (covered) return "";
-  if (!lost.empty()) return tr("lost {1} in its crash", named_or_counted(lost));
-  if (node.log == nullptr || node.state != sim::NodeState::kUp) return "";
-  const sim::NodeView* leader = view.node(view.leader);
-  // Look only at the last entries, which the picture shows one by one.
-  constexpr std::uint64_t kLooked = 12;
-  const std::uint64_t from =
-      std::max(node.first.value, node.last.value > kLooked ? node.last.value - kLooked + 1 : 1);
-  for (std::uint64_t i = std::max(from, node.commit.value + 1); i <= node.last.value; ++i) {
-    const scene::CellView cell = scene::cell_view(node, i, leader);
-    const scene::CellState state = cell.state;
-    if (state == scene::CellState::kConflict) for_sure = for_sure && cell.doomed;
-    // What follows a replaced entry goes with it.
-    if (state == scene::CellState::kConflict || !wrong.empty())
-      wrong.push_back(node.log->entry({i}));
-    if (state == scene::CellState::kUnsynced) waiting.push_back(node.log->entry({i}));
+  if (covered) return {};
+  std::vector<raft::EntryPtr> lost;
+  for (const scene::GoneEntry& entry : gone) {
+    if (entry.node != node.id || !entry.crash) continue;
+    // Only the newest entries are listed, so their number would be too low.
+    if (entry.whole_log) return phrase("lost its whole log in its crash");
+    lost.push_back(entry.entry);
   }
-  if (!wrong.empty())
-    return tr(for_sure ? "will lose {1}" : "may lose {1}", named_or_counted(wrong));
-  if (!waiting.empty()) return tr("writes {1} to its disk", named_or_counted(waiting));
-  if (leader != nullptr && leader->id != node.id && leader->last.value > node.last.value + 1)
-    return tr("{1} behind", leader->last.value - node.last.value);
+  if (!lost.empty())
+    return phrase("lost {1} in its crash", named_or_counted(view, lost.size(), lost.front()));
+  if (node.log == nullptr || node.state != sim::NodeState::kUp) return {};
+  const auto entries_from = [&](std::uint64_t first) {
+    return named_or_counted(view, node.last.value - first + 1, node.log->entry({first}));
+  };
+  const sim::NodeView* leader = view.node(view.leader);
+  if (const std::uint64_t first = first_conflict(node, leader); first != 0) {
+    return scene::cell_view(node, first, leader).doomed
+               ? phrase("will lose {1}", entries_from(first))
+               : phrase("may lose {1}", entries_from(first));
+  }
+  if (scene::cell_view(node, node.last.value, leader).state == scene::CellState::kUnsynced) {
+    const Phrase waiting = entries_from(std::max(node.durable.value + 1, node.first.value));
+    return node.disk_full ? phrase("has not stored {1}", waiting)
+                          : phrase("writes {1} to its disk", waiting);
+  }
+  if (leader != nullptr && is_behind(node, *leader))
+    return phrase("{1} behind", leader->last.value - node.last.value);
   const bool told = std::none_of(
       view.nodes.begin(), view.nodes.end(),
       [](const sim::NodeView& one) { return one.unknown.durable || one.unknown.disk; });
   const bool open = told && node.role == sim::RoleName::kLeader && node.commit < node.last;
   const raft::EntryPtr newest = open ? node.log->entry(node.last) : nullptr;
-  if (newest == nullptr) return "";
-  return tr("{1} is on {2} of {3} disks", named_or_counted({newest}), holders(view, *newest),
-            view.nodes.size());
+  if (newest == nullptr) return {};
+  return phrase("{1} is on {2} of {3} disks", entries_from(node.last.value),
+                scenario::disks_with(view, newest->index, newest->term), view.nodes.size());
 }
 
 }  // namespace explain

@@ -1,16 +1,16 @@
 // The short note beside a node's row in the logs.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "app/pictures/scene/simple_logs.h"
+#include "app/support/words/phrase.h"
 
 namespace explain {
 
 // Describes briefly how the node's log differs from the others, such as "x=8 is on 2 of 5 disks" or
-// "19 behind". Returns an empty string if no note is needed.
-std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
-                     const std::vector<scene::GoneEntry>& gone);
+// "19 behind". Returns empty words if no note is needed.
+words::Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
+                       const std::vector<scene::GoneEntry>& gone);
 
 }  // namespace explain

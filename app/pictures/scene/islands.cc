@@ -246,10 +246,14 @@ bool covers_majority(const sim::ClusterView& view) {
 bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node) {
   if (node.role != sim::RoleName::kLeader || node.state != sim::NodeState::kUp) return false;
   if (covers_majority(view)) return false;
-  for (const auto& island : islands_of(view)) {
-    if (holds(island, node.id)) return !strength_of(view, island).majority;
+  // No node passes on a leader's messages, so it needs its own links, in both directions.
+  std::vector<NodeId> reached;
+  for (const sim::NodeView& other : view.nodes) reached.push_back(other.id);
+  for (const sim::LinkView& link : view.links) {
+    if (link.cut && link.from.node == node.id) std::erase(reached, link.to.node);
+    if (link.cut && link.to.node == node.id) std::erase(reached, link.from.node);
   }
-  return false;
+  return !strength_of(view, reached).majority;
 }
 
 void draw_islands(const RingContext& c) {

@@ -49,4 +49,23 @@ Phrase leader_words(const sim::ClusterView& view) {
   return Phrase::as_is(node_label(view.leader));
 }
 
+Phrase words_before_term(const sim::ClusterView& view) {
+  const std::string leader = node_label(view.leader);
+  switch (leadership_of(view)) {
+    case Leadership::kUnknown:
+      return phrase("term");
+    case Leadership::kSeveral:
+      return phrase("leaders {1}, term", leader_names(view));
+    case Leadership::kNobody:
+      return phrase("no leader, term");
+    case Leadership::kOlderTerm:
+      return phrase("leader {1}, term", leader_words(view));
+    case Leadership::kNoMajority:
+      return phrase("{1} has no majority, term", leader);
+    case Leadership::kLeads:
+      break;
+  }
+  return phrase("{1} leads term", leader);
+}
+
 }  // namespace scene

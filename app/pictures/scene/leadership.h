@@ -24,5 +24,7 @@ std::string leader_names(const sim::ClusterView& view, sim::NodeId except = {});
 
 // Returns the text after the word "leader" in a headline, such as "n1" or "n1, no majority".
 words::Phrase leader_words(const sim::ClusterView& view);
+// Returns the start of demo mode's headline, such as "n1 leads term". The highest term follows it.
+words::Phrase words_before_term(const sim::ClusterView& view);
 
 }  // namespace scene

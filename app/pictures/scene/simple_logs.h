@@ -20,6 +20,7 @@ struct GoneEntry {
   raft::Term term;
   raft::EntryPtr entry;  // null: its contents are unknown
   bool crash = false;    // true: lost in a crash before the sync; false: replaced
+  bool whole_log = false;  // the crash has destroyed the disk
 };
 
 struct SimpleLogsInput {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/checks/history_watch.h"
 #include "app/simulation/scenario/print.h"
 
 namespace story {
@@ -19,30 +20,29 @@ bool is_one_of(const sim::Command& command) {
   return (std::holds_alternative<Kinds>(command) || ...);
 }
 
-}  // namespace
-
-bool Chronicle::joins_burst(const Headline& headline) const {
-  if (bursts_.empty()) return false;
-  const Headline& last = headlines_.back();
-  if (headline.at.at - bursts_.back().span.to.at > kQuiet) return false;
-  if (headline.at.at - last.at.at > kLongest) return false;
-  if (!headline.commanded || (last.commanded && last.at.at == headline.at.at)) return true;
-  return headline.news == News::kRequest && bursts_.back().news == News::kRequest;
+bool is_within_burst(const Burst& burst, const Headline& last, sim::Instant at) {
+  return at - burst.span.to.at <= kQuiet && at - last.at.at <= kLongest;
 }
+
+bool joins_burst(const Burst& burst, const Headline& last, const Headline& headline) {
+  if (!is_within_burst(burst, last, headline.at.at)) return false;
+  if (!headline.commanded || (last.commanded && last.at.at == headline.at.at)) return true;
+  return headline.news == News::kRequest && burst.news == News::kRequest;
+}
+
+}  // namespace
 
 void Chronicle::add(News news, const sim::Fact& fact) {
   Headline headline{news, position_of(fact), fact, fact.kind == sim::FactKind::kCommand,
                     leaders_.contains(fact.node)};
+  headline.ordered = news == News::kLeader && ordered_.contains(fact.node);
+  if (news == News::kAnswer) headline.request = fact.message;
   // A command such as `crash` is told by what it does.
-  if (!headlines_.empty() && headlines_.back().at == headline.at &&
-      headlines_.back().news == News::kSetting) {
+  if (fact.event == machine_command_ && !headline.commanded) {
+    machine_command_ = 0;
     headline.commanded = true;
     headlines_.pop_back();
-  } else if (!joins_burst(headline)) {
-    bursts_.push_back({{{fact.at, fact.event - 1}, headline.at}, news});
   }
-  bursts_.back().span.to = headline.at;
-  bursts_.back().news = std::max(bursts_.back().news, news);
   headlines_.push_back(std::move(headline));
   stir(fact, false);
 }
@@ -56,6 +56,8 @@ void Chronicle::on_begin(const scenario::Statement& statement, const sim::Positi
   fact.at = at.at;
   fact.event = at.events + 1;
   fact.text = scenario::print(*command);
+  if (is_one_of<sim::Crash, sim::Restart, sim::Pause, sim::Resume>(*command))
+    machine_command_ = fact.event;
   if (is_one_of<sim::Request>(*command)) return add(News::kRequest, fact);
   if (is_one_of<sim::Heal, sim::Mend>(*command)) return add(News::kHeal, fact);
   add(is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(*command) ? News::kCut : News::kSetting,
@@ -65,9 +67,25 @@ void Chronicle::on_begin(const scenario::Statement& statement, const sim::Positi
 void Chronicle::stir(const sim::Fact& fact, bool effect) {
   const sim::Position at = position_of(fact);
   if (stirs_.empty() || stirs_.back() != at) stirs_.push_back(at);
-  if (!effect || bursts_.empty()) return;
-  Span& burst = bursts_.back().span;
-  if (at.at - burst.to.at <= kQuiet && at.at - headlines_.back().at.at <= kLongest) burst.to = at;
+  if (effect && (effects_.empty() || effects_.back() != at)) effects_.push_back(at);
+}
+
+void Chronicle::note_election(const sim::Fact& fact) {
+  const bool vote = fact.has_core && !fact.core.pre_vote &&
+                    (fact.core.kind == raft::EventKind::kVoteGranted ||
+                     fact.core.kind == raft::EventKind::kVoteRefused);
+  if (vote) votes_.push_back(fact);
+  if (fact.kind == sim::FactKind::kRole) {
+    if (fact.core.reason == raft::Reason::kAskedToCampaign) ordered_.insert(fact.node);
+    if (fact.core.reason == raft::Reason::kElectionTimeout) ordered_.erase(fact.node);
+  }
+  // The term of a pre-vote has not begun.
+  if (fact.kind != sim::FactKind::kReceive || fact.content == nullptr ||
+      fact.content->type == raft::MessageType::kPreVote)
+    return;
+  auto& terms = heard_[fact.node];
+  if (terms.empty() || terms.rbegin()->first < fact.content->term)
+    terms[fact.content->term] = fact.event;
 }
 
 void Chronicle::on_fact(const sim::Fact& fact) {
@@ -75,17 +93,12 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   if (fact.event == 0) return;
   const bool of_user = fact.client < sim::kFirstWorkloadClient;
   const auto* note = std::get_if<kv::Note>(&fact.detail);
-  const bool vote = fact.has_core && !fact.core.pre_vote &&
-                    (fact.core.kind == raft::EventKind::kVoteGranted ||
-                     fact.core.kind == raft::EventKind::kVoteRefused);
-  if (vote) votes_.push_back(fact);
+  lives_.on_fact(fact);
+  note_election(fact);
   if (fact.kind == kHalt) halted_.insert(fact.node);
   // A restart first ends the node's process. That is no news if the node has stopped already.
   if (fact.kind == kCrash && halted_.erase(fact.node) > 0) return;
   if (fact.kind == kRestart) halted_.erase(fact.node);
-  if (fact.kind == kAppend) {
-    for (const raft::EntryPtr& entry : fact.entries) first_copies_.try_emplace(entry->data, entry);
-  }
   if (fact.kind == kRole && fact.role == raft::Role::kLeader) {
     add(News::kLeader, fact);
     leaders_.insert(fact.node);
@@ -109,14 +122,65 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   }
 }
 
-void Chronicle::on_violation(const check::Violation& violation) {
-  // A late finding cannot take its place in the order any more.
-  if (!stirs_.empty() && violation.event < stirs_.back().events) return;
-  sim::Fact fact;
-  fact.at = violation.at;
-  fact.event = violation.event;
-  fact.text = check::property_name(violation.property);
-  if (fact.event > 0) add(News::kViolation, fact);
+// A broken cluster violates a property again and again, so only the first time is news. But each
+// wrong answer to a user is.
+void Chronicle::add_violations(session::Session& session) {
+  std::set<check::Property> told;
+  for (const check::Violation& violation : session.violations()) {
+    if (violation.event == 0 || violation.property == check::Property::kLinearizability ||
+        !told.insert(violation.property).second)
+      continue;
+    Headline headline{.news = News::kViolation,
+                      .at = {violation.at, violation.event},
+                      .property = violation.property};
+    headline.fact.text = violation.text.text();
+    headlines_.push_back(std::move(headline));
+  }
+  const sim::Requests& requests = session.view().requests;
+  check::HistoryWatch watch(session.held_at_boot());
+  watch.follow(requests, session.position().events, check::kLinearizabilitySteps);
+  for (const check::Unexplained& answer : watch.unexplained()) {
+    const sim::RequestView& request = requests[static_cast<std::size_t>(answer.request - 1)];
+    if (!answer.holds_at(watch.upto()) || !request.returned) continue;
+    const bool first = told.insert(check::Property::kLinearizability).second;
+    if (!first && request.client >= sim::kFirstWorkloadClient) continue;
+    headlines_.push_back({.news = News::kViolation,
+                          .at = {*request.returned, request.return_event},
+                          .request = request.id,
+                          .property = check::Property::kLinearizability,
+                          .newer = answer.newer});
+  }
+}
+
+void Chronicle::find_bursts() {
+  const Headline* last = nullptr;
+  auto effect = effects_.begin();
+  const auto follow_effects = [&](std::uint64_t before) {
+    for (; effect != effects_.end() && effect->events < before; ++effect) {
+      if (last != nullptr && is_within_burst(bursts_.back(), *last, effect->at))
+        bursts_.back().span.to = *effect;
+    }
+  };
+  for (const Headline& headline : headlines_) {
+    follow_effects(headline.at.events);
+    if (last == nullptr || !joins_burst(bursts_.back(), *last, headline))
+      bursts_.push_back({{{headline.at.at, headline.at.events - 1}, headline.at}, headline.news});
+    bursts_.back().span.to = headline.at;
+    bursts_.back().news = std::max(bursts_.back().news, headline.news);
+    last = &headline;
+  }
+  follow_effects(UINT64_MAX);
+}
+
+void Chronicle::finish(session::Session& session) {
+  const std::size_t known = headlines_.size();
+  add_violations(session);
+  for (const Headline& violation : std::span(headlines_).subspan(known))
+    stirs_.push_back(violation.at);
+  std::sort(stirs_.begin(), stirs_.end(), is_before);
+  std::stable_sort(headlines_.begin(), headlines_.end(),
+                   [](const Headline& a, const Headline& b) { return a.at.events < b.at.events; });
+  find_bursts();
 }
 
 std::span<const Headline> Chronicle::headlines(const Span& span) const {
@@ -136,11 +200,17 @@ std::vector<const sim::Fact*> Chronicle::votes(const Span& span) const {
   return found;
 }
 
-raft::EntryPtr Chronicle::earlier_copy(const raft::Entry& entry) const {
-  const auto first = first_copies_.find(entry.data);
-  const bool other = !entry.data.empty() && first != first_copies_.end() &&
-                     (first->second->index != entry.index || first->second->term != entry.term);
-  return other ? first->second : nullptr;
+const Headline* Chronicle::first_violation() const {
+  const auto found = std::find_if(headlines_.begin(), headlines_.end(),
+                                  [](const Headline& one) { return one.news == News::kViolation; });
+  return found == headlines_.end() ? nullptr : &*found;
+}
+
+bool Chronicle::has_heard(raft::NodeId node, raft::Term term, const sim::Position& by) const {
+  const auto terms = heard_.find(node);
+  if (terms == heard_.end()) return false;
+  const auto first = terms->second.lower_bound(term);
+  return first != terms->second.end() && first->second <= by.events;
 }
 
 bool Chronicle::stirs(const Span& span) const {

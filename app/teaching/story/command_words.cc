@@ -87,18 +87,18 @@ struct CommandTeller {
             phrase("{1} is told to start an election.", c.node)};
   }
   CommandWords operator()(const sim::Transfer& c) const {
-    return {phrase("A handover to {1}", c.node),
+    return {phrase("A handover to {1} is requested", c.node),
             phrase("The leader is asked to hand over to {1}.", c.node)};
   }
   CommandWords operator()(const sim::ForgetLeader& c) const {
-    return {phrase("{1} forgets its leader", c.node),
+    return {phrase("{1} is told to forget its leader", c.node),
             phrase("{1} is told to forget its leader.", c.node)};
   }
   CommandWords operator()(const sim::Change& c) const {
-    return {phrase("A change of members"), change_sentence(c.change)};
+    return {phrase("A change of members is requested"), change_sentence(c.change)};
   }
   CommandWords operator()(const sim::Compact& /*c*/) const {
-    return {phrase("Compacting the log"), phrase("A compaction of the log is requested.")};
+    return {phrase("A compaction is requested"), phrase("A compaction of the log is requested.")};
   }
   CommandWords operator()(const sim::Crash& c) const {
     if (c.at == sim::CrashPoint::kNow) return {};

@@ -33,7 +33,9 @@ void Document::read(std::string text) {
   played_ = std::make_unique<Played>(*std::move(played));
   for (const std::string& error : played_->checked.errors) add_problem(error, false);
   for (const std::string& note : played_->checked.notes) add_problem(note, true);
-  if (has_errors() || !played_->lesson.way_in) return;
+  if (has_errors()) return;
+  for (const std::string& error : wrong_properties(*played_)) add_problem(error, false);
+  if (!played_->lesson.way_in) return;
   if (const Result<WayIn> way = find_way_in(played_->lesson, played_->session); !way)
     add_problem(way.error().message, false);
 }

@@ -37,14 +37,19 @@ Result<std::vector<Proposal>> Document::proposals_after(std::size_t step) {
     if (first != parts.end())
       span.to = played_->parts[step + 1][static_cast<std::size_t>(first - parts.begin()) + 1];
   }
-  RAFT_TRY_ASSIGN(std::vector<Proposal> found, proposals(*played_, span));
-  std::erase_if(found, [&](const Proposal& proposal) {
+  RAFT_TRY_ASSIGN(const std::vector<Question> offered, questions_of(*played_, span));
+  std::vector<Proposal> found;
+  for (const Question& question : offered) {
+    Proposal proposal = proposal_of(question);
+    // A teacher may have changed the words, but not the conditions.
+    const std::string& holds = proposal.options.front().holds;
+    const std::string sign = (holds.empty() ? question_line(proposal) : "holds: " + holds) + "\n";
     const std::vector<Piece>& pieces = source_.steps()[step].pieces;
-    return std::any_of(pieces.begin(), pieces.end(), [&](const Piece& piece) {
-      return piece.info == "predict" && piece.text.find("holds: " + proposal.options.front().holds +
-                                                        "\n") != std::string::npos;
+    const bool asked = std::any_of(pieces.begin(), pieces.end(), [&](const Piece& piece) {
+      return piece.info == "predict" && piece.text.find(sign) != std::string::npos;
     });
-  });
+    if (!asked) found.push_back(std::move(proposal));
+  }
   return found;
 }
 

@@ -41,14 +41,16 @@ Lines inner_lines(const Source& source, std::initializer_list<Piece> blocks, con
 
 Document::Drafted Document::drafted(std::size_t step) {
   const Result<Told> told = tell(*played_, played_->span_of(step));
-  return {told && told->title == title_of(step), told && told->text == text_of(step)};
+  if (!told) return {};
+  const std::string title = told->title.text(), text = told->text.text();
+  return {title == title_of(step), text == text_of(step)};
 }
 
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, span));
   std::vector<Change> changes;
-  if (words.title) changes = title_changes(step, told.title);
-  if (words.text) append(changes, text_changes(step, told.text));
+  if (words.title) changes = title_changes(step, told.title.text());
+  if (words.text) append(changes, text_changes(step, told.text.text()));
   return changes;
 }
 
@@ -70,12 +72,13 @@ Status Document::split(const sim::Position& at) {
   RAFT_TRY_ASSIGN(const Told first, tell(*played_, {whole.from, at}));
   RAFT_TRY_ASSIGN(const Told second, tell(*played_, {at, whole.to}));
   Lines between = source_.lines(block->end - 1, block->end);
-  append(between, paragraph_lines(first.text));
-  append(between, {"", "## " + as_markdown(words.title ? second.title : title_of(step)), ""});
+  append(between, paragraph_lines(first.text.text()));
+  append(between,
+         {"", "## " + as_markdown(words.title ? second.title.text() : title_of(step)), ""});
   append(between, source_.lines(block->line, block->line + 1));
   RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, {{at, between}}));
-  append(changes, title_changes(step, first.title));
-  if (words.text) append(changes, text_changes(step, second.text));
+  append(changes, title_changes(step, first.title.text()));
+  if (words.text) append(changes, text_changes(step, second.text.text()));
   return change(std::move(changes));
 }
 
@@ -140,9 +143,9 @@ Status Document::join_with_next(std::size_t step) {
   // A drafted text tells how things stand at the end, which is no longer true of the first.
   if (first.text) append(changes, text_changes(step, ""));
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
-  if (second.text) append(changes, text_changes(step + 1, told.text));
+  if (second.text) append(changes, text_changes(step + 1, told.text.text()));
   if (first.title)
-    append(changes, title_changes(step, second.title ? told.title : title_of(step + 1)));
+    append(changes, title_changes(step, second.title ? told.title.text() : title_of(step + 1)));
   return change(std::move(changes));
 }
 

@@ -21,13 +21,6 @@ namespace {
 
 using words::tr;
 
-struct DraftStep {
-  sim::Position end{};
-  std::string title{}, text{};  // empty: the run tells it
-  std::vector<Proposal> questions{};
-  sim::Position shown_from{};  // what comes before is trimmed
-};
-
 std::string images_folder(const std::string& file) {
   return (file.empty() ? "lesson" : std::filesystem::path(file).stem().string()) + "-disks";
 }
@@ -75,6 +68,7 @@ class Drafter {
     for (std::size_t i = 0; i < marks.size(); ++i)
       add_mark(marks[i], i + 1 < marks.size() ? marks[i + 1].at : end_);
     add_bursts(marks.size());
+    add_climax();
     const bool quiet = !steps_.empty() && steps_.back().end != after_ &&
                        !played_.chronicle.stirs({steps_.back().end, end_});
     if (quiet) steps_.back().end = end_;
@@ -83,32 +77,34 @@ class Drafter {
   }
 
   Status fill(std::size_t questions) {
-    std::vector<std::vector<Proposal>> offers(steps_.size());
+    std::vector<std::vector<Question>> offers(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       RAFT_TRY_ASSIGN(const Told told, tell(played_, span_of(i)));
       if (steps_[i].title.empty()) steps_[i].title = told.title;
       if (steps_[i].text.empty()) steps_[i].text = told.text;
       if (questions == 0) continue;
-      RAFT_TRY_ASSIGN(
-          offers[i], proposals(played_, i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_}));
+      RAFT_TRY_ASSIGN(offers[i], questions_of(played_, i + 1 < steps_.size() ? span_of(i + 1)
+                                                                             : Span{end_, end_}));
     }
     while (questions-- > 0 && take_best(offers)) {
     }
     return ok();
   }
 
+  std::vector<DraftStep> steps() && { return std::move(steps_); }
+
   Result<std::string> write(const Source& source) {
     std::vector<Insertion> insertions;
     Change head{source.steps().front().heading.line,
                 source.steps().front().heading.end,
-                {"## " + as_markdown(steps_.front().title)}};
+                {"## " + as_markdown(steps_.front().title.text())}};
     const std::size_t last_line = source.steps().front().end;
     Change foot{last_line, last_line, ending_of(steps_.back())};
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       RAFT_TRY(add_trims(i, insertions));
       if (i + 1 == steps_.size()) break;
       Lines lines = ending_of(steps_[i]);
-      lines.insert(lines.end(), {"", "## " + as_markdown(steps_[i + 1].title)});
+      lines.insert(lines.end(), {"", "## " + as_markdown(steps_[i + 1].title.text())});
       if (steps_[i].end == sim::Position{}) {
         // Nothing has run yet, so the step ends after the header.
         const std::size_t line = source.steps().front().pieces.front().end;
@@ -141,8 +137,7 @@ class Drafter {
   void add_mark(const session::Mark& mark, const sim::Position& next) {
     if (mark.kind == session::MarkKind::kBookmark) {
       DraftStep& step = step_ending(mark.at);
-      if (session::is_named(mark))
-        step.title = words::Phrase::as_is(mark.text).capitalised().text();
+      if (session::is_named(mark)) step.title = words::Phrase::as_is(mark.text).capitalised();
       return;
     }
     // A caption just before a command announces it, so it goes with the command's effect.
@@ -153,7 +148,8 @@ class Drafter {
         if (burst.span.has(coming.front().at)) end = burst.span.to;
       }
     }
-    step_ending(is_before(next, end) ? next : end).text += mark.text + "\n";
+    words::Phrase& text = step_ending(is_before(next, end) ? next : end).text;
+    text = words::Phrase::as_is(text.text() + mark.text + "\n");
   }
 
   void add_bursts(std::size_t marks) {
@@ -169,10 +165,16 @@ class Drafter {
     // A few marks say little about a long run.
     constexpr std::size_t kBurstsForMark = 8;
     if (marks > 0 && bursts.size() < kBurstsForMark * marks) return;
+    // The stretch has the first violation, and a step before it for the question.
+    const auto climax = std::find_if(bursts.begin(), bursts.end(), [](const Burst& burst) {
+      return burst.news == News::kViolation;
+    });
     const auto weight = [&](std::size_t first) {
-      const auto stretch = std::span(bursts).subspan(first, kMostDraftSteps - 1);
-      return std::accumulate(stretch.begin(), stretch.end(), 0, [](int sum, const Burst& burst) {
-        return sum + (burst.news == News::kViolation ? 1000 : burst.news >= News::kLeader ? 3 : 1);
+      const auto begin = bursts.begin() + static_cast<std::ptrdiff_t>(first);
+      const auto end = begin + kMostDraftSteps - 1;
+      const bool has_climax = climax < end && (first == 0 || begin < climax);
+      return std::accumulate(begin, end, has_climax ? 1000 : 0, [](int sum, const Burst& burst) {
+        return sum + (burst.news >= News::kLeader ? 3 : 1);
       });
     };
     cut_short_ = bursts.size() >= kMostDraftSteps;
@@ -192,21 +194,43 @@ class Drafter {
     }
   }
 
+  // Gives the first violation a step of its own, and makes sure that a step comes before it.
+  void add_climax() {
+    const Headline* violation = played_.chronicle.first_violation();
+    const std::vector<Burst>& bursts = played_.chronicle.bursts();
+    const auto climax = std::find_if(bursts.begin(), bursts.end(), [&](const Burst& burst) {
+      return violation != nullptr && burst.span.has(violation->at);
+    });
+    if (climax == bursts.end() || !is_before(after_, violation->at)) return;
+    const auto has_end_in = [this](const sim::Position& from, const sim::Position& to) {
+      return std::any_of(steps_.begin(), steps_.end(), [&](const DraftStep& step) {
+        return !is_before(step.end, from) && !is_before(to, step.end);
+      });
+    };
+    if (!has_end_in(violation->at, climax->span.to)) step_ending(climax->span.to);
+    const auto cause = std::find_if(std::make_reverse_iterator(climax), bursts.rend(),
+                                    [](const Burst& burst) { return burst.news > News::kRequest; });
+    const bool opens = cause == bursts.rend();
+    const sim::Position eve{violation->at.at, violation->at.events - 1};
+    if (!has_end_in(opens ? sim::Position{} : cause->span.to, eve))
+      step_ending(opens ? climax->span.from : cause->span.to);
+  }
+
   // Prefers topics and steps that have no question yet.
-  bool take_best(std::vector<std::vector<Proposal>>& offers) {
+  bool take_best(std::vector<std::vector<Question>>& offers) {
     constexpr int kSameTopic = 4, kSameStep = 8;
-    const auto worth = [this](std::size_t step, const Proposal& offer) {
+    const auto worth = [this](std::size_t step, const Question& offer) {
       int left = offer.worth - kSameStep * static_cast<int>(steps_[step].questions.size());
       for (const DraftStep& other : steps_) {
-        for (const Proposal& asked : other.questions)
+        for (const Question& asked : other.questions)
           left -= asked.topic == offer.topic ? kSameTopic : 0;
       }
       return left;
     };
-    Proposal* best = nullptr;
+    Question* best = nullptr;
     std::size_t step = 0;
     for (std::size_t i = 0; i < offers.size(); ++i) {
-      for (Proposal& offer : offers[i]) {
+      for (Question& offer : offers[i]) {
         if (best != nullptr && worth(i, offer) <= worth(step, *best)) continue;
         best = &offer;
         step = i;
@@ -214,7 +238,7 @@ class Drafter {
     }
     if (best == nullptr) return false;
     // A question about the present goes first, because its block would decide the open ones.
-    std::vector<Proposal>& asked = steps_[step].questions;
+    std::vector<Question>& asked = steps_[step].questions;
     asked.insert(best->decided_by.empty() ? asked.end() : asked.begin(), *best);
     offers[step].erase(offers[step].begin() + (best - offers[step].data()));
     return true;
@@ -233,9 +257,10 @@ class Drafter {
   }
 
   static Lines ending_of(const DraftStep& step) {
-    Lines lines = paragraph_lines(step.text);
-    for (const Proposal& question : step.questions) {
-      for (std::string& line : question_lines(question)) lines.push_back(std::move(line));
+    Lines lines = paragraph_lines(step.text.text());
+    for (const Question& question : step.questions) {
+      for (std::string& line : question_lines(proposal_of(question)))
+        lines.push_back(std::move(line));
     }
     return lines;
   }
@@ -270,7 +295,7 @@ Status save(const std::string& path, const std::string& text, const session::Dis
   return files::write_file(path, text);
 }
 
-Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {
+Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options) {
   const std::string folder = images_folder(options.file);
   RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
   std::string title = options.title;
@@ -291,7 +316,12 @@ Result<std::string> draft(const session::Recording& recording, const DraftOption
   RAFT_TRY(drafter.fill(options.questions));
   RAFT_TRY_ASSIGN(std::string text, drafter.write(source));
   if (text.size() > lesson::kMaxLessonBytes) return too_long(text.size());
-  return text;
+  return Draft{std::move(drafter).steps(), std::move(text)};
+}
+
+Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {
+  RAFT_TRY_ASSIGN(Draft drafted, draft_with_steps(recording, options));
+  return std::move(drafted.markdown);
 }
 
 }  // namespace story

@@ -3,8 +3,10 @@
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
 #include "app/simulation/session/recording.h"
+#include "app/teaching/story/questions.h"
 
 namespace story {
 
@@ -18,9 +20,24 @@ struct DraftOptions {
   sim::Position after{};      // if set, the first step ends here
 };
 
-// Writes the active branch as a lesson with the same run, in the current language. Steps end at
-// bookmarks and captions, or else where the effect of each command or election is visible. Errors:
-// those of session::scenario_text(); kInvalidArgument if the run is too long for a lesson.
+struct DraftStep {
+  sim::Position end{};
+  words::Phrase title{}, text{};
+  std::vector<Question> questions{};  // they are asked at the end, about the next step
+  sim::Position shown_from{};         // what comes before is trimmed
+};
+
+struct Draft {
+  std::vector<DraftStep> steps{};
+  std::string markdown{};  // the lesson that has these steps
+};
+
+// Drafts the active branch as a lesson with the same run, in the current language. Steps end at
+// bookmarks and captions, or else where the effect of each command or election is visible. The
+// first violation always has a step of its own. Errors: those of session::scenario_text();
+// kInvalidArgument if the run is too long for a lesson.
+Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
+// Returns only the Markdown.
 Result<std::string> draft(const session::Recording& recording, const DraftOptions& options);
 
 // Writes a lesson. If it boots from databases, writes `images` to the folder that it names.

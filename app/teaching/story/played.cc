@@ -54,9 +54,11 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images) {
   watcher.judged = [&](const lesson::Predict& question) {
     played.judged[question.index] = session.position();
   };
+  played.chronicle.begin(session.view());
   session.set_listener(&played.chronicle);
   played.checked = lesson::check_watched(played.lesson, session, watcher);
   session.set_listener(nullptr);
+  played.chronicle.finish(session);
   played.trimmed = trims_of(played);
   return played;
 }

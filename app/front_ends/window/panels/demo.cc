@@ -16,26 +16,6 @@
 namespace ui {
 namespace {
 
-// Returns the start of the headline, such as "n1 leads term". The caller adds the term's number.
-std::string words_before_term(const sim::ClusterView& view) {
-  const std::string leader = scene::node_label(view.leader);
-  switch (scene::leadership_of(view)) {
-    case scene::Leadership::kUnknown:
-      return tr("term");
-    case scene::Leadership::kSeveral:
-      return tr("leaders {1}, term", scene::leader_names(view));
-    case scene::Leadership::kNobody:
-      return tr("no leader, term");
-    case scene::Leadership::kOlderTerm:
-      return tr("leader {1}, term", scene::leader_words(view).text());
-    case scene::Leadership::kNoMajority:
-      return tr("{1} has no majority, term", leader);
-    case scene::Leadership::kLeads:
-      break;
-  }
-  return tr("{1} leads term", leader);
-}
-
 // Draws the title of the last bookmark at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
@@ -72,7 +52,7 @@ void draw_head(PanelContext& c) {
   scene::hatch_term(s.pen(), {x - w, 10, w, 26}, highest, scene::TermGround::kFilled);
   s.list().text(x - w + 9, 29.5f, term, figure);
   x -= w + 8;
-  s.list().text(x, 29, words_before_term(c.view),
+  s.list().text(x, 29, scene::words_before_term(c.view).text(),
                 {.size = 16, .color = t.ink, .weight = 600, .anchor = scene::Anchor::kEnd});
 }
 

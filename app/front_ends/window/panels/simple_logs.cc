@@ -42,7 +42,7 @@ void draw_simple_logs(PanelContext& c, const scene::Box& box) {
   if (hit.column != nullptr) return explain_entry(c, s, touch, *hit.node, hit.column->first);
   const presenting::Marks& marks = c.stage.marks();
   const std::string note =
-      marks.foretells ? explain::row_note(c.view, *c.view.node(*hit.node), marks.gone) : "";
+      marks.foretells ? explain::row_note(c.view, *c.view.node(*hit.node), marks.gone).text() : "";
   if (!note.empty()) s.tip("logs.note:" + std::to_string(hit.node->value), touch, {note, "", ""});
 }
 

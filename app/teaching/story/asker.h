@@ -1,0 +1,44 @@
+// Collects the questions about one passage. Each file ask_….cc has the questions of a few topics.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/teaching/story/passage.h"
+#include "app/teaching/story/questions.h"
+
+namespace story {
+
+class Asker {
+ public:
+  explicit Asker(const Passage& passage);
+
+  const Passage& passage() const { return passage_; }
+  // Asks after a lead-in that tells the passage's commands. The run marks the options that have a
+  // condition. Returns false, and drops the question, unless exactly one option is right.
+  // REQUIRES: the session is at the end of the passage.
+  bool add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices);
+  // The same without a lead-in. REQUIRES: the session is where the question is decided.
+  bool add(Question question);
+  // Moves the right option to a place that depends on the passage.
+  void shuffle(std::vector<Choice>& choices) const;
+  std::vector<Question> questions() && { return std::move(found_); }
+
+ private:
+  const Passage& passage_;
+  words::Phrase lead_in_;
+  bool foreseeable_ = true;  // the lead-in tells all commands
+  std::vector<Question> found_;
+};
+
+// Asks why a leader's oldest open entry is not committed. REQUIRES: the session is at the start.
+void ask_about_the_present(Asker& asker);
+void ask_about_entries(Asker& asker);
+void ask_about_a_client(Asker& asker);
+void ask_about_a_lagging_node(Asker& asker);
+// Moves the session, and moves it back. Errors: those of Session::seek().
+Status ask_who_leads(Asker& asker);
+void ask_about_a_vote(Asker& asker);
+void ask_about_a_violation(Asker& asker);
+
+}  // namespace story

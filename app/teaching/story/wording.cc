@@ -1,0 +1,46 @@
+#include "app/teaching/story/wording.h"
+
+#include "app/teaching/story/command_words.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+std::string all_but_last(const std::vector<raft::NodeId>& nodes) {
+  std::string text;
+  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    text += (i == 0 ? "" : ", ") + words::names({nodes[i]});
+  return text;
+}
+
+}  // namespace
+
+Phrase all_of(const std::vector<raft::NodeId>& nodes) {
+  return nodes.size() == 1 ? phrase("{1}", nodes.back())
+                           : phrase("{1} and {2}", all_but_last(nodes), nodes.back());
+}
+
+Phrase one_of(const std::vector<raft::NodeId>& nodes) {
+  return nodes.size() == 1 ? phrase("{1}", nodes.back())
+                           : phrase("{1} or {2}", all_but_last(nodes), nodes.back());
+}
+
+Phrase then(const Phrase& first, const Phrase& second) {
+  if (first.empty() || second.empty()) return first.empty() ? second : first;
+  return phrase("{1} {2}", first, second);
+}
+
+std::string client_name(std::uint64_t client) { return "c" + std::to_string(client); }
+
+std::string request_name(const sim::RequestView& request) {
+  return shortened(sim::describe(request.request));
+}
+
+bool is_failed_cas(const sim::RequestView& request) {
+  return request.outcome == sim::Outcome::kOk &&
+         request.request.operation == sim::Operation::kCas && request.output != "true";
+}
+
+}  // namespace story

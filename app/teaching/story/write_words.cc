@@ -1,0 +1,104 @@
+#include "app/teaching/story/write_words.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "app/teaching/story/wording.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+constexpr std::uint64_t kEver = std::numeric_limits<std::uint64_t>::max();
+
+// A client numbers its requests from 1. One with `via` sends a request only once.
+bool client_can_try_again(const Passage& passage, const Life& life) {
+  std::uint64_t sequence = 0;
+  for (const sim::RequestView& request : passage.after.view.requests) {
+    if (request.client != life.client || ++sequence != life.sequence) continue;
+    return request.outcome == sim::Outcome::kPending && request.request.via == raft::kNoNode;
+  }
+  return false;
+}
+
+// True if the write is, or may come to be, in another entry.
+bool has_copies(const Passage& passage, const raft::Entry& entry) {
+  return passage.lives().tries(entry, kEver).size() > 1 ||
+         client_can_try_again(passage, passage.lives().of(entry));
+}
+
+Phrase drop_words(const Passage& passage, const OpenEntry& removed) {
+  const std::string& label = passage.lives().of(*removed.entry).label;
+  return removed.holders.size() == 1
+             ? phrase("{1} drops its copy of “{2}”", removed.holders.front(), label)
+             : phrase("{1} drop their copies of “{2}”", all_of(removed.holders), label);
+}
+
+}  // namespace
+
+Phrase entry_name(const Passage& passage, const raft::Entry& entry, std::uint64_t by) {
+  const std::string& label = passage.lives().of(entry).label;
+  if (label.empty()) return phrase("entry {1} of term {2}", entry.index, entry.term);
+  return passage.lives().shares_label(entry, by)
+             ? phrase("entry {1} of term {2} (“{3}”)", entry.index, entry.term, label)
+             : phrase("“{1}”", label);
+}
+
+const Life* committed_try(const Passage& passage, const raft::Entry& entry) {
+  const std::uint64_t end = passage.span.to.events;
+  for (const Life* other : passage.lives().tries(entry, end)) {
+    if (other != &passage.lives().of(entry) && other->is_committed(end)) return other;
+  }
+  return nullptr;
+}
+
+bool is_second_try(const Passage& passage, const raft::Entry& entry, const Life& other) {
+  const std::vector<const Life*> tries = passage.lives().tries(entry, passage.span.to.events);
+  return tries.size() > 1 && tries[0] == &passage.lives().of(entry) && tries[1] == &other;
+}
+
+Phrase other_try_words(const Passage& passage, const raft::Entry& entry) {
+  if (const Life* other = committed_try(passage, entry)) {
+    return is_second_try(passage, entry, *other)
+               ? phrase("The second try is committed, as entry {1}.", other->entry->index)
+               : phrase("Another try is committed, as entry {1}.", other->entry->index);
+  }
+  for (const Life* other : passage.lives().tries(entry, passage.span.to.events)) {
+    if (other == &passage.lives().of(entry) || !passage.after.find(*other->entry)) continue;
+    return phrase("Another try of this write is in a log, as entry {1} of term {2}.",
+                  other->entry->index, other->entry->term);
+  }
+  return {};
+}
+
+Phrase survival_words(const Passage& passage, const raft::Entry& entry) {
+  if (Phrase other = other_try_words(passage, entry); !other.empty()) return other;
+  return client_can_try_again(passage, passage.lives().of(entry))
+             ? phrase("The write is not lost yet: its client still waits, and can try again.")
+             : Phrase();
+}
+
+Phrase removal_words(const Passage& passage, const OpenEntry& removed) {
+  const raft::Entry& entry = *removed.entry;
+  if (!has_copies(passage, entry)) {
+    return phrase("The leader's log has another entry at index {1}, so {2} is removed from {3}.",
+                  entry.index, entry_name(passage, entry, passage.span.to.events),
+                  all_of(removed.holders));
+  }
+  return then(phrase("The leader's log has another entry at index {1}, so {2}.", entry.index,
+                     drop_words(passage, removed)),
+              survival_words(passage, entry));
+}
+
+Phrase removal_title(const Passage& passage, const OpenEntry& removed) {
+  const raft::Entry& entry = *removed.entry;
+  if (has_copies(passage, entry)) return drop_words(passage, removed);
+  // A message on its way may bring the entry back.
+  const bool returns = passage.lives().of(entry).last_append > passage.span.to.events;
+  if (returns || passage.after.find(entry) != nullptr) return {};
+  return phrase("The cluster loses {1}", entry_name(passage, entry, kEver));
+}
+
+}  // namespace story

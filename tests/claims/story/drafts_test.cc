@@ -1,0 +1,204 @@
+// Checks each sentence of drafts against the record of their runs. RAFTARIUM_PRINT prints the
+// drafts.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+
+#include "app/support/files/whole_file.h"
+#include "app/teaching/story/document.h"
+#include "app/teaching/story/draft.h"
+#include "tests/claims/story/rare_runs.h"
+#include "tests/claims/story/reading.h"
+#include "tests/source_tree.h"
+
+namespace claims {
+namespace {
+
+constexpr std::size_t kAllQuestions = 1000;
+
+StoryBook story_book() {
+  StoryBook book;
+  add_step_claims(book);
+  add_command_claims(book);
+  add_request_claims(book);
+  add_write_claims(book);
+  add_election_claims(book);
+  return book;
+}
+
+// Words without a template must be the user's own: a mark, or a command.
+void check_words(StoryBook& book, const words::Phrase& words, const Reading& reading,
+                 const std::vector<session::Mark>& marks) {
+  book.check(words, reading);
+  if (!words.key().empty() || words.empty()) return;
+  const std::string text = words.english();
+  const auto is_quoted = [&](const session::Mark& mark) {
+    return !mark.text.empty() && text.find(mark.text.substr(1)) != std::string::npos;
+  };
+  if (std::ranges::none_of(marks, is_quoted) &&
+      !reading.tells([&](const KnownRun::Given& given) { return shows(text, given.line); }))
+    book.refute("no template: " + text);
+}
+
+void check_question(StoryBook& book, const story::Question& question, Reading reading) {
+  Memory asked{.now = reading.to.events};
+  reading.memory = &asked;
+  check_words(book, question.text, reading, {});
+  for (const story::Choice& choice : question.choices) {
+    Memory chosen = asked;
+    reading.memory = &chosen;
+    reading.marked = choice.right;
+    check_words(book, choice.text, reading, {});
+    reading.marked.reset();
+    check_words(book, choice.reason, reading, {});
+  }
+}
+
+// The first violation has the title of its step, and the best question.
+void check_climax(StoryBook& book, const KnownRun& run, const story::Draft& draft) {
+  if (run.violations().empty() || run.violations().front().event == 0) return;
+  const auto step = std::ranges::find_if(draft.steps, [&](const story::DraftStep& one) {
+    return one.end.events >= run.violations().front().event;
+  });
+  const std::string_view title = step->title.key();
+  if (title != "“{1}” is violated" && title != "“{1}” returns a stale value")
+    book.refute("the first violation is titled: " + step->title.english());
+  if (step->shown_from.events >= run.violations().front().event)
+    book.refute("the first violation is trimmed");
+  if (step == draft.steps.begin()) return book.refute("no step comes before the first violation");
+  int best = -1, others = -1;
+  for (const story::DraftStep& one : draft.steps) {
+    for (const story::Question& question : one.questions) {
+      const bool is_it = &one == &*(step - 1) && question.topic == story::Topic::kViolation;
+      (is_it ? best : others) = std::max(is_it ? best : others, question.worth);
+    }
+  }
+  if (best <= others) book.refute("the first violation is not the first question");
+}
+
+// The lesson that a user gets has just the sentences that were checked, and is valid.
+void check_markdown(StoryBook& book, const story::Draft& draft) {
+  const story::Document story(draft.markdown, "draft.md");
+  if (!story.problems().empty()) return book.refute("no lesson: " + story.problems().front().text);
+  std::string read, checked;
+  for (std::size_t i = 0; i < story.steps(); ++i) {
+    read += story.title_of(i) + "\n" + story.text_of(i) + "\n";
+    const auto asked = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps[i]).size();
+    for (std::size_t k = 0; k < asked; ++k) {
+      const story::Proposal question = story.question(i, k);
+      read += question.question + "\n";
+      for (const story::Option& one : question.options)
+        read += (one.right ? "x " : "- ") + one.text + " " + one.comment + "\n";
+    }
+  }
+  for (const story::DraftStep& step : draft.steps) {
+    checked += step.title.english() + "\n" + step.text.english();
+    if (!checked.ends_with('\n') || step.text.empty()) checked += "\n";
+    for (const story::Question& question : step.questions) {
+      checked += question.text.english() + "\n";
+      for (const story::Choice& one : question.choices)
+        checked +=
+            (one.right ? "x " : "- ") + one.text.english() + " " + one.reason.english() + "\n";
+    }
+  }
+  if (read != checked) book.refute("the lesson reads\n" + read + "instead of\n" + checked);
+}
+
+// Returns the false claims of the run's draft, with all the questions that it offers.
+std::string false_claims(StoryBook& book, const Run& run) {
+  const Result<story::Draft> draft =
+      story::draft_with_steps(run.recording, {.questions = kAllQuestions});
+  if (!draft) return draft.error().message;
+  if (std::getenv("RAFTARIUM_PRINT") != nullptr) std::cout << draft->markdown;
+  const KnownRun known(run.recording);
+  const std::vector<story::DraftStep>& steps = draft->steps;
+  std::string found;
+  const auto collect = [&](const std::string& where) {
+    for (const std::string& claim : book.take_false_claims()) found += where + ": " + claim + "\n";
+  };
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const sim::Position end = steps[i].end;
+    for (const bool is_title : {true, false}) {
+      Memory memory{.now = end.events};
+      check_words(book, is_title ? steps[i].title : steps[i].text,
+                  {&known, i == 0 ? sim::Position{} : steps[i - 1].end, end, &memory, is_title, {}},
+                  run.recording.main.marks);
+    }
+    for (const story::Question& question : steps[i].questions) {
+      check_question(book, question,
+                     {&known, end, i + 1 < steps.size() ? steps[i + 1].end : end, {}, false, {}});
+    }
+    collect("step " + std::to_string(i + 1) + ", to event " + std::to_string(end.events));
+  }
+  check_climax(book, known, *draft);
+  check_markdown(book, *draft);
+  collect("the draft");
+  return found;
+}
+
+TEST(StoryClaims, EachTemplateHasAClaim) {
+  const StoryBook book = story_book();
+  EXPECT_EQ(book.unclaimed(templates_in({"app/teaching/story"})), "");
+  // A draft quotes only some templates of these files. One without a claim fails when it is met.
+  EXPECT_EQ(
+      book.outdated(templates_in({"app/teaching/story", "app/explaining/explain/plain_words.cc",
+                                  "app/explaining/why", "app/simulation/fact_words/narrate.cc"})),
+      "");
+}
+
+TEST(StoryClaims, HoldInRunsThatOnceWereToldWrongly) {
+  StoryBook book = story_book();
+  for (const auto& file :
+       std::filesystem::directory_iterator(in_source_tree("tests/story/scenarios"))) {
+    const std::string scenario = *files::read_file(file.path().string(), 1 << 16);
+    EXPECT_EQ(false_claims(book, run_of_text(scenario)), "") << file.path();
+  }
+}
+
+// Plays the README's first five minutes. Each click waits for a while that depends on the seed.
+Run first_five_minutes(std::uint64_t seed) {
+  std::string text = "seed " + std::to_string(seed) + "\nuntil leader any\ntick 4\n";
+  const auto leader = [&] {
+    const Record record(run_of_text(text).recording);
+    return words::names({record.leader(record.end())});
+  };
+  const std::string wait = "tick " + std::to_string(3 + seed % 5) + "\n";
+  text += "put x 1\n" + wait;
+  const std::string crashed = leader();
+  text += "crash " + crashed + "\nuntil leader any\n" + wait + "restart " + crashed + "\n" + wait;
+  text += "put x 2\nuntil converged\n";
+  text += "partition {" + leader() + "}\n" + wait + "put x 3\ntick " +
+          std::to_string(12 + 5 * seed % 30);
+  return run_of_text(text + "\nheal\nuntil converged\ncompact\n" + wait);
+}
+
+TEST(StoryClaims, HoldAfterTheFirstFiveMinutes) {
+  StoryBook book = story_book();
+  std::size_t retried = 0;
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    const claims::Run run = first_five_minutes(seed);
+    EXPECT_EQ(false_claims(book, run), "") << run.scenario;
+    const std::string draft = *story::draft(run.recording, {.questions = 3});
+    EXPECT_EQ(draft.find("The cluster loses “x=3”"), std::string::npos) << run.scenario;
+    retried += draft.find("drops its copy of “x=3”") != std::string::npos ? 1U : 0U;
+  }
+  EXPECT_GE(retried, 4U);
+}
+
+TEST(StoryClaims, HoldInRunsAsUsersMakeThem) {
+  StoryBook book = story_book();
+  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  for (const std::uint64_t seed : seeds) {
+    const claims::Run run = story_run_of_seed(seed);
+    const std::string found = false_claims(book, run);
+    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+  }
+  const std::uint64_t reach = book.print_reach();
+  EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 1U);
+}
+
+}  // namespace
+}  // namespace claims

@@ -1,0 +1,149 @@
+#include "tests/claims/story/known_run.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/scenario/parser.h"
+#include "kv/command.h"
+
+namespace claims {
+
+KnownRun::KnownRun(const session::Recording& recording) : Record(recording) {
+  for (const session::RecordedCommand& one : commands()) {
+    given_.push_back({one.at.events + 1, one.line,
+                      std::get<sim::Command>(scenario::parse_statement(one.line)->what)});
+    follow_links(given_.back());
+  }
+  const auto see = [this](const raft::EntryPtr& entry, Event event) {
+    const EntryName name{entry->index.value, entry->term.value};
+    if (labels_.contains(name)) return;
+    labels_[name] = scene::entry_label(*entry);
+    appended_.emplace_back(event, name);
+  };
+  for (const NodeId id : nodes(0)) {
+    for (const raft::EntryPtr& entry : *node(id, 0).log) see(entry, 0);
+  }
+  for (const Fact& fact : facts()) {
+    if (std::holds_alternative<sim::Ending>(fact.detail)) endings_[fact.message] = fact.event;
+    if (fact.kind != FactKind::kAppend) continue;
+    for (const raft::EntryPtr& entry : fact.entries) see(entry, fact.event);
+  }
+}
+
+void KnownRun::follow_links(const Given& given) {
+  Cuts now = cuts(given.event);
+  const auto fits = [](const auto& link, NodeId from, NodeId to) {
+    const auto is = [](const sim::Endpoint& end, NodeId id) {
+      return end == sim::Endpoint{} || end.node == id;
+    };
+    return (is(link.from, from) && is(link.to, to)) ||
+           (link.both && is(link.from, to) && is(link.to, from));
+  };
+  for (const NodeId from : nodes(given.event)) {
+    for (const NodeId to : nodes(given.event)) {
+      bool cut = now.contains({from, to});
+      if (const auto* split = std::get_if<sim::Partition>(&given.command)) {
+        cut = std::any_of(split->groups.begin(), split->groups.end(), [&](const auto& group) {
+          return lists(group, from) != lists(group, to);
+        });
+      } else if (const auto* only = std::get_if<sim::LinksOnly>(&given.command)) {
+        cut = std::none_of(only->links.begin(), only->links.end(), [&](const auto& link) {
+          return std::minmax(link.first, link.second) == std::minmax(from, to);
+        });
+      } else if (const auto* one = std::get_if<sim::Cut>(&given.command)) {
+        cut = cut || fits(*one, from, to);
+      } else if (const auto* mended = std::get_if<sim::Mend>(&given.command)) {
+        cut = cut && !fits(*mended, from, to);
+      }
+      now.erase({from, to});
+      if (cut && from != to && !std::holds_alternative<sim::Heal>(given.command))
+        now.insert({from, to});
+    }
+  }
+  cuts_[given.event] = std::move(now);
+}
+
+bool KnownRun::can_talk(NodeId one, NodeId other, Event at) const {
+  const std::vector<NodeId> up = running(at);
+  return lists(up, one) && lists(up, other) && !is_cut(one, other, at) && !is_cut(other, one, at);
+}
+
+std::vector<NodeId> KnownRun::leaders(Event at) const {
+  std::vector<NodeId> all = nodes(at);
+  std::erase_if(all, [&](NodeId id) { return !node(id, at).leads(); });
+  return all;
+}
+
+std::vector<NodeId> KnownRun::running(Event at) const {
+  std::vector<NodeId> all = nodes(at);
+  std::erase_if(all, [&](NodeId id) { return !node(id, at).runs(); });
+  return all;
+}
+
+Entries KnownRun::labelled(const std::string& label, Event by) const {
+  Entries all;
+  for (const auto& [event, name] : appended_) {
+    if (event <= by && labels_.at(name) == label) all.push_back(name);
+  }
+  return all;
+}
+
+Entries KnownRun::tries(EntryName name, Event by) const {
+  const sim::RequestView* request = request_in(name);
+  if (request == nullptr) return {name};
+  Entries all = labelled(labels_.at(name), by);
+  std::erase_if(all, [&](EntryName other) { return request_in(other) != request; });
+  return all;
+}
+
+const sim::RequestView* KnownRun::request_in(EntryName name) const {
+  const raft::EntryPtr found = entry(name);
+  if (found == nullptr || found->type != raft::EntryType::kNormal) return nullptr;
+  const Result<kv::Command> command = kv::decode(found->data);
+  std::uint64_t sequence = 0;
+  for (const sim::RequestView& request : requests()) {
+    if (command && request.client == command->client && ++sequence == command->sequence)
+      return &request;
+  }
+  return nullptr;
+}
+
+std::size_t KnownRun::logs(const Entries& entries, Event at) const {
+  std::size_t count = 0;
+  for (const NodeId id : nodes(at)) {
+    const auto is_held = [&](EntryName one) { return holds(id, one, at); };
+    count += std::any_of(entries.begin(), entries.end(), is_held) ? 1U : 0U;
+  }
+  return count;
+}
+
+std::size_t KnownRun::disks(const Entries& entries, Event at) const {
+  std::size_t count = 0;
+  for (const NodeId id : nodes(at)) {
+    const auto is_stored = [&](EntryName one) {
+      return holds(id, one, at) && one.index <= node(id, at).durable;
+    };
+    count += std::any_of(entries.begin(), entries.end(), is_stored) ? 1U : 0U;
+  }
+  return count;
+}
+
+bool KnownRun::any_committed(const Entries& entries, Event by) const {
+  return std::any_of(entries.begin(), entries.end(),
+                     [&](EntryName one) { return commit(one, by).has_value(); });
+}
+
+Event KnownRun::ending(const sim::RequestView& request) const {
+  const auto found = endings_.find(request.id);
+  return found == endings_.end() ? end() + 1 : found->second;
+}
+
+sim::Outcome KnownRun::outcome(const sim::RequestView& request, Event at) const {
+  return ending(request) <= at ? request.outcome : sim::Outcome::kPending;
+}
+
+bool KnownRun::may_retry(const sim::RequestView& request, Event at) const {
+  return ending(request) > at && request.request.via == raft::kNoNode;
+}
+
+}  // namespace claims

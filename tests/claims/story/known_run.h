@@ -1,0 +1,64 @@
+// A run's record, and what follows from its commands and facts: links, labels and outcomes.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tests/claims/record.h"
+
+namespace claims {
+
+using Entries = std::vector<EntryName>;
+
+class KnownRun : public Record {
+ public:
+  struct Given {
+    Event event = 0;
+    std::string line;
+    sim::Command command;
+  };
+
+  explicit KnownRun(const session::Recording& recording);
+
+  const std::vector<Given>& given() const { return given_; }
+  bool is_cut(NodeId from, NodeId to, Event at) const { return cuts(at).contains({from, to}); }
+  bool has_cut(Event at) const { return !cuts(at).empty(); }
+  // True if both nodes run, and no link between them is cut.
+  bool can_talk(NodeId one, NodeId other, Event at) const;
+  std::vector<NodeId> leaders(Event at) const;
+  std::vector<NodeId> running(Event at) const;
+
+  // Returns the entries with this label that some log has had by then, oldest first.
+  Entries labelled(const std::string& label, Event by) const;
+  // Returns the entries that have carried the same request by then, oldest first.
+  Entries tries(EntryName entry, Event by) const;
+  // Returns null unless a client has sent the entry.
+  const sim::RequestView* request_in(EntryName entry) const;
+  // These count the nodes that hold one of the entries.
+  std::size_t logs(const Entries& entries, Event at) const;
+  std::size_t disks(const Entries& entries, Event at) const;
+  bool any_committed(const Entries& entries, Event by) const;
+
+  // Returns the event that ends the request, or one after the end of the run.
+  Event ending(const sim::RequestView& request) const;
+  sim::Outcome outcome(const sim::RequestView& request, Event at) const;
+  // True if the request is open, and its client sends it again after a timeout.
+  bool may_retry(const sim::RequestView& request, Event at) const;
+
+ private:
+  using Cuts = std::set<std::pair<NodeId, NodeId>>;
+
+  const Cuts& cuts(Event at) const { return std::prev(cuts_.upper_bound(at))->second; }
+  void follow_links(const Given& given);
+
+  std::vector<Given> given_;
+  std::map<Event, Cuts> cuts_{{0, {}}};
+  std::vector<std::pair<Event, EntryName>> appended_;  // each entry once
+  std::map<EntryName, std::string> labels_;
+  std::map<std::uint64_t, Event> endings_;
+};
+
+}  // namespace claims

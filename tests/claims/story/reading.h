@@ -1,0 +1,64 @@
+// What a reader has in mind while reading a step of a draft, or one of its questions.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tests/claims/book.h"
+#include "tests/claims/story/known_run.h"
+
+namespace claims {
+
+// What earlier sentences have brought up. "It" and "the read" refer to these.
+struct Memory {
+  Event now = 0;  // the end of the step, unless a question asks about its start
+  NodeId node{};
+  Entries it{};  // one entry, or all entries of a write
+  const sim::RequestView* request = nullptr;
+  const Fact* vote = nullptr;
+  std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to
+  std::size_t commands = 0;      // how many commands of the step have been told
+};
+
+struct Reading {
+  const KnownRun* run = nullptr;
+  sim::Position from, to;  // the step that is told, or asked about
+  Memory* memory = nullptr;
+  bool is_title = false;       // a title names something that the last picture still shows
+  std::optional<bool> marked;  // set for the text of an option
+
+  Event now() const { return memory->now; }
+  bool has(Event event) const { return from.events < event && event <= to.events; }
+  const NodeState& node(NodeId id) const { return run->node(id, now()); }
+  // Returns the step's last fact that fits, or null.
+  const Fact* fact(const std::function<bool(const Fact&)>& fits) const;
+  // True if the step has such a fact. A command that caused the last one counts as told.
+  bool deed(const std::function<bool(const Fact&)>& fits) const;
+  // True if the step has such a command. It counts as told.
+  bool tells(const std::function<bool(const KnownRun::Given&)>& fits) const;
+  template <class Kind, class Fits>
+  bool gives(Fits fits) const {
+    return tells([&](const KnownRun::Given& given) {
+      const Kind* command = std::get_if<Kind>(&given.command);
+      return command != nullptr && fits(*command);
+    });
+  }
+  // True if the option's mark agrees with `truth`. The clauses inside are no options.
+  bool is_marked(bool truth) { return std::exchange(marked, std::nullopt) == truth; }
+};
+
+using StoryBook = Book<Reading>;
+// Each adds the claims of its file.
+void add_step_claims(StoryBook& book);
+void add_command_claims(StoryBook& book);
+void add_request_claims(StoryBook& book);
+void add_write_claims(StoryBook& book);
+void add_election_claims(StoryBook& book);
+
+// True if `shown` is the text, or its beginning and an ellipsis.
+bool shows(const std::string& shown, const std::string& text);
+// True if the node has become leader of the term during the step.
+bool wins(const Reading& reading, NodeId node, std::uint64_t term);
+
+}  // namespace claims
