@@ -59,6 +59,10 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   // Only a broken rule lets a follower commit first, or undoes a commit.
   if (commits != passage.after.is_committed(entry) || (commits && !life.by_leader)) return;
   if (later != nullptr && later->disks == 0) return;
+  // The tries of a read are not followed, and another one may be committed.
+  const bool no_write =
+      life.label.empty() && entry.type == raft::EntryType::kNormal && !entry.data.empty();
+  if (no_write && !commits) return;
   // "It gets committed" would be wrong for this entry, but right for its write.
   if (const Life* other = commits ? nullptr : committed_try(passage, entry)) {
     if (replaced && is_second_try(passage, entry, *other)) ask_about_two_tries(asker, open, *other);

@@ -105,6 +105,10 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   } else if (fact.kind == kRole) {
     stir(fact, leaders_.erase(fact.node) > 0);
   } else if (fact.kind == kCrash || fact.kind == kHalt) {
+    // An entry that the node was just replacing stays on its disk.
+    if (!headlines_.empty() && headlines_.back().news == News::kOverwrite &&
+        headlines_.back().at.events == fact.event && headlines_.back().fact.node == fact.node)
+      headlines_.pop_back();
     add(fact.kind == kCrash ? News::kCrash : News::kOther, fact);
     leaders_.erase(fact.node);
   } else if (fact.kind == kRestart || fact.kind == kTruncate) {

@@ -77,10 +77,16 @@ Phrase need_words(const Moment& now, const OpenEntry& open) {
   if (std::count(open.holders.begin(), open.holders.end(), leader.id) == 0 ||
       !leader.mistakes.empty())
     return {};
-  return entry.term < leader.term
-             ? phrase("It is from an older term, so it commits only with an entry of term {1}.",
-                      leader.term)
-             : phrase("The leader commits it when a majority has confirmed it.");
+  if (entry.term < leader.term)
+    return phrase("It is from an older term, so it commits only with an entry of term {1}.",
+                  leader.term);
+  // A new leader may also wait for the lease of the old one.
+  std::size_t confirmed = leader.durable >= entry.index ? 1 : 0;
+  for (const sim::ProgressView& peer : leader.progress)
+    confirmed += peer.progress.match >= entry.index ? 1U : 0U;
+  return confirmed < now.majority
+             ? phrase("The leader commits it when a majority has confirmed it.")
+             : Phrase();
 }
 
 // Without these sentences, a lost write would seem to come back by itself.

@@ -165,6 +165,15 @@ void add_who_leads_claims(StoryBook& book) {
       });
 }
 
+// A node that resumes handles many messages in one event, so an append may come just before.
+EntryName log_end_at(const Reading& r, const Fact& at) {
+  const Fact* append = r.run->last(at.event, at.event, [&](const Fact& fact) {
+    return fact.kind == FactKind::kAppend && fact.node == at.node && fact.id < at.id;
+  });
+  if (append == nullptr) return r.run->node(at.node, at.event - 1).last_entry();
+  return {append->entries.back()->index.value, append->entries.back()->term.value};
+}
+
 // Returns the end of the candidate's log as its request gave it, and that of the voter's log.
 std::pair<EntryName, EntryName> logs_at(const Reading& r, const Fact& vote) {
   const Fact* sent = r.run->last(0, vote.event, [&](const Fact& fact) {
@@ -172,8 +181,7 @@ std::pair<EntryName, EntryName> logs_at(const Reading& r, const Fact& vote) {
            fact.node == vote.core.peer && fact.term == vote.term;
   });
   if (sent == nullptr) throw std::invalid_argument("nobody has asked for this vote");
-  return {r.run->node(sent->node, sent->event - 1).last_entry(),
-          r.run->node(vote.node, vote.event - 1).last_entry()};
+  return {log_end_at(r, *sent), log_end_at(r, vote)};
 }
 
 void add_vote_claims(StoryBook& book) {

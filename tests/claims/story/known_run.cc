@@ -32,23 +32,26 @@ KnownRun::KnownRun(const session::Recording& recording) : Record(recording) {
 
 void KnownRun::follow_links(const Given& given) {
   Cuts now = cuts(given.event);
-  const auto fits = [](const auto& link, NodeId from, NodeId to) {
-    const auto is = [](const sim::Endpoint& end, NodeId id) {
-      return end == sim::Endpoint{} || end.node == id;
+  const auto fits = [](const auto& link, const sim::Endpoint& from, const sim::Endpoint& to) {
+    const auto is = [](const sim::Endpoint& named, const sim::Endpoint& end) {
+      return named == end || (named == sim::Endpoint{} && end.client == 0);
     };
     return (is(link.from, from) && is(link.to, to)) ||
            (link.both && is(link.from, to) && is(link.to, from));
   };
-  for (const NodeId from : nodes(given.event)) {
-    for (const NodeId to : nodes(given.event)) {
+  std::vector<sim::Endpoint> ends = {{{}, 1}};  // only the first client's links are ever cut here
+  for (const NodeId id : nodes(given.event)) ends.push_back({id});
+  for (const sim::Endpoint& from : ends) {
+    for (const sim::Endpoint& to : ends) {
       bool cut = now.contains({from, to});
-      if (const auto* split = std::get_if<sim::Partition>(&given.command)) {
+      const bool of_nodes = from.client == 0 && to.client == 0;
+      if (const auto* split = std::get_if<sim::Partition>(&given.command); split && of_nodes) {
         cut = std::any_of(split->groups.begin(), split->groups.end(), [&](const auto& group) {
-          return lists(group, from) != lists(group, to);
+          return lists(group, from.node) != lists(group, to.node);
         });
-      } else if (const auto* only = std::get_if<sim::LinksOnly>(&given.command)) {
+      } else if (const auto* only = std::get_if<sim::LinksOnly>(&given.command); only && of_nodes) {
         cut = std::none_of(only->links.begin(), only->links.end(), [&](const auto& link) {
-          return std::minmax(link.first, link.second) == std::minmax(from, to);
+          return std::minmax(link.first, link.second) == std::minmax(from.node, to.node);
         });
       } else if (const auto* one = std::get_if<sim::Cut>(&given.command)) {
         cut = cut || fits(*one, from, to);

@@ -24,7 +24,7 @@ class KnownRun : public Record {
   explicit KnownRun(const session::Recording& recording);
 
   const std::vector<Given>& given() const { return given_; }
-  bool is_cut(NodeId from, NodeId to, Event at) const { return cuts(at).contains({from, to}); }
+  bool is_cut(NodeId from, NodeId to, Event at) const { return cuts(at).contains({{from}, {to}}); }
   bool has_cut(Event at) const { return !cuts(at).empty(); }
   // True if both nodes run, and no link between them is cut.
   bool can_talk(NodeId one, NodeId other, Event at) const;
@@ -49,7 +49,7 @@ class KnownRun : public Record {
   bool may_retry(const sim::RequestView& request, Event at) const;
 
  private:
-  using Cuts = std::set<std::pair<NodeId, NodeId>>;
+  using Cuts = std::set<std::pair<sim::Endpoint, sim::Endpoint>>;
 
   const Cuts& cuts(Event at) const { return std::prev(cuts_.upper_bound(at))->second; }
   void follow_links(const Given& given);
