@@ -5,6 +5,7 @@
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/simulation/scenario/predicate.h"
+#include "kv/command.h"
 
 namespace explain {
 
@@ -15,6 +16,22 @@ namespace {
 
 // A note is worked out in every frame, so it does not search further back than this.
 constexpr std::uint64_t kLooked = 64;
+
+// True if a snapshot may hold an earlier try. A client tries again only after its timeout.
+bool may_be_compacted(const sim::ClusterView& view, const raft::Entry& entry) {
+  const Result<kv::Command> write = kv::decode(entry.data);
+  const auto has_compacted = [](const sim::NodeView& node) { return node.first.value > 1; };
+  if (!write || std::none_of(view.nodes.begin(), view.nodes.end(), has_compacted)) return false;
+  for (std::size_t i = view.requests.size(); i-- > 0 && i + kLooked >= view.requests.size();) {
+    const sim::RequestView& sent = view.requests[i];
+    if (sent.client != write->client || sent.request.key != write->key ||
+        sent.request.value != write->value)
+      continue;
+    return sent.request.via == raft::kNoNode &&
+           sent.returned.value_or(view.position.at) - sent.called >= view.config.client_timeout;
+  }
+  return false;
+}
 
 // True if a log has another entry with the same content, as after a client has tried again.
 bool has_other_copy(const sim::ClusterView& view, const raft::Entry& entry) {
@@ -28,7 +45,7 @@ bool has_other_copy(const sim::ClusterView& view, const raft::Entry& entry) {
         return true;
     }
   }
-  return false;
+  return may_be_compacted(view, entry);
 }
 
 // `one` is the entry, if there is just one and it is known.

@@ -14,6 +14,9 @@
 namespace claims {
 namespace {
 
+// In this run, a write is appended again after its first try was compacted.
+constexpr std::uint64_t kCompactedTry = 1745;
+
 Book<Glimpse> picture_book() {
   Book<Glimpse> book;
   add_picture_claims(book);
@@ -71,7 +74,8 @@ TEST(PictureClaims, EachTemplateHasAClaim) {
 
 TEST(PictureClaims, HoldInRunsAsUsersMakeThem) {
   Book<Glimpse> book = picture_book();
-  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  if (seeds.back() < kCompactedTry) seeds.push_back(kCompactedTry);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = story_run_of_seed(seed);
     const KnownRun known(run.recording);

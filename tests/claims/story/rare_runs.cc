@@ -1,6 +1,8 @@
 #include "tests/claims/story/rare_runs.h"
 
 #include <array>
+#include <map>
+#include <optional>
 #include <sstream>
 
 #include "app/simulation/scenario/parser.h"
@@ -72,7 +74,8 @@ class Player {
   Player(const Run& run, std::uint64_t seed)
       : rng_(seed, kStream), text_(run.scenario), run_(*session::Session::replay(run.recording)) {}
 
-  Run go_on() {
+  // Returns nothing if a trap has not sprung in time, which ends a run with an error.
+  std::optional<Run> go_on() {
     for (std::uint64_t deeds = rng_.between(1, 3); deeds > 0; --deeds) {
       // Between two bookmarks, even a mere setting is the title of a step.
       const bool marked = rng_.chance(1, 2);
@@ -83,7 +86,8 @@ class Player {
       if (marked) mark();
       type("tick " + std::to_string(rng_.between(1, 12)));
     }
-    return {text_, run_.recording()};
+    if (failed_) return std::nullopt;
+    return Run{text_, run_.recording()};
   }
 
  private:
@@ -109,13 +113,16 @@ class Player {
   // A line that the cluster refuses is left out.
   void type(const std::string& line) {
     const Result<scenario::Statement> statement = scenario::parse_statement(line);
-    if (statement && run_.execute(*statement)) text_ += line + "\n";
+    const bool done = statement && run_.execute(*statement);
+    if (done) text_ += line + "\n";
+    failed_ = failed_ || (!done && line.starts_with("tick "));
   }
   void mark() { type("bookmark \"" + session::bookmark_name(run_.position().at) + "\""); }
 
   raft::Rng rng_;
   std::string text_;
   session::Session run_;
+  bool failed_ = false;
 };
 
 Run with_bookmarks(const Run& run, std::uint64_t seed) {
@@ -133,7 +140,7 @@ Run with_bookmarks(const Run& run, std::uint64_t seed) {
 
 Run story_run_of_seed(std::uint64_t seed) {
   Run run = run_of_seed(seed);
-  if (seed % 3 == 1) return Player(run, seed).go_on();
+  if (seed % 3 == 1) return Player(run, seed).go_on().value_or(run);
   return seed % 3 == 2 ? with_bookmarks(run, seed) : run;
 }
 
