@@ -71,6 +71,8 @@ Result<Drawing> read_drawing(std::string_view text, std::string_view file,
                              std::vector<words::Phrase>* remarks) {
   const scenario::Place start{std::string(file), 1, 1};
   if (text.size() > kMostTextBytes) return error_at(start, "a drawing has at most 1 MiB of text");
+  if (text.find('\0') != std::string_view::npos)
+    return error_at(start, "this is no text; write each log on a line, such as n1: 1 1 4");
   const std::vector<std::string_view> lines = characters::lines_of(text);
   const Result<scenario::Script> script = scenario::parse_script(text, file);
   if (any_in(lines, is_boot_line)) {

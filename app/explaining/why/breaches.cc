@@ -57,7 +57,10 @@ void add_breaches(const session::Session& session, Answer& answer) {
     answer.breaches.push_back(clause);
     answer.events.push_back(cause);
   };
-  if (const check::Violation* first = first_violation(session)) {
+  const check::Violation* first = first_violation(session);
+  // A local read can violate linearizability without any mistake.
+  const bool unrelated = first != nullptr && first->property == check::Property::kLinearizability;
+  if (first != nullptr) {
     const std::string_view property = check::property_name(first->property);
     add(phrase("this run violated {1} at tick {2}: {3}", property, tick_text(first->at),
                first->text),
@@ -67,8 +70,9 @@ void add_breaches(const session::Session& session, Answer& answer) {
   for (const session::RecordedCommand& command : session.commands()) {
     const auto set = mistake_in(command.line);
     if (!set || named.size() == kMostMistakes || !named.insert(set->mistake).second) continue;
-    add(phrase("the mistake {1} was switched on at tick {2}", raft::mistake_name(set->mistake),
-               tick_text(command.at.at)),
+    const Phrase clause = phrase("the mistake {1} was switched on at tick {2}",
+                                 raft::mistake_name(set->mistake), tick_text(command.at.at));
+    add(unrelated ? phrase("besides, {1}", clause) : clause,
         {{command.at.at, command.at.events + 1}, 0, Phrase::as_is(command.line)});
   }
 }

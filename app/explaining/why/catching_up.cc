@@ -8,7 +8,9 @@
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/logs.h"
+#include "app/explaining/why/members.h"
 #include "app/simulation/fact_words/narrate.h"
+#include "raft/quorum.h"
 
 namespace why {
 namespace {
@@ -105,6 +107,9 @@ Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, An
     const auto paused = not_running(moment, *leader);
     return paused ? paused->text : copy_line(moment, leader, node, entry).text;
   }
+  if (const NodeView& informed = best_informed(moment);
+      !informed.config.voters.empty() && !raft::is_member(informed.config, node.id))
+    return phrase("{1}, so it gets no entries", *no_voter(moment, informed, node.id));
   if (is_deaf(moment, node)) return phrase("all links to {1} are cut or held", node.id);
   if (moment.view.leader != raft::kNoNode)
     return phrase("no leader has the entry and could send it");
@@ -284,7 +289,7 @@ Answer behind(const Moment& moment, const NodeView& node) {
       first == best.last ? phrase("entry {1}", first) : phrase("entries {1}–{2}", first, best.last),
       why_lacking(moment, node, best_entry(first), answer));
   if (best.id != moment.view.leader) {
-    answer.more.push_back(phrase("the newest log is that of {1}", best.id));
+    answer.more.push_back(phrase("no log is newer than that of {1}", best.id));
   }
   if (first <= node.last) {
     answer.more.push_back(

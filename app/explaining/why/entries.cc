@@ -74,10 +74,10 @@ void replaced(const Moment& moment, EntryId entry, const Commit& winner, Answer&
   answer.reason =
       since(phrase("{1} is committed in its place", entry_name(moment, winner.entry)), winner.fact);
   answer.more.push_back(
-      answer.never
-          ? phrase("a committed entry is never replaced, so entry {1} can never commit",
-                   print(entry))
-          : phrase("Raft never replaces a committed entry, but this run has broken its rules"));
+      answer.never ? phrase("a committed entry is never replaced, so entry {1} can never commit",
+                            print(entry))
+                   : phrase("a committed entry stays only if all nodes keep Raft's rules and no "
+                            "disk loses data, which is not certain here"));
 }
 
 // True if no log that can still win holds the entry. The rule is about disks, so it needs a moment

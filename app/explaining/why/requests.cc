@@ -70,8 +70,8 @@ void explain_refusal(const Moment& moment, const sim::RequestView& request, cons
   }
 }
 
-// The client may be trying again only because it has not heard of its success.
-void tell_earlier_success(const Moment& moment, const sim::RequestView& request, Answer& answer) {
+// The client may be trying again only because an earlier attempt has no answer yet, or has lost it.
+void tell_earlier_attempt(const Moment& moment, const sim::RequestView& request, Answer& answer) {
   const sim::Endpoint client{{}, request.client};
   const Fact* latest_try = moment.latest(
       [&](const Fact& fact) { return fact.kind == FactKind::kSend && fact.from == client; });
@@ -83,13 +83,24 @@ void tell_earlier_success(const Moment& moment, const sim::RequestView& request,
         arrival != nullptr ? scene::find_fact(moment.facts, arrival->cause) : nullptr;
     return sent != nullptr && sent->kind == FactKind::kSend && sent->from == client &&
            sent->event >= request.call_event &&
-           scenario::committed_term(moment.view, fact.core.index) == fact.core.term;
+           (scenario::committed_term(moment.view, fact.core.index) == fact.core.term ||
+            leader_with(moment, {fact.core.index, fact.core.term}) != nullptr);
   });
   if (append == nullptr) return;
   add_event(answer, append);
+  const EntryId entry{append->core.index, append->core.term};
+  if (const Answer waits = not_committed(moment, entry); waits.holds) {
+    answer.more.push_back(phrase("an earlier attempt is entry {1}, which is not committed: {2}",
+                                 print(entry), waits.reason));
+    for (const Phrase& clause : waits.more) {
+      if (std::count(answer.more.begin(), answer.more.end(), clause) == 0)
+        answer.more.push_back(clause);
+    }
+    return;
+  }
   answer.more.push_back(phrase(
       "an earlier attempt is already committed as entry {1}, but the client does not know that",
-      print({append->core.index, append->core.term})));
+      print(entry)));
   const Fact* drop = moment.latest(
       [&](const Fact& fact) {
         return fact.kind == FactKind::kDrop && fact.from.node == append->node && fact.to == client;
@@ -323,7 +334,7 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
   Answer answer{.goal = answered(request.id)};
   if (request.outcome == sim::Outcome::kPending) {
     Attempt(moment, request, answer).follow();
-    tell_earlier_success(moment, request, answer);
+    tell_earlier_attempt(moment, request, answer);
     return answer;
   }
   add_event(answer, moment.latest([&](const Fact& fact) {

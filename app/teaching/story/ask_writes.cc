@@ -74,7 +74,7 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   int worth = passage.after.view.leader == raft::kNoNode ? 2 : 6;
   if (later == nullptr) worth = commits ? 4 : 10;
   const Phrase rule =
-      phrase("Only a leader with another entry in its place removes an entry from a disk.");
+      phrase("A disk that works keeps an entry until a leader has another entry in its place.");
   asker.add(Topic::kEntry, worth,
             phrase("What happens to {1} in the next step?",
                    entry_name(passage, entry, passage.span.to.events)),
@@ -98,6 +98,11 @@ Phrase ending_words(const sim::RequestView& request) {
 void ask_about_request(Asker& asker, const sim::RequestView& request) {
   const std::string result = "result r" + std::to_string(request.id) + " = ";
   const bool done = request.outcome == sim::Outcome::kOk;
+  // Even a healthy cluster needs a few ticks, and the learner does not know how long the step is.
+  constexpr sim::Duration kLongWait = sim::ticks(5);
+  if (request.outcome == sim::Outcome::kPending &&
+      asker.passage().span.to.at < request.called + kLongWait)
+    return;
   const Phrase outcome = ending_words(request);
   const Phrase rule = phrase("A leader answers a write only when it is committed and applied.");
   const int for_a_user = done ? 3 : 6;

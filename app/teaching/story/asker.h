@@ -27,7 +27,8 @@ class Asker {
  private:
   const Passage& passage_;
   words::Phrase lead_in_;
-  bool foreseeable_ = true;  // the lead-in tells all commands
+  bool foreseeable_ = true;  // the passage has so few commands that a learner can follow them
+  bool all_told_ = true;     // the lead-in tells all commands
   std::vector<Question> found_;
 };
 

@@ -33,8 +33,14 @@ Phrase leaderless_words(const Passage& passage) {
   const Moment &before = passage.before, &now = passage.after;
   const std::size_t running = votes_of_running(now).size();
   if (running < now.majority && !majority_runs(now)) {
-    return phrase("An election needs {1} votes, and only {2} of {3} nodes can vote.", now.majority,
-                  running, now.view.nodes.size());
+    Phrase text = phrase("An election needs {1} votes, and only {2} of {3} nodes can vote.",
+                         now.majority, running, now.view.nodes.size());
+    // A halt is easy to miss, since no command has caused it.
+    for (const sim::NodeView& node : now.view.nodes) {
+      if (node.state == sim::NodeState::kHalted)
+        text = then(text, phrase("{1} has halted.", node.id));
+    }
+    return text;
   }
   const std::span<const Headline> all = passage.headlines();
   const bool had_one = !before.leaders().empty() ||
@@ -89,6 +95,17 @@ Phrase need_words(const Moment& now, const OpenEntry& open) {
              : Phrase();
 }
 
+Phrase outsiders_words(const Moment& now, const OpenEntry& open) {
+  Phrase text;
+  const raft::ConfState* members = now.view.members();
+  for (const raft::NodeId id : open.holders) {
+    const bool stored = now.view.node(id)->durable >= open.entry->index;
+    if (stored && members != nullptr && !members->voters.empty() && !raft::is_voter(*members, id))
+      text = then(text, phrase("{1} is not a voter, so its copy does not count.", id));
+  }
+  return text;
+}
+
 // Without these sentences, a lost write would seem to come back by itself.
 Phrase tries_words(const Passage& passage, const raft::Entry& entry) {
   const Life& first = *passage.lives().tries(entry, passage.span.to.events).front();
@@ -108,7 +125,7 @@ Phrase open_words(const Passage& passage, AlreadyTold told) {
   const Phrase state = phrase("{1} is on {2} of {3} disks, and is not committed.",
                               entry_name(passage, *first.entry, passage.span.to.events),
                               first.disks, now.view.nodes.size());
-  return then(then(state.capitalised(), need_words(now, first)),
+  return then(then(then(state.capitalised(), need_words(now, first)), outsiders_words(now, first)),
               tries_words(passage, *first.entry));
 }
 
@@ -122,6 +139,9 @@ Phrase logs_words(const Passage& passage, AlreadyTold told) {
   const Moment &before = passage.before, &now = passage.after;
   if (!now.open.empty()) return open_words(passage, told);
   const bool news = now.view.commit != before.view.commit || !commits_agree(before);
+  // After a violation, the nodes may have committed different entries.
+  const Headline* violation = passage.played.chronicle.first_violation();
+  if (violation != nullptr && violation->at.events <= passage.span.to.events) return {};
   if (!commits_agree(now) || !news || now.view.commit.value == 0) return {};
   return phrase("All running nodes have committed up to index {1}.", now.view.commit);
 }

@@ -265,6 +265,8 @@ Phrase deed_words(const Passage& passage, const Headline& headline) {
   if (headline.news == News::kLeader)
     return phrase("{1} wins the election of term {2}.", fact.node, fact.term);
   if (headline.news == News::kCrash) {
+    const bool wiped = std::holds_alternative<sim::DiskLost>(fact.detail);
+    if (wiped) return phrase("{1} crashes, and loses all that its disk had stored.", fact.node);
     return headline.was_leader ? phrase("The leader {1} crashes.", fact.node)
                                : phrase("{1} crashes.", fact.node);
   }

@@ -47,6 +47,14 @@ void check_question(StoryBook& book, const story::Question& question, Reading re
   Memory asked{.now = reading.to.events};
   reading.memory = &asked;
   check_words(book, question.text, reading, {});
+  const bool predicts =
+      question.topic == story::Topic::kEntry || question.topic == story::Topic::kClient;
+  const auto decides = [&](const KnownRun::Given& given) {
+    return reading.has(given.event) &&
+           (given.line.starts_with("crash") || given.line.starts_with("disk"));
+  };
+  if (predicts && asked.commands == 0 && std::ranges::any_of(reading.run->given(), decides))
+    book.refute("the question hides the step's commands: " + question.text.english());
   for (const story::Choice& choice : question.choices) {
     Memory chosen = asked;
     reading.memory = &chosen;

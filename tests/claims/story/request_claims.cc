@@ -192,7 +192,12 @@ void add_answer_claims(StoryBook& book) {
         key, [fits](const Said&, Reading& r) { return r.is_marked(fits(r, *r.memory->request)); });
   };
   option("The answer that it is done", is_done);
-  option("Nothing: it still waits", waits);
+  // A short step is no reason that a learner could see.
+  book.claim("Nothing: it still waits", [](const Said&, Reading& r) {
+    const RequestView& request = *r.memory->request;
+    return r.is_marked(waits(r, request)) &&
+           (!waits(r, request) || request.called + sim::ticks(5) <= r.to.at);
+  });
   option("A refusal, or it gives up",
          [](auto& r, auto& one) { return is_refused(r, one) || is_given_up(r, one); });
   option("No value: it is refused, or still waits",

@@ -41,10 +41,20 @@ void add_node_claims(StoryBook& book) {
                [as_leader](const Said& said, Reading& r) {
                  return r.deed([&](const Fact& fact) {
                    return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
-                          led_until(r, fact) == as_leader;
+                          led_until(r, fact) == as_leader &&
+                          !std::holds_alternative<sim::DiskLost>(fact.detail);
                  });
                });
   }
+  book.claim("{1} crashes, and loses all that its disk had stored.",
+             [](const Said& said, Reading& r) {
+               return r.deed([&](const Fact& fact) {
+                 return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
+                        std::holds_alternative<sim::DiskLost>(fact.detail);
+               });
+             });
+  book.claim("{1} has halted.",
+             [](const Said& said, Reading& r) { return r.node(said.node(1)).state == kHalted; });
   book.claim("{1} starts again", did(FactKind::kRestart, kUp, true));
   book.claim("is paused", did(FactKind::kPause, kPaused, false));
   book.claim("runs again", did(FactKind::kResume, kUp, false));

@@ -169,6 +169,12 @@ void add_standing_claims(StoryBook& book) {
     bring_up(said, 1, r);
     return is_on_disks(r, said.number(2), said.number(3)) && !is_committed(r);
   });
+  book.claim("{1} is not a voter, so its copy does not count.", [](const Said& said, Reading& r) {
+    return r.run->holds(said.node(1), r.memory->it.at(0), r.now()) &&
+           std::ranges::any_of(r.run->nodes(r.now()), [&](NodeId id) {
+             return !votes_in(r.node(id).members, said.node(1));
+           });
+  });
   book.claim("It needs {1}.", [](const Said& said, Reading& r) {
     return is_a_majority(r, said.number(1)) && can_commit(r, r.memory->it.at(0)) &&
            r.run->disks(r.memory->it, r.now()) < said.number(1);
@@ -192,8 +198,11 @@ void add_standing_claims(StoryBook& book) {
              });
   book.claim("All running nodes have committed up to index {1}.", [](const Said& said, Reading& r) {
     const std::vector<NodeId> all = r.run->running(r.now());
-    return !all.empty() &&
-           std::ranges::all_of(all, [&](NodeId id) { return r.node(id).commit == said.number(1); });
+    return !all.empty() && std::ranges::all_of(all, [&](NodeId id) {
+      return r.node(id).commit == said.number(1) &&
+             r.run->term_at(id, said.number(1), r.now()) ==
+                 r.run->term_at(all.front(), said.number(1), r.now());
+    });
   });
 }
 
@@ -210,7 +219,7 @@ bool is_committed_by_a_leader(const Reading& r) {
 void add_fate_claims(StoryBook& book) {
   book.states_nothing(
       {"Being in a log is not enough.",
-       "Only a leader with another entry in its place removes an entry from a disk."});
+       "A disk that works keeps an entry until a leader has another entry in its place."});
   book.claim("What happens to {1} in the next step?", [](const Said& said, Reading& r) {
     return r.run->logs(bring_up(said, 1, r), r.from.events) > 0;
   });

@@ -193,6 +193,8 @@ void add_members(WhyBook& book) {
   const auto is_no_voter = [](const Said& s, Reading& r) {
     return !votes_in(r.node(s.clause(1).node(1)).members, s.clause(1).node(1));
   };
+  book.claim("{1}, so it gets no entries",
+             [](const Said& s, Reading& r) { return is_outside(r, s.clause(1).node(1)); });
   book.claim("{1}, so it cannot lead", is_no_voter);
   book.claim("{1}, so it cannot lead until it is promoted", is_no_voter);
   book.claim("the members are changing, and this is the count among {1}",

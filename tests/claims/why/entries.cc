@@ -107,8 +107,10 @@ void add_commits(WhyBook& book) {
                return !ever_commits(r, s.entry(1)) &&
                       !r.any_node([&](NodeId id) { return r.holds(id, s.entry(1)); });
              });
-  book.claim("Raft never replaces a committed entry, but this run has broken its rules",
-             [](const Said&, Reading& r) { return r.has_broken_rules(); });
+  book.claim(
+      "a committed entry stays only if all nodes keep Raft's rules and no disk loses data, which "
+      "is not certain here",
+      [](const Said&, Reading& r) { return r.has_broken_rules(); });
   book.claim("{1} knows of no copy and needs {2}",
              [](const Said& s, Reading& r) { return knows_copies(r, s.node(1), 0, s.number(2)); });
   book.claim("{1} knows of 1 copy and needs {2}",
@@ -211,9 +213,11 @@ void add_applying(WhyBook& book) {
              });
   book.claim("no leader has the entry and could tell it", no_leader_has_it);
   book.claim("no leader has the entry and could send it", no_leader_has_it);
-  // No leader could help a node that hears nothing.
+  // No leader could help a node that hears nothing, or that is no member.
   book.claim("there is no leader", [](const Said&, Reading& r) {
-    return r.leader() == raft::kNoNode && !is_deaf(r, r.it);
+    const raft::ConfState& members = r.newest_members();
+    return r.leader() == raft::kNoNode && !is_deaf(r, r.it) &&
+           (votes_in(members, r.it) || lists(members.learners, r.it));
   });
   book.claim("the leader {1} learns it only by committing an entry of its own term",
              [](const Said& s, Reading& r) {
@@ -294,7 +298,7 @@ void add_lagging(WhyBook& book) {
     return r.holds(s.node(1), r.entry) && r.holds(who(s, 3), r.entry) &&
            !has_all_of(r, s.node(1), who(s, 3));
   });
-  book.claim("the newest log is that of {1}",
+  book.claim("no log is newer than that of {1}",
              [](const Said& s, Reading& r) { return r.is_best(s.node(1)); });
   book.claim("all links to {1} are cut or held",
              [](const Said& s, Reading& r) { return is_deaf(r, s.node(1)); });

@@ -42,10 +42,10 @@ struct Reading {
 
   NodeId it = question.node;
   EntryName entry{question.entry.index.value, question.entry.term.value};
-  std::uint64_t message = 0;
-  Event then = now;           // the moment that a clause in the past tense is about
+  std::optional<EntryName> entry_of_lines{};  // set if a later sentence turns to another entry
+  Event then = now;                           // the moment that a clause in the past tense is about
   const Fact* act = nullptr;  // what the last clause told: a refusal, a loss, a step down
-  std::optional<Ballot> ballot{};
+  std::optional<Ballot> ballot{}, ballot_of_lines{};
   NodeId deposed{};  // the last leader
   std::uint64_t that_term = 0;
   bool condition_holds = true;  // what the answer says of the condition that is being read

@@ -94,6 +94,14 @@ void add_waiting(WhyBook& book) {
     };
   };
   book.claim("{1} has replied, and {2}", replied(false));
+  book.claim("an earlier attempt is entry {1}, which is not committed: {2}", [](const Said& s,
+                                                                                Reading& r) {
+    r.entry_of_lines = std::exchange(r.entry, s.entry(1));
+    r.ballot_of_lines = std::exchange(r.ballot, std::nullopt);
+    const std::vector<EntryName> own = r.record.entries_of(request(r));
+    return (std::find(own.begin(), own.end(), r.entry) != own.end() || r.has_broken_rules()) &&
+           !r.is_committed(r.entry);
+  });
   book.claim("{1} has turned r{2} away, and {3}", replied(true));
   book.claim(
       "an earlier attempt is already committed as entry {1}, but the client does not know that",

@@ -134,7 +134,7 @@ void add_way_claims(WhyBook& book) {
                        });
   });
   book.states_nothing(
-      {"violation of {1}", "{1} if you {2}", "{1}, and then {2}",
+      {"violation of {1}", "besides, {1}", "{1} if you {2}", "{1}, and then {2}",
        "Raftarium cannot search for such a run with your own core.",
        "The search gave up. There may still be a run in which it happens.",
        "Why is entry {1} not committed?", "Why has {1} not applied entry {2}?",

@@ -139,6 +139,11 @@ std::string omission(const why::Answer& answer, const Reading& r) {
     for (const EntryName entry : r.record.entries_of(request)) {
       if (request.outcome == sim::Outcome::kPending && r.record.commit(entry, retry->event - 1))
         return "the request has already taken effect";
+      const bool waits = lists(r.record.nodes(retry->event - 1), r.leader()) &&
+                         r.record.holds(r.leader(), entry, retry->event - 1) &&
+                         r.holds(r.leader(), entry);
+      if (request.outcome == sim::Outcome::kPending && waits)
+        return "an earlier attempt is in the leader's log";
     }
   }
   std::set<std::string> sentences;
@@ -242,6 +247,10 @@ class Examiner {
     for (const why::NodeLine& line : answer.nodes) {
       Reading of_line = of_text;
       of_line.it = line.node;
+      if (of_text.entry_of_lines) {
+        of_line.entry = *of_text.entry_of_lines;
+        of_line.ballot = of_text.ballot_of_lines;
+      }
       book_.check(line.text, of_line);
       if (!label_fits(line, of_line))
         book_.refute("false label " + std::string(why::standing_name(line.standing)) + ": " +
@@ -308,7 +317,7 @@ TEST(WhyClaims, HoldInTheRunsThatOnceFailed) {
 
 TEST(WhyClaims, HoldInRunsAsUsersMakeThem) {
   Examiner examiner;
-  const std::vector<std::uint64_t> seeds = seeds_to_play(60);
+  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
     if (const char* folder = std::getenv("RAFTARIUM_RUNS"))

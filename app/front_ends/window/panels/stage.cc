@@ -129,13 +129,18 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
     // Until something else is told, the user's own words for this moment come first.
-    const bool own = c.run.session() != nullptr && c.lesson == nullptr &&
-                     !state.shown.has(Show::kStep) && c.setting_up->proof_title() == nullptr;
+    const bool own =
+        c.run.session() != nullptr && c.lesson == nullptr && !state.shown.has(Show::kStep);
     for (const session::Mark& mark :
          own ? c.run.session()->marks() : std::vector<session::Mark>{}) {
-      if (mark.kind != session::MarkKind::kExpectation && session::is_named(mark) &&
-          mark.at.events >= state.told.event)
-        look.told = {mark.at.events, words::Phrase::as_is(mark.text), state.told.what};
+      if (mark.kind == session::MarkKind::kExpectation || !session::is_named(mark) ||
+          mark.at.events < state.told.event)
+        continue;
+      // A proof has its caption in the bar above, and that is the last word.
+      look.told =
+          c.setting_up->proof_title() != nullptr
+              ? scene::Told{}
+              : scene::Told{mark.at.events, words::Phrase::as_is(mark.text), state.told.what};
     }
   }
   return look;
