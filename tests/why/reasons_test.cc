@@ -181,6 +181,12 @@ TEST(WhyNotCommitted, AnEntryThatIsInNoLogNeverCommits) {
   EXPECT_EQ(ask("overwritten", "not committed 4:1").way.can_happen, false);
 }
 
+TEST(WhyNotCommitted, EntriesThatWaitForAFullDiskDoomNothing) {
+  session::Session session = played("tests/why/runs/doomed_only_in_memory.scenario");
+  ASSERT_TRUE(session.seek(session::AtEvent{346}));
+  EXPECT_EQ(Asked(std::move(session), "not committed 7:3").way.can_happen, true);
+}
+
 TEST(WhyRequests, ALostReplyHidesASuccess) {
   EXPECT_TRUE(
       has(ask("no_dedupe", "not answered r1").text, "An earlier attempt is already committed"));

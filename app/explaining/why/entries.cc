@@ -84,7 +84,9 @@ void replaced(const Moment& moment, EntryId entry, const Commit& winner, Answer&
 // in which no write is under way.
 bool is_doomed(const Moment& moment, EntryId entry) {
   const auto& nodes = moment.view.nodes;
-  const auto writes = [](const NodeView& node) { return node.pending_epochs > 0; };
+  const auto writes = [](const NodeView& node) {
+    return node.pending_epochs > 0 || has_full_disk(node);
+  };
   const auto has_it = [&](const NodeView& node) { return has_entry(moment, node, entry); };
   if (!moment.keeps_rules || leader_with(moment, entry) != nullptr ||
       std::any_of(nodes.begin(), nodes.end(), writes) ||

@@ -5,20 +5,20 @@ from pathlib import Path
 
 APP = Path(__file__).resolve().parents[2]
 TABLE = APP / "support/words/zh.txt"
-WINDOW = APP / "front_ends/window"
+NOT_LINKED = [APP / "classroom", APP / "front_ends/cli", APP / "front_ends/window"]
 # The compiler may turn a shorter text into numbers, and then no search in the program finds it.
 SHORTEST = 17
 
 
-def texts_of_the_window_alone() -> set[bytes]:
-    """Returns the strings that only the window's sources have. The lessons' program does not link those sources."""
-    of_window: set[bytes] = set()
-    of_others: set[bytes] = set()
+def unlinked_texts() -> set[bytes]:
+    """Returns the strings that only such sources have as the lessons' program does not link."""
+    unlinked: set[bytes] = set()
+    linked: set[bytes] = set()
     for folder in (APP, APP.parent / "raft", APP.parent / "kv", APP.parent / "storage"):
         for source in folder.rglob("*"):
             if source.suffix in (".cc", ".h", ".js"):
-                (of_window if source.is_relative_to(WINDOW) else of_others).update(source.read_bytes().split(b'"'))
-    return of_window - of_others
+                (unlinked if any(map(source.is_relative_to, NOT_LINKED)) else linked).update(source.read_bytes().split(b'"'))
+    return unlinked - linked
 
 
 def without_unused_texts(wasm: bytes) -> bytes:
@@ -29,7 +29,7 @@ def without_unused_texts(wasm: bytes) -> bytes:
         sys.exit(f"The program does not hold {TABLE.name} as it is now. Run scripts/web again.")
     rest = before + after
     lines = [line for line in table.splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
-    unused = texts_of_the_window_alone()
+    unused = unlinked_texts()
 
     def is_used(english: bytes) -> bool:
         return (len(english) < SHORTEST and english not in unused) or english in rest

@@ -199,9 +199,12 @@ void add_standing_claims(StoryBook& book) {
   book.claim("All running nodes have committed up to index {1}.", [](const Said& said, Reading& r) {
     const std::vector<NodeId> all = r.run->running(r.now());
     return !all.empty() && std::ranges::all_of(all, [&](NodeId id) {
-      return r.node(id).commit == said.number(1) &&
-             r.run->term_at(id, said.number(1), r.now()) ==
-                 r.run->term_at(all.front(), said.number(1), r.now());
+      return r.node(id).commit == said.number(1) && std::ranges::all_of(all, [&](NodeId other) {
+               // A damaged log lacks an entry that its node has committed.
+               const raft::EntryPtr one = r.node(id).entry(said.number(1)),
+                                    two = r.node(other).entry(said.number(1));
+               return one == nullptr || two == nullptr || *one == *two;
+             });
     });
   });
 }

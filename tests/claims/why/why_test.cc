@@ -227,7 +227,12 @@ class Examiner {
     return std::min(record.end(), command + rng.below(rng.chance(1, 2) ? 20 : 120));
   }
 
-  void read(const why::Answer& answer, const Reading& fresh) {
+  void read(const why::Answer& answer, Reading fresh) {
+    // Until a sentence names an entry, a node that is behind waits for the next one to apply.
+    if (answer.question.asks == Asks::kBehind) {
+      const std::uint64_t next = fresh.node(fresh.it).applied + 1;
+      fresh.entry = {next, fresh.record.term_at(fresh.it, next, fresh.now)};
+    }
     ++counts_.answers;
     Reading reading = fresh;
     book_.check(why::title(answer.question), reading);
@@ -237,9 +242,6 @@ class Examiner {
     book_.check(why::text_of(answer), of_text);
     Reading of_conditions = fresh;
     of_conditions.ballot = of_text.ballot;
-    // A node that is behind waits for the next entry to apply.
-    if (answer.question.asks == Asks::kBehind)
-      of_conditions.entry = fresh.meant({fresh.node(fresh.it).applied + 1, 0});
     for (const why::Condition& one : answer.conditions) {
       of_conditions.condition_holds = one.holds;
       book_.check(one.text, of_conditions);
