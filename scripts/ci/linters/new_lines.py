@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "7522537c12d965f2855a63106a39fa986f1750f5"
+BASE = "2d6429284bcb163b526b276a46385ac60c0c83aa"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
