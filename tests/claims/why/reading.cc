@@ -206,7 +206,8 @@ bool Reading::is_hopeless(NodeId id) const {
 }
 
 bool Reading::is_best(NodeId id) const {
-  return leader() == id || !any_node([&](NodeId other) {
+  const auto is_later = [&](NodeId other) { return node(other).last_entry().term > node(id).term; };
+  return (leader() == id && !any_node(is_later)) || !any_node([&](NodeId other) {
            return is_newer(node(other).last_entry(), node(id).last_entry());
          });
 }

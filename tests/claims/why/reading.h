@@ -83,7 +83,7 @@ struct Reading {
   bool is_candidate(NodeId id) const;
   // True if the node's log is too old to win, or if too many voters have turned down its election.
   bool is_hopeless(NodeId id) const;
-  // True for the leader, and for a node whose log is the newest.
+  // True for the leader, unless a later one has written to a log, and for the newest log.
   bool is_best(NodeId id) const;
 };
 
