@@ -125,7 +125,7 @@ TEST(SetUp, Figure8dIsInTerm5AndN5Leads) {
 TEST(SetUp, ALostElectionEndsWithTheCountOfVotes) {
   Harness h(started(), 1440, 900);
   click_all(h, {"mode:Set up", "start:7", "proof:elect:n6"});
-  EXPECT_TRUE(h.draws("n6 starts an election"));
+  EXPECT_TRUE(h.draws("n6 asks the others for their votes"));
   EXPECT_TRUE(h.frames_until(
       20'000, [&] { return h.draws("n6 gets only 3 of the 4 votes that it needs"); }));
   h.frame(120);

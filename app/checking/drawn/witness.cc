@@ -185,7 +185,7 @@ std::string past_witness(const Drawing& drawing, const Reigns& reigns) {
 
 std::string election_witness(const Drawing& drawing, std::size_t candidate) {
   WitnessWriter out(boot_lines(drawing), drawing);
-  out.say(phrase("{1} starts an election", id_of(candidate)));
+  out.say(phrase("{1} asks the others for their votes", id_of(candidate)));
   out.ask(candidate, {highest_term(drawing).value + 1}, all_but(drawing, candidate));
   const std::string leads = "leader " + name_of(candidate);
   const Ballot ballot = ballot_of(drawing, candidate);
