@@ -197,10 +197,10 @@ bool Reading::is_hopeless(NodeId id) const {
   const auto is_yes = [](const Fact& fact) {
     return fact.core.kind == raft::EventKind::kVoteGranted;
   };
-  const Ballot ballot = ballot_of(id);
+  const Ballot own_ballot = ballot_of(id);
   return !is_majority(own.members, [&](NodeId voter) {
-    const bool said_no = reaction(*this, ballot, voter, is_no) != nullptr &&
-                         reaction(*this, ballot, voter, is_yes) == nullptr;
+    const bool said_no = reaction(*this, own_ballot, voter, is_no) != nullptr &&
+                         reaction(*this, own_ballot, voter, is_yes) == nullptr;
     return !said_no && !lists(view.node(id)->votes.rejected, voter);
   });
 }
