@@ -128,7 +128,8 @@ TEST(Truth, ANoteCountsAllEntriesAndKnowsOfASecondTry) {
   std::string writes;
   for (int i = 0; i < 15; ++i) writes += "put x 1 via n1\n";
   EXPECT_EQ(note(cut_off + writes + "tick 2\ncampaign n2\ntick 5\n"), "will lose 15 entries");
-  EXPECT_EQ(note(cut_off + "put x 5\nuntil result r1 = ok within 100\n"), "will lose its copy of x=5");
+  EXPECT_EQ(note(cut_off + "put x 5\nuntil result r1 = ok within 100\n"),
+            "will lose its copy of x=5");
   EXPECT_EQ(note(cut_off + "crash n1 lose=disk\n"), "lost its whole log in its crash");
 }
 
