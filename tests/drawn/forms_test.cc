@@ -70,6 +70,7 @@ TEST(DrawnForms, FilesOfUsers) {
 }
 
 TEST(DrawnForms, NeedNoRemark) {
+  // NOLINTBEGIN(bugprone-suspicious-missing-comma): long tables take several lines
   for (const char* text : {
            "S1: [1][1][4]\nS2: [1][ ][ ]\nS3: [ ]",
            "S1: (1) (1) (4)\nS2: (1)\nS3: ()",
@@ -144,6 +145,7 @@ TEST(DrawnForms, NeedNoRemark) {
     EXPECT_EQ(outcome.logs, "1 1 4 | 1 | -") << text;
     EXPECT_EQ(outcome.remarks, "") << text;
   }
+  // NOLINTEND(bugprone-suspicious-missing-comma)
 }
 
 TEST(DrawnForms, OtherLinesAreSkippedByName) {
