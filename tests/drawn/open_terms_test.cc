@@ -3,6 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
+
 #include "app/checking/drawn/answers.h"
 #include "app/checking/drawn/edit.h"
 #include "app/checking/drawn/larger_cluster.h"
@@ -72,7 +74,9 @@ TEST(OpenTerms, TheEditorKeepsThemLowestUntilOneIsSet) {
 
 TEST(OpenTerms, AYesHasARunAndANoHoldsInLaterTerms) {
   std::size_t raised = 0, larger = 0;
-  for (std::uint64_t seed = 1; seed <= 30 * seeds_wanted(20); ++seed) {
+  // With fewer drawings, too few of them would need a higher term or further nodes.
+  const std::uint64_t drawings = 30 * std::max<std::uint64_t>(20, seeds_wanted(20));
+  for (std::uint64_t seed = 1; seed <= drawings; ++seed) {
     raft::Rng rng(seed);
     const Drawing drawing =
         with_lowest_terms(all_terms_open(exercises::forked_logs(rng, 1 + seed % 3)));
