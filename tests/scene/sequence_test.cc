@@ -3,7 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <memory>
 
 #include "app/pictures/scene/fact_sign.h"
@@ -249,6 +251,30 @@ TEST(Sequence, FactsAndNodesAnswerToTheMouse) {
   const Target node = hit(hits, {38, g.row0});
   EXPECT_EQ(node.kind, Target::Kind::kNode);
   EXPECT_EQ(node.node.value, 1u);
+}
+
+TEST(Sequence, ALostMessageEndsBetweenTwoLines) {
+  for (std::uint64_t to = 2; to <= 5; ++to) {
+    Facts f;
+    f.message(FactKind::kSend, 1, 1, to, 1200);
+    f.message(FactKind::kDrop, 1, 1, to, 1800);
+    SequenceModel model;
+    model.update(f.facts);
+    const TimeAxis axis(model, {3000}, false);
+    SequenceInput input = input_of(model, f, axis);
+    input.nodes = {{1}, {2}, {3}, {4}, {5}};
+    const SequenceLayout g = layout_sequence(input);
+    RoughMeasure measure;
+    DisplayList list(measure);
+    std::vector<HitRegion> hits;
+    build_sequence(input, dark_theme(), list, hits);
+    const auto arrow = std::find_if(hits.begin(), hits.end(),
+                                    [](const HitRegion& one) { return one.target.message == 1; });
+    ASSERT_NE(arrow, hits.end());
+    const float gaps = (arrow->b.y - g.row0) / g.step;
+    EXPECT_NEAR(gaps - std::floor(gaps), 0.5f, 0.01f) << "to n" << to;
+    EXPECT_LT(gaps, static_cast<float>(to - 1));
+  }
 }
 
 TEST(Sequence, WhatIsNotAmongTheCausesIsDimmed) {

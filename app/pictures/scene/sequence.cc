@@ -244,6 +244,13 @@ class Picture {
     }
   }
 
+  // A lost message ends about half way, but between two lines: a cross on a line reads as a crash.
+  float share_until_lost(float height) const {
+    const long gaps = std::lround(height / g_.step);
+    if (gaps < 2 || gaps % 2 == 1) return 0.5f;
+    return 0.5f + 0.5f / static_cast<float>(gaps);
+  }
+
   // Returns the ends of an arrow. A client is placed above the line of the node it talks to.
   std::optional<std::pair<Point, Point>> ends_of(const Arrow& arrow) const {
     const float *from = row(arrow.from), *to = row(arrow.to);
@@ -261,9 +268,10 @@ class Picture {
       b.x = x({arrow.sent.millis + since});
       b.y = ya + (yb - ya) * 0.5f * static_cast<float>(since) / 500;
     } else if (arrow.lost) {
-      // A lost message ends half way. If it was lost at once, give its arrow some length.
+      // If the message was lost at once, give its arrow some length.
       if (arrow.ended.millis < arrow.sent.millis + 40) b.x = x({arrow.sent.millis + 240});
-      b = {a.x + (b.x - a.x) * 0.5f, a.y + (b.y - a.y) * 0.5f};
+      const float share = share_until_lost(std::abs(yb - ya));
+      b = {a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share};
     }
     return std::pair{a, b};
   }
