@@ -193,6 +193,16 @@ TEST(WhyRequests, ALostReplyHidesASuccess) {
   EXPECT_TRUE(has(ask("transfer", "not answered r3").text, "n1 has turned r3 away"));
 }
 
+TEST(WhyRequests, AWayToAStaleReadSaysSo) {
+  const std::string start =
+      "nodes 3\nset election-tick 100\ncampaign n1\nuntil leader n1 and converged\n"
+      "partition {n1} {n2 n3}\ncampaign n2\nuntil leader n2\nput x 1 via n2\n"
+      "until result r1 = ok\nget x read=local via ";
+  EXPECT_TRUE(
+      Asked(start + "n1\n", "not answered r2").how.ends_with("answer violates linearizability."));
+  EXPECT_TRUE(Asked(start + "n2\n", "not answered r2").how.ends_with("if you only wait."));
+}
+
 TEST(WhyBehind, ANodeThatHearsNothingNeedsMoreThanALeader) {
   EXPECT_TRUE(ask("one_way_cuts", "behind n3").first.ends_with("all links to n3 are cut or held."));
 }

@@ -6,6 +6,7 @@
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/repairs.h"
 #include "app/explaining/why/requests.h"
+#include "app/simulation/checks/history_watch.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/quorum.h"
 
@@ -62,14 +63,15 @@ std::vector<Plan> steered_plans(const sim::ClusterView& view, const Question& qu
 // Plays one possible future on a copy of the cluster, and writes down its statements.
 class Try {
  public:
-  Try(const sim::Cluster& start, const Answer& answer)
-      : cluster_(start.clone()),
+  Try(const session::Session& start, const Answer& answer)
+      : cluster_(start.cluster().clone()),
+        held_at_boot_(start.held_at_boot()),
         answer_(answer),
-        began_(start.position()),
+        began_(cluster_.position()),
         noted_(began_.at),
-        first_leader_(start.nodes_view().leader),
-        first_term_(start.nodes_view().led_term()) {
-    for (const NodeView& node : start.nodes_view().nodes)
+        first_leader_(start.cluster().nodes_view().leader),
+        first_term_(start.cluster().nodes_view().led_term()) {
+    for (const NodeView& node : start.cluster().nodes_view().nodes)
       timeout_ = std::max(timeout_, node.options.election_tick);
   }
 
@@ -220,18 +222,34 @@ class Try {
     return phrase("before that, {1} is elected in term {2}", view.leader, view.led_term());
   }
 
+  // True if the request that was asked about is a read, and no order of the requests explains it.
+  bool is_answer_wrong() const {
+    const sim::RequestView* request = cluster_.request(answer_.question.request);
+    if (request == nullptr || !sim::is_read(request->request.operation)) return false;
+    check::HistoryWatch watch(held_at_boot_);
+    watch.follow(cluster_.view().requests, cluster_.position().events,
+                 check::kLinearizabilitySteps);
+    return std::any_of(watch.unexplained().begin(), watch.unexplained().end(),
+                       [&](const check::Unexplained& one) {
+                         return one.request == request->id && one.holds_at(watch.upto());
+                       });
+  }
+
   Phrase summary() const {
     Phrase list = deeds_.empty() ? phrase("only wait") : deeds_.front();
     for (std::size_t i = 1; i < deeds_.size(); ++i) {
       list = i + 1 < deeds_.size() ? phrase("{1}, {2}", list, deeds_[i])
                                    : phrase("{1}, and then {2}", list, deeds_[i]);
     }
-    const Phrase way = sentence(phrase("{1} if you {2}", what_happens(), list));
+    Phrase way = sentence(phrase("{1} if you {2}", what_happens(), list));
+    if (is_answer_wrong())
+      way = phrase("{1} {2}", way, sentence(phrase("that answer violates linearizability")));
     const Phrase leader = new_leader();
     return leader.empty() ? way : phrase("{1} {2}", way, sentence(leader));
   }
 
   sim::Cluster cluster_;
+  const std::vector<check::Operation>& held_at_boot_;
   const Answer& answer_;
   sim::Position began_;
   sim::Instant noted_;  // steps_ lead up to here
@@ -246,9 +264,9 @@ class Try {
   std::string repeats_;  // the ticks at which it was repeated
 };
 
-std::optional<Found> search(const sim::Cluster& cluster, const Answer& answer,
+std::optional<Found> search(const session::Session& session, const Answer& answer,
                             const session::Progress& progress) {
-  const sim::ClusterView view = cluster.view();
+  const sim::ClusterView view = session.cluster().view();
   const std::vector<Repair> repairs = repairs_for(view, answer.question.asks == Asks::kNotAnswered);
   const std::vector<Plan> steered = steered_plans(view, answer.question, repairs);
   const std::uint64_t most = 4 + steered.size() + repairs.size() + view.nodes.size();
@@ -259,7 +277,7 @@ std::optional<Found> search(const sim::Cluster& cluster, const Answer& answer,
   const auto attempt = [&](const Plan& plan, sim::Duration longest) {
     cancelled = cancelled || (progress && !progress(1000 * tried++ / most));
     if (cancelled) return;
-    std::optional<Found> found = Try(cluster, answer).run(plan, best ? best->length : longest);
+    std::optional<Found> found = Try(session, answer).run(plan, best ? best->length : longest);
     if (!found) return;
     best = std::move(found);
     best_plan = plan;
@@ -293,7 +311,7 @@ WayOn find_way_on(const session::Session& session, const Answer& answer,
   // A copy of the cluster has no copy of the user's processes.
   if (session::program_of(session))
     return {{}, {}, phrase("Raftarium cannot search for such a run with your own core.")};
-  if (auto found = search(session.cluster(), answer, progress)) return std::move(found->way);
+  if (auto found = search(session, answer, progress)) return std::move(found->way);
   return {{}, {}, phrase("The search gave up. There may still be a run in which it happens.")};
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "app/simulation/checks/linearizability.h"
 #include "tests/claims/why/reading.h"
 
 namespace claims {
@@ -100,6 +101,11 @@ void add_results(WhyBook& book) {
   book.claim("the node drops r{1}: that answer comes at tick {2}", ends_as(sim::Outcome::kDropped));
   book.claim("the answer is a refusal ({1}): it comes at tick {2}",
              ends_as(sim::Outcome::kRefused));
+  book.claim("that answer violates linearizability", [](const Said&, Reading& r) {
+    const sim::Requests& requests = r.way->end.requests;
+    return requests[r.question.request - 1].outcome == sim::Outcome::kOk &&
+           !check::check_linearizability(check::history_of(requests)).text.empty();
+  });
   const auto is_elected = [](const Said& s, Reading& r) {
     const sim::NodeView& leader = *r.way->end.node(s.node(1));
     return leader.role == sim::RoleName::kLeader && leader.term.value == s.number(2) &&
