@@ -167,6 +167,8 @@ class Groups(LogCase):
         alone = [(node, f"{node} {text} at term 2") for node in (A, B)
                  for text in ("became candidate", f"received MsgVoteResp from {node}", "became leader")]
         self.judge(0, journal(alone))
+        # Without the requests for votes, nothing shows that the sets are complete.
+        self.assertIn("two leaders", self.judge(4, [line for line in one + other if "became" in line]))
         # One request across the two sets makes them one cluster.
         self.judge(4, one, other + journal([(C, f"{C} [logterm: 8, index: 40] sent MsgVote request to {A} at term 9")], begin=40))
 
@@ -182,6 +184,80 @@ class Groups(LogCase):
     def test_the_labs(self):
         lines = [line + " G100" for line in lab()] + [line.replace("S1", "S3") + " G101" for line in lab(begin=9000)]
         self.assertIn("'G100' and 'G101'", self.judge(2, lines, rules="dslogs"))
+
+
+def by_term(one, other, size=6):
+    """Two groups whose terms rise together: an election of one, and then that of the other."""
+    return [line for at in range(0, len(one), size) for line in one[at:at + size] + other[at:at + size]]
+
+
+def new_raft(node, term):
+    return [(node, f"{node} became follower at term {term}"),
+            (node, f"newRaft {node} [peers: [], term: {term}, commit: 0, applied: 0, lastindex: 0, lastterm: 0]")]
+
+
+def lab_lines(texts):
+    return [f"{1000 + 70 * i:06} {text}" if " S" in text else text for i, text in enumerate(texts)]
+
+
+def lab_election(winner, voters, term):
+    return [f"TERM S{winner} Converting to Candidate, calling election T:{term}",
+            *(text for one in voters
+              for text in (f"TERM S{one} Converting to Follower T:{term}", f"VOTE S{one} Granting Vote to S{winner} at T{term}")),
+            f"LEAD S{winner} Achieved Majority for T{term} (2), converting to Leader"]
+
+
+class GroupsWithoutLabel(LogCase):
+    def test_terms_that_rise_together(self):
+        for count in (1, 3):
+            one, other = elections("1", "2", 2, count), elections("2", "1", 2, count)
+            for size in (1, 2, 3, 6):
+                for per_second in (1, 50):
+                    lines = journal(by_term(one, other, size), per_second=per_second)
+                    self.assertIn("separate Raft groups", self.judge(2, lines))
+                    self.judge(2, [line for line in lines if "became" in line])
+            self.judge(2, journal(by_term(one, other))[::-1])
+            self.judge(2, journal(one) + journal(other))
+            self.judge(2, journal(one), journal(other))
+        self.assertIn("in line 8 a server goes through term 2 again", self.judge(2, journal(by_term(one, other)[:12])))
+
+    def test_the_log_of_one_server(self):
+        for events in (election("1", "3", 2) + election("2", "3", 2), election("3", "1", 2) + election("2", "3", 2)):
+            self.assertIn("goes through term 2 again", self.judge(2, journal([line for line in events if line[0] == "3"])))
+        votes_twice = election("1", "3", 2)[3:5] + election("2", "3", 2)[4:5]
+        self.judge(4, journal(votes_twice))
+
+    def test_groups_that_agree_need_no_doubt(self):
+        self.assertNotIn("separate", self.judge(0, journal(by_term(elections(), elections(), 1))))
+
+    def test_a_split_brain_of_etcd_is_still_reported(self):
+        first, second = election("1", "3", 2), election("2", "3", 2)
+        twice = first + second[:3] + second[4:]
+        lost_disk = first + new_raft("3", 1) + second
+        down = [(node, f"{node} became follower at term 2") for node in "12"]
+        for events in (twice, lost_disk, twice + down, twice + new_raft("3", 2) + new_raft("3", 2), [line for line in twice for _ in "ab"]):
+            self.assertIn("two leaders", self.judge(4, journal(events, per_second=2)))
+        self.judge(4, journal(elections() + election(B, C, 9)))
+
+    def test_the_labs(self):
+        one, other = lab_election(0, (1, 2), 1), lab_election(1, (0, 2), 1)
+        self.assertIn("goes through term 1 again", self.judge(2, lab_lines(one + other), rules="dslogs"))
+        rising = [text for term in (1, 2) for text in lab_election(0, (1,), term) + lab_election(1, (2,), term)]
+        self.judge(2, lab_lines(rising), rules="dslogs")
+        starts = [f"INFO S{node} started" for node in range(3)]
+        mixed = by_term(one, other, 1)
+        for title in ([], ["=== RUN   TestShards"]):
+            self.assertIn("starts again before any election", self.judge(2, lab_lines(title + starts + starts + mixed), rules="dslogs"))
+
+    def test_a_split_brain_in_the_labs_is_still_reported(self):
+        one, other = lab_election(0, (1, 2), 1), lab_election(1, (0, 2), 1)
+        starts = [f"INFO S{node} started" for node in range(3)]
+        forgetful_voter = lab_election(0, (2,), 1) + lab_election(1, (2,), 1)
+        for texts in (forgetful_voter, by_term(one, other, 1), one + starts + other, forgetful_voter + starts + starts):
+            self.assertIn("two leaders", self.judge(4, lab_lines(["=== RUN   TestOne", *starts, *texts]), rules="dslogs"))
+        # The groups of one test do not hide the bug in another.
+        told = self.judge(4, lab_lines(["=== RUN   TestOne", *forgetful_voter, "=== RUN   TestShards", *one, *other]), rules="dslogs")
+        self.assertEqual((told.count("two leaders"), "separate Raft groups" in told), (1, True))
 
 
 class Times(LogCase):

@@ -19,6 +19,7 @@ raftarium_library(readers
   print_rules.cc
   printed_groups.cc
   printed_order.cc
+  printed_repeats.cc
   printed_trace.cc
   ready_rules.cc
   rule_fields.cc

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "app/checking/readers/printed_repeats.h"
 #include "app/checking/readers/trace_clock.h"
 #include "app/checking/readers/trace_lines.h"
 
@@ -172,6 +173,43 @@ std::string explaining_label(const Lines& lines) {
   return names;
 }
 
+constexpr const char* kGroupAdvice =
+    "; check each group alone, or add a `line` rule that captures (?<group>...)";
+
+GroupSign sign_of(const PrintedLine& repeat, const PrintedFile& file, bool name_file) {
+  const std::string place =
+      (name_file ? file.name + " line " : "line ") + std::to_string(repeat.number);
+  const std::string what = repeat.kind == "role" || repeat.kind == "vote"
+                               ? "goes through term " + std::to_string(repeat.term.value_or(0)) +
+                                     " again, without a restart"
+                               : "starts again before any election";
+  return {file.name, repeat.number,
+          "in " + place + " a server " + what +
+              ", so the lines may come from separate Raft groups" + kGroupAdvice};
+}
+
+// Returns the first and the last repeat of each run and group. The reader of traces may begin a new
+// run between them.
+std::vector<GroupSign> signs_in(const Lines& lines, bool strict, bool name_files) {
+  std::map<std::pair<std::size_t, std::string_view>, std::vector<const PrintedLine*>> parts;
+  std::size_t run = 0;
+  for (const Line& line : lines) {
+    run += line.printed->kind == kRunKind;
+    if (line.printed->kind != kRunKind) parts[{run, line.printed->group}].push_back(line.printed);
+  }
+  std::set<const PrintedLine*> ends;
+  for (const auto& part : parts) {
+    const std::vector<const PrintedLine*> repeats = repeats_in(part.second, strict);
+    if (!repeats.empty()) ends.insert({repeats.front(), repeats.back()});
+  }
+  std::vector<GroupSign> signs;
+  for (const Line& line : lines) {
+    if (ends.contains(line.printed))
+      signs.push_back(sign_of(*line.printed, *line.file, name_files));
+  }
+  return signs;
+}
+
 }  // namespace
 
 ServerGroups separate_clusters(const std::vector<PrintedFile>& files) {
@@ -216,19 +254,18 @@ LogDoubts doubts_about(const std::vector<PrintedFile>& files, bool terms_rise) {
   const Lines lines = merged(files);
   const Conflicts conflicts = conflicts_in(lines, [](const Line&) { return ""; });
   LogDoubts doubts;
+  doubts.signs = signs_in(lines, terms_rise, files.size() > 1);
   if (conflicts.count == 0) return doubts;
   if (conflicts.between) {
     doubts.order = "the times do not show whether " + conflicts.between->first->name + " or " +
                    conflicts.between->second->name + " is older; join them, the older one first";
   }
-  const std::string advice =
-      "; check each group alone, or add a `line` rule that captures (?<group>...)";
   if (const std::string values = explaining_label(lines); !values.empty()) {
-    doubts.run = values + " may be separate Raft groups" + advice;
+    doubts.run = values + " may be separate Raft groups" + kGroupAdvice;
   } else if (terms_rise && !conflicts.between && conflicts.falls_while_running > 1) {
     doubts.run =
-        "several terms go back without a restart, so the lines may come from separate Raft groups" +
-        advice;
+        "several terms go back without a restart, so the lines may come from separate Raft groups";
+    doubts.run += kGroupAdvice;
   }
   return doubts;
 }

@@ -22,7 +22,8 @@ struct PrintedFile {
 // Returns an empty map unless there are several.
 ServerGroups separate_clusters(const std::vector<PrintedFile>& files);
 
-// Set `terms_rise` if the program is known never to lower the term of a running server.
+// Set `terms_rise` if the program is known never to lower the term of a running server, and to
+// print each change of role once.
 LogDoubts doubts_about(const std::vector<PrintedFile>& files, bool terms_rise);
 
 }  // namespace check

@@ -297,6 +297,9 @@ class Printer {
         shown.peers.push_back(server(peer).text());
     }
     shown.canvasses = (kind == "send" && value("type") == "vote") || value("from") == value("node");
+    shown.votes_for_other = kind == "vote" && truth_of(value("granted")) == true &&
+                            truth_of(value("pre_vote")) != true && !shown.peers.empty() &&
+                            shown.peers.back() != shown.node;
     if (kind != "role") return;
     shown.role = role_word(value("role"));
     shown.unmatched = unmatched_;

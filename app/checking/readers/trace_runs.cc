@@ -130,6 +130,20 @@ void renumber_lines(TraceFile& file) {
   });
 }
 
+// Returns why this run may hold several groups, or an empty text.
+std::string doubt_about(const PackedTrace& run, const LogDoubts& doubts) {
+  std::string why = doubts.run;
+  if (doubts.signs.empty()) return why;
+  run.look([&](const TraceRecord& record) {
+    for (const GroupSign& sign : doubts.signs) {
+      if (sign.line == record.file_line && why.empty() &&
+          (!record.file || *record.file == sign.file))
+        why = sign.why;
+    }
+  });
+  return why;
+}
+
 void add_doubt(PackedTrace& run, std::string_view kind, const std::string& why) {
   if (why.empty()) return;
   TraceRecord doubt;
@@ -186,8 +200,9 @@ Result<std::vector<PackedRun>> TraceReader::finish() && {
     if (!wall_clock.empty() || &run != &runs.front()) begin_at_first_line(run.records);
     number_messages(run.records);
     settle_terms(run.records);
+    const std::string of_run = doubt_about(run.records, doubts_);
     add_doubt(run.records, kUnsureOrderKind, doubts_.order);
-    add_doubt(run.records, kUnsureRunKind, doubts_.run);
+    add_doubt(run.records, kUnsureRunKind, of_run);
     run.remarks.insert(run.remarks.begin(), remarks.begin(), remarks.end());
   }
   for (std::string& remark : of_files) runs.back().remarks.push_back(std::move(remark));
