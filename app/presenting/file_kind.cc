@@ -13,6 +13,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link_file.h"
+#include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
 
 namespace presenting {
@@ -20,14 +21,22 @@ namespace {
 
 using Lines = std::vector<std::string_view>;
 
-constexpr std::size_t kHeadBytes = 1U << 20;
+using files::kHeadBytes;
 
-// The last line of a long file's beginning is left out, because it may be cut.
-std::string head_of(const std::string& path) {
+std::string first_bytes(const std::string& path) {
+  std::error_code failed;
+  const std::string& kept = files::stream_head(path);
+  if (!kept.empty() || !std::filesystem::is_regular_file(path, failed)) return kept;
   std::ifstream in(path, std::ios::binary);
   std::string head(kHeadBytes, '\0');
   in.read(head.data(), static_cast<std::streamsize>(head.size()));
   head.resize(static_cast<std::size_t>(in.gcount()));
+  return head;
+}
+
+// The last line of a long file's beginning is left out, because it may be cut.
+std::string head_of(const std::string& path) {
+  std::string head = first_bytes(path);
   const std::size_t end = head.rfind('\n');
   // In UTF-16, a zero byte may belong to that line end.
   if (head.size() == kHeadBytes && end != std::string::npos)
@@ -109,10 +118,9 @@ RecognisedFile recognise_text(const std::string& text, FileKind named) {
 RecognisedFile recognise_file(const std::string& path) {
   std::error_code failed;
   if (std::filesystem::is_directory(path, failed)) return {FileKind::kFolder};
-  if (files::is_stream(path) || !std::filesystem::is_regular_file(path, failed)) return {};
   const std::string head = head_of(path);
   if (const FileKind kind = kind_by_magic(head); kind != FileKind::kUnknown) return {kind};
-  if (session::holds_link(path)) return {FileKind::kLink};
+  if (session::link_in(head)) return {FileKind::kLink};
   const Result<std::string> text = files::plain_text(head);
   if (!text) return {FileKind::kOther, text.error().message};
   return recognise_text(*text, kind_by_name(path));

@@ -8,7 +8,7 @@
 namespace presenting {
 
 enum class FileKind : std::uint8_t {
-  kUnknown,  // also a file that is missing, and a pipe, which can be read only once
+  kUnknown,  // also a file that is missing, and a pipe from which no text was read
   kRecording,
   kLink,
   kScenario,

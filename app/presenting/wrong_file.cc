@@ -4,6 +4,8 @@
 #include <array>
 #include <filesystem>
 
+#include "app/support/files/stream_head.h"
+#include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -84,6 +86,9 @@ std::string wrong_name(const std::string& path, FileKind kind, const FileTaker& 
   if (taker.otherwise == FileKind::kUnknown || words.ending.empty() ||
       read_as(path, taker) == needed)
     return "";
+  if (files::is_stream(path))
+    return tr("{1}: is {2}; save it in a file whose name ends in {3}", path, tr(words.name),
+              words.ending);
   return tr("{1}: is {2}; give it a name that ends in {3}", path, tr(words.name), words.ending);
 }
 
@@ -109,16 +114,20 @@ WrongFile wrong_file(const std::string& path, const FileTaker& taker) {
   const RecognisedFile file = recognise_file(path);
   if (file.kind == FileKind::kOther) return {other_file(path, file.detail, taker)};
   if (file.kind == FileKind::kUnknown) {
+    if (files::is_stream(path) && files::stream_head(path).empty())
+      return {"", what_it_takes(taker)};
     // Many files end in .txt, so that name shows nothing.
     const FileKind named = kind_by_name(path);
     const bool meant = takes(taker, named) && named != FileKind::kInteraction;
     std::error_code failed;
-    if (meant || taker.otherwise == FileKind::kUnknown ||
-        !std::filesystem::is_regular_file(path, failed))
-      return {};
+    const bool exists = files::is_stream(path) || std::filesystem::is_regular_file(path, failed);
+    if (meant || taker.otherwise == FileKind::kUnknown || !exists) return {};
     return {"", what_it_takes(taker)};
   }
   if (file.boots && takes(taker, FileKind::kDrawnLogs)) return {};
+  // A link is read only from a file, whatever its name.
+  if (file.kind == FileKind::kLink && takes(taker, file.kind) && !files::stream_head(path).empty())
+    return {tr("{1}: is {2}; save it in a file", path, tr(words_for(file.kind).name))};
   if (takes(taker, file.kind)) return {wrong_name(path, file.kind, taker)};
   const std::string text =
       tr("{1}: is {2}, but {3}", path, tr(words_for(file.kind).name), what_it_takes(taker));

@@ -2,10 +2,11 @@
 import os
 import re
 import shutil
+import subprocess
 import sys
 import unittest
 
-from cli_case import SCENARIOS, CliCase
+from cli_case import PROGRAM, SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 KINDS = {
@@ -121,6 +122,27 @@ class WrongFiles(CliCase):
         with open(self.path("r.raftrec"), "rb") as file:
             self.write("cut.raftrec", file.read()[:10])
         self.assertIn("use an undamaged copy", self.cli("replay cut.raftrec").err)
+
+    def test_a_pipe(self):
+        self.write("long.log", "Mar 04 10:20:05 host etcd[700]: a1b2c3d4e5f60718 became leader at term 7\n" * 20000)
+        self.write("b.scenario", "nodes 3\ncrsh n1\n")
+        for line, name, exit_code, error in (
+                ("why @ no leader", "t.jsonl", 1, "is a trace, but raftarium why takes a recording or a scenario"),
+                ("view --check @", "s.scenario", 2, "is a scenario, but raftarium view takes a trace"),
+                ("view --check @", "long.log", 2, "is a printed log, but raftarium view takes a trace"),
+                ("check @", "d.txt", 2, "is a drawing of logs, but raftarium check takes a history"),
+                ("logs @", "r.raftrec", 2, "is a recording, but raftarium logs takes a drawing of logs"),
+                ("why @ no leader", "r.raftrec", 1, "is a recording; save it in a file whose name ends in .raftrec"),
+                ("replay @", "r.raftrec", 2, "is not a regular file; raftarium replay takes a recording"),
+                ("why @ no leader", "link.url", 1, "is a link to a run; save it in a file"),
+                ("run @", "link.url", 1, "is a link to a run, but raftarium run takes a scenario"),
+                ("interact @", "link.url", 1, "is a link to a run, but raftarium interact takes"),
+                ("run @", "b.scenario", 1, "2:1: ")):
+            with self.subTest(line=line, file=name), open(self.path(name), "rb") as file:
+                done = subprocess.run([PROGRAM, *line.replace("@", "/dev/stdin").split()], input=file.read(), capture_output=True, timeout=60,
+                                      check=False)
+                self.assertRegex(done.stderr.decode(), "^raftarium: /dev/stdin: ?" + error)
+                self.assertEqual(done.returncode, exit_code)
 
     def test_a_text_of_no_kind(self):
         self.write("mail.txt", "Dear all, the exam is on Monday.\n")

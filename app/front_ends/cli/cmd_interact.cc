@@ -15,10 +15,10 @@ namespace cli {
 
 Result<Exit> interact_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  // A link without an address begins with #, and would pass for a comment.
-  if (session::holds_link(file)) return usage_error(file + ": holds a link");
   RAFT_TRY_ASSIGN(const auto text,
                   or_file_error(files::read_text_file(file, session::kMaxFileBytes)));
+  // A link without an address begins with #, and would pass for a comment.
+  if (session::link_in(text)) return usage_error(file + ": holds a link");
   if (arguments.has("--trace")) {
     RAFT_TRY_ASSIGN(const auto trace,
                     or_usage_error(explore::interaction_trace(text), file + ": "));

@@ -2,15 +2,12 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
-#include "app/simulation/session/link_file.h"
 #include "storage/plain_database.h"
 
 namespace cli {
 
 Result<Exit> run_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  // A link without an address begins with #, and would pass for a comment.
-  if (session::holds_link(file)) return usage_error(file + ": holds a link");
   RAFT_TRY_ASSIGN(const auto seed, arguments.number("--seed"));
   RunReport report(arguments);
   RAFT_TRY(report.check_options(file));

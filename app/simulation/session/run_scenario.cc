@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/link_file.h"
 #include "app/support/files/text_file.h"
 #include "storage/folder_lock.h"
 #include "storage/node_store.h"
@@ -114,6 +115,11 @@ RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& st
   return outcome;
 }
 
+// A link without an address begins with #, and would pass for a comment.
+RunOutcome only_a_link(const std::string& path) {
+  return {Exit::kUsage, path + ": holds a link, and no scenario"};
+}
+
 }  // namespace
 
 Verdict conclude(Session& session, std::string_view file) {
@@ -179,6 +185,7 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
                              const Target& target, const RunOptions& options) {
   const auto text = files::read_text_file(path, kMaxFileBytes);
   if (!text) return {exit_of(text.error()), text.error().message};
+  if (link_in(*text)) return only_a_link(path);
   const auto script = scenario::parse_script(*text, path);
   if (!script) return {Exit::kUsage, script.error().message};
   if (script->config != sim::ClusterConfig() || script->nodes_given || script->disk_images) {
@@ -210,6 +217,7 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
 RunOutcome run_scenario(const std::string& path, const RunOptions& options) {
   const auto text = files::read_text_file(path, kMaxFileBytes);
   if (!text) return {exit_of(text.error()), text.error().message};
+  if (link_in(*text)) return only_a_link(path);
   return run_scenario_text(*text, path, options);
 }
 

@@ -4,11 +4,13 @@
 #include <array>
 #include <cerrno>
 #include <filesystem>
+#include <map>
 #include <optional>
 
 #include "app/support/characters/unicode.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/stream_head.h"
 #include "app/support/files/whole_file.h"
 #include "os/files.h"
 
@@ -171,6 +173,8 @@ void empty_fences(std::string& text) {
   text.erase(first, text.find('\n', first) - first);
 }
 
+thread_local std::map<std::string, std::string> stream_heads;
+
 Descriptor open_stream(const std::string& path) {
   return Descriptor(path == kStandardInput ? os::copy_of_standard_input()
                                            : os::open_file(path, os::Opening::kRead));
@@ -189,6 +193,7 @@ Result<std::string> read_stream(const std::string& path, std::uint64_t limit,
   std::string bytes;
   const int failure = read_all(stream.get(), bytes, limit);
   if (failure != 0) return io_error(path, "cannot be read", failure);
+  stream_heads[path] = bytes.substr(0, kHeadBytes);
   if (bytes.size() <= limit) return bytes;
   return says_too_much(path, shown_limit == 0 ? limit : shown_limit);
 }
@@ -213,6 +218,8 @@ bool is_stream(const std::string& path) {
   return path == kStandardInput ||
          os::facts_of(path).value_or(os::FileFacts{}).kind == os::FileFacts::Kind::kPipe;
 }
+
+const std::string& stream_head(const std::string& path) { return stream_heads[path]; }
 
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
                                    std::uint64_t shown_limit) {
@@ -242,6 +249,7 @@ Status read_text_in_parts(const std::string& path, std::uint64_t limit,
         std::min<std::uint64_t>(2 * bytes.size() + kPartBytes, limit - given);
     const int failure = read_all(stream.get(), bytes, enough);
     if (failure != 0) return io_error(path, "cannot be read", failure);
+    if (given == 0 && is_stream(path)) stream_heads[path] = bytes.substr(0, kHeadBytes);
     if (given + bytes.size() > limit) return says_too_much(path, limit);
     more = bytes.size() > enough;
     if (given == 0 && !begins_plainly(bytes)) continue;
