@@ -102,6 +102,9 @@ class WrongFiles(CliCase):
                 ("why t.jsonl no leader", "t.jsonl: is a trace, but raftarium why takes a recording or a scenario; raftarium view reads it"),
                 ("export s.scenario --json out.json", "s.scenario: is a scenario, but raftarium export takes a recording, a lesson or a "
                  "playlist; raftarium run --record OUT.raftrec makes a recording of it"),
+                ("view --check r.raftrec", "r.raftrec: is a recording, but raftarium view takes a trace; raftarium export --trace OUT.jsonl makes a "
+                 "trace of it"),
+                ("run more.scenario --onto t.jsonl", "t.jsonl: is a trace, but the option --onto takes a recording; raftarium view reads it"),
                 ("replay f.pdf", "f.pdf: is a PDF document; raftarium replay takes a recording")):
             self.assertEqual(self.cli(line).err, f"raftarium: {error}\n")
 
