@@ -4,6 +4,7 @@ set(folders
   checking/readers checking/interact checking/explore checking/fuzz checking/core_check checking/drawn
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
   pictures/scene
+  pictures/class_picture
   explaining/explain explaining/why explaining/step
   presenting export
   classroom/room classroom/host classroom/wall classroom/network

@@ -64,6 +64,7 @@ Status write_story_film(session::Session& session, const Options& options, FontS
   const scene::Point pixels{static_cast<float>(film.width), static_cast<float>(film.height)};
   const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
   Slides slides(options, {pixels.x / scale, pixels.y / scale});
+  RAFT_TRY(slides.prepare(session));
   scene::DisplayList list(fonts);
   for (const Shot& shot : shots) {
     for (std::uint64_t i = 1; i <= shot.frames; ++i) {

@@ -30,7 +30,7 @@ bool is_still(Format format);  // true for a picture of one moment
 bool is_page(Format format);   // true for an HTML page, which holds the whole run
 bool is_film(Format format);
 
-enum class View : std::uint8_t { kRing, kSequence, kLogs, kRingAndLogs };
+enum class View : std::uint8_t { kRing, kSequence, kLogs, kRingAndLogs, kClass };
 std::string_view view_name(View view);
 std::optional<View> find_view(std::string_view name);
 

@@ -39,12 +39,15 @@ std::string_view view_name(View view) {
       return "logs";
     case View::kRingAndLogs:
       return "ring-and-logs";
+    case View::kClass:
+      return "class";
   }
   return "";
 }
 
 std::optional<View> find_view(std::string_view name) {
-  for (const View view : {View::kRing, View::kSequence, View::kLogs, View::kRingAndLogs}) {
+  for (const View view :
+       {View::kRing, View::kSequence, View::kLogs, View::kRingAndLogs, View::kClass}) {
     if (view_name(view) == name) return view;
   }
   return std::nullopt;

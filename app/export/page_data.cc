@@ -104,7 +104,8 @@ json::Object story_json(const story::Outline& outline) {
   json::List scenes, trims;
   for (const story::Scene& scene : outline.scenes) {
     json::List text, options;
-    for (const std::string& paragraph : scene.text) text.add(page_string(paragraph));
+    for (const lesson::Text& paragraph : scene.text)
+      text.add(page_string(lesson::plain(paragraph)));
     for (const story::Option& option : scene.options) {
       options.add(json::Object{{"text", page_string(option.text)},
                                {"comment", page_string(option.comment)},

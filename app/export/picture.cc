@@ -19,7 +19,7 @@ const scene::Style kNoteStyle{.size = 17, .weight = 500};
 std::pair<int, int> pixels_of(const Options& options) {
   if (options.width != 0) return {options.width, options.height};
   if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 dpi
-  if (is_film(options.format)) return {1280, 720};
+  if (is_film(options.format) || options.view == View::kClass) return {1280, 720};
   return {1600, 1000};
 }
 
@@ -28,7 +28,7 @@ std::pair<int, int> pixels_of(const Options& options) {
 const scene::Theme& theme_of(const Options& options) {
   if (options.theme != nullptr) return *options.theme;
   const bool printed = options.format == Format::kPdf || options.format == Format::kSlides;
-  return printed ? scene::light_theme() : scene::dark_theme();
+  return printed || options.view == View::kClass ? scene::light_theme() : scene::dark_theme();
 }
 
 std::string summary_of(const sim::ClusterView& view) {
@@ -67,7 +67,9 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
       height_(pixels_of(options).second),
       title_(recording.title),
       notes_(session::Line(recording, recording.active).marks()),
-      list_(measure) {
+      list_(measure),
+      frame_seconds_(1 / static_cast<double>(options.fps)),
+      ticks_per_second_(film_ ? static_cast<double>(options.millis_per_second) / 1000 : 0) {
   std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
   if (options.from && !film_) from_ = range.from.at;
   const double natural = std::min(width_ / kWidth, height_ / kHeight);
@@ -79,6 +81,10 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
 
 const scene::DisplayList& Picture::build(session::Session& session) {
   list_.clear();
+  if (view_ == View::kClass) {
+    draw_for_class(session);
+    return list_;
+  }
   list_.rect(page_, 0, {.fill = theme_.canvas});
   const float head = title_.empty() ? 0 : kHead;
   std::vector<std::string> note;
@@ -93,6 +99,16 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;
+}
+
+void Picture::draw_for_class(session::Session& session) {
+  presenting::check_answers(session);
+  stage_.show(session);
+  free_play_.show(stage_, {.seconds = frame_seconds_,
+                           .ticks_per_second = ticks_per_second_,
+                           .caption = std::string(note_at(notes_, session.position()))});
+  glide_.pass(frame_seconds_);
+  free_play_.draw({list_, theme_}, class_picture::slide_frame(page_), &glide_);
 }
 
 void Picture::draw_head(session::Session& session, const scene::Box& box) {

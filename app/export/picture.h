@@ -8,6 +8,7 @@
 #include "app/export/options.h"
 #include "app/export/view_painter.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/presenting/for_class/free_play.h"
 
 namespace exporter {
 
@@ -38,6 +39,7 @@ class Picture {
   const scene::DisplayList& build(session::Session& session);
 
  private:
+  void draw_for_class(session::Session& session);
   void draw_head(session::Session& session, const scene::Box& box);
   void draw_caption(session::Session& session, const scene::Box& box,
                     const std::vector<std::string>& note);
@@ -54,6 +56,11 @@ class Picture {
   scene::Box page_;
   scene::DisplayList list_;
   ViewPainter painter_;
+  // For the class picture.
+  double frame_seconds_, ticks_per_second_;
+  presenting::Stage stage_;
+  presenting::FreePlay free_play_;
+  class_picture::Glide glide_;
 };
 
 }  // namespace exporter

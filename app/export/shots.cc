@@ -62,7 +62,8 @@ std::vector<Shot> shots_of(const Options& options) {
     if (!story::is_before(span.from, span.to)) return;
     add(page, span, false, (span.to.at - span.from.at).millis * 1000 / options.millis_per_second);
   };
-  add(0, {}, true, story::reading_millis({.title = outline.title, .text = {outline.goal}}));
+  add(0, {}, true,
+      story::reading_millis({.title = outline.title, .text = {{{.text = outline.goal}}}}));
   sim::Position now;
   for (std::size_t page = 1; page <= outline.scenes.size(); ++page) {
     const story::Scene& scene = outline.scenes[page - 1];

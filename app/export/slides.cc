@@ -86,7 +86,8 @@ std::vector<Paragraph> paragraphs_of(const story::Scene& scene, const scene::The
     if (right && !option.comment.empty())
       all.push_back({option.comment, {.size = 0.9F, .color = theme.ink}, "", true});
   }
-  for (const std::string& text : scene.text) all.push_back({text, {.size = 1, .color = theme.ink}});
+  for (const lesson::Text& text : scene.text)
+    all.push_back({lesson::plain(text), {.size = 1, .color = theme.ink}});
   return all;
 }
 
@@ -103,8 +104,15 @@ void draw_title_page(const scene::Pen& pen, const story::Outline& outline, scene
 Slides::Slides(const Options& options, scene::Point size)
     : outline_(options.story), view_(options.view), theme_(theme_of(options)), size_(size) {}
 
+Status Slides::prepare(session::Session& session) {
+  if (view_ != View::kClass || deck_) return ok();
+  RAFT_TRY_ASSIGN(deck_, presenting::Deck::of(outline_, session));
+  return ok();
+}
+
 Status Slides::show(scene::DisplayList& list, session::Session& session, std::size_t page) {
-  if (page > 0) {
+  RAFT_TRY(prepare(session));
+  if (page > 0 && !deck_) {
     // The picture needs the facts of its step, to mark what was lost in it.
     constexpr std::uint64_t kLookBack = 20'000;
     const sim::Position at = outline_->scenes[page - 1].at;
@@ -122,6 +130,13 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
   list.clear();
   list.rect({0, 0, size_.x, size_.y}, 0, {.fill = theme_.panel});
   if (page == 0) return draw_title_page(pen, *outline_, size_);
+  if (deck_) {
+    const class_picture::Content moving =
+        arrived ? class_picture::Content{} : deck_->scene().on_the_way(page - 1, session, stage_);
+    deck_->draw(pen, class_picture::slide_frame({0, 0, size_.x, size_.y}), page - 1,
+                {.content = arrived ? nullptr : &moving});
+    return;
+  }
   const story::Scene& scene = outline_->scenes[page - 1];
   const float width = size_.x - 2 * kSlideMargin;
   const Words title(list, {{scene.title, {.size = 1, .color = theme_.ink, .weight = 700}}},

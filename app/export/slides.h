@@ -6,6 +6,7 @@
 
 #include "app/export/options.h"
 #include "app/export/view_painter.h"
+#include "app/presenting/for_class/deck.h"
 #include "app/teaching/story/outline.h"
 
 namespace exporter {
@@ -18,6 +19,8 @@ class Slides {
   explicit Slides(const Options& options, scene::Point size = kSlide);
 
   std::size_t pages() const { return outline_->scenes.size() + 1; }
+  // Call before draw(). It moves the session. Errors: those of Session::seek().
+  Status prepare(session::Session& session);
   // Moves the session to the page's moment, and draws it. Errors: those of approach().
   Status show(scene::DisplayList& list, session::Session& session, std::size_t page);
   // Replaces the list's content. Until the run has `arrived` at the page's moment, a step's words
@@ -30,6 +33,8 @@ class Slides {
   const scene::Theme& theme_;
   scene::Point size_;
   ViewPainter painter_;
+  std::optional<presenting::Deck> deck_;  // for the class picture
+  presenting::Stage stage_;
 };
 
 // Returns the paragraphs of a page, for those who cannot see it.

@@ -12,10 +12,6 @@ namespace {
 
 using words::phrase;
 
-bool in_hidden_block(std::uint64_t event, const Secrets& secrets) {
-  return secrets.unfinished != nullptr && secrets.unfinished->is_hidden(event);
-}
-
 // If the event was a client's read, adds the value to the sentence.
 void tell_answer(session::Session& session, scene::Told& told) {
   // Continue only if `told` describes the end of a request. All other narrated events have a `why`.
@@ -34,6 +30,10 @@ void tell_answer(session::Session& session, scene::Told& told) {
 }
 
 }  // namespace
+
+bool in_hidden_block(std::uint64_t event, const Secrets& secrets) {
+  return secrets.unfinished != nullptr && secrets.unfinished->is_hidden(event);
+}
 
 words::Narration fact_words(const sim::Fact& fact, const Secrets& secrets) {
   if (fact.kind == sim::FactKind::kCommand && in_hidden_block(fact.event, secrets))

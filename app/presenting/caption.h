@@ -14,6 +14,8 @@ struct Secrets {
   const lesson::Walkthrough* unfinished = nullptr;
 };
 
+bool in_hidden_block(std::uint64_t event, const Secrets& secrets);
+
 // Describes the fact, or says that it is hidden.
 words::Narration fact_words(const sim::Fact& fact, const Secrets& secrets);
 

@@ -33,6 +33,9 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
 }
 
 void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed) {
+  facts_ = &run.facts;
+  milestones_ = &run.milestones;
+  covers_ = covers;
   ticks_.follow(run.view);
   gone_.update(run.facts, run.view, run.milestones);
   marks_.pointed = std::move(pointed);

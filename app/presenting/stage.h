@@ -39,6 +39,9 @@ class Stage {
 
   // REQUIRES: the run has not moved since show().
   const sim::ClusterView& view() const { return covered_ ? *covered_ : *view_; }
+  const std::deque<sim::Fact>& facts() const { return *facts_; }
+  const std::vector<session::Milestone>& milestones() const { return *milestones_; }
+  const lesson::Covers& covers() const { return covers_; }
   const Marks& marks() const { return marks_; }
   // The first violation so far, expected or not, unless the covers hide the checks.
   const std::optional<check::Violation>& alarm() const { return alarm_; }
@@ -46,7 +49,11 @@ class Stage {
  private:
   void mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed);
 
-  const sim::ClusterView* view_ = nullptr;  // belongs to the run
+  // These three belong to the run.
+  const sim::ClusterView* view_ = nullptr;
+  const std::deque<sim::Fact>* facts_ = nullptr;
+  const std::vector<session::Milestone>* milestones_ = nullptr;
+  lesson::Covers covers_;
   std::optional<sim::ClusterView> covered_;
   Marks marks_;
   std::optional<check::Violation> alarm_;

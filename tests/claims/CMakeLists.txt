@@ -7,3 +7,4 @@ raftarium_test(claims_tests
 
 add_subdirectory(why)
 add_subdirectory(story)
+add_subdirectory(for_class)

@@ -10,7 +10,7 @@ GROUPS = {
     "simulation": ("own_core", "cluster", "fact_words", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
-    "pictures": ("scene",),
+    "pictures": ("scene", "class_picture"),
     "explaining": ("explain", "why", "step"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
@@ -23,7 +23,7 @@ CLUSTER = (*CORE, "characters", "own_core", "cluster")
 FACT_WORDS = (*CLUSTER, "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
-PRESENTING = (*SESSION, "drawn", "lesson", "scene", "explain", "why", "step", "exercises", "story", "presenting")
+PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
@@ -52,6 +52,7 @@ SEES = {
     "progress": (*SESSION, "lesson"),
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": FACT_WORDS,
+    "class_picture": (*FACT_WORDS, "scene"),
     "explain": (*SESSION, "scene"),
     "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),

@@ -52,10 +52,10 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     RAFT_TRY_ASSIGN(*target,
                     or_usage_error(session::parse_target(*text), std::string(name) + ": "));
   }
-  if (options.format == exporter::Format::kSlides) options.view = exporter::View::kRingAndLogs;
+  if (options.format == exporter::Format::kSlides) options.view = exporter::View::kClass;
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
-    if (!view) return bad_value("--view", "ring, sequence, logs or ring-and-logs", *name);
+    if (!view) return bad_value("--view", "class, ring, sequence, logs or ring-and-logs", *name);
     options.view = *view;
   }
   constexpr std::uint64_t kMostPixels = 100000;
@@ -111,9 +111,9 @@ Result<Exit> export_article(const Arguments& arguments) {
 }
 
 // Plays a lesson, and gives `options` its outline. A lesson whose check fails is refused.
-// With `class_from`, the outline is for a lecture that begins at that step.
+// With `in_lecture`, the outline is for that scene of a playlist.
 Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
-                  exporter::Options& options, std::optional<std::size_t> class_from = {}) {
+                  exporter::Options& options, const lesson::Scene* in_lecture = nullptr) {
   const auto refuse = [](const std::vector<std::string>& errors, Exit exit) {
     for (const std::string& error : errors) message(error);
     return Opened{std::nullopt, exit};
@@ -123,17 +123,20 @@ Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
   if (!played) return refuse({played.error().message}, Exit::kFile);
   if (!played->checked.errors.empty()) return refuse(played->checked.errors, Exit::kFailed);
   options.story = std::make_shared<story::Outline>(
-      class_from ? story::outline_for_class(*played, *class_from) : story::outline_of(*played));
+      in_lecture == nullptr
+          ? story::outline_of(*played)
+          : story::outline_for_class(*played, std::max<std::size_t>(in_lecture->step, 1) - 1,
+                                     in_lecture->omitted));
   return {std::move(played->session), Exit::kOk};
 }
 
 // `file` is a recording, a lesson, or the number or name of a lesson that comes with the program.
 Opened open_for_export(const std::string& file, const std::optional<std::string>& lesson_path,
-                       exporter::Options& options, std::optional<std::size_t> class_from = {}) {
+                       exporter::Options& options, const lesson::Scene* in_lecture = nullptr) {
   if (lesson_path) {
     lesson::Loaded loaded = lesson::load_lesson(*lesson_path);
     if (loaded.error) return {std::nullopt, fail(Exit::kFile, *loaded.error)};
-    return play_story(std::move(loaded.parsed), {}, options, class_from);
+    return play_story(std::move(loaded.parsed), {}, options, in_lecture);
   }
   options.name = std::filesystem::path(file).stem().string();
   Opened opened = open_recording(file, session::AtEnd{});
@@ -157,8 +160,7 @@ std::optional<std::string> lesson_named(const std::string& file) {
 Opened open_scene(const lesson::Playlist& playlist, const lesson::Scene& scene,
                   exporter::Options& options) {
   const std::string path = scene.file.empty() ? "" : lesson::path_of(playlist, scene);
-  if (files::names_lesson(path))
-    return open_for_export(path, path, options, std::max<std::size_t>(scene.step, 1) - 1);
+  if (files::names_lesson(path)) return open_for_export(path, path, options, &scene);
   if (files::ending_of(path) == ".raftrec") return open_for_export(path, std::nullopt, options);
   options.story = std::make_shared<story::Outline>(story::Outline{.title = scene.title});
   Result<session::Session> fresh = session::Session::start({});
@@ -217,7 +219,7 @@ Result<Exit> export_command(const Arguments& arguments) {
   Opened opened = open_for_export(file, lesson_path, options);
   if (!opened.session) return opened.exit;
   if (options.follows_story() && exporter::is_film(options.format) && !arguments.has("--view"))
-    options.view = exporter::View::kRingAndLogs;
+    options.view = exporter::View::kClass;
   if (arguments.has("--short")) {
     RAFT_TRY(
         or_usage_error(opened.session->seek(options.to.value_or(session::AtEnd{})), file + ": "));

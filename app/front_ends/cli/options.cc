@@ -290,7 +290,8 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--short", "",
                "make a small film of the last moments before --to, ten seconds at most"},
     OptionSpec{"--view", "V",
-               "ring (default), sequence, logs or ring-and-logs (default for --slides)"},
+               "ring (default), sequence, logs, ring-and-logs or class (default for --slides and a "
+               "lesson's film)"},
     OptionSpec{
         "--size", "WxH",
         "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},

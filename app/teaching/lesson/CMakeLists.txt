@@ -8,6 +8,7 @@ raftarium_library(lesson COLD
   library.cc
   lines.cc
   markdown.cc
+  node_names.cc
   parse.cc
   play.cc
   playlist.cc

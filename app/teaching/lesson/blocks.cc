@@ -256,8 +256,15 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     if (std::find(kPanels.begin(), kPanels.end(), rest) != kPanels.end()) return item;
     wrong = "there is no panel '" + std::string(rest.substr(0, 40)) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
+  } else if (word == "show") {
+    constexpr std::array<std::string_view, 5> kValues = {"commit", "match", "vote", "timer",
+                                                         "held"};
+    item.kind = FocusKind::kShow;
+    item.panel = std::string(rest);
+    if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
+    wrong = "show expects commit, match, vote, timer or held";
   } else {
-    wrong = "expected node nX, link nX->nY, log INDEX or panel NAME, found '" +
+    wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
             std::string(text.substr(0, 40)) + "'";
   }
   return Error{Code::kInvalidArgument, wrong};

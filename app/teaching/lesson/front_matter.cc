@@ -5,6 +5,7 @@
 #include <set>
 
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/lines.h"
@@ -13,8 +14,8 @@ namespace lesson {
 namespace {
 
 constexpr std::uint64_t kMostMinutes = 600;
-constexpr std::array<std::string_view, 7> kKeys = {"title", "goal", "minutes", "needs",
-                                                   "short", "idea", "picture"};
+constexpr std::array<std::string_view, 8> kKeys = {"title", "goal", "minutes", "needs",
+                                                   "short", "idea", "picture", "names"};
 
 // Returns a hint if a line looks like `---` but has other dashes, as word processors write them.
 std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t begin) {
@@ -48,6 +49,19 @@ struct Reader {
       const auto number = scenario::to_number(item);
       if (!number) return fail();
       out.needs.push_back(*number);
+    }
+  }
+
+  // A name must fit into its node's circle.
+  void names(std::size_t line, std::string_view value) {
+    constexpr std::size_t kLongestName = 3;
+    while (!value.empty()) {
+      std::string name(take_word(value));
+      if (characters::columns_of(name) > kLongestName ||
+          std::count(out.names.begin(), out.names.end(), name) > 0)
+        return complain(line,
+                        "names expects different names of at most 3 letters, as in: S1 S2 S3");
+      out.names.push_back(std::move(name));
     }
   }
 
@@ -99,9 +113,11 @@ struct Reader {
       out.card.idea = value;
     } else if (key == "picture") {
       picture(number, value);
+    } else if (key == "names") {
+      names(number, value);
     } else {
       std::string what = "there is no key '" + key.substr(0, 40) +
-                         "'; there is title, goal, minutes, needs, short, idea, picture";
+                         "'; there is title, goal, minutes, needs, short, idea, picture, names";
       const std::string_view near = scenario::nearest_word(key, {kKeys.begin(), kKeys.end()});
       if (!near.empty()) what += "; did you mean " + std::string(near) + "?";
       return complain(number, what);

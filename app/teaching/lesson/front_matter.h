@@ -22,6 +22,7 @@ struct FrontMatter {
   std::string goal;
   std::uint64_t minutes = 0;
   std::vector<std::uint64_t> needs;
+  std::vector<std::string> names;
   Card card;
   std::size_t lines = 0;  // number of lines, including both `---`
 };

@@ -74,13 +74,13 @@ struct Predict {
   std::vector<std::uint64_t> stored;
 };
 
-enum class FocusKind : std::uint8_t { kNode, kLink, kLog, kPanel };
+enum class FocusKind : std::uint8_t { kNode, kLink, kLog, kPanel, kShow };
 struct FocusItem {
   FocusKind kind = FocusKind::kNode;
   sim::NodeId node;         // for kNode; for kLink, the sender
   sim::NodeId to;           // for kLink: the receiver
   std::uint64_t index = 0;  // for kLog: the entry's index
-  std::string panel;        // for kPanel: ring, sequence, logs, …
+  std::string panel;        // for kPanel: ring, sequence, logs, …; for kShow: commit, match, …
   bool operator==(const FocusItem&) const = default;
 };
 struct Focus {
@@ -158,7 +158,8 @@ struct Lesson {
   std::string goal;
   std::uint64_t minutes = 1;
   std::vector<std::uint64_t> needs;
-  std::vector<Step> steps;  // one or more
+  std::vector<std::string> names;  // what a class calls n1, n2 and so on; may be empty
+  std::vector<Step> steps;         // one or more
   Card card;
   std::optional<Opening> opening;
   std::optional<WayIn> way_in;

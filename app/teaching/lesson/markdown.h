@@ -20,7 +20,7 @@ struct Span {
   bool emphasis = false;
   bool strong = false;
   bool code = false;
-  std::string link;  // the link's target; empty if the span is not a link
+  std::string link{};  // the link's target; empty if the span is not a link
   bool operator==(const Span&) const = default;
 };
 using Text = std::vector<Span>;

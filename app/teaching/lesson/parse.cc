@@ -63,6 +63,7 @@ class LessonReader {
     lesson_.goal = std::move(front.goal);
     lesson_.minutes = front.minutes;
     lesson_.needs = std::move(front.needs);
+    lesson_.names = std::move(front.names);
     lesson_.card = std::move(front.card);
     auto blocks = parse_markdown(after_lines(text_, front.lines), file_, front.lines + 1);
     if (!blocks) {

@@ -24,6 +24,20 @@ bool is_file(std::string_view word) {
          ending == ".jsonl";
 }
 
+// Takes "omit 3,5" from the start of the line. Anything else is the scene's title, and stays.
+std::vector<std::size_t> take_omitted(std::string_view& line) {
+  std::string_view rest = line;
+  if (take_word(rest) != "omit") return {};
+  std::vector<std::size_t> steps;
+  for (const std::string_view item : split_at_commas(take_word(rest))) {
+    const auto step = scenario::to_number(item);
+    if (!step || *step == 0) return {};
+    steps.push_back(static_cast<std::size_t>(*step));
+  }
+  if (!steps.empty()) line = rest;
+  return steps;
+}
+
 Result<Scene> parse_scene(std::string_view line) {
   const auto wrong = [](std::string what) {
     return Error{Code::kInvalidArgument, std::move(what)};
@@ -65,6 +79,7 @@ Result<Scene> parse_scene(std::string_view line) {
       scene.at = rest;
       line = {};
     }
+    if (lesson) scene.omitted = take_omitted(line);
   }
   scene.title = line;
   if (scene.file.empty() && scene.title.empty())

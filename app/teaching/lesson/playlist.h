@@ -3,7 +3,7 @@
 //   title: A first lecture
 //   3  What may be lost when a server burns?
 //   8  01-first-election.md
-//   7? 07-heal.md  Healing
+//   7? 07-heal.md omit 4,5  Healing
 //   5  figure-8.raftrec at bookmark:the question
 #pragma once
 
@@ -25,8 +25,9 @@ struct Scene {
   bool optional = false;  // `?`: the lecturer may skip it when time runs short
   std::string file;       // relative to the playlist's folder; empty: the lecturer only talks
   std::size_t step = 0;   // from `step N`, for a lesson; 0: the first step
-  std::string at;         // from `at TARGET`, for a run; empty: the run's beginning
-  std::string title;      // as written; if empty, load_playlist() fills it in
+  std::vector<std::size_t> omitted;  // from `omit 3,5`: steps that pass without a press, from 1
+  std::string at;                    // from `at TARGET`, for a run; empty: the run's beginning
+  std::string title;                 // as written; if empty, load_playlist() fills it in
 };
 
 struct Playlist {

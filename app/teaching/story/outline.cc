@@ -1,6 +1,7 @@
 #include "app/teaching/story/outline.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "app/support/characters/line_breaks.h"
@@ -11,29 +12,61 @@ namespace story {
 namespace {
 
 // An audience has no mouse, and a scene has no room for code and pictures.
-void add_prose(std::vector<std::string>& text, const std::vector<lesson::Block>& blocks) {
+void add_prose(std::vector<lesson::Text>& text, std::span<const lesson::Block> blocks) {
   using lesson::BlockKind;
   for (const lesson::Block& block : blocks) {
     if (block.at_desk || block.kind == BlockKind::kPicture || block.text.empty()) continue;
-    text.push_back((block.kind == BlockKind::kItem ? block.marker + " " : "") +
-                   lesson::plain(block.text));
+    lesson::Text& paragraph = text.emplace_back(block.text);
+    if (block.kind == BlockKind::kItem)
+      paragraph.insert(paragraph.begin(), {.text = block.marker + " "});
   }
+}
+
+// True for a paragraph such as "**Sources:** …", which begins with a bold word and a colon.
+bool is_for_readers(const lesson::Text& text) {
+  if (text.size() < 2 || !text.front().strong) return false;
+  const std::string &label = text[0].text, &rest = text[1].text;
+  return label.ends_with(':') || label.ends_with("：") || rest.starts_with(':') ||
+         rest.starts_with("：");
+}
+
+bool is_heading(const lesson::Block& block) { return block.kind == lesson::BlockKind::kHeading; }
+
+// Returns the line of a part that asks or lets the run go on, or else 0.
+std::size_t line_of_turn(const lesson::Part& part) {
+  if (const auto* commands = std::get_if<lesson::Commands>(&part)) return commands->line;
+  if (const auto* goal = std::get_if<lesson::Goal>(&part)) return goal->line;
+  const auto* question = std::get_if<lesson::Predict>(&part);
+  return question == nullptr ? 0 : question->line;
 }
 
 class Outliner {
  public:
-  explicit Outliner(const Played& played) : played_(played) {}
+  Outliner(const Played& played, bool for_class) : played_(played), for_class_(for_class) {}
 
-  std::vector<Scene> scenes() && {
-    for (step_ = 0; step_ < played_.lesson.steps.size(); ++step_) add_step();
+  Outline outline() && {
+    const lesson::Lesson& lesson = played_.lesson;
+    for (step_ = 0; step_ < lesson.steps.size(); ++step_) {
+      if (for_class_ && !step().wall.empty()) {
+        add_walls();
+      } else {
+        add_step();
+      }
+    }
     std::move(answers_.begin(), answers_.end(), std::back_inserter(scenes_));
+    const auto commands = lesson::parts_of<lesson::Commands>(lesson.steps);
+    const bool has_hidden = std::any_of(commands.begin(), commands.end(), [](const auto* block) {
+      return block->doing == lesson::Doing::kHidden;
+    });
+    for (Scene& scene : scenes_)
+      scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
     // A mark that an entry cannot stay could answer a question several scenes ahead.
     bool asks_later = false;
-    for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
+    for (auto scene = scenes_.rbegin(); scene != scenes_.rend() && !for_class_; ++scene) {
       if (asks_later) scene->covers.add({lesson::Coverable::kForecast, {}});
       asks_later = asks_later || scene->kind == SceneKind::kQuestion;
     }
-    return std::move(scenes_);
+    return {lesson.title, lesson.goal, std::move(scenes_), played_.trimmed, lesson.names};
   }
 
  private:
@@ -58,37 +91,89 @@ class Outliner {
     return false;
   }
 
+  // Returns the focus that holds before this part, or that is set before the run goes on.
+  lesson::Focus focus_at(std::size_t part) const {
+    const std::vector<lesson::Part>& parts = step().parts;
+    while (part < parts.size() && line_of_turn(parts[part]) == 0) ++part;
+    while (part-- > 0) {
+      if (const auto* focus = std::get_if<lesson::Focus>(&parts[part])) return *focus;
+    }
+    return {};
+  }
+
+  void add_scene(Scene scene, std::size_t part) {
+    place(scene, part);
+    add_answers(part);
+    scenes_.push_back(std::move(scene));
+  }
+
   void add_step() {
     const std::vector<lesson::Part>& parts = step().parts;
     Scene scene{.step = step_, .title = step().title};
     std::size_t part = 0, prose_end = 0;
+    bool has_played = false, has_task = false;
     for (; part < parts.size() && !std::holds_alternative<lesson::Predict>(parts[part]); ++part) {
       if (const auto* focus = std::get_if<lesson::Focus>(&parts[part])) scene.focus = *focus;
       if (begins_task(parts[part]) && !scene.text.empty() && has_prose_after(part)) {
-        Scene task = scene;
-        task.kind = SceneKind::kTask;
-        task.title = words::tr("A task");
-        place(task, part);
-        add_answers(part);
-        scenes_.push_back(std::move(task));
+        add_scene(scene, part);
         scene.text.clear();
-        prose_end = 0;
       }
+      has_task = has_task || begins_task(parts[part]);
+      has_played = has_played || (!has_task && line_of_turn(parts[part]) != 0);
       const auto* prose = std::get_if<lesson::Prose>(&parts[part]);
       if (prose == nullptr) continue;
       add_prose(scene.text, prose->blocks);
       prose_end = part + 1;
     }
     // What is said to a class may tell the outcome, so it replaces only prose without a question.
-    if (!step().wall.empty() && part == parts.size()) {
+    const bool has_headings = std::any_of(step().wall.begin(), step().wall.end(), is_heading);
+    if (!step().wall.empty() && !has_headings && part == parts.size()) {
       scene.text.clear();
       add_prose(scene.text, step().wall);
     }
-    place(scene, prose_end > 0 ? prose_end : part);
+    if (part == parts.size() && step_ + 1 == played_.lesson.steps.size())
+      std::erase_if(scene.text, is_for_readers);
+    // Prose that only sets a task is shown with the task's result.
+    if (prose_end == 0 || (has_task && !has_played)) prose_end = part;
     focus_ = scene.focus;
-    add_answers(prose_end > 0 ? prose_end : part);
-    scenes_.push_back(std::move(scene));
+    add_scene(std::move(scene), prose_end);
     for (; part < parts.size(); ++part) add_part(part);
+  }
+
+  // Each heading begins a press, at the moment where it stands. Text before all headings goes with
+  // the step's first question, or else is a press at the step's end.
+  void add_walls() {
+    const std::vector<lesson::Part>& parts = step().parts;
+    const std::vector<lesson::Block>& wall = step().wall;
+    auto heading = std::find_if(wall.begin(), wall.end(), is_heading);
+    std::vector<lesson::Text> unheaded;
+    add_prose(unheaded, {wall.begin(), heading});
+    const auto add_headed = [&](std::size_t part, std::size_t before_line) {
+      while (heading != wall.end() && heading->line < before_line) {
+        const auto next = std::find_if(heading + 1, wall.end(), is_heading);
+        Scene scene{.step = step_, .title = lesson::plain(heading->text), .focus = focus_at(part)};
+        add_prose(scene.text, {heading + 1, next});
+        add_scene(std::move(scene), part);
+        heading = next;
+      }
+    };
+    for (std::size_t part = 0; part < parts.size(); ++part) {
+      add_headed(part, line_of_turn(parts[part]));
+      if (const auto* question = std::get_if<lesson::Predict>(&parts[part])) {
+        add_answers(part);
+        focus_ = focus_at(part);
+        ask(*question, part);
+        scenes_.back().text = std::exchange(unheaded, {});
+      } else if (line_of_turn(parts[part]) != 0) {
+        for (Scene& answer : answers_) answer.focus = focus_at(part + 1);
+        add_answers(part + 1);
+      }
+    }
+    add_headed(parts.size(), SIZE_MAX);
+    if (unheaded.empty()) return;
+    add_scene(
+        {.step = step_, .title = step().title, .text = unheaded, .focus = focus_at(parts.size())},
+        parts.size());
   }
 
   void add_part(std::size_t part) {
@@ -133,6 +218,7 @@ class Outliner {
   }
 
   const Played& played_;
+  bool for_class_;
   std::size_t step_ = 0;
   lesson::Focus focus_;
   std::vector<Scene> scenes_;
@@ -141,20 +227,15 @@ class Outliner {
 
 }  // namespace
 
-Outline outline_of(const Played& played) {
-  return {played.lesson.title, played.lesson.goal, Outliner(played).scenes(), played.trimmed};
-}
+Outline outline_of(const Played& played) { return Outliner(played, false).outline(); }
 
-Outline outline_for_class(const Played& played, std::size_t first_step) {
-  Outline outline = outline_of(played);
-  std::erase_if(outline.scenes, [&](const Scene& scene) { return scene.step < first_step; });
-  for (Scene& scene : outline.scenes) {
-    const std::vector<lesson::Block>& wall = played.lesson.steps[scene.step].wall;
-    if (wall.empty()) continue;
-    scene.text.clear();
-    if (scene.kind == SceneKind::kStep || scene.kind == SceneKind::kTask)
-      add_prose(scene.text, wall);
-  }
+Outline outline_for_class(const Played& played, std::size_t first_step,
+                          const std::vector<std::size_t>& omitted) {
+  Outline outline = Outliner(played, true).outline();
+  std::erase_if(outline.scenes, [&](const Scene& scene) {
+    return scene.step < first_step ||
+           std::count(omitted.begin(), omitted.end(), scene.step + 1) > 0;
+  });
   return outline;
 }
 
@@ -163,7 +244,8 @@ std::uint64_t reading_millis(const Scene& scene) {
   constexpr std::uint64_t kPerColumn = 55, kToLook = 1500, kToThink = 3000;
   std::uint64_t columns =
       scene.kind == SceneKind::kAnswer ? 0 : characters::columns_of(scene.title);
-  for (const std::string& paragraph : scene.text) columns += characters::columns_of(paragraph);
+  for (const lesson::Text& paragraph : scene.text)
+    columns += characters::columns_of(lesson::plain(paragraph));
   for (const Option& option : scene.options) {
     if (scene.kind == SceneKind::kQuestion) columns += characters::columns_of(option.text);
     if (scene.kind == SceneKind::kAnswer && option.right)

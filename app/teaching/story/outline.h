@@ -1,5 +1,5 @@
-// A lesson as a row of scenes, for slides, films and pages: a scene for each step and each task,
-// and two for each question.
+// A lesson as a row of scenes, for lectures, slides, films and pages: a scene for each step, and
+// two for each question. A task is played like any other command.
 #pragma once
 
 #include <cstdint>
@@ -19,34 +19,38 @@ struct Option {
   std::string holds{};  // the condition by which the run decides
 };
 
-enum class SceneKind : std::uint8_t { kStep, kTask, kQuestion, kAnswer };
+enum class SceneKind : std::uint8_t { kStep, kQuestion, kAnswer };
 
-// All texts are plain.
 struct Scene {
   SceneKind kind = SceneKind::kStep;
   std::size_t step = 0;
-  sim::Position at{};               // the moment that its picture shows
-  std::string title{};              // of the step, or the question
-  std::vector<std::string> text{};  // paragraphs
+  sim::Position at{};                // the moment that its picture shows
+  std::string title{};               // of the step, or the question
+  std::vector<lesson::Text> text{};  // paragraphs
   std::vector<Option> options{};
   std::size_t question = 0;  // counts the lesson's questions from 0
   lesson::Covers covers{};
   lesson::Focus focus{};
+  bool hides_mistakes = false;  // a `raft hidden` block may have switched one on
 };
 
 struct Outline {
   std::string title{}, goal{};
   std::vector<Scene> scenes{};  // in the order of the run
   std::vector<Span> trimmed{};
+  std::vector<std::string> names{};  // see lesson::Lesson::names
 };
 
 // A step's scene has the prose before its first question, and the moment at which that prose ends.
-// Later prose goes with the answer. Prose before a task goes with the task. An answer comes before
-// the step that tells it. REQUIRES: played.is_whole().
+// Later prose goes with the answer. Prose before and after a task gets a scene each. An answer
+// comes before the step that tells it. REQUIRES: played.is_whole().
 Outline outline_of(const Played& played);
 
-// The same for a lecture, from `first_step` on. A step with a wall text says only that.
-Outline outline_for_class(const Played& played, std::size_t first_step);
+// The same for a lecture, in which each scene is a press. A step with `raft wall` blocks says only
+// those (docs/lessons.md). `first_step` counts from 0, and the `omitted` steps from 1, as in a
+// playlist.
+Outline outline_for_class(const Played& played, std::size_t first_step = 0,
+                          const std::vector<std::size_t>& omitted = {});
 
 // Returns how long an audience needs to read the scene.
 std::uint64_t reading_millis(const Scene& scene);

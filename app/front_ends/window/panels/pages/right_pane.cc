@@ -63,7 +63,7 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
 std::string node_summary(const sim::NodeView& node) {
   std::string words = scene::role_label(node);
   if (node.role == sim::RoleName::kFollower && node.leader != raft::kNoNode)
-    words = tr("{1} of {2}", words, scene::node_label(node.leader));
+    words = tr("{1} of n{2}", words, node.leader.value);
   if (node.vote != raft::kNoNode) words = tr("{1}, voted {2}", words, scene::node_label(node.vote));
   return words;
 }

@@ -1,0 +1,28 @@
+#include "app/pictures/class_picture/content.h"
+
+#include <algorithm>
+
+namespace class_picture {
+
+const Stretch* Log::stretch_at(std::uint64_t index) const {
+  const auto found = std::partition_point(stretches.begin(), stretches.end(),
+                                          [index](const Stretch& one) { return one.last < index; });
+  return found != stretches.end() && found->first <= index ? &*found : nullptr;
+}
+
+const Node* Content::node(NodeId id) const {
+  for (const Node& one : nodes) {
+    if (one.id == id) return &one;
+  }
+  return nullptr;
+}
+
+std::size_t Content::island_of(NodeId id) const {
+  std::size_t place = 0;
+  for (; place < islands.size(); ++place) {
+    if (std::count(islands[place].nodes.begin(), islands[place].nodes.end(), id) > 0) break;
+  }
+  return place;
+}
+
+}  // namespace class_picture

@@ -1,0 +1,199 @@
+// What the class picture shows of one moment. It is plain data without pointers into a run, so it
+// can be kept, compared, drawn at any size, and read aloud. What is not known is not in it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/support/words/phrase.h"
+#include "raft/types.h"
+
+namespace class_picture {
+
+using raft::NodeId;
+using raft::Term;
+
+enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
+enum class Health : std::uint8_t { kUp, kDown, kPaused, kHalted };
+
+enum class EntryState : std::uint8_t {
+  kCommitted,  // as far as its node knows
+  kStored,
+  kUnsynced,
+  kDoomed,  // another entry is committed at its index
+  kUntold,  // it is in the log, and nothing more may be said
+};
+
+// Neighbouring entries that look alike. Term 0 means that their term is not known.
+struct Stretch {
+  std::uint64_t first = 0, last = 0;
+  Term term{};
+  EntryState state = EntryState::kStored;
+  bool operator==(const Stretch&) const = default;
+};
+
+struct Log {
+  std::uint64_t compacted = 0;  // a snapshot stands for the entries up to here
+  Term snapshot_term{};
+  std::string snapshot_values{};  // such as "x=1 y=2"; empty: not shown
+  std::uint64_t last = 0;
+  std::vector<Stretch> stretches{};
+  // By index. An entry without a command has "". A command that is left out has no key.
+  std::map<std::uint64_t, std::string> commands{};
+  bool operator==(const Log&) const = default;
+
+  // Returns null if the log has no such entry, or only in its snapshot.
+  const Stretch* stretch_at(std::uint64_t index) const;
+};
+
+// A few words beside a node's log, or beside the node on the ring.
+struct Note {
+  words::Phrase text{};
+  bool danger = false;
+  // If this is not 0, a lost entry of this term and with this command follows the words.
+  Term lost_term{};
+  std::string lost_command{};
+  bool operator==(const Note&) const = default;
+};
+
+struct Node {
+  NodeId id{};
+  std::string name{};
+  Role role = Role::kFollower;
+  Health health = Health::kUp;
+  std::optional<Term> term{};
+  bool learner = false;
+  words::Phrase word{};  // such as "learner" or "paused"
+  NodeId follows{};
+  float timer = 0;  // the part of its election timeout that has passed; 0: not shown
+  std::optional<Log> log{};
+  std::optional<std::uint64_t> commit{}, applied{};
+  std::string value{};  // from its store, such as "x=1"; empty: not shown
+  Note note{};
+  bool operator==(const Node&) const = default;
+
+  bool steps_forward() const { return role != Role::kFollower; }
+};
+
+enum class MessageKind : std::uint8_t {
+  kDot,  // nothing worth a word
+  kVoteRequest,
+  kPreVoteRequest,
+  kTakeOver,
+  kHeartbeat,
+  kCommit,  // an append that only says that the entries up to `last` are committed
+  kYes,
+  kNo,
+  kUntold,  // an answer that is hidden
+  kEntries,
+  kHas,  // the sender has the entries up to `last`
+  kSnapshot,
+};
+
+enum class Passage : std::uint8_t { kOnItsWay, kHeld, kLost, kArrived };
+
+struct Message {
+  std::uint64_t id = 0;
+  NodeId from{}, to{};
+  MessageKind kind = MessageKind::kDot;
+  Term term{};
+  std::uint64_t first = 0, last = 0;  // of its entries or its snapshot
+  Term last_term{};
+  std::string command{};  // of its only entry; may be left out
+  Passage passage = Passage::kOnItsWay;
+  float share = 0.5F;      // how much of its way it has done
+  bool streak = false;     // it is too fast to see, and only colours its line
+  words::Phrase reason{};  // of a refusal that has arrived
+  bool operator==(const Message&) const = default;
+};
+
+// Nodes that can reach each other.
+struct Island {
+  std::vector<NodeId> nodes{};
+  std::size_t running = 0, voters = 0;  // `voters` is 0 if one number cannot tell
+  std::optional<bool> majority{};
+  bool operator==(const Island&) const = default;
+};
+
+// "3 of 5": the votes of a candidate, or the disks that hold an entry.
+struct Count {
+  words::Phrase what{};
+  std::size_t have = 0, of = 0;
+  bool shows_majority = true;
+  // Its subject: a node and its term, or an entry. The voters may be those that a change replaces.
+  NodeId candidate{};
+  std::uint64_t index = 0;
+  Term term{};
+  bool outgoing = false;
+  bool operator==(const Count&) const = default;
+};
+
+enum class Hearing : std::uint8_t { kWaits, kDone, kReads, kRefused, kGivesUp };
+
+struct Client {
+  std::uint64_t request = 0;
+  std::string command{};  // for kReads, what it has read
+  Hearing hearing = Hearing::kWaits;
+  NodeId asks{};
+  bool spoken_of = false;  // it keeps its place, even if the logs must give way for it
+  bool operator==(const Client&) const = default;
+};
+
+// The yellow patch under the cells that the words speak of.
+struct Highlight {
+  std::uint64_t first = 0, last = 0;
+  NodeId row{};  // 0: all rows
+  bool operator==(const Highlight&) const = default;
+};
+
+struct Content {
+  std::vector<Node> nodes{};
+  std::vector<Message> messages{};
+  std::vector<Island> islands{};                  // a whole network is one island
+  std::vector<std::pair<NodeId, NodeId>> cuts{};  // single links within an island
+  std::vector<Count> counts{};
+  std::vector<Client> clients{};
+  std::vector<Highlight> highlights{};
+  std::vector<NodeId> highlighted_nodes{};
+  bool numbers = false;     // shows each node's commit and applied index
+  words::Phrase warning{};  // a mistake or a violation, which gives a red frame
+  bool operator==(const Content&) const = default;
+
+  const Node* node(NodeId id) const;  // null if there is none
+  // Returns the number of islands for an unknown node.
+  std::size_t island_of(NodeId id) const;
+};
+
+// A paragraph is a row of these.
+struct Run {
+  std::string text{};
+  bool strong = false;
+  bool operator==(const Run&) const = default;
+};
+using Paragraph = std::vector<Run>;
+
+struct Option {
+  std::string text{};
+  bool right = false;  // set it only with the answer
+  // Its part of the class's votes, from 0 to 1, and that in the vote before.
+  std::optional<float> share{}, earlier_share{};
+  bool operator==(const Option&) const = default;
+};
+
+// What stands above and below the stage. Each part may be empty.
+struct Words {
+  std::string headline{};
+  bool alarmed = false;  // the headline is red
+  std::vector<Paragraph> text{};
+  std::vector<Option> options{};
+  bool tallied = false;  // the options keep room for their shares
+  std::string corner{};  // a short line at the top edge, such as a room's code
+  std::optional<float> progress{};
+  bool operator==(const Words&) const = default;
+};
+
+}  // namespace class_picture

@@ -1,0 +1,15 @@
+// Says in words what the stage of the class picture shows, for those who cannot see it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/needs.h"
+
+namespace class_picture {
+
+// Returns a few sentences for the network, each node, the messages, each client and each count.
+// Like the picture, it tells the logs only in the form of rows.
+std::vector<std::string> description_of(const Content& content, Form form);
+
+}  // namespace class_picture

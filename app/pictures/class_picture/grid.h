@@ -1,0 +1,53 @@
+// Where the parts of the rows stand. From left to right: the aside for clients and islands, the
+// front for leaders and candidates, the lane for messages, the other nodes, the logs, and the side.
+#pragma once
+
+#include <vector>
+
+#include "app/pictures/class_picture/columns.h"
+#include "app/pictures/class_picture/signs.h"
+#include "app/pictures/class_picture/stage.h"
+
+namespace class_picture {
+
+struct Row {
+  const Node* node = nullptr;
+  NodeLook look{};  // where the node is now, also while it glides
+  float y = 0;      // where it comes to rest
+  // 0: it stands furthest to the front; 1: it is the second there; 2: it stands back.
+  std::size_t rank = 2;
+  bool in_front() const { return rank < 2; }
+};
+
+struct Grid {
+  std::vector<Row> rows;  // from top to bottom
+  struct Plate {
+    float top = 0, bottom = 0;
+  };
+  std::vector<Plate> plates;  // one for each group of rows, with its caption
+  float pitch = 0, cell_height = 0, text_size = 0, r = 0;
+  float index_y = 0;
+  float caption = 0;          // the height of the line above each group; 0: there is none
+  float aside = 0;            // its width; 0: there is none
+  float lane = 0;             // likewise
+  float front = 0, head = 0;  // the middles of the nodes in front, and of the others
+  float logs = 0;             // where they begin
+  float number = 0;           // the width of the columns for commit and applied; 0: there are none
+  Columns columns;            // from `logs` on
+
+  const Row* row_of(NodeId node) const;
+};
+
+Grid grid_for(const Stage& stage);
+
+// The parts of draw_rows().
+void draw_highlights(const Stage& stage, const Grid& grid);
+void draw_logs(const Stage& stage, const Grid& grid);
+void draw_notes(const Stage& stage, const Grid& grid);
+class Lines;
+void draw_traffic(const Stage& stage, const Grid& grid, Lines& lines);
+
+// The width of a note, with its lost entry.
+float note_width(const Ruler& ruler, const Note& note);
+
+}  // namespace class_picture

@@ -1,0 +1,51 @@
+// What a whole scene needs room for. The layout follows from this, not from one moment, so it keeps
+// still while the scene is played.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/content.h"
+
+namespace class_picture {
+
+enum class Form : std::uint8_t {
+  kRing,  // for at most kMostOnRing nodes, without logs
+  kRows,
+  kFreePlay,  // rows whose parts keep their places, whatever happens
+};
+inline constexpr std::size_t kMostOnRing = 5;
+
+struct Needs {
+  Form form = Form::kRows;
+  std::vector<NodeId> nodes{};                 // ascending
+  std::vector<std::vector<NodeId>> islands{};  // of the first partition
+  bool two_in_front = false, numbers = false;
+  std::size_t counts = 0;
+
+  std::uint64_t last = 0;
+  Term highest_term{};
+  std::map<std::uint64_t, std::string> commands{};  // the longest at each index
+  std::set<std::uint64_t> changes{};  // in some log, the entry after these indexes looks different
+  std::set<std::uint64_t> snapshot_ends{}, highlighted{};
+
+  std::vector<Message> messages{};  // the longest of each kind
+  std::vector<Note> notes{};
+  std::string client_command{};  // the longest; empty: no client comes
+
+  bool speaks_of_clients = false;
+
+  void add(const Content& content);
+  // Drawn logs have no commands, so their cells are narrow.
+  bool shows_only_terms() const;
+  // Returns the nodes in the order of their rows, in groups with a gap between them.
+  std::vector<std::vector<NodeId>> groups_for(const Content& content) const;
+};
+
+// The needs of a moment that stands alone.
+Needs needs_of(const Content& content, Form form);
+
+}  // namespace class_picture

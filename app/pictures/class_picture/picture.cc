@@ -1,0 +1,288 @@
+#include "app/pictures/class_picture/picture.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "app/pictures/class_picture/option_cards.h"
+#include "app/pictures/class_picture/signs.h"
+#include "app/pictures/class_picture/stage.h"
+
+namespace class_picture {
+namespace {
+
+constexpr float kWidest = 1500, kPhoneWidth = 669, kPhoneMargin = 28;
+constexpr float kUsualHead = 108, kUsualFoot = 96, kMostKeptFoot = 190, kMostKeptHead = 124;
+constexpr float kBelowFoot = 20, kAboveFoot = 16, kAboveOptions = 8, kTab = 32, kBesideCount = 32;
+// Below this, the words shrink too, not only the stage.
+constexpr float kSmallestStage = 0.5F;
+
+// The frame in the picture's units, without its margins.
+Box inner_of(const Frame& frame) {
+  const float whole = frame.box.w / frame.scale, w = std::min(kWidest, whole - 2 * frame.margin);
+  return {(whole - w) / 2, 0, w, frame.box.h / frame.scale};
+}
+
+TextBlock headline_of(const Ruler& ruler, const Words& words, float width, bool narrow) {
+  for (const float size : {44.0F, 40.0F, 36.0F}) {
+    if (!narrow && ruler.width(words.headline, size) <= width)
+      return {ruler, words.headline, width, size, Font::kStrong};
+  }
+  return {ruler, words.headline, width, narrow ? 36.0F : 34.0F, Font::kStrong};
+}
+
+// Takes the largest size at which the text is at most this high, or else the smallest.
+TextBlock text_of(const Ruler& ruler, const Words& words, Point room, bool narrow) {
+  for (const float size : {narrow ? 29.0F : 32.0F, 28.0F}) {
+    TextBlock text(ruler, words.text, room.x, size, Font::kPlain);
+    if (text.height() <= room.y) return text;
+  }
+  return {ruler, words.text, room.x, kSmallestText, Font::kPlain};
+}
+
+// The words, wrapped for a frame.
+struct Wrapped {
+  Wrapped(const Ruler& ruler, const Words& words, const Frame& frame)
+      : headline(headline_of(ruler, words, inner_of(frame).w, frame.narrow)),
+        text(text_of(ruler, words, {inner_of(frame).w, frame.narrow ? 150.0F : 115.0F},
+                     frame.narrow)),
+        options(ruler, words, inner_of(frame).w, frame.narrow) {}
+
+  Bands bands() const {
+    Bands bands{0, text.height() + options.height()};
+    if (headline.lines() > 0) bands.head = std::max(kUsualHead, kTab + headline.height() + 2);
+    if (text.lines() > 0 && options.height() > 0) bands.foot += kAboveOptions;
+    if (bands.foot > 0) bands.foot = std::max(bands.foot, kUsualFoot);
+    return bands;
+  }
+
+  TextBlock headline, text;
+  OptionCards options;
+};
+
+class Composer {
+ public:
+  Composer(const scene::Pen& pen, const Frame& frame, const Picture& picture, const Needs& needs,
+           Marks& marks)
+      : picture_(picture),
+        needs_(needs),
+        frame_(frame),
+        brush_(pen.list, palette_for(pen.t), marks, {frame.box.x, frame.box.y}, frame.scale),
+        inner_(inner_of(frame)),
+        words_(brush_, picture.words, frame) {
+    const Bands own = words_.bands();
+    float head = std::max(own.head, picture.bands.head);
+    if (!picture.content.warning.empty() || !picture.words.corner.empty())
+      head = std::max(head, kTab);
+    const float foot = std::max(own.foot, picture.bands.foot);
+    foot_ = {inner_.x, inner_.h - kBelowFoot - foot, inner_.w, foot};
+    stage_ = {inner_.x, head, inner_.w, (foot > 0 ? foot_.y : inner_.h) - kAboveFoot - head};
+    place_counts();
+  }
+
+  // Returns how large the stage can be drawn, from 0 to 1.
+  float stage_scale() const { return std::min(1.0F, stage_.h / least_stage()); }
+
+  void draw() {
+    const Palette& c = brush_.colours();
+    const Box all{0, 0, frame_.box.w / frame_.scale, inner_.h};
+    if (picture_.paper) brush_.box(all, 0, c.paper);
+    const TextBlock& headline = words_.headline;
+    headline.draw(brush_, {inner_.x, std::max(kTab, 60 - headline.height() / 2)},
+                  picture_.words.alarmed ? c.danger : c.ink);
+    if (!picture_.content.nodes.empty()) draw_stage();
+    draw_foot();
+    if (const auto progress = picture_.words.progress) {
+      brush_.box({0, all.h - 5, all.w, 5}, 0, c.plate);
+      if (*progress > 0) brush_.box({0, all.h - 5, all.w * *progress, 5}, 0, c.slot);
+    }
+    draw_top_edge(all);
+  }
+
+ private:
+  bool is_ring() const { return needs_.form == Form::kRing; }
+  float least_stage() const {
+    if (is_ring()) return 200;
+    return 30 + 12 * real(needs_.groups_for(picture_.content).size()) +
+           36 * real(needs_.nodes.size());
+  }
+
+  // In rows, notes and numbers take the side for as long as they are shown.
+  bool counts_stand() const {
+    const Content& content = picture_.content;
+    const bool has_notes = std::any_of(content.nodes.begin(), content.nodes.end(),
+                                       [](const Node& node) { return !node.note.text.empty(); });
+    return at_side_ && (is_ring() || (!has_notes && !content.numbers));
+  }
+
+  void place_counts() {
+    constexpr float kLeastRing = 640, kRoomyRow = 56, kRoomyRing = 380;
+    const float high = real(needs_.counts) * standing_count_size(false).y;
+    if (needs_.counts == 0) return;
+    at_side_ = !frame_.narrow && stage_.h >= high &&
+               (is_ring() ? stage_.w - kRingCountSide >= kLeastRing
+                          : rows_have_room_for_count(brush_, needs_, stage_.w));
+    if (at_side_ || (foot_.h > 0 && !frame_.narrow)) return;
+    // The counts get a row of their own, if the stage can spare it.
+    const float roomy = is_ring() ? kRoomyRing : 42 + kRoomyRow * real(needs_.nodes.size());
+    if (stage_.h - kLyingCountHeight - kAboveFoot < roomy) return;
+    count_row_ = stage_.bottom() - kLyingCountHeight;
+    stage_.h -= kLyingCountHeight + kAboveFoot;
+  }
+
+  void draw_stage() const {
+    const float factor = std::max(0.1F, stage_scale());
+    const Brush brush = brush_.shrunk({stage_.x, stage_.y}, factor);
+    const Content& content = picture_.content;
+    const bool travels = picture_.glide != nullptr && needs_.form != Form::kFreePlay;
+    const std::vector<Message> travelled =
+        travels ? picture_.glide->travel(content.messages) : std::vector<Message>{};
+    const Stage stage{brush,
+                      content,
+                      travels ? travelled : content.messages,
+                      needs_,
+                      {0, 0, stage_.w / factor, stage_.h / factor},
+                      frame_.narrow,
+                      at_side_,
+                      picture_.glide};
+    if (counts_stand()) draw_standing_counts();
+    (is_ring() ? draw_ring : draw_rows)(stage);
+    // Options leave no room in the foot, but the logs may not have reached the side yet.
+    const Box side{stage_.right() - kCountSide, stage_.y, kCountSide, stage_.h};
+    const bool homeless = !counts_stand() && !count_row_ && !picture_.words.options.empty();
+    if (homeless && !frame_.narrow && !is_ring() && content.counts.size() == 1 &&
+        side.h >= standing_count_size(false).y && brush_.is_free(side))
+      draw_standing_counts();
+  }
+
+  void draw_standing_counts() const {
+    const std::vector<Count>& counts = picture_.content.counts;
+    const bool large = needs_.counts == 1 && stage_.h >= standing_count_size(true).y;
+    Point size = standing_count_size(large);
+    if (is_ring()) size.x = kRingCountSide - 40;
+    float y = centre_of(stage_).y - size.y * real(counts.size()) / 2;
+    for (const Count& count : counts) {
+      draw_standing_count(brush_, {stage_.right() - size.x, y, size.x, size.y}, count, large);
+      y += size.y;
+    }
+  }
+
+  // Returns the width of the counts side by side, or 0 if they do not lie in the foot.
+  float lying_counts_width() const {
+    float width = 0;
+    for (const Count& count : picture_.content.counts)
+      width += lying_count_width(brush_, count) + kBesideCount;
+    return counts_stand() || width - kBesideCount > inner_.w ? 0 : width;
+  }
+
+  void draw_lying_counts(float y) const {
+    const std::vector<Count>& counts = picture_.content.counts;
+    for (const Count& count : counts) {
+      const float spare = inner_.w - lying_count_width(brush_, count);
+      float x = &count == &counts.back() ? spare : 0;
+      if (count_row_ && counts.size() == 1) x = spare / 2;
+      draw_lying_count(brush_, {inner_.x + x, y}, count);
+    }
+  }
+
+  void draw_foot() {
+    const Color ink = brush_.colours().ink;
+    const float counts = lying_counts_width();
+    if (counts > 0 && count_row_) draw_lying_counts(*count_row_);
+    if (const float options = words_.options.height(); options > 0) {
+      const float top = foot_.bottom() - options;
+      words_.options.draw(brush_, {foot_.x, top});
+      return words_.text.draw(brush_, {foot_.x, top - kAboveOptions - words_.text.height()}, ink);
+    }
+    if (counts > 0 && !count_row_ && foot_.h > 0 && make_room_beside(counts))
+      draw_lying_counts(centre_of(foot_).y - kLyingCountHeight / 2);
+    words_.text.draw(brush_, {foot_.x, centre_of(foot_).y - words_.text.height() / 2}, ink);
+  }
+
+  // If both do not fit, a script keeps its sentence, and free play its counts.
+  bool make_room_beside(float counts) {
+    constexpr float kLeastText = 300;
+    const Point room{foot_.w - counts, foot_.h};
+    const bool one = picture_.content.counts.size() == 1 && room.x >= kLeastText;
+    TextBlock beside = one ? text_of(brush_, picture_.words, room, frame_.narrow) : TextBlock();
+    if (one && beside.height() <= foot_.h) {
+      words_.text = std::move(beside);
+      return true;
+    }
+    if (needs_.form == Form::kFreePlay) words_.text = {};
+    return words_.text.lines() == 0;
+  }
+
+  void draw_top_edge(const Box& all) const {
+    const Palette& c = brush_.colours();
+    Box free{inner_.x, 0, inner_.w, kTab};
+    if (!picture_.content.warning.empty()) {
+      brush_.box(all, 0, {}, {c.danger, 8});
+      const std::string warning = picture_.content.warning.text();
+      const float width = brush_.width(warning, kSmallestText) + 32;
+      const Box tab{inner_.right() - width, 0, width, kTab};
+      if (width <= inner_.w) {
+        brush_.box(tab, 10, c.danger);
+        brush_.box({tab.x, 0, tab.w, 12}, 0, c.danger);
+        brush_.label(centre_of(tab), warning, {.color = c.on_ink, .anchor = Anchor::kMiddle});
+        free.w -= width + 12;
+      }
+    }
+    brush_.try_label({free.right(), 20}, picture_.words.corner,
+                     {kSmallestText, c.second_ink, Font::kPlain, Anchor::kEnd}, free);
+  }
+
+  const Picture& picture_;
+  const Needs& needs_;
+  Frame frame_;
+  Brush brush_;
+  Box inner_, stage_, foot_;
+  Wrapped words_;
+  bool at_side_ = false;
+  std::optional<float> count_row_;  // its top
+};
+
+}  // namespace
+
+Frame slide_frame(const scene::Box& box) {
+  if (box.w < 0.9F * box.h) return {box, box.w / kPhoneWidth, true, kPhoneMargin};
+  return {box, std::min(box.w / 1280, box.h / 720)};
+}
+
+Frame inset_frame(const scene::Box& box) {
+  constexpr float kLeastScale = 14 / kSmallestText, kLeastWide = 860;
+  const float scale = std::max(kLeastScale, std::min(box.w / 1200, box.h / 600));
+  return {box, scale, box.w / scale < kLeastWide, 18};
+}
+
+Bands bands_for(const scene::TextMeasure& measure, const Frame& frame,
+                std::span<const Words> scene) {
+  Bands kept;
+  for (const Words& words : scene) {
+    const Bands own = Wrapped(Ruler(measure, frame.scale), words, frame).bands();
+    kept.head = std::max(kept.head, own.head <= kMostKeptHead ? own.head : kUsualHead);
+    kept.foot = std::max(kept.foot, own.foot <= kMostKeptFoot ? own.foot : kUsualFoot);
+  }
+  return kept;
+}
+
+Bands usual_bands() { return {kUsualHead, kUsualFoot}; }
+
+Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
+  constexpr int kMostTries = 40;
+  Marks marks;
+  if (frame.box.w < 1 || frame.box.h < 1) return marks;
+  Needs needs = picture.needs;
+  needs.add(picture.content);
+  if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
+  Frame smaller = frame;
+  // Even a phone's layout needs this width.
+  smaller.scale = std::min(frame.scale, frame.box.w / 480);
+  for (int tries = 1;; ++tries, smaller.scale *= 0.9F) {
+    Composer composer(pen, smaller, picture, needs, marks);
+    if (composer.stage_scale() < kSmallestStage && tries < kMostTries) continue;
+    composer.draw();
+    return marks;
+  }
+}
+
+}  // namespace class_picture

@@ -1,0 +1,195 @@
+// Draws the logs of the rows, their highlights, and the notes and numbers beside them.
+#include <algorithm>
+
+#include "app/pictures/class_picture/grid.h"
+#include "app/support/words/tr.h"
+
+namespace class_picture {
+namespace {
+
+using words::tr;
+
+constexpr float kNoteSize = 26, kLostCellGap = 14;
+
+float lost_cell_width(const Ruler& ruler, const Note& note) {
+  if (note.lost_term.value == 0) return 0;
+  return std::max(107.0F, ruler.width(note.lost_command, 28, Font::kCode) + 28);
+}
+
+Box cells_of(const Grid& grid, const Row& row, std::uint64_t first, std::uint64_t last) {
+  const auto [from, to] = grid.columns.span(first, last);
+  return {from, row.look.at.y - grid.cell_height / 2, to - from, grid.cell_height};
+}
+
+// `row` 0 asks for a highlight in any row.
+bool is_highlighted(const Content& content, const Column& column, NodeId row) {
+  return std::any_of(content.highlights.begin(), content.highlights.end(), [&](const auto& one) {
+    return one.first <= column.first && column.last <= one.last &&
+           (row == NodeId{} || one.row == NodeId{} || one.row == row);
+  });
+}
+
+void draw_indexes(const Stage& stage, const Grid& grid) {
+  const Brush& brush = stage.brush;
+  const Palette& c = brush.colours();
+  const std::vector<Column>& all = grid.columns.all;
+  const bool named =
+      stage.needs.form == Form::kRows && std::all_of(all.begin(), all.end(), [&](const auto& one) {
+        return one.w >= brush.width(tr("entry {1}", one.last), kNoteSize) + 8 && one.wide;
+      });
+  std::uint64_t last = 0;
+  for (const Node& node : stage.content.nodes) last = std::max(last, node.log ? node.log->last : 0);
+  for (const Column& column : all) {
+    const bool lit = is_highlighted(stage.content, column, {});
+    // A column that is still to come would tell the class what happens next.
+    if (column.first > last && !lit) continue;
+    const Type type{named && lit ? kNoteSize : kSmallestText, lit ? c.ink : c.second_ink,
+                    lit ? Font::kStrong : Font::kPlain, Anchor::kMiddle};
+    brush.try_label({column.x + column.w / 2, grid.index_y},
+                    named ? tr("entry {1}", column.first) : column.heading(), type, stage.box);
+  }
+  if (named || last == 0) return;
+  brush.try_label({grid.logs - 10, grid.index_y}, tr("entry"),
+                  {kSmallestText, c.second_ink, Font::kPlain, Anchor::kEnd}, stage.box.inset(-20));
+}
+
+void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Column& column) {
+  const Log& log = *row.node->log;
+  Box box = cells_of(grid, row, column.first, column.first);
+  const Stretch* stretch = log.stretch_at(column.first);
+  if (stretch == nullptr) {
+    if (is_highlighted(stage.content, column, row.node->id)) draw_missing_entry(stage.brush, box);
+    return;
+  }
+  const auto command = log.commands.find(column.first);
+  const bool shown = column.wide && command != log.commands.end();
+  const float landed =
+      stage.glide == nullptr ? 1 : stage.glide->drop(row.node->id, column.first, stretch->term);
+  box.y -= (1 - landed) * 0.4F * box.h;
+  stage.brush.list().push_alpha(0.3F + 0.7F * landed);
+  draw_entries(stage.brush, box, {column.first, column.first, stretch->term, stretch->state},
+               {row.node->id, shown ? &command->second : nullptr, grid.text_size});
+  stage.brush.list().pop_alpha();
+}
+
+// Where unlike entries share a column, each stretch is a stripe of its true length.
+void draw_fold(const Stage& stage, const Grid& grid, const Row& row, const Column& column) {
+  const Log& log = *row.node->log;
+  for (Stretch part : log.stretches) {
+    part.first = std::max(part.first, column.first);
+    part.last = std::min(part.last, column.last);
+    if (part.first > part.last) continue;
+    const bool whole = part.first == column.first && part.last == column.last;
+    const Box box = cells_of(grid, row, part.first, part.last);
+    draw_entries(stage.brush, box, part,
+                 {row.node->id, nullptr, grid.text_size, whole && box.w > 40});
+  }
+  if (log.last < column.first || log.last >= column.last) return;
+  const Point end{grid.columns.span(log.last, log.last).second + 10, row.look.at.y};
+  stage.brush.try_label(end, tr("to {1}", log.last),
+                        {kSmallestText, stage.brush.colours().second_ink, Font::kPlain},
+                        {end.x, stage.box.y, grid.columns.width() - end.x, stage.box.h});
+}
+
+void draw_log(const Stage& stage, const Grid& grid, const Row& row) {
+  const Brush& brush = stage.brush;
+  if (!row.node->log) {
+    const float width = std::max(48.0F, grid.columns.width() - grid.logs);
+    const Box box{grid.logs, row.look.at.y - grid.cell_height / 2, width, grid.cell_height};
+    return draw_entries(brush, box, {.state = EntryState::kUntold}, {row.node->id});
+  }
+  const Log& log = *row.node->log;
+  if (log.compacted > 0) {
+    const Box box = cells_of(grid, row, 1, log.compacted);
+    draw_sheets(brush, box, log.snapshot_term, tr("snapshot"), log.snapshot_values);
+    brush.take(
+        {MarkKind::kSnapshot, box, false, row.node->id, {1, log.compacted, log.snapshot_term}});
+  }
+  for (const Column& column : grid.columns.all) {
+    if (column.last <= log.compacted) continue;
+    (column.is_fold() ? draw_fold : draw_single)(stage, grid, row, column);
+  }
+}
+
+void draw_numbers(const Stage& stage, const Grid& grid) {
+  const Palette& c = stage.brush.colours();
+  for (const bool applied : {false, true}) {
+    const float x = stage.box.right() + 6 - (applied ? 0.5F : 1.5F) * grid.number;
+    stage.brush.label({x, grid.index_y}, applied ? tr("applied") : tr("commit"),
+                      {kSmallestText, c.second_ink, Font::kPlain, Anchor::kMiddle});
+    for (const Row& row : grid.rows) {
+      const std::optional<std::uint64_t>& value = applied ? row.node->applied : row.node->commit;
+      const bool down = row.node->health == Health::kDown;
+      stage.brush.label({x, row.look.at.y}, value ? std::to_string(*value) : "?",
+                        {grid.pitch < 60 ? kNoteSize : 32, down ? c.second_ink : c.ink,
+                         down ? Font::kPlain : Font::kStrong, Anchor::kMiddle});
+    }
+  }
+}
+
+// Returns where the row's log and its highlights end.
+float end_of_cells(const Stage& stage, const Grid& grid, const Row& row) {
+  if (!row.node->log) return grid.columns.width();
+  std::uint64_t last = row.node->log->last;
+  for (const Highlight& one : stage.content.highlights) {
+    if (one.row == NodeId{} || one.row == row.node->id) last = std::max(last, one.last);
+  }
+  return last == 0 ? grid.logs - 22 : grid.columns.span(last, last).second;
+}
+
+}  // namespace
+
+float note_width(const Ruler& ruler, const Note& note) {
+  const float cell = lost_cell_width(ruler, note);
+  return ruler.width(note.text.text(), kNoteSize) + (cell > 0 ? cell + kLostCellGap : 0);
+}
+
+void draw_highlights(const Stage& stage, const Grid& grid) {
+  const float rim =
+      std::min(grid.columns.gave_way ? 5.0F : 7.0F, (grid.pitch - grid.cell_height) / 2);
+  for (const Highlight& highlight : stage.content.highlights) {
+    const bool all = highlight.row == NodeId{};
+    const Row* row = all ? &grid.rows.back() : grid.row_of(highlight.row);
+    if (row == nullptr) continue;
+    Box box = cells_of(grid, *row, highlight.first, highlight.last).inset(-rim);
+    if (all) box = {box.x, grid.index_y - 21, box.w, box.bottom() - grid.index_y + 21};
+    draw_highlight(stage.brush, box, 0.17F * grid.cell_height + rim);
+  }
+}
+
+void draw_logs(const Stage& stage, const Grid& grid) {
+  if (stage.content.numbers && grid.number > 0) draw_numbers(stage, grid);
+  for (const Row& row : grid.rows) draw_log(stage, grid, row);
+  draw_indexes(stage, grid);
+}
+
+// Neighbours in one island share a note that is the same for all of them.
+void draw_notes(const Stage& stage, const Grid& grid) {
+  const Brush& brush = stage.brush;
+  const Box& room = stage.box;
+  for (std::size_t first = 0, last = 0; first < grid.rows.size(); first = ++last) {
+    const Node& node = *grid.rows[first].node;
+    const Note& note = node.note;
+    if (note.text.empty()) continue;
+    const auto shares_note = [&](const Node& other) {
+      return other.note == note && note.lost_term.value == 0 &&
+             stage.content.island_of(other.id) == stage.content.island_of(node.id) &&
+             other.log == node.log && note.text.arguments().empty();
+    };
+    while (last + 1 < grid.rows.size() && shares_note(*grid.rows[last + 1].node)) ++last;
+    const Point at{end_of_cells(stage, grid, grid.rows[first]) + 22,
+                   (grid.rows[first].look.at.y + grid.rows[last].look.at.y) / 2};
+    Type type{kNoteSize, note.danger ? brush.colours().danger : brush.colours().ink};
+    const std::string text = note.text.text();
+    const float cell = lost_cell_width(brush, note);
+    const Box lost{at.x + brush.width(text, type) + kLostCellGap, at.y - grid.cell_height / 2, cell,
+                   grid.cell_height};
+    if (cell > 0 && (!is_inside(lost, room) || !brush.is_free(lost))) continue;
+    if (at.x + brush.width(text, type) > room.right()) type.size = kSmallestText;
+    if (brush.try_label(at, text, type, room) && cell > 0)
+      draw_entries(brush, lost, {0, 0, note.lost_term, EntryState::kDoomed},
+                   {{}, &note.lost_command});
+  }
+}
+
+}  // namespace class_picture

@@ -1,0 +1,192 @@
+// Draws the cluster as rows: each node at the head of its log.
+#include <algorithm>
+
+#include "app/pictures/class_picture/grid.h"
+#include "app/pictures/class_picture/tokens.h"
+#include "app/support/words/tr.h"
+
+namespace class_picture {
+namespace {
+
+using words::tr;
+
+bool is_parted(const Stage& stage) { return stage.content.islands.size() > 1; }
+
+void draw_islands(const Stage& stage, const Grid& grid) {
+  if (!is_parted(stage)) return;
+  const float rim = grid.aside > 0 ? 0 : 14;
+  const float left = stage.box.x - rim, width = stage.box.w + 2 * rim;
+  for (std::size_t i = 0; i < grid.plates.size(); ++i) {
+    const auto [top, bottom] = grid.plates[i];
+    stage.brush.box({left, top, width, bottom - top}, 30, stage.brush.colours().plate);
+    if (i == 0) continue;
+    const float y = (grid.plates[i - 1].bottom + top) / 2;
+    draw_zigzag(stage.brush, {left + 24, y}, {left + width - 24, y}, 12);
+  }
+}
+
+// A pale tray ties a node in front to its log.
+void draw_tray(const Stage& stage, const Grid& grid, const Row& row) {
+  const Palette& c = stage.brush.colours();
+  const float high = std::min(grid.cell_height + 14, grid.pitch - 2);
+  const std::uint64_t last = row.node->log ? row.node->log->last : stage.needs.last;
+  float end = last == 0 ? grid.logs - 18 : grid.columns.span(last, last).second;
+  if (stage.content.numbers && grid.number > 0) end = stage.box.right();
+  const Point at = row.look.at;
+  stage.brush.box({at.x, at.y - high / 2, end + (high - grid.cell_height) / 2 - at.x, high},
+                  0.17F * grid.cell_height + 6, is_parted(stage) ? c.paper : c.plate);
+}
+
+std::string term_after_role(const Node& node) {
+  const std::string term = node.term ? std::to_string(node.term->value) : "?";
+  if (node.role == Role::kLeader) return tr("of term {1}", term);
+  return node.role == Role::kCandidate ? tr("for term {1}", term) : tr("in term {1}", term);
+}
+
+// Writes "leader of term 2" in the largest form that fits.
+void write_role(const Brush& brush, const Node& node, const std::string& role, Point at,
+                float end) {
+  const std::string term = node.term ? tr("term {1}", node.term->value) : "";
+  for (const auto& [size, rest] : {std::pair{28.0F, term_after_role(node)},
+                                   {kSmallestText, term_after_role(node)},
+                                   {kSmallestText, term},
+                                   {kSmallestText, ""}}) {
+    const Type strong{size, brush.colours().ink};
+    const Type plain{size, brush.colours().second_ink, Font::kPlain};
+    const float first = brush.width(role, strong) + 9;
+    const Box box{at.x, at.y - size / 2, first + brush.width(rest, plain), size};
+    if (box.right() > end || !brush.is_free(box)) continue;
+    brush.text(at, role, strong);
+    brush.text({at.x + first, at.y}, rest, plain);
+    return brush.take({.box = box});
+  }
+}
+
+std::string size_of(const Island& island) {
+  return island.voters == 0 ? "" : tr("{1} of {2}", island.running, island.voters);
+}
+
+// The line above an island says what has no room beside it.
+void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
+  const Content& content = stage.content;
+  const float y = grid.plates[place].top + grid.caption / 2 + (grid.plates.size() > 1 ? 6.0F : 0);
+  const auto is_here = [&](NodeId id) {
+    return content.node(id) != nullptr && content.island_of(id) == place;
+  };
+  std::string right = is_parted(stage) ? size_of(content.islands[place]) : "";
+  for (const Client& client : content.clients) {
+    if (is_here(client.asks)) right = tr("{1}: {2}", client.command, hearing_word(client.hearing));
+  }
+  const Node* named = nullptr;
+  for (const Row& row : grid.rows) {
+    if (grid.lane == 0 && is_here(row.node->id) && row.node->steps_forward() &&
+        (named == nullptr || row.node->term > named->term))
+      named = row.node;
+  }
+  const Type type{.color = stage.brush.colours().second_ink, .anchor = Anchor::kEnd};
+  if (named != nullptr) {
+    const float end = stage.box.right() - stage.brush.width(right, type) - 20;
+    write_role(stage.brush, *named, tr("{1}: {2}", named->name, role_word(named->role)),
+               {grid.logs, y}, std::max(end, grid.logs + 270));
+  }
+  stage.brush.try_label({stage.box.right() - 4, y}, right, type, stage.box);
+}
+
+void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
+  constexpr float kScreenMiddle = 28;
+  for (const Client& client : stage.content.clients) {
+    const Row* row = grid.row_of(client.asks);
+    const Point size = client_size(stage.brush, stage.needs.client_command);
+    const float wanted = (row == nullptr ? centre_of(stage.box).y : row->look.at.y) - kScreenMiddle;
+    for (const float shift : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F}) {
+      const float y = std::min(wanted + shift * (size.y + 6), stage.box.bottom() - size.y);
+      const Box box{stage.box.x + 6, std::max(y, stage.box.y), size.x, size.y};
+      if (!stage.brush.is_free(box)) continue;
+      draw_client(stage.brush, box, client);
+      // In a lane, its line would seem to carry the messages.
+      const auto is_in_lane = [&](const Message& one) {
+        return one.from == client.asks || one.to == client.asks;
+      };
+      if (row == nullptr ||
+          (row->rank > 0 && std::any_of(stage.messages.begin(), stage.messages.end(), is_in_lane)))
+        break;
+      const Color ink = stage.brush.colours().ink;
+      const Point to{row->look.at.x - row->look.r - 8, row->look.at.y};
+      const float corner = std::min(to.x, stage.box.x + grid.aside - 8);
+      lines.add({{box.right() - 8, box.y + kScreenMiddle}, {corner, to.y}, to},
+                client.hearing == Hearing::kWaits ? dotted(ink, 4, 10) : Edge{ink, 4});
+      break;
+    }
+  }
+}
+
+void draw_island_sizes(const Stage& stage, const Grid& grid) {
+  if (!is_parted(stage)) return;
+  const Brush& brush = stage.brush;
+  for (std::size_t i = 0; i < stage.content.islands.size(); ++i) {
+    const Island& island = stage.content.islands[i];
+    const auto [top, bottom] = grid.plates[i];
+    const Box room{stage.box.x, top, grid.aside, bottom - top};
+    std::string verdict;
+    if (island.majority) verdict = *island.majority ? tr("majority") : tr("no majority");
+    const float high = verdict.empty() ? 40 : 74;
+    // A client may stand in the middle.
+    for (const float y : {centre_of(room).y - high / 2, bottom - high - 6, top + 6}) {
+      if (y < top || !brush.is_free({room.x + 24, y, room.w - 40, high})) continue;
+      brush.try_label({room.x + 24, y + 20}, size_of(island), {36, brush.colours().ink}, room);
+      brush.try_label({room.x + 24, y + 57}, verdict,
+                      {kSmallestText, brush.colours().second_ink, Font::kPlain}, room);
+      break;
+    }
+  }
+}
+
+void draw_labels(const Stage& stage, const Grid& grid, const Row& row) {
+  const Node& node = *row.node;
+  const NodeLook& look = row.look;
+  if (row.in_front()) {
+    float x = look.at.x + look.r + (node.role == Role::kLeader ? 18.0F : 26.0F);
+    if (has_badge(node, look)) x += 12;
+    return write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8);
+  }
+  if (grid.lane == 0 || node.word.empty()) return;
+  for (const float gap : {12.0F, 46.0F, 64.0F}) {
+    const Type type{kSmallestText, stage.brush.colours().ink, Font::kPlain, Anchor::kEnd};
+    if (stage.brush.try_label({look.at.x - look.r - gap, look.at.y}, node.word.text(), type,
+                              stage.box))
+      return;
+  }
+}
+
+}  // namespace
+
+void draw_rows(const Stage& stage) {
+  const Grid grid = grid_for(stage);
+  draw_islands(stage, grid);
+  Lines lines(stage.brush);
+  for (const Row& row : grid.rows) {
+    if (row.in_front()) draw_tray(stage, grid, row);
+  }
+  draw_highlights(stage, grid);
+  for (const NodeId id : stage.content.highlighted_nodes) {
+    const Row* row = grid.row_of(id);
+    if (row == nullptr) continue;
+    const float r = std::min(row->look.r + 7, std::max(row->look.r + 3, grid.pitch / 2));
+    draw_highlight(stage.brush, box_around(row->look.at, 2 * r, 2 * r), r);
+  }
+  draw_logs(stage, grid);
+  // A badge lies on the node above, so the upper node comes first.
+  for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
+  for (const Row& row : grid.rows) draw_labels(stage, grid, row);
+  if (grid.aside > 0) {
+    draw_clients(stage, grid, lines);
+    draw_island_sizes(stage, grid);
+  }
+  for (std::size_t i = 0; grid.caption > 0 && i < stage.content.islands.size(); ++i)
+    draw_caption(stage, grid, i);
+  draw_notes(stage, grid);
+  if (grid.lane > 0) draw_traffic(stage, grid, lines);
+  lines.draw();
+}
+
+}  // namespace class_picture

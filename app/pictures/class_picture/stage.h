@@ -1,0 +1,29 @@
+// The stage is the part of the class picture that shows the cluster: as a ring, or as rows.
+#pragma once
+
+#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/class_picture/glide.h"
+#include "app/pictures/class_picture/needs.h"
+
+namespace class_picture {
+
+struct Stage {
+  const Brush& brush;
+  const Content& content;
+  const std::vector<Message>& messages;  // those of the content, on their travel
+  const Needs& needs;                    // they include those of the content
+  Box box;
+  bool narrow = false;  // as on a phone: nothing stands beside the cluster
+  bool counts_at_side = false;
+  Glide* glide = nullptr;  // null: a still picture
+};
+
+// The width that counts take at the stage's right side.
+inline constexpr float kCountSide = 244, kRingCountSide = 300;
+
+void draw_ring(const Stage& stage);
+void draw_rows(const Stage& stage);
+// Returns true if rows of this width can spare the side for a count.
+bool rows_have_room_for_count(const Ruler& ruler, const Needs& needs, float width);
+
+}  // namespace class_picture

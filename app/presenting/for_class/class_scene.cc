@@ -1,0 +1,100 @@
+#include "app/presenting/for_class/class_scene.h"
+
+#include <algorithm>
+
+#include "app/presenting/for_class/content_parts.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::Form;
+
+// True if some log holds more than the empty entries of its first leaders.
+bool has_writes(const sim::ClusterView& view) {
+  constexpr std::uint64_t kMostEmpty = 3;
+  return std::any_of(view.nodes.begin(), view.nodes.end(), [](const sim::NodeView& node) {
+    if (node.first.value > 1 || node.last.value > kMostEmpty) return true;
+    for (std::uint64_t index = 1; index <= node.last.value; ++index) {
+      const raft::EntryPtr entry = entry_of(node, index);
+      if (entry != nullptr && !entry->data.empty()) return true;
+    }
+    return false;
+  });
+}
+
+// `end` is the view at the last cue.
+bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
+  const auto any = [&cues](bool (*is)(const lesson::Focus&)) {
+    return std::any_of(cues.begin(), cues.end(), [is](const Cue& cue) { return is(cue.focus); });
+  };
+  const auto is_about_nodes = [](const lesson::Focus& focus) {
+    return names_panel(focus, "ring") || names_panel(focus, "store");
+  };
+  if (end.nodes.size() > class_picture::kMostOnRing) return true;
+  return has_writes(end) && (any(is_about_logs) || !any(is_about_nodes));
+}
+
+}  // namespace
+
+Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cues,
+                                  const std::vector<std::string>& names) {
+  ClassScene scene;
+  if (cues.empty()) return scene;
+  RAFT_TRY(session.seek(session::AtPosition{cues.back().at}));
+  const bool rows = has_rows(cues, session.view());
+  const bool about_stores = !rows && names_panel(cues.front().focus, "store");
+  const bool names_entries = std::any_of(cues.begin(), cues.end(), [](const Cue& cue) {
+    return !pointed_by(&cue.focus).entries.empty();
+  });
+  Subject before{.news_after = cues.front().at.events};
+  for (Cue& cue : cues) {
+    RAFT_TRY(session.seek(session::AtPosition{cue.at}));
+    const bool ring = !rows && (!is_about_logs(cue.focus) || names_panel(cue.focus, "ring"));
+    Subject subject = subject_of(cue.focus, ring ? Form::kRing : Form::kRows);
+    subject.names = names;
+    subject.stores = subject.stores || (ring && about_stores);
+    subject.hides_mistakes = cue.hides_mistakes;
+    subject.news_after = before.news_after;
+    subject.counts_oldest = !names_entries;
+    subject.counts_winner = ring && before.counts_winner;
+    // A count keeps its entry, also if another one takes that place.
+    const std::vector<std::uint64_t>& entries = subject.pointed.entries;
+    if (entries.empty() || entries == std::vector{before.counted.index}) {
+      subject.counted = before.counted;
+    } else if (entries.size() == 1) {
+      subject.counted = entry_at(session.view(), entries.front());
+    }
+    scene.moments_.push_back({std::move(cue), subject});
+    Stage stage;
+    Moment& moment = scene.moments_.back();
+    moment.content = scene.on_the_way(scene.size() - 1, session, stage);
+    (ring ? scene.ring_ : scene.rows_).add(moment.content);
+    before = std::move(subject);
+    before.news_after = moment.cue.at.events;
+    before.counts_winner = before.counts_winner || (ring && !moment.content.counts.empty());
+  }
+  return scene;
+}
+
+const class_picture::Needs& ClassScene::needs(std::size_t number) const {
+  return moments_[number].subject.form == Form::kRing ? ring_ : rows_;
+}
+
+class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
+                                              Stage& stage) const {
+  const Moment& goal = moments_[number];
+  check_answers(session);
+  stage.show(session, goal.cue.covers);
+  class_picture::Content content = content_of(stage, goal.subject);
+  // What the scene has kept no room for would shift the layout while it passes.
+  if (goal.content.nodes.empty()) return content;
+  if (needs(number).counts < content.counts.size()) content.counts.clear();
+  if (needs(number).client_command.empty()) content.clients.clear();
+  for (class_picture::Node& node : content.nodes) {
+    const class_picture::Node* then = goal.content.node(node.id);
+    if (then == nullptr || then->note.text.empty()) node.note = {};
+  }
+  return content;
+}
+
+}  // namespace presenting

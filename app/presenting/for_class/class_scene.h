@@ -1,0 +1,49 @@
+// A scripted scene for the class picture: a few moments of one run, which share one layout. A
+// lecture's presses, slides and the sections of a lesson's page are such moments.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/presenting/for_class/content.h"
+
+namespace presenting {
+
+// A moment of a lesson, with what it hides and points at there.
+struct Cue {
+  sim::Position at{};
+  lesson::Covers covers{};
+  lesson::Focus focus{};
+  bool hides_mistakes = false;
+};
+
+class ClassScene {
+ public:
+  // Visits each cue in the session's active branch, and leaves the session at the last one. `names`
+  // are those of Lesson::names. Errors: those of Session::seek().
+  static Result<ClassScene> of(session::Session& session, std::vector<Cue> cues,
+                               const std::vector<std::string>& names = {});
+
+  std::size_t size() const { return moments_.size(); }
+  const Cue& cue(std::size_t number) const { return moments_[number].cue; }
+  // What the picture shows at a cue. It needs no run.
+  const class_picture::Content& content(std::size_t number) const {
+    return moments_[number].content;
+  }
+  const class_picture::Needs& needs(std::size_t number) const;
+  // What it shows while the session is on its way to that cue.
+  class_picture::Content on_the_way(std::size_t number, session::Session& session,
+                                    Stage& stage) const;
+
+ private:
+  struct Moment {
+    Cue cue;
+    Subject subject;
+    class_picture::Content content{};
+  };
+  std::vector<Moment> moments_;
+  class_picture::Needs ring_{.form = class_picture::Form::kRing};
+  class_picture::Needs rows_{.form = class_picture::Form::kRows};
+};
+
+}  // namespace presenting

@@ -1,0 +1,59 @@
+// Chooses the clients that the class picture shows.
+#include <algorithm>
+
+#include "app/presenting/for_class/content_parts.h"
+#include "app/support/words/tr.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::Hearing;
+
+Hearing hearing_of(const sim::RequestView& request) {
+  if (request.outcome == sim::Outcome::kPending) return Hearing::kWaits;
+  if (request.outcome == sim::Outcome::kUnknown) return Hearing::kGivesUp;
+  return request.outcome == sim::Outcome::kOk ? Hearing::kDone : Hearing::kRefused;
+}
+
+class_picture::Client client_of(const sim::RequestView& request) {
+  const sim::Request& asked = request.request;
+  class_picture::Client client{
+      request.id, "", hearing_of(request),
+      request.answered == raft::kNoNode ? request.asked : request.answered};
+  if (asked.operation == sim::Operation::kGet && client.hearing == Hearing::kDone) {
+    client.command = if_short(request.output ? asked.key + "=" + *request.output
+                                             : words::tr("no {1}", asked.key));
+    if (!client.command.empty()) client.hearing = Hearing::kReads;
+  } else if (asked.operation == sim::Operation::kPut) {
+    client.command = if_short(asked.key + "=" + asked.value);
+  } else {
+    client.command = if_short(sim::describe(asked));
+  }
+  if (client.command.empty())
+    client.command = sim::is_read(asked.operation) ? words::tr("a read") : words::tr("a write");
+  return client;
+}
+
+}  // namespace
+
+// Those that have just asked or heard an answer, and those that wait for a leader. Clients that
+// only make load are left out.
+void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+  constexpr std::size_t kMostClients = 2, kMostLookedAt = 16;
+  const sim::Requests& requests = stage.view().requests;
+  for (std::size_t back = 1; back <= std::min(requests.size(), kMostLookedAt); ++back) {
+    const sim::RequestView& request = requests[requests.size() - back];
+    const sim::NodeView* asked = stage.view().node(request.asked);
+    if (asked == nullptr || request.client >= sim::kFirstWorkloadClient) continue;
+    const bool waits = request.outcome == sim::Outcome::kPending;
+    const bool news = (waits ? request.call_event : request.return_event) > subject.news_after;
+    const bool in_hand =
+        waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
+    if (!news && !in_hand && !(subject.clients && (waits || content.clients.empty()))) continue;
+    content.clients.insert(content.clients.begin(), client_of(request))->spoken_of =
+        subject.clients;
+    if (content.clients.size() == kMostClients) return;
+  }
+}
+
+}  // namespace presenting

@@ -1,0 +1,238 @@
+#include "app/presenting/for_class/content.h"
+
+#include <algorithm>
+#include <set>
+
+#include "app/pictures/scene/islands.h"
+#include "app/presenting/for_class/content_parts.h"
+#include "app/teaching/lesson/node_names.h"
+#include "raft/quorum.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::Content;
+using class_picture::Form;
+using class_picture::Health;
+using class_picture::Node;
+using class_picture::Role;
+using words::phrase;
+
+Health health_of(const sim::NodeView& node) {
+  if (node.state == sim::NodeState::kDown) return Health::kDown;
+  if (node.state == sim::NodeState::kHalted) return Health::kHalted;
+  return node.state == sim::NodeState::kPaused ? Health::kPaused : Health::kUp;
+}
+
+Role role_of(const sim::NodeView& node) {
+  const bool stopped = node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
+  if (stopped || node.unknown.role) return Role::kFollower;
+  if (node.role == sim::RoleName::kLeader) return Role::kLeader;
+  if (node.role == sim::RoleName::kCandidate) return Role::kCandidate;
+  return node.role == sim::RoleName::kPreCandidate ? Role::kPreCandidate : Role::kFollower;
+}
+
+// The members are those that the leader knows of.
+void set_word(const sim::ClusterView& view, const sim::NodeView& node, Node& out) {
+  const raft::ConfState* members = view.members();
+  const bool known = members != nullptr && !members->voters.empty();
+  out.learner = known && raft::is_learner(*members, node.id) && !raft::is_voter(*members, node.id);
+  if (out.health == Health::kHalted) {
+    out.word = phrase("halted");
+  } else if (out.health == Health::kPaused) {
+    out.word = phrase("paused");
+  } else if (node.disk_full) {
+    out.word = phrase("disk full");
+  } else if (out.learner) {
+    out.word = phrase("learner");
+  } else if (known && !raft::is_voter(*members, node.id)) {
+    out.word = phrase("no member");
+  }
+}
+
+// A timer is worth showing once it has run for a while, or if nobody resets it.
+float timer_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
+  if (!node.timer || node.timer->limit == 0 || role_of(node) != Role::kFollower ||
+      health_of(node) == Health::kHalted || !raft::is_voter(node.config, node.id))
+    return 0;
+  const auto within_tick = stage.marks().tick_share.find(node.id);
+  const float ticks = static_cast<float>(node.timer->elapsed) +
+                      (within_tick == stage.marks().tick_share.end() ? 0 : within_tick->second);
+  const float share = std::min(1.0F, ticks / static_cast<float>(node.timer->limit));
+  const auto& nodes = stage.view().nodes;
+  const bool nobody_acts = std::all_of(
+      nodes.begin(), nodes.end(), [](const auto& one) { return role_of(one) == Role::kFollower; });
+  if (subject.timers) return share;
+  if (subject.stores && subject.form == Form::kRing) return 0;
+  const float least = subject.form == Form::kRing && nobody_acts ? 0.05F : 0.5F;
+  return share >= least ? share : 0;
+}
+
+// Returns the key that was written last, or nullopt.
+std::optional<std::string> newest_key(const sim::ClusterView& view) {
+  constexpr std::size_t kMostRows = 64;
+  const kv::Rows::value_type* newest = nullptr;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.rows->size() > kMostRows) return std::nullopt;
+    for (const auto& row : *node.rows) {
+      if (newest == nullptr || row.second.index > newest->second.index) newest = &row;
+    }
+  }
+  return newest == nullptr ? std::nullopt : std::optional(newest->first);
+}
+
+std::string value_of(const sim::NodeView& node, const std::optional<std::string>& key) {
+  if (node.unknown.store) return "?";
+  if (node.rows->empty()) return words::tr("empty");
+  if (!key) return "";
+  const auto row = node.rows->find(*key);
+  return if_short(row == node.rows->end() ? words::tr("no {1}", *key)
+                                          : *key + "=" + row->second.value);
+}
+
+Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
+  Node out{.id = node.id,
+           .name = lesson::name_of_node(node.id, subject.names),
+           .role = role_of(node),
+           .health = health_of(node),
+           .follows = node.state == sim::NodeState::kDown ? raft::kNoNode : node.leader,
+           .timer = timer_of(stage, node, subject),
+           .log = log_of(stage.view(), node, subject)};
+  if (!node.unknown.term) out.term = node.term;
+  if (!node.unknown.commit) out.commit = node.commit.value;
+  if (!node.unknown.applied) out.applied = node.applied.value;
+  set_word(stage.view(), node, out);
+  return out;
+}
+
+void add_network(const sim::ClusterView& view, Content& content) {
+  for (std::vector<raft::NodeId>& nodes : scene::islands_of(view)) {
+    const scene::Strength strength = scene::strength_of(view, nodes);
+    class_picture::Island island{std::move(nodes), strength.here,
+                                 strength.of_too == 0 ? strength.of : 0};
+    if (!scene::covers_majority(view)) island.majority = strength.majority;
+    content.islands.push_back(std::move(island));
+  }
+  for (const sim::LinkView& link : view.links) {
+    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(link.from.node, link.to.node);
+    if (link.cut && content.island_of(ends.first) == content.island_of(ends.second) &&
+        std::count(content.cuts.begin(), content.cuts.end(), ends) == 0)
+      content.cuts.push_back(ends);
+  }
+}
+
+void add_highlights(const Subject& subject, Content& content) {
+  // A lesson may point far beyond all logs.
+  constexpr std::uint64_t kMostAhead = 8;
+  std::uint64_t last = 0;
+  for (const Node& node : content.nodes) last = std::max(last, node.log ? node.log->last : 0);
+  const std::vector<std::uint64_t>& entries = subject.pointed.entries;
+  for (const std::uint64_t index : std::set(entries.begin(), entries.end())) {
+    if (subject.form == Form::kRing || index > last + kMostAhead) continue;
+    if (!content.highlights.empty() && content.highlights.back().last + 1 == index) {
+      content.highlights.back().last = index;
+    } else {
+      content.highlights.push_back({index, index});
+    }
+  }
+  // A node in front stands out already.
+  const Node* node =
+      subject.pointed.nodes.size() == 1 ? content.node(subject.pointed.selected()) : nullptr;
+  if (content.highlights.empty() && node != nullptr && !node->steps_forward())
+    content.highlighted_nodes.push_back(node->id);
+}
+
+// Where a highlighted entry is doomed, the notes say which one is committed instead.
+void note_fates(Content& content, std::uint64_t index) {
+  using class_picture::EntryState;
+  const auto is = [index](const Node& node, EntryState state) {
+    const class_picture::Stretch* stretch = node.log ? node.log->stretch_at(index) : nullptr;
+    return stretch != nullptr && stretch->state == state;
+  };
+  if (std::none_of(content.nodes.begin(), content.nodes.end(),
+                   [&](const Node& node) { return is(node, EntryState::kDoomed); }))
+    return;
+  for (Node& node : content.nodes) {
+    if (is(node, EntryState::kDoomed)) node.note = {phrase("will be lost"), true};
+    if (is(node, EntryState::kCommitted) && node.log->stretch_at(index)->last == node.log->last)
+      node.note = {phrase("committed")};
+  }
+}
+
+void add_notes(const sim::ClusterView& view, const Subject& subject, Content& content) {
+  if (!content.highlights.empty()) note_fates(content, content.highlights.front().first);
+  const std::optional<std::string> key = subject.stores ? newest_key(view) : std::nullopt;
+  const sim::NodeView* leader = view.node(subject.pointed.selected());
+  if (leader == nullptr || leader->progress.empty()) leader = view.node(view.leader);
+  for (Node& out : content.nodes) {
+    const sim::NodeView& node = *view.node(out.id);
+    const std::string value = subject.stores ? value_of(node, key) : "";
+    if (subject.form == Form::kRing) out.value = value;
+    if (subject.form != Form::kRing && !value.empty()) out.note = {phrase("store: {1}", value)};
+    if (subject.votes && !node.unknown.vote) {
+      out.note = {node.vote == raft::kNoNode
+                      ? phrase("has not voted")
+                      : phrase("voted for {1}", lesson::name_of_node(node.vote, subject.names))};
+    }
+    if (!subject.match || leader == nullptr) continue;
+    for (const sim::ProgressView& row : leader->progress) {
+      if (row.node == out.id)
+        out.note = {phrase("match {1}, next {2}", row.progress.match, row.progress.next)};
+    }
+  }
+}
+
+words::Phrase mistakes_words(const sim::ClusterView& view) {
+  std::set<raft::Mistake> on;
+  for (const sim::NodeView& node : view.nodes) {
+    for (const raft::Mistake mistake : node.mistakes.list()) on.insert(mistake);
+  }
+  if (on.empty()) return {};
+  return on.size() == 1 ? phrase("Mistake on: {1}", raft::mistake_name(*on.begin()))
+                        : phrase("{1} mistakes are on", on.size());
+}
+
+}  // namespace
+
+const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits) {
+  constexpr std::size_t kMostFacts = 6000;
+  const std::deque<sim::Fact>& facts = stage.facts();
+  const bool hides = stage.covers().any();
+  std::size_t looked = 0;
+  for (auto fact = facts.rbegin(); fact != facts.rend() && looked++ < kMostFacts; ++fact) {
+    if (!(hides && stage.covers().hides(*fact)) && fits(*fact)) return &*fact;
+  }
+  return nullptr;
+}
+
+Content content_of(const Stage& stage, const Subject& subject) {
+  const sim::ClusterView& view = stage.view();
+  Content content{.numbers = subject.numbers && subject.form != Form::kRing};
+  content.nodes.reserve(view.nodes.size());
+  for (const sim::NodeView& node : view.nodes)
+    content.nodes.push_back(node_of(stage, node, subject));
+  add_network(view, content);
+  add_highlights(subject, content);
+  add_notes(view, subject, content);
+  const std::optional<check::Violation>& alarm = stage.alarm();
+  const bool broken = alarm && alarm->event > subject.news_after;
+  if (broken) add_violation(stage, content);
+  if (!broken || !subject.is_free_play()) {
+    add_counts(stage, subject, content);
+    add_messages(stage, subject, content);
+  }
+  if (!subject.is_free_play() || (broken && subject.clients)) add_clients(stage, subject, content);
+  if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
+    content.warning = mistakes_words(view);
+  // In free play, a new violation has the headline.
+  if (alarm && (!broken || !subject.is_free_play() || content.warning.empty()))
+    content.warning = violation_title(*alarm);
+  return content;
+}
+
+words::Phrase violation_title(const check::Violation& violation) {
+  return phrase("{1} is broken",
+                words::Phrase::of_key(std::string(check::words_of(violation.property).title)));
+}
+
+}  // namespace presenting

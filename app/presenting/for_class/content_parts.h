@@ -1,0 +1,30 @@
+// The parts of content_of(). Each adds to a content that has its nodes and islands already.
+#pragma once
+
+#include <functional>
+
+#include "app/presenting/for_class/content.h"
+
+namespace presenting {
+
+// Returns nullopt if the log is hidden, or if a trace does not tell how long it is.
+std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
+                                         const Subject& subject);
+// Returns "" for an empty entry, and nullopt if the command is too long to be shown whole.
+std::optional<std::string> command_of(const raft::Entry& entry);
+// Returns the text if it is short enough for a cell or a laptop, or else "".
+std::string if_short(std::string text);
+// Returns null if the node has no such entry, or if it is not known.
+raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index);
+
+// Returns the newest of the latest facts that fits and is not hidden, or null.
+const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits);
+
+void add_counts(const Stage& stage, const Subject& subject, class_picture::Content& content);
+// Call after add_counts().
+void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content);
+void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content);
+// Marks the facts that contradict each other.
+void add_violation(const Stage& stage, class_picture::Content& content);
+
+}  // namespace presenting

@@ -1,0 +1,157 @@
+// Counts votes and copies for the class picture. If a part of a count is hidden or not known, there
+// is no count.
+#include <algorithm>
+
+#include "app/pictures/scene/islands.h"
+#include "app/presenting/for_class/content_parts.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::Count;
+using words::phrase;
+
+// A joint configuration needs two majorities, and so it gets two counts.
+void add_for_voters(const sim::ClusterView& view, const raft::ConfState& members, Count count,
+                    const std::function<bool(raft::NodeId)>& counts, std::vector<Count>& all) {
+  count.shows_majority = !scene::covers_majority(view);
+  for (const bool outgoing : {true, false}) {
+    const std::vector<raft::NodeId>& voters = outgoing ? members.outgoing : members.voters;
+    if (voters.empty()) continue;
+    if (!members.outgoing.empty() && count.index == 0)
+      count.what = outgoing ? phrase("votes, old list") : phrase("votes, new list");
+    if (!members.outgoing.empty() && count.index != 0)
+      count.what = outgoing ? phrase("copies, old list") : phrase("copies, new list");
+    count.outgoing = outgoing;
+    count.of = voters.size();
+    count.have = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), counts));
+    all.push_back(count);
+  }
+}
+
+void count_candidates(const sim::ClusterView& view, class_picture::Content& content) {
+  constexpr std::size_t kMostCounts = 2;
+  std::vector<const sim::NodeView*> candidates;
+  for (const sim::NodeView& node : view.nodes) {
+    // A trace does not tell what a candidate has counted.
+    if (node.unknown.vote.is_covered() || node.unknown.disk) return;
+    const class_picture::Node& shown = *content.node(node.id);
+    if (shown.steps_forward() && shown.role != class_picture::Role::kLeader)
+      candidates.push_back(&node);
+  }
+  while (candidates.size() > kMostCounts) {
+    candidates.erase(
+        std::min_element(candidates.begin(), candidates.end(),
+                         [](const auto* a, const auto* b) { return a->term < b->term; }));
+  }
+  for (const sim::NodeView* node : candidates) {
+    const bool joint = !node->config.outgoing.empty();
+    // It counts nothing until its own vote is on its disk.
+    if ((joint && candidates.size() > 1) || node->votes.granted.empty()) continue;
+    const std::string& name = content.node(node->id)->name;
+    const bool trial = node->role == sim::RoleName::kPreCandidate;
+    const std::vector<raft::NodeId>& granted = node->votes.granted;
+    add_for_voters(
+        view, node->config,
+        {.what = trial ? phrase("pre-votes for {1}", name) : phrase("votes for {1}", name),
+         .candidate = node->id,
+         .term = node->term},
+        [&](raft::NodeId id) { return std::count(granted.begin(), granted.end(), id) > 0; },
+        content.counts);
+  }
+}
+
+// A leader stops counting when it has won.
+void count_winner(const Stage& stage, class_picture::Content& content) {
+  const sim::NodeView* leader = stage.view().node(stage.view().leader);
+  if (leader == nullptr || content.islands.size() > 1) return;
+  const sim::Fact* won = last_fact(stage, [leader](const sim::Fact& fact) {
+    return fact.kind == sim::FactKind::kConfig ||
+           (fact.kind == sim::FactKind::kRole && fact.node == leader->id);
+  });
+  if (won == nullptr || won->kind != sim::FactKind::kRole || won->term != leader->term ||
+      won->role != raft::Role::kLeader || won->core.votes.granted == 0 ||
+      !leader->config.outgoing.empty() || won->core.votes.granted > leader->config.voters.size())
+    return;
+  content.counts.push_back({.what = phrase("votes elected {1}", content.node(leader->id)->name),
+                            .have = won->core.votes.granted,
+                            .of = leader->config.voters.size(),
+                            .candidate = leader->id,
+                            .term = leader->term});
+}
+
+// Returns the words for the copies of this entry. They are empty if two entries could be meant.
+words::Phrase copies_words(const sim::ClusterView& view, EntryId counted) {
+  bool has_rival = false;
+  std::string command;
+  for (const sim::NodeView& node : view.nodes) {
+    const raft::EntryPtr entry = entry_of(node, counted.index);
+    if (entry == nullptr) continue;
+    has_rival = has_rival || entry->term != counted.term;
+    if (entry->term == counted.term) command = command_of(*entry).value_or("");
+  }
+  if (!has_rival) return phrase("copies of entry {1}", counted.index);
+  const bool unique = std::none_of(view.nodes.begin(), view.nodes.end(), [&](const auto& node) {
+    const raft::EntryPtr entry = entry_of(node, counted.index);
+    return entry != nullptr && entry->term != counted.term && command_of(*entry) == command;
+  });
+  return unique && !command.empty() ? phrase("copies of {1}", command) : words::Phrase();
+}
+
+void count_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count>& counts) {
+  if (counted.index == 0 || counted.term.value == 0 || view.members() == nullptr) return;
+  // Nobody can see which entry a snapshot has taken in.
+  const auto is_unclear = [&](const sim::NodeView& node) {
+    return node.unknown.last || node.unknown.durable || node.first.value > counted.index;
+  };
+  const auto has_it = [&](const sim::NodeView& node) {
+    const raft::EntryPtr entry = entry_of(node, counted.index);
+    return entry != nullptr && entry->term == counted.term;
+  };
+  if (std::any_of(view.nodes.begin(), view.nodes.end(), is_unclear) ||
+      std::none_of(view.nodes.begin(), view.nodes.end(), has_it))
+    return;
+  const Count count{
+      .what = copies_words(view, counted), .index = counted.index, .term = counted.term};
+  if (count.what.empty()) return;
+  const auto stores_it = [&](raft::NodeId id) {
+    const sim::NodeView* node = view.node(id);
+    return node != nullptr && has_it(*node) && node->durable.value >= counted.index;
+  };
+  add_for_voters(view, *view.members(), count, stores_it, counts);
+}
+
+EntryId oldest_open_entry(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr || leader->unknown.commit || leader->commit >= leader->last) return {};
+  // A new leader's commit index may lag behind what is known to be committed.
+  return view.commit >= leader->last ? EntryId{} : entry_at(view, view.commit.value + 1);
+}
+
+}  // namespace
+
+EntryId entry_at(const sim::ClusterView& view, std::uint64_t index) {
+  const sim::NodeView* leader = view.node(view.leader);
+  raft::EntryPtr entry = leader == nullptr ? nullptr : entry_of(*leader, index);
+  for (const sim::NodeView& node : view.nodes) {
+    if (entry == nullptr) entry = entry_of(node, index);
+  }
+  return entry == nullptr ? EntryId{} : EntryId{index, entry->term};
+}
+
+void add_counts(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+  const sim::ClusterView& view = stage.view();
+  const bool ring = subject.form == class_picture::Form::kRing;
+  if (ring && subject.stores) return;
+  // In a script, each island shows its own size.
+  const bool has_copies = !ring && (subject.is_free_play() || content.islands.size() == 1);
+  if (has_copies && !subject.pointed.entries.empty())
+    count_copies(view, subject.counted, content.counts);
+  if (content.counts.empty()) count_candidates(view, content);
+  if (content.counts.empty() && subject.counts_winner) count_winner(stage, content);
+  if (content.counts.empty() && has_copies)
+    count_copies(view, subject.counts_oldest ? oldest_open_entry(view) : subject.counted,
+                 content.counts);
+}
+
+}  // namespace presenting

@@ -1,0 +1,52 @@
+// A lesson as a row of presses, each with its words and its class picture. Lectures, slides and
+// films show it. A press can be drawn without the run, so going back gives exactly the same
+// picture.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "app/pictures/class_picture/picture.h"
+#include "app/presenting/for_class/class_scene.h"
+#include "app/teaching/story/outline.h"
+
+namespace presenting {
+
+class Deck {
+ public:
+  // There is a press for each scene of the outline. The session must hold its run. Errors: those of
+  // ClassScene::of().
+  static Result<Deck> of(std::shared_ptr<const story::Outline> outline, session::Session& session);
+
+  std::size_t size() const { return words_.size(); }
+  const story::Outline& outline() const { return *outline_; }
+  const ClassScene& scene() const { return scene_; }
+  const class_picture::Words& words(std::size_t press) const { return words_[press]; }
+
+  // What a front end changes about a press.
+  struct Changes {
+    const class_picture::Words* words = nullptr;      // such as words() with the class's votes
+    const class_picture::Content* content = nullptr;  // from ClassScene::on_the_way()
+    class_picture::Glide* glide = nullptr;
+  };
+  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
+                            std::size_t press, const Changes& changes) const;
+
+ private:
+  class_picture::Bands bands(const scene::TextMeasure& measure, const class_picture::Frame& frame,
+                             bool tallied) const;
+
+  std::shared_ptr<const story::Outline> outline_;
+  ClassScene scene_;
+  std::vector<class_picture::Words> words_;
+  // Wrapping all words takes longer than a frame, so the latest results are kept.
+  struct KeptBands {
+    class_picture::Frame frame;
+    bool tallied = false;
+    class_picture::Bands bands;
+  };
+  mutable std::vector<KeptBands> kept_;
+};
+
+}  // namespace presenting

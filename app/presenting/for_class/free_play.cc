@@ -1,0 +1,138 @@
+#include "app/presenting/for_class/free_play.h"
+
+#include <algorithm>
+
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/run_words.h"
+#include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_class/rule_behind.h"
+#include "app/support/characters/line_breaks.h"
+#include "app/teaching/lesson/node_names.h"
+
+namespace presenting {
+namespace {
+
+using sim::FactKind;
+
+// While time runs, a headline stays long enough to be read.
+constexpr double kHeadlineSeconds = 1.5;
+// A violation has the headline for this long, because the events that follow it matter less.
+constexpr sim::Duration kViolationStays = sim::ticks(2);
+
+// The lecturer's actions come first, then a new leader, an election and a commit. 0: no headline.
+int rank_of(const sim::Fact& fact) {
+  const int weight = fact.kind == FactKind::kDrop ? 0 : explain::weight(fact);
+  if (weight == 0) return 0;
+  if (fact.kind == FactKind::kCrash || fact.kind == FactKind::kRestart ||
+      fact.kind == FactKind::kHalt || fact.kind == FactKind::kPause ||
+      fact.kind == FactKind::kResume)
+    return 50 + weight;
+  if (fact.kind == FactKind::kCommand) return 45;
+  if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return 40;
+  if (fact.kind == FactKind::kRole && fact.role != raft::Role::kFollower) return 30;
+  return fact.kind == FactKind::kCommit && fact.role == raft::Role::kLeader ? 20 : weight;
+}
+
+class_picture::Highlight cell_of(const sim::Fact& fact) {
+  if (fact.kind == FactKind::kCommit)
+    return {fact.core.index.value, fact.core.index.value, fact.node};
+  if (fact.kind != FactKind::kAppend || fact.entries.empty() || fact.entries.back() == nullptr)
+    return {};
+  return {fact.entries.back()->index.value, fact.entries.back()->index.value, fact.node};
+}
+
+bool has_mistakes(const sim::ClusterView& view) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(),
+                     [](const sim::NodeView& node) { return !node.mistakes.empty(); });
+}
+
+// A text with a long key or value in it is left out.
+std::string if_readable(const words::Phrase& phrase) {
+  constexpr std::size_t kMostColumns = 220;
+  std::string text = phrase.capitalised().text();
+  return text.size() <= 3 * kMostColumns && characters::columns_of(text) <= kMostColumns ? text
+                                                                                         : "";
+}
+
+std::string as_sentence(const std::string& text) {
+  return text.empty() ? "" : words::tr("{1}.", text);
+}
+
+}  // namespace
+
+void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
+  const sim::Position now = stage.view().position;
+  const bool runs = setting.ticks_per_second > 0 && shown_ && now.events >= looked_to_;
+  headline_age_ += setting.seconds;
+  if (runs && headline_age_ < kHeadlineSeconds) return;
+  // While time runs, all events since the last choice compete. Otherwise only the latest does.
+  const sim::Fact* best = nullptr;
+  last_fact(stage, [&](const sim::Fact& fact) {
+    if (runs ? fact.event <= looked_to_ : best != nullptr && fact.event != best->event) return true;
+    if (rank_of(fact) > (best == nullptr ? 0 : rank_of(*best))) best = &fact;
+    return false;
+  });
+  std::uint64_t since = best == nullptr ? 0 : best->event;
+  if (runs) since = looked_to_ + 1;
+  const auto network = explain::network_told(stage.milestones(), now, since);
+  looked_to_ = now.events;
+  if (runs && best == nullptr && !network) return;
+  headline_age_ = 0;
+  headline_ = {};
+  if (network && !in_hidden_block(network->event, setting.secrets)) {
+    headline_ = {network->event, network->what};
+  } else if (best != nullptr) {
+    const words::Narration told = fact_words(*best, setting.secrets);
+    const bool plain =
+        !in_hidden_block(best->event, setting.secrets) && !has_mistakes(stage.view());
+    headline_ = {best->event, told.what, plain ? rule_behind(*best) : words::Phrase(),
+                 cell_of(*best)};
+  }
+}
+
+// A stale read is found some time after it has happened, so its time counts from then.
+bool FreePlay::is_violation_news(const Stage& stage) {
+  const sim::Instant now = stage.view().position.at;
+  meets_violation_ = stage.alarm() && !violation_seen_ && shown_;
+  if (!stage.alarm()) violation_seen_.reset();
+  if (stage.alarm() && !violation_seen_) violation_seen_ = shown_ ? now : stage.alarm()->at;
+  return violation_seen_ && now < *violation_seen_ + kViolationStays;
+}
+
+void FreePlay::show(const Stage& stage, const Setting& setting) {
+  choose_headline(stage, setting);
+  const bool broken = is_violation_news(stage);
+  shown_ = true;
+  Subject subject{.names = setting.names,
+                  .numbers = true,
+                  .counts_oldest = true,
+                  .hides_mistakes = setting.hides_mistakes,
+                  .ticks_per_second = setting.ticks_per_second};
+  if (stage.alarm())
+    subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
+  subject.clients = broken && stage.alarm()->property == check::Property::kLinearizability;
+  content_ = content_of(stage, subject);
+  const class_picture::Highlight& cell = headline_.cell;
+  const class_picture::Node* node = content_.node(cell.row);
+  if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
+    content_.highlights.push_back(cell);
+
+  std::string headline = if_readable(broken ? violation_title(*stage.alarm()) : headline_.what);
+  std::string sentence = as_sentence(if_readable(broken ? stage.alarm()->text : headline_.why));
+  if (!setting.title.empty() && !broken)
+    sentence = as_sentence(std::exchange(headline, setting.title));
+  if (!setting.caption.empty()) sentence = setting.caption;
+  words_ = {.headline = lesson::with_names(headline, setting.names), .alarmed = broken};
+  if (!sentence.empty()) words_.text = {{{lesson::with_names(sentence, setting.names)}}};
+}
+
+class_picture::Marks FreePlay::draw(const scene::Pen& pen, const class_picture::Frame& frame,
+                                    class_picture::Glide* glide,
+                                    const class_picture::Words* words) const {
+  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay, .counts = 1};
+  return class_picture::draw(
+      pen, frame,
+      {content_, needs, words == nullptr ? words_ : *words, class_picture::usual_bands(), glide});
+}
+
+}  // namespace presenting

@@ -1,0 +1,57 @@
+// The class picture of a run without a script. Its headline is the latest event that changed a
+// node.
+#pragma once
+
+#include <string>
+
+#include "app/pictures/class_picture/picture.h"
+#include "app/presenting/caption.h"
+#include "app/presenting/for_class/content.h"
+
+namespace presenting {
+
+class FreePlay {
+ public:
+  struct Setting {
+    double seconds = 0;           // since the last call
+    double ticks_per_second = 0;  // 0: time stands still
+    Secrets secrets{};
+    bool hides_mistakes = false;
+    std::vector<std::string> names{};  // see Lesson::names
+    // The author's words, such as a bookmark and a `say`. They replace the headline and the
+    // sentence.
+    std::string title{}, caption{};
+  };
+  // Call before each picture. REQUIRES: the run has not moved since Stage::show().
+  void show(const Stage& stage, const Setting& setting);
+  // Call after a jump in time.
+  void arrive() { *this = {}; }
+
+  const class_picture::Content& content() const { return content_; }
+  const class_picture::Words& words() const { return words_; }
+  // Returns true in the first picture of a violation. A front end then stops time.
+  bool meets_violation() const { return meets_violation_; }
+  // `words` replace words() if they are not null.
+  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
+                            class_picture::Glide* glide = nullptr,
+                            const class_picture::Words* words = nullptr) const;
+
+ private:
+  struct Headline {
+    std::uint64_t event = 0;
+    words::Phrase what{}, why{};
+    class_picture::Highlight cell{};  // the entry that it speaks of, if any
+  };
+  void choose_headline(const Stage& stage, const Setting& setting);
+  bool is_violation_news(const Stage& stage);
+
+  Headline headline_;
+  double headline_age_ = 0;      // in seconds
+  std::uint64_t looked_to_ = 0;  // the newest event when the headline was chosen
+  bool shown_ = false, meets_violation_ = false;
+  std::optional<sim::Instant> violation_seen_;
+  class_picture::Content content_;
+  class_picture::Words words_;
+};
+
+}  // namespace presenting

@@ -1,0 +1,127 @@
+// Reads a node's log for the class picture. A log may be very long, so it looks at few entries.
+#include <algorithm>
+
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/presenting/for_class/content_parts.h"
+#include "app/support/characters/line_breaks.h"
+#include "kv/command.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::EntryState;
+using class_picture::Stretch;
+
+// Only the newest entries can have room for their commands.
+constexpr std::uint64_t kMostCommands = 12;
+// A mistake can put terms out of order, so the newest entries are read one by one.
+constexpr std::uint64_t kReadSingly = 64;
+
+Stretch look_of(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader) {
+  using enum scene::CellState;
+  const scene::CellView cell = scene::cell_view(node, index, leader);
+  Stretch look{index, index, cell.term, EntryState::kUntold};
+  if (cell.state == kCommitted || cell.state == kApplied) {
+    look.state = EntryState::kCommitted;
+  } else if (cell.doomed) {
+    look.state = EntryState::kDoomed;
+  } else if (cell.state != kHeld && cell.state != kMissing && !node.unknown.durable) {
+    look.state = index <= node.durable.value ? EntryState::kStored : EntryState::kUnsynced;
+  }
+  return look;
+}
+
+bool look_alike(const Stretch& one, const Stretch& other) {
+  return one.term == other.term && one.state == other.state;
+}
+
+std::vector<Stretch> stretches_of(const sim::NodeView& node, const sim::NodeView* leader) {
+  std::vector<Stretch> stretches;
+  const std::uint64_t last = node.last.value, old = last - std::min(last, kReadSingly);
+  for (std::uint64_t index = node.first.value; index <= last; index = stretches.back().last + 1) {
+    Stretch next = look_of(node, index, leader);
+    for (std::uint64_t beyond = old + 1; next.last + 1 < beyond;) {
+      const std::uint64_t middle = next.last + (beyond - next.last) / 2;
+      (look_alike(next, look_of(node, middle, leader)) ? next.last : beyond) = middle;
+    }
+    if (!stretches.empty() && look_alike(stretches.back(), next)) {
+      stretches.back().last = next.last;
+    } else {
+      stretches.push_back(next);
+    }
+  }
+  return stretches;
+}
+
+// A snapshot holds the store as it was at its index. That is known only if no later entry is
+// applied that could have changed it.
+std::string snapshot_values_of(const sim::NodeView& node) {
+  constexpr std::size_t kMostRows = 3;
+  constexpr std::uint64_t kMostLater = 4;
+  if (node.unknown.store || node.unknown.applied || node.rows->size() > kMostRows ||
+      node.applied < node.snapshot_index ||
+      node.applied.value > node.snapshot_index.value + kMostLater)
+    return "";
+  for (std::uint64_t index = node.first.value; index <= node.applied.value; ++index) {
+    const raft::EntryPtr entry = entry_of(node, index);
+    if (entry == nullptr) return "";
+    if (entry->data.empty() || entry->type != raft::EntryType::kNormal) continue;
+    const Result<kv::Command> command = kv::decode(entry->data);
+    if (!command || command->op != kv::Op::kCompact) return "";
+  }
+  std::string values;
+  for (const auto& [key, row] : *node.rows) {
+    const std::string value = if_short(key + "=" + row.value);
+    if (value.empty()) return "";
+    values += (values.empty() ? "" : " ") + value;
+  }
+  return values;
+}
+
+}  // namespace
+
+std::string if_short(std::string text) {
+  constexpr std::size_t kMostColumns = 14, kMostBytes = 3 * kMostColumns;
+  if (text.size() > kMostBytes) return "";
+  text = scene::printable(text);
+  return characters::columns_of(text) <= kMostColumns ? text : "";
+}
+
+std::optional<std::string> command_of(const raft::Entry& entry) {
+  if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
+  std::string label = if_short(scene::entry_label(entry));
+  // A batch is named only by its first command.
+  if (label.empty() || label.ends_with("…")) return std::nullopt;
+  return label;
+}
+
+raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index) {
+  if (node.log == nullptr || index < node.first.value || index > node.last.value) return nullptr;
+  return node.log->entry({index});
+}
+
+std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
+                                         const Subject& subject) {
+  if (node.unknown.last) return std::nullopt;
+  class_picture::Log log{.last = node.last.value};
+  if (node.snapshot_index.value > 0) {
+    log.compacted = node.first.value - 1;
+    log.snapshot_term = node.snapshot_term;
+    if (!subject.is_free_play()) log.snapshot_values = snapshot_values_of(node);
+  }
+  log.stretches = stretches_of(node, view.node(view.leader));
+  if (subject.form == class_picture::Form::kRing) return log;
+  const auto add_command = [&](std::uint64_t index) {
+    const raft::EntryPtr entry = entry_of(node, index);
+    // A trace may tell an entry's term, but not its command.
+    if (entry == nullptr || (entry->data.empty() && node.unknown.disk)) return;
+    if (auto command = command_of(*entry)) log.commands[index] = *std::move(command);
+  };
+  for (std::uint64_t back = 0; back < std::min(log.last, kMostCommands); ++back)
+    add_command(log.last - back);
+  for (const std::uint64_t index : subject.pointed.entries) add_command(index);
+  return log;
+}
+
+}  // namespace presenting

@@ -1,0 +1,12 @@
+// The rule of Raft that explains an event, in one sentence for a class.
+#pragma once
+
+#include "app/simulation/cluster/fact.h"
+#include "app/support/words/phrase.h"
+
+namespace presenting {
+
+// Returns an empty phrase if no single rule does. It holds only for nodes without a mistake.
+words::Phrase rule_behind(const sim::Fact& fact);
+
+}  // namespace presenting

@@ -1,0 +1,41 @@
+#include "app/presenting/for_class/subject.h"
+
+#include <algorithm>
+
+#include "app/presenting/stage.h"
+
+namespace presenting {
+namespace {
+
+bool has_item(const lesson::Focus& focus, lesson::FocusKind kind, std::string_view name) {
+  return std::any_of(focus.items.begin(), focus.items.end(), [&](const lesson::FocusItem& item) {
+    return item.kind == kind && item.panel == name;
+  });
+}
+
+}  // namespace
+
+bool names_panel(const lesson::Focus& focus, std::string_view panel) {
+  return has_item(focus, lesson::FocusKind::kPanel, panel);
+}
+
+bool is_about_logs(const lesson::Focus& focus) {
+  return names_panel(focus, "logs") || has_item(focus, lesson::FocusKind::kLog, "");
+}
+
+Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
+  const auto shows = [&focus](std::string_view value) {
+    return has_item(focus, lesson::FocusKind::kShow, value);
+  };
+  return {.form = form,
+          .pointed = pointed_by(&focus),
+          .stores = names_panel(focus, "store"),
+          .clients = names_panel(focus, "clients"),
+          .numbers = shows("commit"),
+          .match = shows("match"),
+          .votes = shows("vote"),
+          .timers = shows("timer"),
+          .held = shows("held")};
+}
+
+}  // namespace presenting

@@ -1,0 +1,43 @@
+// What a class picture is about. It shows that, and leaves out the rest.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/needs.h"
+#include "app/presenting/marks.h"
+#include "app/teaching/lesson/lesson.h"
+
+namespace presenting {
+
+struct EntryId {
+  std::uint64_t index = 0;  // 0: none
+  raft::Term term{};
+};
+
+struct Subject {
+  class_picture::Form form = class_picture::Form::kFreePlay;
+  std::vector<std::string> names{};  // of n1, n2 and so on, if they have others
+  Pointed pointed{};
+  // The values that the words speak of.
+  bool stores = false, clients = false, numbers = false, match = false, votes = false,
+       timers = false, held = false;
+  // The entry whose copies are counted. Without one, the oldest that waits for its commit may be.
+  EntryId counted{};
+  bool counts_oldest = false;
+  bool counts_winner = false;  // a leader keeps the count of its election
+  // Lost messages, answers to clients and violations are news if they come after this event.
+  std::uint64_t news_after = 0;
+  bool hides_mistakes = false;
+  double ticks_per_second = 0;  // of free play; 0: time stands still
+
+  bool is_free_play() const { return form == class_picture::Form::kFreePlay; }
+};
+
+bool names_panel(const lesson::Focus& focus, std::string_view panel);
+bool is_about_logs(const lesson::Focus& focus);
+// Fills in what a lesson's `focus` says.
+Subject subject_of(const lesson::Focus& focus, class_picture::Form form);
+
+}  // namespace presenting

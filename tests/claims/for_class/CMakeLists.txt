@@ -1,0 +1,4 @@
+raftarium_test(class_claims_tests
+  class_claims.cc
+  class_test.cc
+  LIBS claims presenting)

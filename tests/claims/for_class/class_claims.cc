@@ -1,0 +1,219 @@
+#include "tests/claims/for_class/class_claims.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/entry_label.h"
+
+namespace claims {
+namespace {
+
+using M = ClassMoment;
+
+const NodeState& own(const M& m) { return m.record->node(m.node, m.now); }
+
+bool any_node(const M& m, const std::function<bool(const NodeState&)>& is) {
+  const std::vector<NodeId> all = m.record->nodes(m.now);
+  return std::any_of(all.begin(), all.end(),
+                     [&](NodeId id) { return is(m.record->node(id, m.now)); });
+}
+
+// Without a leader, the nodes may disagree on the members. Then those of any node will do.
+bool for_the_members(const M& m, const std::function<bool(const raft::ConfState&)>& holds) {
+  const NodeId leader = m.record->leader(m.now);
+  if (leader != raft::kNoNode) return holds(m.record->node(leader, m.now).members);
+  return any_node(m, [&](const NodeState& node) { return holds(node.members); });
+}
+
+bool seats_are_right(const M& m, const raft::ConfState& members,
+                     const std::function<bool(NodeId)>& counts) {
+  const std::vector<NodeId>& voters = m.count->outgoing ? members.outgoing : members.voters;
+  return m.count->of == voters.size() &&
+         m.count->have ==
+             static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), counts));
+}
+
+bool counts_copies(const M& m) {
+  const EntryName entry{m.count->index, m.count->term.value};
+  return for_the_members(m, [&](const raft::ConfState& members) {
+    return seats_are_right(m, members, [&](NodeId id) {
+      return lists(m.record->nodes(m.now), id) && m.record->holds(id, entry, m.now) &&
+             m.record->node(id, m.now).durable >= entry.index;
+    });
+  });
+}
+
+// The votes that the node has counted between its last candidacy and this event.
+bool counts_votes(const M& m, Event until) {
+  const NodeId id = m.count->candidate;
+  const Fact* began = m.record->last(0, until, [id](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.node == id && fact.role != raft::Role::kLeader;
+  });
+  if (began == nullptr) return false;
+  return seats_are_right(m, m.record->node(id, until).members, [&](NodeId voter) {
+    return nullptr != m.record->last(began->event, until, [&](const Fact& fact) {
+      return fact.id > began->id && fact.node == id && fact.has_core &&
+             fact.core.kind == raft::EventKind::kVoteCounted && fact.core.peer == voter &&
+             fact.core.granted;
+    });
+  });
+}
+
+bool has_role(const Said& s, const M& m, sim::RoleName role) {
+  return s.node(1) == m.count->candidate && m.record->node(s.node(1), m.now).role == role;
+}
+
+void add_counts(Book<M>& book) {
+  book.claim("copies of entry {1}", [](const Said& s, M& m) {
+    const auto has_another = [&](const NodeState& node) {
+      const raft::EntryPtr entry = node.entry(m.count->index);
+      return entry != nullptr && entry->term != m.count->term;
+    };
+    return s.number(1) == m.count->index && !any_node(m, has_another) && counts_copies(m);
+  });
+  book.claim("copies of {1}", [](const Said& s, M& m) {
+    return scene::entry_label(*m.record->entry({m.count->index, m.count->term.value})) ==
+               s.text(1) &&
+           counts_copies(m);
+  });
+  book.claim("copies, old list",
+             [](const Said&, M& m) { return m.count->outgoing && counts_copies(m); });
+  book.claim("copies, new list",
+             [](const Said&, M& m) { return !m.count->outgoing && counts_copies(m); });
+  book.claim("votes for {1}", [](const Said& s, M& m) {
+    return has_role(s, m, sim::RoleName::kCandidate) && counts_votes(m, m.now);
+  });
+  book.claim("pre-votes for {1}", [](const Said& s, M& m) {
+    return has_role(s, m, sim::RoleName::kPreCandidate) && counts_votes(m, m.now);
+  });
+  book.claim("votes, old list",
+             [](const Said&, M& m) { return m.count->outgoing && counts_votes(m, m.now); });
+  book.claim("votes, new list",
+             [](const Said&, M& m) { return !m.count->outgoing && counts_votes(m, m.now); });
+  book.claim("votes elected {1}", [](const Said& s, M& m) {
+    const auto won =
+        m.record->since(s.node(1), m.now, [](const NodeState& node) { return node.leads(); });
+    return won && s.node(1) == m.count->candidate && counts_votes(m, *won);
+  });
+}
+
+// The entry that was first committed at the highlighted index.
+std::vector<Commit> commits_of(const M& m) { return m.record->commits(m.highlighted, m.now); }
+
+bool leads_without(const M& m, const std::function<bool(const raft::Entry&)>& is) {
+  const std::vector<Commit> commits = commits_of(m);
+  return own(m).leads() && std::any_of(commits.begin(), commits.end(), [&](const Commit& commit) {
+           return is(*commit.entry) && !m.record->holds(m.node, commit.name, m.now);
+         });
+}
+
+void add_notes(Book<M>& book) {
+  book.claim("committed", [](const Said&, M& m) { return own(m).commit >= m.highlighted; });
+  book.claim("committed, too", [](const Said&, M& m) {
+    return own(m).commit >= m.highlighted && commits_of(m).size() > 1;
+  });
+  book.claim("will be lost", [](const Said&, M& m) {
+    const std::vector<Commit> commits = commits_of(m);
+    return std::any_of(commits.begin(), commits.end(), [&](const Commit& commit) {
+      return commit.name.term != own(m).entry(m.highlighted)->term.value;
+    });
+  });
+  book.claim("had", [](const Said&, M& m) {
+    const std::vector<Commit> commits = commits_of(m);
+    return std::any_of(commits.begin(), commits.end(), [&](const Commit& commit) {
+      bool had = false;
+      for (Event event = 0; event < m.now && !had; ++event)
+        had = lists(m.record->nodes(event), m.node) && m.record->holds(m.node, commit.name, event);
+      return had && !m.record->holds(m.node, commit.name, m.now);
+    });
+  });
+  book.claim("leads without it",
+             [](const Said&, M& m) { return leads_without(m, [](const auto&) { return true; }); });
+  book.claim("leads without {1}", [](const Said& s, M& m) {
+    return leads_without(
+        m, [&](const raft::Entry& entry) { return scene::entry_label(entry) == s.text(1); });
+  });
+  book.claim("has not voted", [](const Said&, M& m) { return own(m).vote == raft::kNoNode; });
+  book.claim("voted for {1}", [](const Said& s, M& m) { return own(m).vote == s.node(1); });
+  const auto refused = [](bool longer) {
+    return [longer](const Said& s, M& m) {
+      const Fact* vote = m.record->last(0, m.now, [&](const Fact& fact) {
+        return fact.kind == FactKind::kVote && fact.node == m.message->from &&
+               fact.core.peer == m.message->to;
+      });
+      const EntryName voter = m.record->node(m.message->from, vote->event).last_entry();
+      const EntryName candidate = m.record->node(m.message->to, m.now).last_entry();
+      return voter.term == s.number(1) &&
+             (longer ? voter.term == candidate.term && voter.index > candidate.index
+                     : voter.term > candidate.term);
+    };
+  };
+  book.claim("ends in {1} too, longer", refused(true));
+  book.claim("ends in {1}, so newer", refused(false));
+}
+
+void add_words(Book<M>& book) {
+  book.claim("halted", [](const Said&, M& m) { return own(m).state == sim::NodeState::kHalted; });
+  book.claim("paused", [](const Said&, M& m) { return own(m).state == sim::NodeState::kPaused; });
+  book.claim("learner", [](const Said&, M& m) {
+    return for_the_members(m, [&](const auto& members) { return lists(members.learners, m.node); });
+  });
+  book.claim("no member", [](const Said&, M& m) {
+    return for_the_members(m, [&](const auto& members) {
+      return !votes_in(members, m.node) && !lists(members.learners, m.node);
+    });
+  });
+  book.claim("disk full", [](const Said&, M& m) {
+    return std::any_of(
+        m.record->commands().begin(), m.record->commands().end(), [&](const auto& one) {
+          return one.at.events < m.now &&
+                 one.line.starts_with("disk n" + std::to_string(m.node.value) + " full");
+        });
+  });
+  book.claim("Mistake on: {1}", [](const Said& s, M& m) {
+    return std::any_of(
+        m.record->commands().begin(), m.record->commands().end(), [&](const auto& one) {
+          return one.at.events < m.now && one.line.starts_with("mistake " + s.text(1) + " on");
+        });
+  });
+  book.claim("{1} mistakes are on", [](const Said& s, M& m) {
+    return std::cmp_greater_equal(
+        std::count_if(m.record->commands().begin(), m.record->commands().end(),
+                      [&](const auto& one) {
+                        return one.at.events < m.now && one.line.starts_with("mistake ");
+                      }),
+        s.number(1));
+  });
+  book.claim("{1} is broken", [](const Said& s, M& m) {
+    return std::any_of(
+        m.record->violations().begin(), m.record->violations().end(), [&](const auto& one) {
+          return one.event <= m.now && check::words_of(one.property).title == s.text(1);
+        });
+  });
+}
+
+}  // namespace
+
+void add_class_claims(Book<ClassMoment>& book) {
+  add_counts(book);
+  add_notes(book);
+  add_words(book);
+  // These copy a value that the record does not have. tests/class_picture compares them with the
+  // view.
+  book.states_nothing({"store: {1}", "match {1}, next {2}"});
+}
+
+bool is_true(const class_picture::Island& island, const ClassMoment& moment) {
+  const auto runs_here = [&](NodeId id) {
+    return lists(island.nodes, id) && moment.record->node(id, moment.now).runs();
+  };
+  const auto fits = [&](const NodeState& node) {
+    const std::vector<NodeId>& voters = node.members.voters;
+    const auto running =
+        static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), runs_here));
+    return (island.voters == 0 || (island.voters == voters.size() && island.running == running)) &&
+           island.majority == is_majority(node.members, runs_here);
+  };
+  return any_node(moment, fits);
+}
+
+}  // namespace claims

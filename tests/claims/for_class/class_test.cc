@@ -1,0 +1,107 @@
+// Checks the counts and words of the class picture, in free play and in a scripted scene.
+#include <gtest/gtest.h>
+
+#include "app/presenting/for_class/class_scene.h"
+#include "app/presenting/for_class/free_play.h"
+#include "tests/claims/for_class/class_claims.h"
+#include "tests/claims/runs.h"
+
+namespace claims {
+namespace {
+
+Book<ClassMoment> class_book() {
+  Book<ClassMoment> book;
+  add_class_claims(book);
+  return book;
+}
+
+std::string false_claims(Book<ClassMoment>& book, const class_picture::Content& content,
+                         ClassMoment moment) {
+  if (!content.highlights.empty()) moment.highlighted = content.highlights.front().first;
+  book.check(content.warning, moment);
+  for (const class_picture::Island& island : content.islands) {
+    if (content.islands.size() > 1 && !is_true(island, moment))
+      book.refute("false: the size of an island");
+  }
+  for (const class_picture::Count& count : content.counts) {
+    moment.count = &count;
+    book.check(count.what, moment);
+  }
+  for (const class_picture::Message& message : content.messages) {
+    moment.message = &message;
+    book.check(message.reason, moment);
+  }
+  for (const class_picture::Node& node : content.nodes) {
+    moment.node = node.id;
+    book.check(node.word, moment);
+    book.check(node.note.text, moment);
+  }
+  std::string found;
+  for (const std::string& claim : book.take_false_claims())
+    found += "event " + std::to_string(moment.now) + ": " + claim + "\n";
+  return found;
+}
+
+// Counts change at votes and at syncs, so the moments lie there, and at the first violation.
+std::set<Event> moments_of(const Record& record) {
+  constexpr std::size_t kOfEachKind = 5;
+  std::set<Event> moments = {record.end()};
+  if (!record.violations().empty()) moments.insert(record.violations().front().event);
+  for (const auto& kind : {raft::EventKind::kVoteCounted, raft::EventKind::kAppended}) {
+    std::vector<Event> events;
+    for (const Fact& fact : record.facts()) {
+      if (fact.has_core && fact.core.kind == kind)
+        events.push_back(fact.event + (kind == raft::EventKind::kAppended ? 3 : 0));
+    }
+    for (std::size_t i = 0; i < kOfEachKind && !events.empty(); ++i)
+      moments.insert(std::min(record.end(), events[(events.size() - 1) * (i + 1) / kOfEachKind]));
+  }
+  return moments;
+}
+
+lesson::Focus focus_for(std::uint64_t seed, const sim::ClusterView& view) {
+  using lesson::FocusKind;
+  if (seed % 3 == 0)
+    return {1, "", {{FocusKind::kPanel, {}, {}, 0, "ring"}, {FocusKind::kShow, {}, {}, 0, "vote"}}};
+  if (seed % 3 == 1) return {};
+  return {1, "", {{FocusKind::kLog, {}, {}, std::max<std::uint64_t>(1, view.commit.value), ""}}};
+}
+
+TEST(ClassClaims, EachTemplateHasAClaim) {
+  std::set<std::string> templates = templates_in({"app/presenting/for_class"});
+  // These state rules of Raft, and nothing about a run.
+  for (const std::string& rule : templates_in({"app/presenting/for_class/rule_behind.cc"}))
+    templates.erase(rule);
+  EXPECT_EQ(class_book().unclaimed(templates), "");
+  EXPECT_EQ(class_book().outdated(templates), "");
+}
+
+TEST(ClassClaims, HoldInRunsAsUsersMakeThem) {
+  Book<ClassMoment> book = class_book();
+  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  for (const std::uint64_t seed : seeds) {
+    const claims::Run run = run_of_seed(seed);
+    const Record record(run.recording);
+    session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
+    std::vector<presenting::Cue> cues;
+    std::string found;
+    for (const Event now : moments_of(record)) {
+      while (session.position().events < now) session.step_event();
+      presenting::Stage stage;
+      stage.show(session);
+      presenting::FreePlay play;
+      play.show(stage, {});
+      found += false_claims(book, play.content(), {&record, now});
+      cues.push_back({.at = session.position(), .focus = focus_for(seed, session.view())});
+    }
+    const presenting::ClassScene scene = *presenting::ClassScene::of(session, cues);
+    for (std::size_t cue = 0; cue < scene.size(); ++cue)
+      found += false_claims(book, scene.content(cue), {&record, cues[cue].at.events});
+    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+  }
+  const std::uint64_t reach = book.print_reach();
+  EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 75U : 1U);
+}
+
+}  // namespace
+}  // namespace claims

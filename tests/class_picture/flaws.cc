@@ -1,0 +1,221 @@
+#include "tests/class_picture/flaws.h"
+
+#include <algorithm>
+
+#include "app/export/font_files.h"
+#include "app/pictures/class_picture/brush.h"
+
+namespace flaws {
+namespace {
+
+using class_picture::EntryState;
+using class_picture::Mark;
+using class_picture::MarkKind;
+
+struct Text {
+  std::string text;
+  Mark mark;
+  float size;
+};
+
+std::vector<Text> texts_of(const Drawn& picture) {
+  std::vector<Text> texts;
+  for (const scene::Shape& shape : picture.list.shapes()) {
+    if (shape.kind != scene::ShapeKind::kText) continue;
+    // From the top of the capitals to a little below the baseline.
+    const float size = shape.style.size;
+    const scene::Box box{shape.box.x + 0.5F, shape.box.y - 0.73F * size, shape.box.w - 1,
+                         0.85F * size};
+    texts.push_back({std::string(picture.list.text_of(shape)), {.box = box}, size});
+  }
+  return texts;
+}
+
+std::string place_of(const Mark& mark) {
+  return "mark of kind " + std::to_string(static_cast<int>(mark.kind)) + " at " +
+         std::to_string(static_cast<int>(mark.box.x)) + "," +
+         std::to_string(static_cast<int>(mark.box.y));
+}
+
+// A crown or a badge sits on its node.
+bool belong_together(const Mark& one, const Mark& other) {
+  return one.kind <= MarkKind::kBadge && other.kind <= MarkKind::kBadge && one.node == other.node;
+}
+
+// A text lies within one mark, or else it touches none.
+std::string of_text(const Text& text, const Drawn& picture) {
+  const auto holds = [&](const Mark& mark) {
+    return class_picture::is_inside(text.mark.box, mark.box.inset(-0.5F));
+  };
+  const auto touches = [&](const Mark& mark) { return overlap(text.mark, mark); };
+  if (!class_picture::is_inside(text.mark.box, picture.frame.box))
+    return "outside: " + text.text + "\n";
+  if (text.text.ends_with("…") && text.text.size() < 20) return "cut: " + text.text + "\n";
+  if (std::any_of(picture.marks.begin(), picture.marks.end(), holds) ||
+      std::none_of(picture.marks.begin(), picture.marks.end(), touches))
+    return "";
+  return "sticks out of its mark, or into one: " + text.text + "\n";
+}
+
+std::string without_blanks(std::string text) {
+  std::erase_if(text, [](char c) { return c == ' ' || c == '\n'; });
+  return text;
+}
+
+bool is_true_of(const sim::NodeView& node, const class_picture::Stretch& shown, raft::Index index) {
+  if (index < node.first || index > node.last) return false;
+  const raft::EntryPtr entry = node.log->entry(index);
+  if (entry == nullptr || entry->term != shown.term) return shown.term.value == 0;
+  switch (shown.state) {
+    case EntryState::kCommitted:
+      return index <= node.commit || index <= node.applied;
+    case EntryState::kStored:
+      return index > node.commit && index <= node.durable;
+    case EntryState::kUnsynced:
+      return index > node.durable;
+    case EntryState::kDoomed:
+      return index > node.commit;
+    case EntryState::kUntold:
+      break;
+  }
+  return true;
+}
+
+bool has_rival(const sim::ClusterView& view, raft::Index index, raft::Term term) {
+  const raft::Term committed = view.nodes.front().committed->at(index);
+  return (committed.value != 0 && committed != term) ||
+         std::any_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
+           return index >= node.first && index <= std::min(node.commit, node.last) &&
+                  node.log->entry(index)->term != term;
+         });
+}
+
+std::string of_log(const Drawn& picture, const sim::ClusterView& view, const sim::NodeView& node) {
+  std::uint64_t shown = 0;
+  for (const Mark& mark : picture.marks) {
+    const class_picture::Stretch& part = mark.entries;
+    if (mark.node != node.id) continue;
+    if (mark.kind == MarkKind::kSnapshot &&
+        (part.last + 1 != node.first.value || part.term != node.snapshot_term))
+      return "a wrong snapshot";
+    if (mark.kind == MarkKind::kSnapshot) shown += part.last;
+    if (mark.kind != MarkKind::kEntries) continue;
+    // A hidden log is one mark without entries.
+    if (part.last == 0) return "";
+    shown += part.last - part.first + 1;
+    for (raft::Index index{part.first}; index.value <= part.last; ++index.value) {
+      if (!is_true_of(node, part, index) ||
+          (part.state == EntryState::kDoomed && !has_rival(view, index, part.term)))
+        return "a wrong entry " + std::to_string(index.value);
+    }
+  }
+  const bool has_logs = !picture.all(MarkKind::kEntries).empty();
+  return has_logs && shown != node.last.value ? "a log of another length" : "";
+}
+
+std::string of_node(const Drawn& picture, const sim::ClusterView& view, const sim::NodeView& node) {
+  const auto own = [&](MarkKind kind) {
+    std::vector<Mark> marks = picture.all(kind);
+    std::erase_if(marks, [&](const Mark& mark) { return mark.node != node.id; });
+    return marks;
+  };
+  const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
+  if (own(MarkKind::kNode).size() != 1) return "not drawn once";
+  const raft::Term term = own(MarkKind::kNode).front().entries.term;
+  if (term.value != 0 && term != node.term) return "a wrong term";
+  if (own(MarkKind::kCrown).size() != (runs && node.role == sim::RoleName::kLeader ? 1U : 0U))
+    return "a wrong crown";
+  if (node.state != sim::NodeState::kUp && own(MarkKind::kBadge).empty())
+    return "no sign that it has stopped";
+  return of_log(picture, view, node);
+}
+
+}  // namespace
+
+const scene::TextMeasure& real_fonts() {
+  static const std::unique_ptr<scene::TextMeasure> kFonts = *exporter::load_text_measure();
+  return *kFonts;
+}
+
+std::string Drawn::text() const {
+  std::string all;
+  for (const Text& one : texts_of(*this)) all += one.text + "\n";
+  return all;
+}
+
+std::vector<Mark> Drawn::all(MarkKind kind) const {
+  std::vector<Mark> found;
+  for (const Mark& mark : marks) {
+    if (mark.kind == kind) found.push_back(mark);
+  }
+  return found;
+}
+
+Drawn drawn(const class_picture::Frame& frame, const Drawing& draw) {
+  Drawn picture{frame};
+  picture.marks = draw({picture.list, scene::light_theme()}, frame);
+  return picture;
+}
+
+std::vector<class_picture::Frame> slide_frames() {
+  using class_picture::slide_frame;
+  return {slide_frame({0, 0, 1280, 720}), slide_frame({0, 0, 1024, 768}),
+          slide_frame({0, 0, 1920, 1080}), slide_frame({0, 0, 390, 664})};
+}
+
+std::string of_layout(const Drawn& picture) {
+  std::string found;
+  const std::vector<Text> texts = texts_of(picture);
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    found += of_text(texts[i], picture);
+    for (std::size_t k = 0; k < i; ++k) {
+      if (overlap(texts[i].mark, texts[k].mark))
+        found += "overlap: " + texts[i].text + " | " + texts[k].text + "\n";
+    }
+  }
+  const Mark* const marks = picture.marks.data();
+  for (std::size_t i = 0; i < picture.marks.size(); ++i) {
+    if (!class_picture::is_inside(marks[i].box, picture.frame.box))
+      found += "outside: " + place_of(marks[i]) + "\n";
+    for (std::size_t k = 0; k < i; ++k) {
+      if (overlap(marks[i], marks[k]) && !belong_together(marks[i], marks[k]))
+        found += "overlap: " + place_of(marks[i]) + " | " + place_of(marks[k]) + "\n";
+    }
+  }
+  return found;
+}
+
+std::string of_sizes(const Drawn& picture) {
+  for (const Text& text : texts_of(picture)) {
+    if (text.size < 0.999F * class_picture::kSmallestText * picture.frame.scale)
+      return "too small: " + text.text + "\n";
+  }
+  return "";
+}
+
+std::string of_words(const Drawn& picture, const class_picture::Words& words) {
+  std::vector<std::string> wanted = {words.headline};
+  for (const class_picture::Option& option : words.options) wanted.push_back(option.text);
+  for (const class_picture::Paragraph& paragraph : words.text) {
+    wanted.emplace_back();
+    for (const class_picture::Run& run : paragraph) wanted.back() += run.text;
+  }
+  const std::string all = without_blanks(picture.text());
+  std::string found;
+  for (const std::string& text : wanted) {
+    if (all.find(scene::printable(without_blanks(text))) == std::string::npos)
+      found += "missing: " + text + "\n";
+  }
+  return found;
+}
+
+std::string of_state(const Drawn& picture, const sim::ClusterView& view) {
+  std::string found;
+  for (const sim::NodeView& node : view.nodes) {
+    const std::string flaw = of_node(picture, view, node);
+    if (!flaw.empty()) found += "n" + std::to_string(node.id.value) + ": " + flaw + "\n";
+  }
+  return found;
+}
+
+}  // namespace flaws

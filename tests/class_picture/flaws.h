@@ -1,0 +1,39 @@
+// Finds what is wrong with a drawn class picture. Each function returns a line for each flaw.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "app/pictures/class_picture/picture.h"
+#include "app/simulation/cluster/view.h"
+
+namespace flaws {
+
+// Measures with the program's fonts.
+const scene::TextMeasure& real_fonts();
+
+struct Drawn {
+  class_picture::Frame frame;
+  scene::DisplayList list{real_fonts()};
+  class_picture::Marks marks{};
+
+  // All texts in their order, with a line end after each.
+  std::string text() const;
+  std::vector<class_picture::Mark> all(class_picture::MarkKind kind) const;
+};
+using Drawing = std::function<class_picture::Marks(const scene::Pen&, const class_picture::Frame&)>;
+Drawn drawn(const class_picture::Frame& frame, const Drawing& draw);
+
+// 1280x720, 1024x768, 1920x1080 and 390x664.
+std::vector<class_picture::Frame> slide_frames();
+
+// Texts that are cut, and things that overlap or leave the frame.
+std::string of_layout(const Drawn& picture);
+// Texts below the smallest size.
+std::string of_sizes(const Drawn& picture);
+// Words that the picture lacks.
+std::string of_words(const Drawn& picture, const class_picture::Words& words);
+// Marks that contradict the run. `view` is the whole truth, also where a lesson hides some of it.
+std::string of_state(const Drawn& picture, const sim::ClusterView& view);
+
+}  // namespace flaws

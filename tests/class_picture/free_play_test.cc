@@ -1,0 +1,167 @@
+// Draws moments of runs that nobody has scripted.
+#include "app/presenting/for_class/free_play.h"
+
+#include <gmock/gmock.h>
+
+#include "app/checking/fuzz/campaign.h"
+#include "app/presenting/for_class/class_scene.h"
+#include "app/support/words/tr.h"
+#include "tests/claims/runs.h"
+#include "tests/class_picture/flaws.h"
+#include "tests/seeds.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::MarkKind;
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr std::uint64_t kMoments = 50;
+
+// Each moment is drawn as free play, and as a cue of a scene that consists of some of them.
+std::string flaws_in(const session::Recording& recording, std::uint64_t seed) {
+  const words::LanguageScope language(seed % 3 == 0 ? words::Language::kChinese
+                                                    : words::Language::kEnglish);
+  const std::uint64_t events =
+      session::Session::replay(recording, session::AtEnd{})->position().events;
+  session::Session session = *session::Session::replay(recording, session::AtEvent{0});
+  const std::vector<class_picture::Frame> frames = flaws::slide_frames();
+  std::string found;
+  const auto check = [&](const char* form, std::uint64_t turn, const flaws::Drawing& draw) {
+    const flaws::Drawn picture = flaws::drawn(frames[turn % frames.size()], draw);
+    const std::string own = flaws::of_layout(picture) + flaws::of_sizes(picture) +
+                            flaws::of_state(picture, session.view());
+    if (own.empty()) return;
+    found += std::string(form) + " at event " + std::to_string(session.position().events) +
+             ", width " + std::to_string(picture.frame.box.w) + ":\n" + own;
+  };
+  std::vector<Cue> cues;
+  Stage stage;
+  for (std::uint64_t moment = 1; moment <= kMoments; ++moment) {
+    while (session.position().events < events * moment / kMoments && session.step_event()) {
+    }
+    stage.show(session);
+    FreePlay play;
+    play.show(stage, {});
+    check("free play", moment + seed,
+          [&](const auto& pen, const auto& frame) { return play.draw(pen, frame); });
+    if (moment % 10 != 1) continue;
+    lesson::FocusItem item{
+        .kind = lesson::FocusKind::kPanel, .node = {}, .to = {}, .panel = "ring"};
+    if (seed % 2 == 0)
+      item = {lesson::FocusKind::kLog, {}, {}, session.view().commit.value + 1, ""};
+    cues.push_back({.at = session.position(), .focus = {1, "", {item}}});
+  }
+  const ClassScene scene = *ClassScene::of(session, cues);
+  for (std::size_t cue = 0; cue < scene.size(); ++cue) {
+    EXPECT_TRUE(session.seek(session::AtPosition{scene.cue(cue).at}));
+    check("a scene", cue + seed, [&](const auto& pen, const auto& frame) {
+      return class_picture::draw(
+          pen, frame, {scene.content(cue), scene.needs(cue), {}, class_picture::usual_bands()});
+    });
+  }
+  return found;
+}
+
+TEST(ClassPictureOfRuns, TwoThousandMomentsOfCampaignsHaveNoFlaw) {
+  for (std::uint64_t seed = 1; seed <= seeds_wanted(2000 / kMoments); ++seed) {
+    const fuzz::RunSpec spec{.seed = seed, .ticks = 100, .mistake = {}};
+    EXPECT_EQ(flaws_in(fuzz::play(spec).session.recording(), seed), "") << fuzz::command_of(spec);
+  }
+}
+
+TEST(ClassPictureOfRuns, RunsAsUsersMakeThemHaveNoFlaw) {
+  for (const std::uint64_t seed : claims::seeds_to_play(20)) {
+    const claims::Run run = claims::run_of_seed(seed);
+    EXPECT_EQ(flaws_in(run.recording, seed), "") << "seed " << seed << "\n" << run.scenario;
+  }
+}
+
+struct Played {
+  explicit Played(const std::string& scenario)
+      : session(
+            *session::Session::replay(claims::run_of_text(scenario).recording, session::AtEnd{})) {
+    show();
+  }
+  void show(const FreePlay::Setting& setting = {}) {
+    check_answers(session);
+    stage.show(session);
+    play.show(stage, setting);
+  }
+  flaws::Drawn picture() const {
+    return flaws::drawn(flaws::slide_frames().front(), [this](const auto& pen, const auto& frame) {
+      return play.draw(pen, frame);
+    });
+  }
+  session::Session session;
+  Stage stage;
+  FreePlay play;
+};
+
+constexpr const char* kLed =
+    "nodes 5\nset election-tick 100\nnetwork perfect\ncampaign n1\nuntil converged\n";
+
+TEST(FreePlay, EachPartitionOfNineNodesFits) {
+  for (const char* groups : {"{n1} {n2 n3 n4 n5 n6 n7 n8 n9}", "{n1 n4} {n2 n5 n6} {n3 n7 n8 n9}",
+                             "{n1} {n2} {n3} {n4} {n5} {n6} {n7} {n8} {n9}"}) {
+    const claims::Run run =
+        claims::run_of_text(std::string("nodes 9\nuntil converged\nput x 1\ntick 2\npartition ") +
+                            groups + "\nput y 2\ntick 60\nheal\ntick 9\n");
+    for (std::uint64_t seed = 1; seed <= 2; ++seed)
+      EXPECT_EQ(flaws_in(run.recording, seed), "") << groups;
+  }
+}
+
+TEST(FreePlay, ALongCommandIsLeftOutWhole) {
+  const Played run(std::string(kLed) + "put a-long-key " + std::string(300, 'v') +
+                   "\ntick 3\nput x 1\ntick 3\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("x=1"));
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("a-long")));
+  EXPECT_EQ(flaws::of_layout(run.picture()), "");
+}
+
+TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
+  const Played run(
+      std::string(kLed) +
+      "mistake vote-without-log-check on\npartition {n5}\nput x 1\ntick 4\ncrash n1\nheal\n"
+      "campaign n5\nuntil leader n5\n");
+  EXPECT_TRUE(run.play.words().alarmed);
+  EXPECT_THAT(run.picture().text(), HasSubstr("Leader completeness is broken"));
+  EXPECT_THAT(run.picture().text(), HasSubstr("leads without x=1"));
+  EXPECT_THAT(run.picture().text(), HasSubstr("Mistake on: vote-without-log-check"));
+  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{2, 2}));
+}
+
+TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
+  Played run(std::string(kLed) + "crash n1\ncampaign n2\nuntil leader n2\nput x 1\ntick 9\n");
+  ASSERT_TRUE(run.session.seek(session::AtEvent{0}));
+  while (run.session.view().node({1})->state != sim::NodeState::kDown) run.session.step_event();
+  run.play.arrive();
+  run.show();
+  const std::string crash = run.play.words().headline;
+  EXPECT_THAT(crash, HasSubstr("n1 crashes"));
+  ASSERT_TRUE(run.session.seek(session::AtEnd{}));
+  run.show({.seconds = 1.4, .ticks_per_second = 10});
+  EXPECT_EQ(run.play.words().headline, crash);
+  run.show({.seconds = 0.2, .ticks_per_second = 10});
+  EXPECT_NE(run.play.words().headline, crash);
+}
+
+TEST(FreePlay, FastMessagesLoseTheirWordsUntilAPause) {
+  Played run(std::string(kLed) + "put x 1\nuntil in-flight append n1->* = 4\n");
+  const auto with_words = [&run] {
+    const auto marks = run.picture().all(MarkKind::kMessage);
+    return std::count_if(marks.begin(), marks.end(), [](const auto& mark) { return !mark.round; });
+  };
+  EXPECT_EQ(with_words(), 4);
+  run.show({.ticks_per_second = 4});
+  EXPECT_EQ(with_words(), 0);
+  run.show({.ticks_per_second = 100});
+  EXPECT_THAT(run.picture().all(MarkKind::kMessage), testing::IsEmpty());
+  run.show();
+  EXPECT_EQ(with_words(), 4);
+}
+
+}  // namespace
+}  // namespace presenting

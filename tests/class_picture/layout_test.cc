@@ -1,0 +1,96 @@
+// The layout of the class picture at its limits.
+#include <gmock/gmock.h>
+
+#include "app/pictures/class_picture/columns.h"
+#include "tests/class_picture/flaws.h"
+
+namespace class_picture {
+namespace {
+
+Content cluster_of(std::uint64_t nodes, const std::vector<Stretch>& stretches) {
+  Content content{.islands = {{}}};
+  for (std::uint64_t id = 1; id <= nodes; ++id) {
+    const Log log{.last = stretches.back().last,
+                  .stretches = stretches,
+                  .commands = {{stretches.back().last, "x=1"}}};
+    content.nodes.push_back({.id = {id},
+                             .name = "n" + std::to_string(id),
+                             .role = id == 1 ? Role::kLeader : Role::kFollower,
+                             .term = stretches.back().term,
+                             .log = log});
+    content.islands.front().nodes.push_back({id});
+  }
+  return content;
+}
+
+std::string flaws_of(const Content& content, const Words& words, Form form) {
+  std::string found;
+  for (const Frame& frame : flaws::slide_frames()) {
+    const flaws::Drawn picture = flaws::drawn(frame, [&](const auto& pen, const Frame& in) {
+      return draw(pen, in, {content, needs_of(content, form), words});
+    });
+    found += flaws::of_layout(picture) + flaws::of_words(picture, words);
+    if (picture.all(MarkKind::kNode).size() != content.nodes.size()) found += "a node is missing\n";
+  }
+  return found;
+}
+
+std::string repeated(const std::string& text, int times) {
+  std::string all;
+  while (times-- > 0) all += text;
+  return all;
+}
+
+TEST(ClassLayout, NoTextIsEverCut) {
+  const Content content = cluster_of(5, {{1, 3, {1}}});
+  for (const std::string& text :
+       {repeated("A long sentence. ", 12), repeated("A long sentence. ", 150), repeated("W", 400),
+        repeated("很长的一句话，", 60), std::string("a\x01\xFF b")}) {
+    for (const Form form : {Form::kRing, Form::kRows}) {
+      EXPECT_EQ(flaws_of(content, {.headline = text}, form), "");
+      EXPECT_EQ(flaws_of(content, {.headline = "H", .text = {{{text}, {"bold", true}}}}, form), "");
+      EXPECT_EQ(flaws_of(content,
+                         {.headline = "H",
+                          .options = {{text, true, 0.7F}, {"B", false, 0.3F}},
+                          .tallied = true},
+                         form),
+                "");
+    }
+  }
+  EXPECT_EQ(
+      flaws_of(content, {.headline = "H", .options = std::vector<Option>(30, {"One of many"})},
+               Form::kRows),
+      "");
+}
+
+TEST(ClassLayout, OneToNineNodesWithHugeLogsAndTermsFit) {
+  for (std::uint64_t nodes = 1; nodes <= 9; ++nodes) {
+    Content content = cluster_of(
+        nodes, {{1, 999'990, {7}, EntryState::kCommitted}, {999'991, 1'000'000, {12345}}});
+    content.nodes.back().term = Term{54321};
+    content.highlights = {{500, 500}};
+    for (const Form form : {Form::kRing, Form::kRows, Form::kFreePlay})
+      EXPECT_EQ(flaws_of(content, {.headline = "H"}, form), "") << nodes << " nodes";
+  }
+}
+
+TEST(ClassLayout, LogsGiveWayFromTheOldestColumnOn) {
+  Needs needs{.last = 8};
+  for (std::uint64_t index = 1; index <= needs.last; ++index) needs.commands[index] = "x=1";
+  needs.changes = {3};
+  const auto headings = [&needs](float room) {
+    std::string text;
+    for (const Column& column : columns_for(Ruler(flaws::real_fonts(), 1), needs, room, 28).all)
+      text += column.heading() + (column.wide ? "w " : " ");
+    return text;
+  };
+  EXPECT_EQ(headings(1000), "1w 2w 3w 4w 5w 6w 7w 8w ");
+  EXPECT_EQ(headings(790), "1 2 3w 4w 5w 6w 7w 8w ");
+  EXPECT_EQ(headings(370), "1–3 4–6 7w 8w ");
+  EXPECT_EQ(headings(240), "1–6 7 8w ");
+  needs.highlighted = {2};
+  EXPECT_THAT(headings(420), testing::HasSubstr(" 2 "));
+}
+
+}  // namespace
+}  // namespace class_picture
