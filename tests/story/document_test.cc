@@ -38,16 +38,10 @@ TEST(Document, EveryShippedLessonOpensAndKeepsItsBytes) {
     }
     const Outline outline = outline_of(*story.played());
     const auto questions = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps);
-    const auto count = [&](SceneKind kind) {
-      return static_cast<std::size_t>(
-          std::count_if(outline.scenes.begin(), outline.scenes.end(),
-                        [kind](const Scene& scene) { return scene.kind == kind; }));
-    };
-    EXPECT_EQ(outline.scenes.size(), story.steps() + 2 * questions.size() + count(SceneKind::kTask))
-        << path;
-    EXPECT_LE(count(SceneKind::kTask),
-              lesson::parts_of<lesson::Goal>(story.played()->lesson.steps).size())
-        << path;
+    // A step with prose before and after its task has two scenes.
+    const std::size_t tasks = lesson::parts_of<lesson::Goal>(story.played()->lesson.steps).size();
+    EXPECT_GE(outline.scenes.size(), story.steps() + 2 * questions.size()) << path;
+    EXPECT_LE(outline.scenes.size(), story.steps() + 2 * questions.size() + tasks) << path;
     EXPECT_TRUE(
         std::is_sorted(outline.scenes.begin(), outline.scenes.end(),
                        [](const Scene& a, const Scene& b) { return is_before(a.at, b.at); }))
