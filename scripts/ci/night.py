@@ -43,6 +43,8 @@ PARTS = [
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),
          environment={"RAFTARIUM_SEEDS": "210"}),
+    Part("class picture", 900, shell("build dev class_picture_tests class_claims_tests; RAFTARIUM_SEEDS=400 build/dev/class_picture_tests; "
+                                     "RAFTARIUM_SEEDS=2000 build/dev/class_claims_tests")),
     Part("story", 1500, shell("build dev story_tests story_claims_tests; build/dev/story_tests; RAFTARIUM_SEEDS=2000 build/dev/story_claims_tests"),
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),

@@ -85,11 +85,12 @@ TEST(ClassLayout, LogsGiveWayFromTheOldestColumnOn) {
     return text;
   };
   EXPECT_EQ(headings(1000), "1w 2w 3w 4w 5w 6w 7w 8w ");
-  EXPECT_EQ(headings(790), "1 2 3w 4w 5w 6w 7w 8w ");
-  EXPECT_EQ(headings(370), "1–3 4–6 7w 8w ");
-  EXPECT_EQ(headings(240), "1–6 7 8w ");
+  EXPECT_EQ(headings(600), "1w 2w 3w 4w 5w 6w 7w 8w ");
+  EXPECT_EQ(headings(545), "1 2 3w 4w 5w 6w 7w 8w ");
+  EXPECT_EQ(headings(290), "1–3 4–6 7w 8w ");
+  EXPECT_EQ(headings(200), "1–6 7 8w ");
   needs.highlighted = {2};
-  EXPECT_THAT(headings(420), testing::HasSubstr(" 2 "));
+  EXPECT_THAT(headings(340), testing::HasSubstr(" 2 "));
 }
 
 }  // namespace

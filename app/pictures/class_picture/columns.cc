@@ -26,8 +26,10 @@ class Fitter {
 
   Columns fit() && {
     if (needs_.shows_only_terms()) widen_terms();
+    const bool tight = is_too_wide();
+    // In free play, a column would change its width with each new entry.
+    if (tight && needs_.form != Form::kFreePlay) tighten();
     const bool gave_way = is_too_wide();
-    if (gave_way) gap_ = 6;
     const auto is_old = [this](const Column& column) {
       const auto spoken = needs_.highlighted.lower_bound(column.first);
       return column.last + 2 <= needs_.last &&
@@ -53,7 +55,7 @@ class Fitter {
       column.x = x;
       x += column.w + gap_;
     }
-    return {std::move(all_), gave_way};
+    return {std::move(all_), tight, gave_way};
   }
 
  private:
@@ -106,6 +108,17 @@ class Fitter {
     return sum;
   }
   bool is_too_wide() const { return width() > room_; }
+
+  // Each command stays, but without room around it. Then an empty entry shows only its term.
+  void tighten() {
+    gap_ = 6;
+    for (Column& column : all_) {
+      if (!column.wide || needs_.commands.at(column.first).empty()) continue;
+      const float text = ruler_.width(needs_.commands.at(column.first), text_size_, Font::kCode);
+      column.w = std::max(narrow(column.first, column.first).w, std::ceil(text) + 16);
+    }
+    narrow_down([this](const Column& column) { return needs_.commands.at(column.first).empty(); });
+  }
 
   void narrow_down(const std::function<bool(const Column&)>& may) {
     for (Column& column : all_) {

@@ -22,7 +22,8 @@ struct Column {
 
 struct Columns {
   std::vector<Column> all;
-  bool gave_way = false;  // some column is narrower than it wanted to be
+  bool tight = false;     // some column is narrower than it wanted to be
+  bool gave_way = false;  // some command or column is lost
 
   float width() const { return all.empty() ? 0 : all.back().x + all.back().w; }
   // Returns where the entries begin and end. In a fold, each has its true part of the width.

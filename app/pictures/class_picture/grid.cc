@@ -13,6 +13,8 @@ constexpr float kIndexes = 42, kRoomyPitch = 48, kSmallPitch = 60;
 constexpr float kAside = 184, kLeastLane = 190, kWidestLane = 420, kSecondInFront = 240;
 constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsualRadius = 37;
 
+constexpr std::uint64_t kMostUnfolded = 14;
+
 // The widths that do not depend on the logs.
 struct Widths {
   float aside = 0, nodes = 0, lane = 0, notes = 0, number = 0, count = 0;
@@ -71,6 +73,12 @@ class Gridder {
     return !columns_for(stage_.brush, stage_.needs, box_.w - widths.sum(), command_size()).gave_way;
   }
 
+  bool folds(const Widths& widths) const {
+    const Columns columns =
+        columns_for(stage_.brush, stage_.needs, box_.w - widths.sum(), command_size());
+    return columns.all.size() < stage_.needs.last;
+  }
+
   // Drops what the width has no room for.
   void choose_parts() {
     widths_ = wanted_widths(stage_.brush, stage_.needs, kUsualRadius);
@@ -87,6 +95,9 @@ class Gridder {
     if (!is_free_play() && !needs.two_in_front && !fit_whole(widths_))
       widths_.lane = std::min(widths_.lane, kLaneForWords);
     if (!is_free_play() && !needs.speaks_of_clients && !fit_whole(widths_)) widths_.aside = 0;
+    // A second node in front is not worth a fold.
+    if (!is_free_play() && needs.last <= kMostUnfolded && folds(widths_))
+      widths_.lane = std::min(widths_.lane, kLaneForWords);
     const auto is_crowded = [this] { return box_.w - widths_.sum() < kLeastLogs; };
     if (is_crowded()) widths_.aside = 0;
     if (is_crowded()) widths_.lane = kLeastLane;
@@ -263,7 +274,7 @@ bool rows_have_room_for_count(const Ruler& ruler, const Needs& needs, float widt
   widths.count = kCountSide;
   const float room = width - widths.sum();
   return needs.form == Form::kRows && room >= kLeastLogs &&
-         !columns_for(ruler, needs, room, 28).gave_way;
+         !columns_for(ruler, needs, room, 28).tight;
 }
 
 }  // namespace class_picture

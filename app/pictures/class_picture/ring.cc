@@ -35,12 +35,14 @@ class Ring {
 
   void draw() {
     draw_ground();
+    for (const auto& [from, to] : zigzags()) draw_zigzag(brush_, from, to, 11);
     Lines lines(brush_);
     for (const NodeId id : stage_.content.highlighted_nodes) {
       if (places_.contains(id))
         draw_highlight(brush_, box_around(places_[id], 2 * r_ + 16, 2 * r_ + 16), r_ + 8);
     }
     for (const Node& node : stage_.content.nodes) draw_node(brush_, node, look_of(node));
+    for (const auto& [from, to] : zigzags()) keep_free(from, to);
     for (const Client& client : stage_.content.clients) draw(client, lines);
     for (const Node& node : stage_.content.nodes) draw_labels(node);
     for (const auto& [a, b] : stage_.content.cuts) draw_cut(a, b, lines);
@@ -103,13 +105,38 @@ class Ring {
     }
     if (islands.size() < 2) return;
     for (const Island& island : islands)
-      brush_.shape(hull_of(island.nodes, r_ + kRingRoom), brush_.colours().plate);
-    // A zigzag stands between each two neighbours on the ring that cannot reach each other.
-    for (std::size_t i = 0; i < islands.size(); ++i) {
-      const Point a = places_.at(islands[i].nodes.back());
-      const Point b = places_.at(islands[(i + 1) % islands.size()].nodes.front());
-      const Point middle = between(a, b, 0.5F);
-      draw_zigzag(brush_, beside(middle, a, b, -0.8F * r_), beside(middle, a, b, 0.8F * r_), 11);
+      brush_.shape(hull_of(island.nodes, r_ + 10), brush_.colours().plate);
+  }
+
+  // The point between an island and the next one on the ring.
+  Point strait_after(std::size_t island) const {
+    const std::vector<Island>& all = stage_.content.islands;
+    return between(places_.at(all[island].nodes.back()),
+                   places_.at(all[(island + 1) % all.size()].nodes.front()), 0.5F);
+  }
+
+  // Two islands have one zigzag between them, and more have a short one between each two.
+  std::vector<std::pair<Point, Point>> zigzags() const {
+    const std::size_t islands = stage_.content.islands.size();
+    std::vector<std::pair<Point, Point>> all;
+    if (islands == 2 && places_.size() > 2) {
+      const Point a = strait_after(0), b = strait_after(1);
+      const float beyond = 1.4F * r_ / std::max(1.0F, distance(a, b));
+      return {{between(a, b, -beyond), between(a, b, 1 + beyond)}};
+    }
+    for (std::size_t i = islands == 2 ? 1 : 0; i < islands && islands > 1; ++i) {
+      const Point at = strait_after(i), node = places_.at(stage_.content.islands[i].nodes.back());
+      all.emplace_back(beside(at, node, at, -0.8F * r_), beside(at, node, at, 0.8F * r_));
+    }
+    return all;
+  }
+
+  // No label may lie on a zigzag.
+  void keep_free(Point from, Point to) const {
+    const int steps = 1 + static_cast<int>(distance(from, to) / 22);
+    for (int step = 0; step <= steps; ++step) {
+      const Box spot = box_around(between(from, to, real(step) / real(steps)), 4, 4);
+      if (brush_.is_free(spot) && is_inside(spot, room_)) brush_.take({.box = spot});
     }
   }
 
@@ -138,6 +165,7 @@ class Ring {
     const float across = r_ + gap + size.x / 2, above = r_ + gap + size.y / 2;
     for (const Point way : {Point{out * across, 0},
                             {out * across, down * 0.5F * r_},
+                            {out * across, down * r_},
                             {0, down * above},
                             {0, -down * above},
                             {out * 0.5F * r_, -down * above},

@@ -145,8 +145,7 @@ float note_width(const Ruler& ruler, const Note& note) {
 }
 
 void draw_highlights(const Stage& stage, const Grid& grid) {
-  const float rim =
-      std::min(grid.columns.gave_way ? 5.0F : 7.0F, (grid.pitch - grid.cell_height) / 2);
+  const float rim = std::min(grid.columns.tight ? 5.0F : 7.0F, (grid.pitch - grid.cell_height) / 2);
   for (const Highlight& highlight : stage.content.highlights) {
     const bool all = highlight.row == NodeId{};
     const Row* row = all ? &grid.rows.back() : grid.row_of(highlight.row);

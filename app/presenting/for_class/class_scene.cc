@@ -54,7 +54,9 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     subject.names = names;
     subject.stores = subject.stores || (ring && about_stores);
     subject.hides_mistakes = cue.hides_mistakes;
-    subject.news_after = before.news_after;
+    // News stays for as long as the run stands still.
+    const bool moved = !scene.moments_.empty() && scene.moments_.back().cue.at != cue.at;
+    subject.news_after = moved ? scene.moments_.back().cue.at.events : before.news_after;
     subject.counts_oldest = !names_entries;
     subject.counts_winner = ring && before.counts_winner;
     // A count keeps its entry, also if another one takes that place.
@@ -70,7 +72,6 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     moment.content = scene.on_the_way(scene.size() - 1, session, stage);
     (ring ? scene.ring_ : scene.rows_).add(moment.content);
     before = std::move(subject);
-    before.news_after = moment.cue.at.events;
     before.counts_winner = before.counts_winner || (ring && !moment.content.counts.empty());
   }
   return scene;

@@ -47,6 +47,12 @@ void set_word(const sim::ClusterView& view, const sim::NodeView& node, Node& out
     out.word = phrase("learner");
   } else if (known && !raft::is_voter(*members, node.id)) {
     out.word = phrase("no member");
+  } else if (known && !members->outgoing.empty()) {
+    const auto lists = [&](const std::vector<raft::NodeId>& voters) {
+      return std::count(voters.begin(), voters.end(), node.id) > 0;
+    };
+    if (!lists(members->voters)) out.word = phrase("old list");
+    if (!lists(members->outgoing)) out.word = phrase("new list");
   }
 }
 
@@ -224,9 +230,10 @@ Content content_of(const Stage& stage, const Subject& subject) {
   if (!subject.is_free_play() || (broken && subject.clients)) add_clients(stage, subject, content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
     content.warning = mistakes_words(view);
-  // In free play, a new violation has the headline.
-  if (alarm && (!broken || !subject.is_free_play() || content.warning.empty()))
-    content.warning = violation_title(*alarm);
+  // In free play, a new violation has the headline. A script may go on to show the right way.
+  const bool warns = subject.is_free_play() ? !broken || content.warning.empty()
+                                            : broken || !content.warning.empty();
+  if (alarm && warns) content.warning = violation_title(*alarm);
   return content;
 }
 

@@ -83,12 +83,17 @@ void count_winner(const Stage& stage, class_picture::Content& content) {
 // Returns the words for the copies of this entry. They are empty if two entries could be meant.
 words::Phrase copies_words(const sim::ClusterView& view, EntryId counted) {
   bool has_rival = false;
+  raft::EntryPtr found;
   std::string command;
   for (const sim::NodeView& node : view.nodes) {
     const raft::EntryPtr entry = entry_of(node, counted.index);
     if (entry == nullptr) continue;
     has_rival = has_rival || entry->term != counted.term;
-    if (entry->term == counted.term) command = command_of(*entry).value_or("");
+    if (entry->term != counted.term) continue;
+    // Two leaders of one term can each write their own entry.
+    if (found != nullptr && found != entry && *found != *entry) return {};
+    found = entry;
+    command = command_of(*entry).value_or("");
   }
   if (!has_rival) return phrase("copies of entry {1}", counted.index);
   const bool unique = std::none_of(view.nodes.begin(), view.nodes.end(), [&](const auto& node) {

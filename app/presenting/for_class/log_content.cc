@@ -5,6 +5,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/words/tr.h"
 #include "kv/command.h"
 
 namespace presenting {
@@ -54,6 +55,14 @@ std::vector<Stretch> stretches_of(const sim::NodeView& node, const sim::NodeView
   return stretches;
 }
 
+bool is_compaction(const raft::Entry& entry) {
+  // It has neither key nor value, so a longer entry need not be read.
+  constexpr std::size_t kLongest = 64;
+  if (entry.type != raft::EntryType::kNormal || entry.data.size() > kLongest) return false;
+  const Result<kv::Command> command = kv::decode(entry.data);
+  return command && command->op == kv::Op::kCompact;
+}
+
 // A snapshot holds the store as it was at its index. That is known only if no later entry is
 // applied that could have changed it.
 std::string snapshot_values_of(const sim::NodeView& node) {
@@ -67,8 +76,7 @@ std::string snapshot_values_of(const sim::NodeView& node) {
     const raft::EntryPtr entry = entry_of(node, index);
     if (entry == nullptr) return "";
     if (entry->data.empty() || entry->type != raft::EntryType::kNormal) continue;
-    const Result<kv::Command> command = kv::decode(entry->data);
-    if (!command || command->op != kv::Op::kCompact) return "";
+    if (!is_compaction(*entry)) return "";
   }
   std::string values;
   for (const auto& [key, row] : *node.rows) {
@@ -82,7 +90,7 @@ std::string snapshot_values_of(const sim::NodeView& node) {
 }  // namespace
 
 std::string if_short(std::string text) {
-  constexpr std::size_t kMostColumns = 14, kMostBytes = 3 * kMostColumns;
+  constexpr std::size_t kMostColumns = 16, kMostBytes = 3 * kMostColumns;
   if (text.size() > kMostBytes) return "";
   text = scene::printable(text);
   return characters::columns_of(text) <= kMostColumns ? text : "";
@@ -90,7 +98,12 @@ std::string if_short(std::string text) {
 
 std::optional<std::string> command_of(const raft::Entry& entry) {
   if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
-  std::string label = if_short(scene::entry_label(entry));
+  std::string label = scene::entry_label(entry);
+  // `boot` makes up a command for each drawn entry.
+  if (label == "k" + std::to_string(entry.index.value) + "=t" + std::to_string(entry.term.value))
+    return std::nullopt;
+  if (is_compaction(entry)) return words::tr("compact");
+  label = if_short(label);
   // A batch is named only by its first command.
   if (label.empty() || label.ends_with("…")) return std::nullopt;
   return label;

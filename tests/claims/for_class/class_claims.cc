@@ -1,6 +1,8 @@
 #include "tests/claims/for_class/class_claims.h"
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 #include "app/pictures/scene/entry_label.h"
 
@@ -34,6 +36,12 @@ bool seats_are_right(const M& m, const raft::ConfState& members,
 
 bool counts_copies(const M& m) {
   const EntryName entry{m.count->index, m.count->term.value};
+  std::set<std::string> commands;
+  for (const NodeId id : m.record->nodes(m.now)) {
+    const raft::EntryPtr held = m.record->node(id, m.now).entry(entry.index);
+    if (held != nullptr && held->term.value == entry.term) commands.insert(held->data);
+  }
+  if (commands.size() != 1) return false;
   return for_the_members(m, [&](const raft::ConfState& members) {
     return seats_are_right(m, members, [&](NodeId id) {
       return lists(m.record->nodes(m.now), id) && m.record->holds(id, entry, m.now) &&
@@ -162,6 +170,15 @@ void add_words(Book<M>& book) {
       return !votes_in(members, m.node) && !lists(members.learners, m.node);
     });
   });
+  const auto only_in = [](bool old) {
+    return [old](const Said&, M& m) {
+      return for_the_members(m, [&](const auto& members) {
+        return lists(members.outgoing, m.node) == old && lists(members.voters, m.node) != old;
+      });
+    };
+  };
+  book.claim("old list", only_in(true));
+  book.claim("new list", only_in(false));
   book.claim("disk full", [](const Said&, M& m) {
     return std::any_of(
         m.record->commands().begin(), m.record->commands().end(), [&](const auto& one) {
