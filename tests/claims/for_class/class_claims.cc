@@ -13,6 +13,12 @@ using M = ClassMoment;
 
 const NodeState& own(const M& m) { return m.record->node(m.node, m.now); }
 
+// A compaction is named without its index.
+bool is_named(const raft::Entry& entry, const std::string& name) {
+  const std::string label = scene::entry_label(entry);
+  return label == name || (name == "compact" && label.starts_with("compact to "));
+}
+
 bool any_node(const M& m, const std::function<bool(const NodeState&)>& is) {
   const std::vector<NodeId> all = m.record->nodes(m.now);
   return std::any_of(all.begin(), all.end(),
@@ -79,8 +85,7 @@ void add_counts(Book<M>& book) {
     return s.number(1) == m.count->index && !any_node(m, has_another) && counts_copies(m);
   });
   book.claim("copies of {1}", [](const Said& s, M& m) {
-    return scene::entry_label(*m.record->entry({m.count->index, m.count->term.value})) ==
-               s.text(1) &&
+    return is_named(*m.record->entry({m.count->index, m.count->term.value}), s.text(1)) &&
            counts_copies(m);
   });
   book.claim("copies, old list",
@@ -137,8 +142,7 @@ void add_notes(Book<M>& book) {
   book.claim("leads without it",
              [](const Said&, M& m) { return leads_without(m, [](const auto&) { return true; }); });
   book.claim("leads without {1}", [](const Said& s, M& m) {
-    return leads_without(
-        m, [&](const raft::Entry& entry) { return scene::entry_label(entry) == s.text(1); });
+    return leads_without(m, [&](const raft::Entry& entry) { return is_named(entry, s.text(1)); });
   });
   book.claim("has not voted", [](const Said&, M& m) { return own(m).vote == raft::kNoNode; });
   book.claim("voted for {1}", [](const Said& s, M& m) { return own(m).vote == s.node(1); });
