@@ -173,6 +173,19 @@ TEST(ClassPresses, AFocusShowsValuesBesideTheLogs) {
   EXPECT_THAT(last_press("node n1"), Not(testing::ContainsRegex("store|match|applied|held")));
 }
 
+TEST(ClassPresses, ShowOnlyLeavesOutWhatTheFocusDoesNotName) {
+  const auto last_press = [](const std::string& focus) {
+    story::Played run = played(kOneWrite + ("## End\n```focus\n" + focus + "\n```\nText.\n"));
+    const Deck deck = deck_of(run, story::outline_for_class(run));
+    const class_picture::Content& content = deck.scene().content(4);
+    return std::vector{content.messages.size(), content.clients.size(), content.counts.size()};
+  };
+  EXPECT_THAT(last_press("log 2"), testing::ElementsAre(2, 1, 1));
+  EXPECT_THAT(last_press("log 2, show only"), testing::ElementsAre(0, 0, 0));
+  EXPECT_THAT(last_press("log 2, link n3->n1, show only"), testing::ElementsAre(1, 0, 0));
+  EXPECT_THAT(last_press("log 2, node n1, show count, show only"), testing::ElementsAre(0, 1, 1));
+}
+
 TEST(ClassPresses, NodesHaveTheNamesOfTheLesson) {
   story::Played run = played(kOneWrite, "names: L (a) (b)\n");
   const std::string text = drawn(deck_of(run, story::outline_for_class(run)), 2).text();

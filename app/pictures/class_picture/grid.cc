@@ -89,9 +89,13 @@ class Gridder {
       if (is_free_play() || stage_.needs.messages.empty() || !fit_whole(widths_)) widths_.lane = 0;
       return;
     }
-    // The commands in the logs matter more than what stands around them.
+    // The commands in the logs matter more than what stands around them, except for a value that
+    // the words speak of.
     const Needs& needs = stage_.needs;
-    if (!is_free_play() && !fit_whole(widths_)) widths_.notes = 0;
+    const bool has_values =
+        std::any_of(needs.notes.begin(), needs.notes.end(),
+                    [](const Note& note) { return !note.text.arguments().empty(); });
+    if (!is_free_play() && !has_values && !fit_whole(widths_)) widths_.notes = 0;
     if (!is_free_play() && !needs.two_in_front && !fit_whole(widths_))
       widths_.lane = std::min(widths_.lane, kLaneForWords);
     if (!is_free_play() && !needs.speaks_of_clients && !fit_whole(widths_)) widths_.aside = 0;

@@ -31,6 +31,9 @@ bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
     return names_panel(focus, "ring") || names_panel(focus, "store");
   };
   if (end.nodes.size() > class_picture::kMostOnRing) return true;
+  // A lesson about the stores may still have a step about the logs.
+  const lesson::Focus& first = cues.front().focus;
+  if (names_panel(first, "store") && names_panel(first, "ring")) return false;
   return has_writes(end) && (any(is_about_logs) || !any(is_about_nodes));
 }
 
@@ -86,7 +89,10 @@ class_picture::Content ClassScene::on_the_way(std::size_t number, session::Sessi
   const Moment& goal = moments_[number];
   check_answers(session);
   stage.show(session, goal.cue.covers);
-  class_picture::Content content = content_of(stage, goal.subject);
+  // While the run moves, the class sees all messages travel.
+  Subject subject = goal.subject;
+  subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
+  class_picture::Content content = content_of(stage, subject);
   // What the scene has kept no room for would shift the layout while it passes.
   if (goal.content.nodes.empty()) return content;
   if (needs(number).counts < content.counts.size()) content.counts.clear();

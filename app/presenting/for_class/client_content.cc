@@ -45,6 +45,9 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
     const sim::RequestView& request = requests[requests.size() - back];
     const sim::NodeView* asked = stage.view().node(request.asked);
     if (asked == nullptr || request.client >= sim::kFirstWorkloadClient) continue;
+    const std::vector<raft::NodeId>& named = subject.pointed.nodes;
+    if (subject.only_named_clients && std::count(named.begin(), named.end(), asked->id) == 0)
+      continue;
     const bool waits = request.outcome == sim::Outcome::kPending;
     const bool news = (waits ? request.call_event : request.return_event) > subject.news_after;
     const bool in_hand =

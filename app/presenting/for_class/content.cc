@@ -227,6 +227,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
     add_counts(stage, subject, content);
     add_messages(stage, subject, content);
   }
+  if (subject.hides_counts) content.counts.clear();
   if (!subject.is_free_play() || (broken && subject.clients)) add_clients(stage, subject, content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
     content.warning = mistakes_words(view);

@@ -229,9 +229,13 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);
   add_lost(stage, subject, content.messages);
-  if (subject.form != class_picture::Form::kRows) return;
-  for (const class_picture::Count& count : content.counts)
-    add_arrived(stage, count, content.messages);
+  if (subject.form == class_picture::Form::kRows) {
+    for (const class_picture::Count& count : content.counts)
+      add_arrived(stage, count, content.messages);
+  }
+  if (!subject.only_named_links) return;
+  std::erase_if(content.messages,
+                [&](const Message& one) { return !is_pointed(subject, one.from, one.to); });
 }
 
 }  // namespace presenting

@@ -27,6 +27,7 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
   const auto shows = [&focus](std::string_view value) {
     return has_item(focus, lesson::FocusKind::kShow, value);
   };
+  const bool only = shows("only");
   return {.form = form,
           .pointed = pointed_by(&focus),
           .stores = names_panel(focus, "store"),
@@ -35,7 +36,10 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
           .match = shows("match"),
           .votes = shows("vote"),
           .timers = shows("timer"),
-          .held = shows("held")};
+          .held = shows("held"),
+          .only_named_links = only,
+          .only_named_clients = only,
+          .hides_counts = only && !shows("count")};
 }
 
 }  // namespace presenting

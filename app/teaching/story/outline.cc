@@ -164,7 +164,8 @@ class Outliner {
         focus_ = focus_at(part);
         ask(*question, part);
         scenes_.back().text = std::exchange(unheaded, {});
-      } else if (line_of_turn(parts[part]) != 0) {
+      } else if (line_of_turn(parts[part]) != 0 && !begins_task(parts[part])) {
+        // A task ends with its goal.
         for (Scene& answer : answers_) answer.focus = focus_at(part + 1);
         add_answers(part + 1);
       }
