@@ -5,4 +5,5 @@ raftarium_test(class_picture_tests
   glide_test.cc
   layout_test.cc
   lessons_test.cc
+  playlists_test.cc
   LIBS class_flaws presenting fuzz claims GTest::gmock)

@@ -12,17 +12,17 @@ Reader first_lesson() {
 
 TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
   Reader reader = first_lesson();
-  EXPECT_EQ(reader.frame.parts["sentence"], "n3 leads term 1.");
-  EXPECT_TRUE(reader.shows("task-0", "Crash n3"));
+  EXPECT_EQ(reader.frame.parts["sentence"], "n2 leads term 1.");
+  EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
   reader.act("do 0");
   reader.wait(0.5);
-  EXPECT_EQ(reader.frame.parts["sentence"], "n3 is down. Nobody leads.");
+  EXPECT_EQ(reader.frame.parts["sentence"], "n2 is down. Nobody leads.");
   reader.wait(2.5);
-  EXPECT_TRUE(reader.shows("sentence", "leads term 2. n3 is down."));
+  EXPECT_TRUE(reader.shows("sentence", "leads term 2. n2 is down."));
   EXPECT_TRUE(reader.shows("said", "leads term 2"));
   reader.act("again");
-  EXPECT_EQ(reader.frame.parts["sentence"], "n3 leads term 1.");
-  EXPECT_TRUE(reader.shows("task-0", "Crash n3"));
+  EXPECT_EQ(reader.frame.parts["sentence"], "n2 leads term 1.");
+  EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
 }
 
 TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
@@ -39,8 +39,8 @@ TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
   EXPECT_TRUE(reader.shows("why-0", "Each has drawn"));
   EXPECT_TRUE(reader.shows("mark-0-0", "wrong"));
   EXPECT_TRUE(reader.shows("mark-0-1", "check"));
-  EXPECT_TRUE(reader.shows("why-0", "The right answer: n3 loses patience alone"));
-  EXPECT_TRUE(reader.shows("why-0", "Its waiting time is the shortest"));
+  EXPECT_TRUE(reader.shows("why-0", "The right answer: Only n3 times out"));
+  EXPECT_TRUE(reader.shows("why-0", "Its timer is the shortest"));
   reader.act("answer 0 1");
   EXPECT_TRUE(reader.shows("why-0", "Right."));
   EXPECT_TRUE(reader.shows("mark-0-1", "check"));

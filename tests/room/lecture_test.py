@@ -52,11 +52,11 @@ class Lecture(unittest.TestCase):
         self.assertEqual([ann.state[name] for name in ("first", "second", "class_right", "class_votes")], [0, 1, 2, 2])
         self.assertEqual(bob.vote(1), 409)
         self.on_wall("first vote after talking")
-        self.assertIn("Its waiting time is the shortest", self.room.wall())
+        self.assertIn("Its timer is the shortest", self.room.wall())
         until(lambda: self.tallies() == [("no", "2", "0"), ("yes", "1", "2"), ("no", "0", "0")])
         for order in ("next", "next"):
             self.room.order(order)
-        self.on_wall("How many of these answers")
+        self.on_wall("How many answers")
         self.on_wall("0 of 3 have voted")
 
     def test_a_vote_outlives_a_lost_connection_and_a_reload(self):

@@ -142,7 +142,7 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   const Result<std::string> csv = files::read_file(path, 1000);
   std::remove(path.c_str());
   ASSERT_TRUE(csv) << h.state().dialog.error;
-  EXPECT_NE(csv->find(R"(B,"n3 loses patience alone",yes,3,8)"), std::string::npos) << *csv;
+  EXPECT_NE(csv->find(R"(B,"Only n3 times out",yes,3,8)"), std::string::npos) << *csv;
 }
 
 TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
@@ -242,7 +242,7 @@ TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {
   ASSERT_TRUE(until([&] { return host().report() == nullptr; }));
   EXPECT_NE(h.state().notice.find("The lecture goes on"), std::string::npos);
   h.key(key::kPageDown);
-  EXPECT_TRUE(h.draws("n3 loses patience alone"));
+  EXPECT_TRUE(h.draws("Only n3 times out"));
   server = *network::Server::start(again);
   ASSERT_TRUE(until([&] { return host().report() != nullptr && host().report()->question == 1; }));
   EXPECT_EQ(host().polls().shown()->votes_now(), 2U);

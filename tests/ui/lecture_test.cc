@@ -129,7 +129,7 @@ TEST_F(LectureWindow, TheClassSeesTheQuestionAndTheLecturerTheNotes) {
   for (const Fonts::Drawn& one : h.drawn()) notes += one.text + " ";
   EXPECT_NE(notes.find("crowns"), std::string::npos) << notes;
   const std::string picture = wall();
-  EXPECT_NE(picture.find("They elect a leader"), std::string::npos) << picture;
+  EXPECT_NE(picture.find("Elect a new leader"), std::string::npos) << picture;
   EXPECT_EQ(picture.find("crowns"), std::string::npos);
   h.state().presenter.black = true;
   EXPECT_EQ(wall(), "");

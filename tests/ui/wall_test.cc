@@ -60,7 +60,7 @@ TEST_F(Wall, TheLastStepShowsItsTakeAwaysAndFigure8ItsLostWrite) {
   EXPECT_FALSE(shows("is broken"));
   go_to(10);
   EXPECT_TRUE(shows("For an entry from an older term"));
-  EXPECT_TRUE(shows("starts its term with an empty entry"));
+  EXPECT_TRUE(shows("Count only the entries of your own term"));
   EXPECT_FALSE(shows("Try next"));
   EXPECT_FALSE(shows("Sources"));
   EXPECT_TRUE(shows("is broken"));
@@ -100,7 +100,7 @@ TEST_F(Wall, TheRightAnswersReasonFollowsAWrongAnswerAndTheNextQuestionHasNoVote
   h.app().guide().answer(1);
   h.frames_until(600, [&] { return !h.app().guide().lesson()->movement; });
   EXPECT_TRUE(shows("A leader counts copies only"));
-  EXPECT_TRUE(shows("is a majority 31"));
+  EXPECT_TRUE(shows("a majority 31"));
   go_to(5);
   EXPECT_TRUE(shows("Can n5 be elected without x?"));
   EXPECT_EQ(h.state().presenter.hands, "");
@@ -109,10 +109,10 @@ TEST_F(Wall, TheRightAnswersReasonFollowsAWrongAnswerAndTheNextQuestionHasNoVote
 TEST_F(Wall, NotesAreThoseOfTheStepAndNoticesStayWithTheLecturer) {
   open("10-figure-8.md", 3);
   h.frame(2);
-  EXPECT_TRUE(holds(h.drawn(), "Half the room"));
+  EXPECT_TRUE(holds(h.drawn(), "Do not explain yet"));
   go_to(4);
   h.frame(2);
-  EXPECT_FALSE(holds(h.drawn(), "Half the room"));
+  EXPECT_FALSE(holds(h.drawn(), "Do not explain yet"));
   h.state().notice = "for the lecturer alone";
   EXPECT_FALSE(shows("for the lecturer alone"));
 }

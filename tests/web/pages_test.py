@@ -109,16 +109,16 @@ class Visit(unittest.TestCase):
 class InChromium(Visit):
     def play_lesson(self, *how: Any) -> None:
         self.visit(LESSON, *how)
-        self.sees("#sentence", "n3 leads term 1.")
+        self.sees("#sentence", "n2 leads term 1.")
         self.show("lesson-opening")
-        self.use("Crash n3")
-        self.sees("#sentence", "leads term 2. n3 is down.")
-        self.use("All five lose patience")
+        self.use("Crash n2")
+        self.sees("#sentence", "leads term 2. n2 is down.")
+        self.use("All five time out")
         self.sees("#why-0", "Each has drawn")
-        self.sees("#why-0", "The right answer: n3 loses patience alone")
+        self.sees("#why-0", "The right answer: Only n3 times out")
         self.sees(".mistaken", "All five")
         self.show("lesson-wrong")
-        self.use("n3 loses patience alone")
+        self.use("Only n3 times out")
         self.sees("#why-0", "Right.")
         self.use("BTwo")
         self.use("Deliver n2's message to n3")
@@ -218,11 +218,11 @@ class Pages(Visit):
     def test_scrolling_over_options_answers_nothing_and_a_reload_keeps_answers(self) -> None:
         self.visit(LESSON, "touch", (390, 664))
         self.user.get("(document.querySelector('[name=q0]').scrollIntoView({block: 'end'}), true)")
-        place, before = self.user.run(PLACE, "All five lose"), self.user.get("scrollY")
+        place, before = self.user.run(PLACE, "All five time"), self.user.get("scrollY")
         self.user.swipe((place["x"], place["y"]), (place["x"], place["y"] - 150))
         self.assertGreater(self.user.get("scrollY"), before)
         self.assertEqual(self.user.get("document.querySelectorAll(':checked').length"), 0)
-        self.use("n3 loses patience alone")
+        self.use("Only n3 times out")
         self.sees("#why-0", "Right.")
         self.user.browser.call("refresh", {})
         self.sees("#why-0", "Right.")
@@ -277,14 +277,14 @@ class Pages(Visit):
     def test_a_screen_reader_gets_the_lesson(self) -> None:
         self.visit(LESSON + "#step-4")
         self.user.get("(scrollTo(0, 0), true)")
-        self.sees("#sentence", "n3 leads term 1.")
+        self.sees("#sentence", "n2 leads term 1.")
         tree = [(node["role"]["value"], node["name"]["value"]) for node in self.cdp("Accessibility.getFullAXTree")["nodes"] if not node["ignored"]]
-        for node in (("heading", "How many are enough?"), ("group", "How many of these answers must arrive before n3 leads?"),
-                     ("radio", "Two"), ("button", "Crash n3"), ("button", "Play this part again"), ("slider", "Time"),
-                     ("StaticText", "n3 leads term 1."), ("StaticText", "election timeout")):
+        for node in (("heading", "How many are enough?"), ("group", "How many answers must arrive before n3 leads?"),
+                     ("radio", "Two"), ("button", "Crash n2"), ("button", "Play this part again"), ("slider", "Time"),
+                     ("StaticText", "n2 leads term 1."), ("StaticText", "election timeout")):
             self.assertIn(node, tree)
         self.assertEqual(self.user.get("document.getElementById('said').textContent"), "")
-        self.use("Crash n3")
+        self.use("Crash n2")
         self.user.wait("document.querySelector('#said[role=status]').textContent.includes('leads term 2')")
 
     def test_axe_finds_no_serious_fault(self) -> None:
@@ -312,7 +312,7 @@ class Pages(Visit):
 
     def test_a_moment_opens_in_the_program(self) -> None:
         self.visit(LESSON)
-        self.use("Crash n3")
+        self.use("Crash n2")
         self.sees("#sentence", "leads term 2")
         digest = self.user.state()["digest"]
         self.use("Open this moment")

@@ -142,7 +142,7 @@ class InChromium(unittest.TestCase):
             until(lambda: room.wall() == lesson)
 
         until(lambda: "31 are here" in room.wall())
-        last = "Any other write may be." if WHOLE else "What you saw"
+        last = "a write is never lost" if WHOLE else "What you saw"
         while True:
             question = watcher.wait(lambda _: True)["slide"]["question"]
             if question and question["stand"] == "open":

@@ -1,0 +1,191 @@
+// Each press of the built-in playlists has one short headline, one sentence and one row of options,
+// and uses only words that its lecture has taught.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <memory>
+#include <ostream>
+#include <regex>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/pictures/class_picture/text_block.h"
+#include "app/presenting/for_class/deck.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/playlist.h"
+#include "app/teaching/story/played.h"
+#include "tests/class_picture/flaws.h"
+#include "tests/source_tree.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::Font;
+using class_picture::TextBlock;
+
+// The width of a slide of 1280x720 within its margins.
+constexpr float kLineWidth = 1168;
+
+struct Press {
+  class_picture::Words words;
+  std::string shown;  // all texts, also those of the picture
+  bool is_answer = false;
+  std::string flaws{};
+};
+
+std::string sentence_of(const class_picture::Words& words, bool only_bold) {
+  std::string text;
+  for (const class_picture::Paragraph& paragraph : words.text) {
+    for (const auto& [run, strong] : paragraph) text += strong || !only_bold ? run : " ";
+  }
+  return text;
+}
+
+std::size_t lines_of(const std::string& text, float width, float size) {
+  return TextBlock({flaws::real_fonts(), 1}, text, width, size, Font::kStrong).lines();
+}
+
+std::string flaws_of_sentence(const class_picture::Words& words) {
+  const std::regex two_sentences(R"(([.?!]"? |。|？|！)(?!”$).)");
+  const TextBlock text({flaws::real_fonts(), 1}, words.text, kLineWidth, 32, Font::kPlain);
+  if (words.text.size() != 1 || std::regex_search(sentence_of(words, false), two_sentences))
+    return "it needs exactly one sentence\n";
+  return text.lines() > (words.options.empty() ? 2 : 1) ? "the sentence is too long\n" : "";
+}
+
+std::string flaws_of_options(const flaws::Drawn& slide, const class_picture::Words& words) {
+  constexpr float kBesideText = 82;
+  const std::vector<class_picture::Mark> cards = slide.all(class_picture::MarkKind::kOption);
+  std::string found;
+  for (const class_picture::Mark& card : cards) {
+    const std::string& text = words.options.at(card.number).text;
+    if (card.box.y != cards.front().box.y || lines_of(text, card.box.w - kBesideText, 28) > 1)
+      found += "the option is too long: " + text + "\n";
+  }
+  return found;
+}
+
+void add_presses(const std::string& path, const lesson::Scene& scene, std::vector<Press>& all) {
+  story::Played played = *story::play(lesson::load_lesson(path).parsed.lesson.value());
+  const auto outline = std::make_shared<story::Outline>(
+      story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted));
+  const Deck deck = *Deck::of(outline, played.session);
+  for (std::size_t number = 0; number < deck.size(); ++number) {
+    // The bar of progress alone is no change.
+    class_picture::Words words = deck.words(number);
+    words.progress.reset();
+    const auto draw = [&](const class_picture::Frame& frame) {
+      return flaws::drawn(frame, [&](const auto& pen, const auto& in) {
+        return deck.draw(pen, in, number, {.words = &words});
+      });
+    };
+    const flaws::Drawn slide = draw(flaws::slide_frames().front());
+    Press press{words, slide.text(), outline->scenes[number].kind == story::SceneKind::kAnswer,
+                flaws_of_sentence(words) + flaws_of_options(slide, words)};
+    ASSERT_TRUE(played.session.seek(session::AtPosition{deck.scene().cue(number).at}));
+    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+      const flaws::Drawn picture = draw(frame);
+      press.flaws += flaws::of_layout(picture) + flaws::of_sizes(picture) +
+                     flaws::of_words(picture, words) +
+                     flaws::of_state(picture, played.session.view());
+    }
+    all.push_back(std::move(press));
+  }
+}
+
+std::vector<Press> presses_of(const std::string& name, bool chinese) {
+  const words::LanguageScope language(chinese ? words::Language::kChinese
+                                              : words::Language::kEnglish);
+  const lesson::Playlist playlist = *lesson::load_playlist(
+      in_source_tree((chinese ? "lessons/zh/" : "lessons/") + name + ".playlist"));
+  std::vector<Press> all;
+  for (const lesson::Scene& scene : playlist.scenes) {
+    if (scene.file.empty()) {
+      all.push_back({{.headline = scene.title}, scene.title});
+    } else {
+      add_presses(lesson::path_of(playlist, scene), scene, all);
+    }
+  }
+  return all;
+}
+
+struct Course {
+  std::string playlist;
+  bool chinese = false;
+  // The beginnings of its new words, in the order in which it teaches them. All but the first
+  // lecture may use that lecture's words.
+  std::vector<std::string> taught;
+};
+
+std::string name_of_course(const Course& course) {
+  return std::regex_replace(course.playlist, std::regex("-"), "_") + (course.chinese ? "_zh" : "");
+}
+void PrintTo(const Course& course, std::ostream* out) { *out << name_of_course(course); }
+
+bool has_word(const std::string& text, const std::string& word) {
+  return std::regex_search(text, std::regex(word, std::regex::icase));
+}
+
+// A press teaches a word by printing it in bold. The reason of an answer has no bold words.
+void expect_taught_in_order(const std::vector<Press>& presses, const Course& course) {
+  auto before = presses.begin();
+  for (const std::string& word : course.taught) {
+    const auto first = std::find_if(presses.begin(), presses.end(), [&](const Press& press) {
+      return has_word(press.shown + sentence_of(press.words, false), word);
+    });
+    ASSERT_TRUE(first != presses.end()) << word;
+    EXPECT_TRUE(has_word(sentence_of(first->words, !first->is_answer), word))
+        << word << " is not taught yet at: " << first->words.headline;
+    EXPECT_TRUE(before <= first) << word << " comes too early, at: " << first->words.headline;
+    before = first;
+  }
+}
+
+class PlaylistPresses : public testing::TestWithParam<Course> {};
+
+TEST_P(PlaylistPresses, AreShortAndFlawlessAndTeachEachWordFirst) {
+  const Course& course = GetParam();
+  const std::vector<Press> presses = presses_of(course.playlist, course.chinese);
+  ASSERT_GT(presses.size(), 40U);
+  std::string before;
+  for (const Press& press : presses) {
+    SCOPED_TRACE(press.words.headline + " " + sentence_of(press.words, false));
+    EXPECT_EQ(press.flaws, "");
+    EXPECT_EQ(lines_of(press.words.headline, kLineWidth, 44), 1U);
+    EXPECT_NE(std::exchange(before, press.shown), press.shown);
+  }
+  expect_taught_in_order(presses, course);
+  if (course.playlist != "lecture") return;
+  EXPECT_LE(presses.size(), 60U);
+  for (const Press& press : presses)
+    EXPECT_FALSE(has_word(press.shown, "index|snapshot|quorum|append|索引|快照")) << press.shown;
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    BuiltIn, PlaylistPresses,
+    testing::Values(
+        Course{"lecture",
+               false,
+               {"node", "leader", "term", "follower", "timer", "candidate", "majorit", "heartbeat",
+                "log", "entr", "commit", "appl", "store", "tick", "partition", "previous"}},
+        Course{"lecture",
+               true,
+               {"节点", "领导者", "任期", "跟随者", "定时器", "候选者", "多数派", "心跳", "日志",
+                "条目", "提交", "应用", "存储", "节拍", "分区", "前一条"}},
+        Course{"fault-tolerance",
+               false,
+               {"sync", "stale", "linearizab", "ReadIndex", "session", "pre-vote"}},
+        Course{
+            "fault-tolerance", true, {"落盘", "过期", "线性一致", "ReadIndex", "会话", "预投票"}},
+        Course{"running",
+               false,
+               {"split", "linearizab", "compact", "snapshot", "voter", "learner", "joint"}},
+        Course{"running", true, {"瓜分", "线性一致", "压缩", "快照", "投票成员", "学习者", "联合"}},
+        Course{"lab", false, {"trace", "match", "hint", "sync"}},
+        Course{"lab", true, {"轨迹", "match", "提示", "落盘"}}),
+    [](const auto& each) { return name_of_course(each.param); });
+
+}  // namespace
+}  // namespace presenting
