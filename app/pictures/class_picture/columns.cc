@@ -109,13 +109,24 @@ class Fitter {
   }
   bool is_too_wide() const { return width() > room_; }
 
-  // Each command stays, but without room around it. Then an empty entry shows only its term.
+  float tightest(const Column& column) const {
+    const float text = ruler_.width(needs_.commands.at(column.first), text_size_, Font::kCode);
+    return std::max(narrow(column.first, column.first).w, std::ceil(text) + 16);
+  }
+
+  // All cells shrink alike while "term 2" still fits into them. Then each command stays, but
+  // without room around it, and an empty entry shows only its term.
   void tighten() {
+    constexpr int kLeastForTerm = 86;
     gap_ = 6;
+    for (int most = static_cast<int>(kLeastWide); most >= kLeastForTerm; --most) {
+      for (Column& column : all_) {
+        if (column.wide) column.w = std::min(column.w, std::max(real(most), tightest(column)));
+      }
+      if (!is_too_wide()) return;
+    }
     for (Column& column : all_) {
-      if (!column.wide || needs_.commands.at(column.first).empty()) continue;
-      const float text = ruler_.width(needs_.commands.at(column.first), text_size_, Font::kCode);
-      column.w = std::max(narrow(column.first, column.first).w, std::ceil(text) + 16);
+      if (column.wide && !needs_.commands.at(column.first).empty()) column.w = tightest(column);
     }
     narrow_down([this](const Column& column) { return needs_.commands.at(column.first).empty(); });
   }
