@@ -129,6 +129,8 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
   Point at = look.at;
   float r = look.r;
   if (tight && node.steps_forward()) r = std::min(r, leads ? 0.77F * look.within : look.within - 6);
+  // The circle makes room for its timer, as long as its name still fits.
+  if (tight && node.timer > 0) r = std::min(r, std::max(19.0F, look.within - 8));
   const float crown = tight ? 2 * (look.within - r) / kCrownHeight : std::min(1.08F * r, 45.0F);
   if (tight && leads) at.y += look.within - r;
 
@@ -152,7 +154,7 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
                                              : dotted(c.ink, width, dash));
   } else if (node.timer > 0) {
     const float around = tight ? std::min(r + kTimerGap, look.within - 2) : r + kTimerGap;
-    brush.arc(at, around, node.timer, {c.second_ink, tight ? 4.0F : 5.0F});
+    brush.arc(at, around, node.timer, {tight ? c.ink : c.second_ink, tight ? 4.0F : 5.0F});
     reach = std::max(r, around + 2);
   }
   brush.take(

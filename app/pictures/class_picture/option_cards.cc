@@ -98,8 +98,8 @@ void OptionCards::draw_card(const Brush& brush, const Box& card, std::size_t pla
   if (option.right && kIndent + text.width() + 56 <= card.w) {
     draw_tick(brush, {card.right() - 32, letter.y - tally / 2}, 12, c.on_ink);
   } else if (option.right) {
-    brush.disc({letter.x + 17, letter.y + 15}, 12, c.crown);
-    draw_tick(brush, {letter.x + 17, letter.y + 15}, 6.5F, c.terms.front().on_fill);
+    brush.disc({letter.x + 17, letter.y + 15}, 12, c.paper, {c.ink, 2});
+    draw_tick(brush, {letter.x + 17, letter.y + 15}, 6, c.ink);
   }
   brush.take({.kind = MarkKind::kOption, .box = card, .number = place});
 }
