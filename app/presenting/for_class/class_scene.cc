@@ -22,7 +22,7 @@ bool has_writes(const sim::ClusterView& view) {
   });
 }
 
-// `end` is the view at the last cue.
+// `end` is the view at one of the cues.
 bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
   const auto any = [&cues](bool (*is)(const lesson::Focus&)) {
     return std::any_of(cues.begin(), cues.end(), [is](const Cue& cue) { return is(cue.focus); });
@@ -43,8 +43,12 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
                                   const std::vector<std::string>& names) {
   ClassScene scene;
   if (cues.empty()) return scene;
-  RAFT_TRY(session.seek(session::AtPosition{cues.back().at}));
-  const bool rows = has_rows(cues, session.view());
+  // A write that gets lost is in no log at the end.
+  bool rows = false;
+  for (auto cue = cues.rbegin(); cue != cues.rend() && !rows; ++cue) {
+    RAFT_TRY(session.seek(session::AtPosition{cue->at}));
+    rows = has_rows(cues, session.view());
+  }
   const bool about_stores = !rows && names_panel(cues.front().focus, "store");
   const bool names_entries = std::any_of(cues.begin(), cues.end(), [](const Cue& cue) {
     return !pointed_by(&cue.focus).entries.empty();
