@@ -6,7 +6,8 @@ else()
 endif()
 
 set(PLAYER ${CMAKE_CURRENT_BINARY_DIR}/player.cc)
-set(PLAYER_FILES player/lesson.js player/page.css player/page.html player/page.js)
+set(PLAYER_FILES player/base.css player/base.js player/class.css player/class.html player/class.js player/lesson.js
+  player/page.css player/page.html player/page.js)
 list(TRANSFORM PLAYER_FILES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 add_custom_command(OUTPUT ${PLAYER}
   COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/player -DOUT=${PLAYER}
@@ -15,6 +16,7 @@ add_custom_command(OUTPUT ${PLAYER}
 
 # `export` is a word of CMake and of C++.
 raftarium_library(exporter
+  class_page.cc
   export.cc
   font_files.cc
   job.cc
@@ -24,14 +26,17 @@ raftarium_library(exporter
   page_data.cc
   page_shapes.cc
   page_sprites.cc
+  page_story.cc
   picture.cc
   run_json.cc
   shots.cc
   slides.cc
+  story_film.cc
   svg.cc
   vector_clocks.cc
   view_painter.cc
   walk.cc
+  yuv_picture.cc
   ${by_platform}
   ${PLAYER}
 )

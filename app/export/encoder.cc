@@ -6,30 +6,37 @@
 namespace exporter {
 namespace {
 
+void add_little_endian(std::string& bytes, std::uint64_t number, int count) {
+  for (int i = 0; i < count; ++i) bytes += static_cast<char>(number >> (8 * i));
+}
+
+// The pictures go to ffmpeg in an IVF stream, the simplest format in which each has its own time.
+std::string stream_header(const Encoder::Film& film) {
+  constexpr std::uint64_t kHeaderBytes = 32;
+  std::string bytes = "DKIF";
+  add_little_endian(bytes, 0, 2);  // the version
+  add_little_endian(bytes, kHeaderBytes, 2);
+  bytes.append(film.gif ? "BGR\0" : "I420", 4);
+  for (const int side : {film.width, film.height})
+    add_little_endian(bytes, static_cast<std::uint64_t>(film.gif ? side : side + side % 2), 2);
+  add_little_endian(bytes, film.fps, 4);
+  add_little_endian(bytes, 1, 4);
+  add_little_endian(bytes, film.frames, 8);
+  return bytes;
+}
+
 std::vector<std::string> words_of(const Encoder::Film& film, const std::string& path) {
-  const std::string size = std::to_string(film.width) + "x" + std::to_string(film.height);
-  std::vector<std::string> words = {"ffmpeg",
-                                    "-hide_banner",
-                                    "-loglevel",
-                                    "error",
-                                    "-y",
-                                    "-f",
-                                    "rawvideo",
-                                    "-pix_fmt",
-                                    "bgr0",
-                                    "-s",
-                                    size,
-                                    "-r",
-                                    std::to_string(film.fps),
-                                    "-i",
-                                    "pipe:0"};
+  std::vector<std::string> words = {"ffmpeg", "-hide_banner", "-loglevel", "error", "-y"};
   const auto add = [&](std::initializer_list<const char*> more) {
     words.insert(words.end(), more.begin(), more.end());
   };
+  add({"-f", "ivf", "-c:v", "rawvideo", "-i", "pipe:0"});
   if (!film.chapters.empty()) {
     const std::string chapters = "file:" + film.chapters;
     add({"-f", "ffmetadata", "-i", chapters.c_str(), "-map_metadata", "1", "-map_chapters", "1"});
   }
+  const std::string time_base = "1:" + std::to_string(film.fps);
+  add({"-vsync", "passthrough", "-enc_time_base", time_base.c_str()});
   // With one palette, a frame holds only what has changed. But ffmpeg then keeps all frames in
   // memory.
   constexpr std::uint64_t kMostKeptPixels = 100'000'000;
@@ -44,12 +51,15 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
     add({"-vf", "split[a][b];[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
          "-f", "gif"});
   } else {
-    // Convert the colours to BT.709 and record that in the file. Otherwise players guess the colour
-    // space from the picture's size.
-    add({"-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2,scale=out_color_matrix=bt709:out_range=tv"});
+    // Record the colour space in the file. Otherwise players guess it from the picture's size.
+    add({"-vf", "setparams=range=tv:color_primaries=bt709:color_trc=bt709:colorspace=bt709"});
     add({"-color_primaries", "bt709", "-color_trc", "bt709"});
     add({"-colorspace", "bt709", "-color_range", "tv"});
-    add({"-c:v", "libx264", "-preset", "veryfast", "-crf", "20", "-pix_fmt", "yuv420p"});
+    add({"-c:v", "libx264", "-preset", film.skips_frames ? "superfast" : "veryfast"});
+    add({"-crf", "20", "-pix_fmt", "yuv420p"});
+    // If frames of unequal lengths are reordered, the file states a wrong length.
+    if (film.skips_frames) add({"-bf", "0"});
+    if (!film.chapters.empty()) add({"-force_key_frames", "chapters"});
     add({"-movflags", "+faststart", "-f", "mp4"});
   }
   // The prefix keeps ffmpeg from reading the name as an option or a URL.
@@ -59,9 +69,12 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
 
 }  // namespace
 
+Encoder::Encoder(os::Process ffmpeg, Film film)
+    : ffmpeg_(std::move(ffmpeg)), film_(std::move(film)), unsent_(stream_header(film_)) {}
+
 Result<Encoder> Encoder::start(const Film& film, const std::string& path) {
   Result<os::Process> started = os::Process::start(words_of(film, path));
-  if (started) return Encoder(*std::move(started));
+  if (started) return Encoder(*std::move(started), film);
   if (started.error().code == Code::kNotFound)
     return Error{Code::kIo,
                  "films are made by ffmpeg, which is not installed; install the package ffmpeg"};
@@ -86,8 +99,27 @@ Error Encoder::failed() {
   return {Code::kIo, "ffmpeg failed" + (text.empty() ? "" : ": " + text)};
 }
 
-Status Encoder::write(const unsigned char* pixels, std::size_t size) {
-  for (std::string_view rest(reinterpret_cast<const char*>(pixels), size); !rest.empty();) {
+bool Encoder::needs_frame(const Film& film, std::uint64_t frame, std::uint64_t last) {
+  // ffmpeg takes the length of the last picture from the pictures at both ends.
+  if (frame < 2 || frame + 2 >= film.frames) return true;
+  // Some players seek badly in a long gap. A GIF counts a picture's length in 16 bits.
+  return frame - last >= film.fps * (film.gif ? 60 : 1);
+}
+
+Status Encoder::write(std::uint64_t frame, const unsigned char* pixels) {
+  const auto width = static_cast<std::size_t>(film_.width);
+  const auto height = static_cast<std::size_t>(film_.height);
+  const std::string_view picture =
+      film_.gif ? std::string_view(reinterpret_cast<const char*>(pixels), 4 * width * height)
+                : yuv_.convert(pixels, width, height);
+  add_little_endian(unsent_, picture.size(), 4);
+  add_little_endian(unsent_, frame, 8);
+  RAFT_TRY(send(std::exchange(unsent_, {})));
+  return send(picture);
+}
+
+Status Encoder::send(std::string_view bytes) {
+  for (std::string_view rest = bytes; !rest.empty();) {
     const std::optional<std::size_t> sent = ffmpeg_.send_some(rest);
     if (!sent) return failed();
     rest.remove_prefix(*sent);

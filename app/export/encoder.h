@@ -4,8 +4,9 @@
 
 #include <cstdint>
 #include <string>
-#include <utility>
+#include <string_view>
 
+#include "app/export/yuv_picture.h"
 #include "os/process.h"
 #include "raft/result.h"
 
@@ -18,23 +19,31 @@ class Encoder {
     std::uint64_t fps = 25;
     bool gif = false;
     std::uint64_t frames = 0;
-    std::string chapters{};  // the path of a file in ffmpeg's metadata format; empty: none
+    bool skips_frames = false;  // a frame that looks like the one before may be left out
+    std::string chapters{};     // the path of a file in ffmpeg's metadata format; empty: none
   };
   // Starts ffmpeg, which writes `path` itself. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);
 
-  // Writes one frame. Each pixel has blue, green, red and an unused byte.
-  Status write(const unsigned char* pixels, std::size_t size);
+  // Writes the picture that stays from this frame until the next one that is written. Each pixel
+  // has blue, green, red and an unused byte.
+  Status write(std::uint64_t frame, const unsigned char* pixels);
+  // True if the frame must be written, although it looks like the `last` one that was.
+  static bool needs_frame(const Film& film, std::uint64_t frame, std::uint64_t last);
   // Ends the input, and waits until the film is written.
   Status finish();
 
  private:
-  explicit Encoder(os::Process ffmpeg) : ffmpeg_(std::move(ffmpeg)) {}
+  Encoder(os::Process ffmpeg, Film film);
   // Waits a little, and keeps what ffmpeg has said. Returns false once it says no more.
   bool listen(bool sends);
   Error failed();
+  Status send(std::string_view bytes);
 
   os::Process ffmpeg_;
+  Film film_;
+  YuvPicture yuv_;
+  std::string unsent_;    // the header of the stream, until the first frame
   std::string messages_;  // the beginning of its error messages
 };
 

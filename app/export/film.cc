@@ -6,8 +6,7 @@
 #include "app/export/cairo_back_end.h"
 #include "app/export/encoder.h"
 #include "app/export/picture.h"
-#include "app/export/shots.h"
-#include "app/export/slides.h"
+#include "app/export/story_film.h"
 #include "app/export/walk.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
@@ -29,29 +28,40 @@ class Camera {
       : encoder_(std::move(encoder)),
         fonts_(fonts),
         canvas_(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height)),
-        size_(static_cast<std::size_t>(cairo_image_surface_get_stride(canvas_.surface)) *
-              static_cast<std::size_t>(height)) {}
+        seen_(fonts) {}
 
-  void look_at(const scene::DisplayList& list, double scale) {
+  // Returns false if the picture is the one that it has already.
+  bool look_at(const scene::DisplayList& list, double scale) {
+    if (list.looks_as(seen_)) return false;
+    seen_ = list;
     draw(list, canvas_.to, fonts_, scale, true);
     cairo_surface_flush(canvas_.surface);
+    return true;
   }
-  Status shoot() { return encoder_.write(cairo_image_surface_get_data(canvas_.surface), size_); }
+  Status shoot(std::uint64_t frame) {
+    return encoder_.write(frame, cairo_image_surface_get_data(canvas_.surface));
+  }
   Status finish() { return encoder_.finish(); }
 
  private:
   Encoder encoder_;
   FontSet& fonts_;
   Canvas canvas_;
-  std::size_t size_;
+  scene::DisplayList seen_;
 };
 
 Status write_story_film(session::Session& session, const Options& options, FontSet& fonts,
                         const std::string& path, const session::Progress& progress) {
-  const std::vector<Shot> shots = shots_of(options);
   const bool gif = options.format == Format::kGif;
-  Encoder::Film film{options.width, options.height, options.fps, gif, shots.back().end()};
+  Encoder::Film film{options.width, options.height, options.fps, gif};
   if (film.width == 0) std::tie(film.width, film.height) = std::pair{1280, 720};
+  const scene::Point pixels{static_cast<float>(film.width), static_cast<float>(film.height)};
+  const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
+  RAFT_TRY_ASSIGN(StoryFilm story,
+                  StoryFilm::of(session, options, {pixels.x / scale, pixels.y / scale}));
+  const std::vector<Shot>& shots = story.shots();
+  film.frames = story.frames();
+  film.skips_frames = true;
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   // This file is never finished, so it leaves no trace.
   RAFT_TRY_ASSIGN(const files::NewFile chapters, files::NewFile::begin(path + ".chapters"));
@@ -61,22 +71,21 @@ Status write_story_film(session::Session& session, const Options& options, FontS
   }
   RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, file.place()));
   Camera camera(std::move(encoder), fonts, film.width, film.height);
-  const scene::Point pixels{static_cast<float>(film.width), static_cast<float>(film.height)};
-  const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
-  Slides slides(options, {pixels.x / scale, pixels.y / scale});
-  RAFT_TRY(slides.prepare(session));
   scene::DisplayList list(fonts);
-  for (const Shot& shot : shots) {
-    for (std::uint64_t i = 1; i <= shot.frames; ++i) {
-      RAFT_TRY(go_to_frame(session, shot, shot.first + i - 1));
-      if (i == 1 || !shot.held) {
-        slides.draw(list, session, shot.page, shot.held);
-        camera.look_at(list, static_cast<double>(scale));
-      }
-      RAFT_TRY(camera.shoot());
-      if (progress && !progress((shot.first + i) * 1000 / film.frames))
-        return Error{Code::kUnavailable, "cancelled"};
+  std::uint64_t shot = 0;  // the last frame that went to ffmpeg
+  for (std::uint64_t frame = 0; frame < film.frames; ++frame) {
+    RAFT_TRY(story.go_to(session, frame));
+    bool changed = false;
+    if (!story.rests()) {
+      story.draw(list, session);
+      changed = camera.look_at(list, static_cast<double>(scale));
     }
+    if (changed || Encoder::needs_frame(film, frame, shot)) {
+      RAFT_TRY(camera.shoot(frame));
+      shot = frame;
+    }
+    if (progress && !progress((frame + 1) * 1000 / film.frames))
+      return Error{Code::kUnavailable, "cancelled"};
   }
   RAFT_TRY(camera.finish());
   RAFT_TRY(file.finish());
@@ -116,10 +125,14 @@ Status write_film(session::Session& session, const Options& options, const Range
                     : range.from.at + sim::Duration{i * options.millis_per_second / options.fps};
     if (i > 0 || moving == 0) RAFT_TRY(run_on(session, at, range.to, i == moving));
     camera.look_at(picture.build(session), picture.scale());
-    RAFT_TRY(camera.shoot());
+    RAFT_TRY(camera.shoot(i));
     if (progress && !progress(i * 1000 / all)) return Error{Code::kUnavailable, "cancelled"};
   }
-  for (std::uint64_t i = moving + 1; i < all; ++i) RAFT_TRY(camera.shoot());
+  for (std::uint64_t i = moving + 1; i < all; ++i) {
+    // The class picture still comes to rest.
+    if (options.view == View::kClass) camera.look_at(picture.build(session), picture.scale());
+    RAFT_TRY(camera.shoot(i));
+  }
   RAFT_TRY(camera.finish());
   return file.finish();
 }

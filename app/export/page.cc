@@ -1,5 +1,6 @@
 #include "app/export/page.h"
 
+#include "app/export/class_page.h"
 #include "app/export/font_files.h"
 #include "app/export/markup.h"
 #include "app/export/page_data.h"
@@ -32,12 +33,22 @@ bool has_program_page() { return !program_page_path().empty(); }
 
 Result<std::string> page(session::Session& session, const Options& options, const Range& range,
                          const session::Progress& progress) {
+  const bool for_class = options.view == View::kClass;
+  if (for_class && !options.follows_story()) {
+    return Error{Code::kInvalidArgument,
+                 "--html shows the class picture only for a whole lesson: leave out --view class, "
+                 "or export a film or a picture"};
+  }
   RAFT_TRY_ASSIGN(const std::unique_ptr<scene::TextMeasure> fonts, load_text_measure());
-  RAFT_TRY_ASSIGN(const std::string data, page_data(session, options, range, *fonts, progress));
+  RAFT_TRY_ASSIGN(const std::string data,
+                  for_class ? class_page_data(session, options, *fonts, progress)
+                            : page_data(session, options, range, *fonts, progress));
+  const PlayerFile& style = for_class ? kClassStyleFile : kStyleFile;
+  const PlayerFile& script = for_class ? kClassScriptFile : kScriptFile;
   const session::Recording recording = session.recording();
   // Fill the template in one pass, so that "{{" in inserted text is left alone.
   std::string out;
-  std::string_view rest = kPageFile.text;
+  std::string_view rest = for_class ? kClassPageFile.text : kPageFile.text;
   while (true) {
     const std::size_t open = rest.find("{{");
     out += rest.substr(0, open);
@@ -45,10 +56,10 @@ Result<std::string> page(session::Session& session, const Options& options, cons
     const std::size_t close = rest.find("}}", open);
     const std::string_view name = rest.substr(open + 2, close - open - 2);
     if (name == "title") out += escaped(page_title(recording, options));
-    if (name == "style") out += kStyleFile.text;
-    if (name == "script") out += kScriptFile.text;
-    if (name == "style-hash") out += hash_source(kStyleFile);
-    if (name == "script-hash") out += hash_source(kScriptFile);
+    if (name == "style") out += style.text;
+    if (name == "script") out += script.text;
+    if (name == "style-hash") out += hash_source(style);
+    if (name == "script-hash") out += hash_source(script);
     if (name == "data") out += own::base64(files::deflated(data));
     rest.remove_prefix(close + 2);
   }

@@ -4,23 +4,19 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/export/page_sprites.h"
+#include "app/export/page_story.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
 #include "app/pictures/scene/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
-#include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/words/tr.h"
 #include "app/teaching/story/outline.h"
 #include "raft/node_name.h"
 
 namespace exporter {
 namespace {
-
-// Makes invisible characters visible.
-json::Value page_string(std::string_view text) { return scenario::printable_lines(text); }
 
 constexpr float kLogsWidth = 420;
 constexpr scene::Box kTape{0, 0, 760, 64};
@@ -99,47 +95,12 @@ bool is_listed(const sim::Fact& fact) {
   }
 }
 
-json::Object story_json(const story::Outline& outline) {
-  using words::tr;
-  json::List scenes, trims;
-  for (const story::Scene& scene : outline.scenes) {
-    json::List text, options;
-    for (const lesson::Text& paragraph : scene.text)
-      text.add(page_string(lesson::plain(paragraph)));
-    for (const story::Option& option : scene.options) {
-      options.add(json::Object{{"text", page_string(option.text)},
-                               {"comment", page_string(option.comment)},
-                               {"right", option.right}});
-    }
-    scenes.add(json::Object{
-        {"answer", scene.kind == story::SceneKind::kAnswer},
-        {"question", scene.question},
-        {"place", tr("Step {1} of {2}", scene.step + 1, outline.scenes.back().step + 1)},
-        {"moment", scene.at.events},
-        {"at", scene.at.at.millis},
-        {"title", page_string(scene.title)},
-        {"text", text},
-        {"options", options}});
-  }
-  for (const story::Span& trim : outline.trimmed)
-    trims.add(json::List{trim.from.at.millis, trim.to.at.millis});
-  return {{"goal", page_string(outline.goal)},
-          {"scenes", scenes},
-          {"trims", trims},
-          {"words", json::Object{{"back", tr("Back")},
-                                 {"next", tr("Next")},
-                                 {"again", tr("Play again")},
-                                 {"watch", tr("Watch what happens…")},
-                                 {"right", tr("Right.")},
-                                 {"wrong", tr("Not quite.")}}}};
-}
-
 class PageData {
  public:
   PageData(const Options& options, const Range& range, const scene::TextMeasure& measure)
       : options_(options),
         range_(range),
-        book_(measure, themes_of(options)),
+        book_(measure, page_themes(options.theme)),
         ring_(book_, "ring", kPageRing.w, kPageRing.h),
         sprites_(book_) {}
 
@@ -147,20 +108,12 @@ class PageData {
   std::string to_json(session::Session& session);
 
  private:
-  static Themes themes_of(const Options& options) {
-    if (options.theme == &scene::projector_theme()) return {options.theme};
-    // The page shows the first theme if the browser prefers neither light nor dark.
-    if (options.theme == &scene::light_theme())
-      return {&scene::light_theme(), &scene::dark_theme()};
-    return {&scene::dark_theme(), &scene::light_theme()};
-  }
   void moment(session::Session& session, const std::deque<sim::Fact>& fresh);
   void take_pictures(session::Session& session, const story::Scene* scene);
   void take_table(const sim::ClusterView& view);
   void take_facts(session::Session& session, const std::deque<sim::Fact>& fresh);
   std::size_t string(std::string_view text) { return strings_.number(page_string(text)); }
   json::List marks_json(const session::Recording& recording);
-  json::List colors_json() const;
 
   const Options& options_;
   const Range& range_;
@@ -302,31 +255,6 @@ json::List PageData::marks_json(const session::Recording& recording) {
   return out;
 }
 
-// The colours of the page around the pictures.
-json::List PageData::colors_json() const {
-  json::List out;
-  for (const scene::Theme* theme : book_.themes()) {
-    json::Object colors;
-    colors.add("name", theme->name);
-    for (const auto& [name, color] : {std::pair{"canvas", theme->canvas},
-                                      {"panel", theme->panel},
-                                      {"raised", theme->raised},
-                                      {"select", theme->select},
-                                      {"divider", theme->divider},
-                                      {"control", theme->control},
-                                      {"ink", theme->ink},
-                                      {"ink2", theme->ink2},
-                                      {"ink3", theme->ink3},
-                                      {"accent", theme->accent},
-                                      {"on-accent", theme->on_accent},
-                                      {"danger", theme->danger}}) {
-      colors.add(name, color_text(color));
-    }
-    out.add(colors);
-  }
-  return out;
-}
-
 std::string PageData::to_json(session::Session& session) {
   const session::Recording recording = session.recording();
   explain::TapeBuilder tape;
@@ -360,7 +288,7 @@ std::string PageData::to_json(session::Session& session) {
       {"from", range_.from.at.millis},
       {"to", range_.to.at.millis},
       {"at", json::List{range_.at.events - range_.from.events, range_.at.at.millis}}};
-  out.add_line("themes", colors_json());
+  out.add_line("themes", colors_json(book_.themes()));
   out.add_line("times", times_);
   out.add_line("layers", json::List{ring_.to_json(), logs_->to_json()});
   sprites_.add_to(out);

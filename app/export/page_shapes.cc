@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/pictures/class_picture/palette.h"
+
 namespace exporter {
 namespace {
 
@@ -31,6 +33,37 @@ std::string color_text(scene::Color c) {
     if (out.size() == 7 && part == 255) break;
     out += kHex[part >> 4];
     out += kHex[part & 15];
+  }
+  return out;
+}
+
+Themes page_themes(const scene::Theme* wanted) {
+  if (wanted == &scene::projector_theme()) return {wanted};
+  if (wanted == &scene::light_theme()) return {wanted, &scene::dark_theme()};
+  return {&scene::dark_theme(), &scene::light_theme()};
+}
+
+json::List colors_json(const Themes& themes) {
+  json::List out;
+  for (const scene::Theme* theme : themes) {
+    json::Object colors;
+    colors.add("name", theme->name);
+    for (const auto& [name, color] : {std::pair{"canvas", theme->canvas},
+                                      {"paper", class_picture::palette_for(*theme).paper},
+                                      {"panel", theme->panel},
+                                      {"raised", theme->raised},
+                                      {"select", theme->select},
+                                      {"divider", theme->divider},
+                                      {"control", theme->control},
+                                      {"ink", theme->ink},
+                                      {"ink2", theme->ink2},
+                                      {"ink3", theme->ink3},
+                                      {"accent", theme->accent},
+                                      {"on-accent", theme->on_accent},
+                                      {"danger", theme->danger}}) {
+      colors.add(name, color_text(color));
+    }
+    out.add(colors);
   }
   return out;
 }

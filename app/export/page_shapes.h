@@ -33,6 +33,12 @@ using Ids = std::vector<std::size_t>;
 // Returns "#rrggbb", or "#rrggbbaa" if the colour is not opaque.
 std::string color_text(scene::Color c);
 
+// Returns the themes of a page. It shows the first if the browser prefers neither light nor dark.
+// `wanted` may be null.
+Themes page_themes(const scene::Theme* wanted);
+// The colours of the page around the pictures.
+json::List colors_json(const Themes& themes);
+
 class ShapeBook {
  public:
   // `measure` must outlive the book.

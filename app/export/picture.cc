@@ -2,19 +2,22 @@
 
 #include <algorithm>
 
+#include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/presenting/caption.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/story/outline.h"
 
 namespace exporter {
 namespace {
 
-constexpr float kMargin = 24, kHead = 44, kLine = 26, kFoot = 44;
+constexpr float kMargin = 24, kHead = 44, kFoot = 44;
+// The height of a line, as a multiple of its letters' size.
+constexpr float kLine = 26.0F / 17;
 // In a picture of this size, one scene unit is one pixel.
 constexpr double kWidth = 1200, kHeight = 750;
-
-const scene::Style kNoteStyle{.size = 17, .weight = 500};
 
 std::pair<int, int> pixels_of(const Options& options) {
   if (options.width != 0) return {options.width, options.height};
@@ -48,12 +51,10 @@ std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Pos
 }
 
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
-                                 float room, std::size_t most, const scene::Style& style) {
+                                 float room, const scene::Style& style) {
   std::vector<std::string> lines = characters::lines_with_blanks(
       text, room,
       [&](std::string_view part) { return measure.width_in(scene::printable(part), style); });
-  for (std::size_t i = most; i < lines.size(); ++i) lines[most - 1] += lines[i];
-  lines.resize(std::min(lines.size(), most));
   for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
   return lines;
 }
@@ -77,6 +78,26 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
   scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
   page_ = {0, 0, static_cast<float>(width_ / scale_), static_cast<float>(height_ / scale_)};
   small_ = page_.w < 960 || page_.h < 600;
+  if (options.story != nullptr) names_ = options.story->names;
+  // In a film, the caption keeps its height from frame to frame.
+  if (film_) fit_notes({});
+}
+
+std::vector<std::string> Picture::note_lines(std::string_view note) const {
+  if (note.empty()) return {};
+  return wrapped(list_.measure(), note, page_.w - 2 * kMargin, note_style_);
+}
+
+// Makes room for the note at this position, or in a film for the longest. Its letters get smaller
+// if it would take more than a third of the picture.
+void Picture::fit_notes(const sim::Position& at) {
+  for (;; note_style_.size *= 0.9F) {
+    note_lines_ = film_ && !notes_.empty() ? 2 : note_lines(note_at(notes_, at)).size();
+    for (std::size_t i = 0; film_ && i < notes_.size(); ++i)
+      note_lines_ = std::max(note_lines_, note_lines(notes_[i].text).size());
+    const float height = kLine * note_style_.size * static_cast<float>(note_lines_);
+    if (note_lines_ <= 2 || height <= page_.h / 3 || note_style_.size < 1) return;
+  }
 }
 
 const scene::DisplayList& Picture::build(session::Session& session) {
@@ -87,12 +108,10 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   }
   list_.rect(page_, 0, {.fill = theme_.canvas});
   const float head = title_.empty() ? 0 : kHead;
-  std::vector<std::string> note;
-  const std::string_view said = note_at(notes_, session.position());
-  if (!said.empty()) note = wrapped(list_.measure(), said, page_.w - 2 * kMargin, 2, kNoteStyle);
-  // In a film, the caption keeps its height from frame to frame.
-  const std::size_t lines = film_ && !notes_.empty() ? 2 : note.size();
-  const float foot = kFoot + (lines == 0 ? 0 : 8) + kLine * static_cast<float>(lines);
+  if (!film_) fit_notes(session.position());
+  const std::vector<std::string> note = note_lines(note_at(notes_, session.position()));
+  const float foot = kFoot + (note_lines_ == 0 ? 0 : 8) +
+                     kLine * note_style_.size * static_cast<float>(note_lines_);
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
   painter_.draw({list_, theme_}, session,
                 {.view = view_, .box = stage, .small = small_, .from = from_});
@@ -106,9 +125,23 @@ void Picture::draw_for_class(session::Session& session) {
   stage_.show(session);
   free_play_.show(stage_, {.seconds = frame_seconds_,
                            .ticks_per_second = ticks_per_second_,
+                           .names = names_,
                            .caption = std::string(note_at(notes_, session.position()))});
   glide_.pass(frame_seconds_);
   free_play_.draw({list_, theme_}, class_picture::slide_frame(page_), &glide_);
+}
+
+std::string Picture::class_description() const {
+  const class_picture::Words& said = free_play_.words();
+  std::string text = said.headline.empty() ? "" : words::tr("{1}.", said.headline);
+  const auto add = [&text](const std::string& more) { text += (text.empty() ? "" : " ") + more; };
+  for (const class_picture::Paragraph& paragraph : said.text) {
+    for (const class_picture::Run& run : paragraph) add(run.text);
+  }
+  for (const std::string& line :
+       class_picture::description_of(free_play_.content(), class_picture::Form::kFreePlay))
+    add(line);
+  return text;
 }
 
 void Picture::draw_head(session::Session& session, const scene::Box& box) {
@@ -130,11 +163,11 @@ void Picture::draw_caption(session::Session& session, const scene::Box& box,
   list_.rect(box, 0, {.fill = theme_.panel});
   list_.line({box.x, box.y}, {box.right(), box.y}, {.stroke = theme_.divider});
   float y = box.y + 8;
-  scene::Style said = kNoteStyle;
+  scene::Style said = note_style_;
   said.color = theme_.ink;
   for (const std::string& line : note) {
-    y += kLine;
-    list_.text_within(kMargin, y, line, box.w - 2 * kMargin, said);
+    y += kLine * said.size;
+    list_.text(kMargin, y, line, said);
   }
   const float foot = box.bottom() - 17;
   const sim::Position at = session.position();

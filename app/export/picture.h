@@ -19,10 +19,9 @@ std::string summary_of(const sim::ClusterView& view);
 
 // Returns the author's last note at or before `at`, or an empty text if there is none.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
-// Wraps the text into at most `most` lines of width `room`. The last line takes all the rest.
-// REQUIRES: most > 0.
+// Wraps the text into lines of width `room`.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
-                                 float room, std::size_t most, const scene::Style& style);
+                                 float room, const scene::Style& style);
 
 class Picture {
  public:
@@ -38,7 +37,12 @@ class Picture {
   // the next call.
   const scene::DisplayList& build(session::Session& session);
 
+  // Says in words what the class picture has shown in the last build().
+  std::string class_description() const;
+
  private:
+  std::vector<std::string> note_lines(std::string_view note) const;
+  void fit_notes(const sim::Position& at);
   void draw_for_class(session::Session& session);
   void draw_head(session::Session& session, const scene::Box& box);
   void draw_caption(session::Session& session, const scene::Box& box,
@@ -51,6 +55,8 @@ class Picture {
   std::string title_;                 // shown above the picture; may be empty
   std::vector<session::Mark> notes_;  // the author's `say` commands, by position
   std::optional<sim::Instant> from_;  // the start of the sequence view in a still picture
+  scene::Style note_style_{.size = 17, .weight = 500};
+  std::size_t note_lines_ = 0;  // that the foot has room for
   double scale_ = 1;
   bool small_ = false;
   scene::Box page_;
@@ -58,6 +64,7 @@ class Picture {
   ViewPainter painter_;
   // For the class picture.
   double frame_seconds_, ticks_per_second_;
+  std::vector<std::string> names_;
   presenting::Stage stage_;
   presenting::FreePlay free_play_;
   class_picture::Glide glide_;

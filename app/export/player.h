@@ -10,5 +10,7 @@ struct PlayerFile {
   std::string_view sha256;  // in hexadecimal digits
 };
 extern const PlayerFile kPageFile, kStyleFile, kScriptFile;
+// The same for a story in the class picture.
+extern const PlayerFile kClassPageFile, kClassStyleFile, kClassScriptFile;
 
 }  // namespace exporter

@@ -5,28 +5,41 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/pace.h"
 #include "app/export/options.h"
 #include "app/teaching/story/outline.h"
 
 namespace exporter {
 
+// The run moves in a shot's first frames, and then stands at the end of its span.
 struct Shot {
   std::size_t page = 0;  // as in Slides
+  // The run is on its way to a question or an answer, which must not be shown yet.
+  bool leads_in = false;
   story::Span span{};
-  bool held = false;  // the run stands still, so that the words can be read
+  std::vector<sim::Position> way{};  // for each frame in which the run has not arrived
   std::uint64_t first = 0, frames = 0;
+
   std::uint64_t end() const { return first + frames; }
+  // Frames count from the film's start.
+  bool has_arrived(std::uint64_t frame) const { return frame - first >= way.size(); }
 };
 
-// Moves the session to the moment of one of the shot's frames, which count from the film's start.
-// Errors: those of approach().
+// Returns the pace for the part of the run that leads to a scene, without its trimmed time. It
+// plays that part, so the session then has its facts. Errors: those of approach().
+Result<explain::Pace> pace_to(session::Session& session, const story::Outline& outline,
+                              std::size_t scene);
+story::Span span_to(const story::Outline& outline, std::size_t scene);
+// Moves the session on to a position that Pace::at() has given for the span. Errors: as above.
+Status play_to(session::Session& session, const story::Span& span, const sim::Position& at);
 Status go_to_frame(session::Session& session, const Shot& shot, std::uint64_t frame);
 
 // All three REQUIRE: options.story.
-std::vector<Shot> shots_of(const Options& options);
+// It moves the session. Errors: those of approach().
+Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options);
 // A chapter for each step, in ffmpeg's metadata format.
 std::string chapters_text(const Options& options, const std::vector<Shot>& shots);
-// The words of each held shot, as WebVTT.
+// The words of each page, as WebVTT.
 std::string captions_text(const Options& options, const std::vector<Shot>& shots);
 
 }  // namespace exporter

@@ -5,8 +5,10 @@
 #include "app/export/documents.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
+#include "app/pictures/class_picture/text_block.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/node_names.h"
 
 namespace exporter {
 namespace {
@@ -27,17 +29,12 @@ class Words {
  public:
   Words(const scene::DisplayList& list, const std::vector<Paragraph>& paragraphs, scene::Point room,
         float largest) {
-    constexpr float kSmallest = 11;
-    for (float size = largest; lines_.empty() || (height_ > room.y && size >= kSmallest); --size) {
+    for (float size = largest;; size -= std::min(1.0F, size / 12)) {
       lines_.clear();
       height_ = 0;
       for (const Paragraph& one : paragraphs) add(list, one, room.x, size);
-      if (lines_.empty()) return;
+      if (height_ <= room.y || size < 1) return;
     }
-    if (height_ <= room.y) return;
-    while (lines_.size() > 1 && lines_.back().y > room.y) lines_.pop_back();
-    lines_.back().text += " …";
-    height_ = room.y;
   }
 
   float height() const { return height_; }
@@ -99,10 +96,52 @@ void draw_title_page(const scene::Pen& pen, const story::Outline& outline, scene
   words.draw(pen.list, {2 * kSlideMargin, 0.45F * (size.y - words.height())});
 }
 
+void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
+                      const story::Outline& outline, float progress) {
+  using class_picture::Font;
+  constexpr float kTitle = 72, kGoal = 36, kGap = 28, kSide = 112;
+  class_picture::Marks marks = class_picture::draw(pen, frame, {{}, {}, {.progress = progress}});
+  const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, {},
+                                   frame.scale);
+  const float left = frame.narrow ? frame.margin : kSide, high = frame.box.h / frame.scale;
+  const float width = frame.box.w / frame.scale - 2 * left;
+  for (float share = 1;; share *= 0.9F) {
+    const class_picture::TextBlock title(brush, lesson::with_names(outline.title, outline.names),
+                                         width, share * kTitle, Font::kStrong);
+    const class_picture::TextBlock goal(brush, lesson::with_names(outline.goal, outline.names),
+                                        width, share * kGoal, Font::kPlain);
+    const float spare = high - title.height() - kGap - goal.height();
+    if (spare < kSide && share * kGoal > 1) continue;
+    title.draw(brush, {left, spare / 2}, brush.colours().ink);
+    goal.draw(brush, {left, spare / 2 + title.height() + kGap}, brush.colours().second_ink);
+    return;
+  }
+}
+
+// Returns what is shown while the run is on its way to a question or an answer.
+story::Scene lead_in_to(story::Scene scene) {
+  if (scene.kind == SceneKind::kQuestion) {
+    scene.title = words::tr("Watch what happens…");
+    scene.options.clear();
+  }
+  scene.kind = SceneKind::kQuestion;
+  scene.text.clear();
+  return scene;
+}
+
 }  // namespace
 
 Slides::Slides(const Options& options, scene::Point size)
-    : outline_(options.story), view_(options.view), theme_(theme_of(options)), size_(size) {}
+    : outline_(options.story),
+      view_(options.view),
+      theme_(theme_of(options)),
+      size_(size),
+      all_(pages()) {}
+
+void Slides::set_place(std::size_t before, std::size_t all) {
+  before_ = before;
+  all_ = all;
+}
 
 Status Slides::prepare(session::Session& session) {
   if (view_ != View::kClass || deck_) return ok();
@@ -120,39 +159,50 @@ Status Slides::show(scene::DisplayList& list, session::Session& session, std::si
       RAFT_TRY(approach(session, at, {at.at.millis - std::min(at.at.millis, kLookBack)}));
   }
   painter_ = {};
-  draw(list, session, page, true);
+  draw(list, session, page, {});
   return ok();
 }
 
 void Slides::draw(scene::DisplayList& list, session::Session& session, std::size_t page,
-                  bool arrived) {
+                  const Motion& motion) {
   const scene::Pen pen{list, theme_};
   list.clear();
+  if (deck_) return draw_for_class(pen, session, page, motion);
   list.rect({0, 0, size_.x, size_.y}, 0, {.fill = theme_.panel});
   if (page == 0) return draw_title_page(pen, *outline_, size_);
-  if (deck_) {
-    const class_picture::Content moving =
-        arrived ? class_picture::Content{} : deck_->scene().on_the_way(page - 1, session, stage_);
-    deck_->draw(pen, class_picture::slide_frame({0, 0, size_.x, size_.y}), page - 1,
-                {.content = arrived ? nullptr : &moving});
-    return;
-  }
   const story::Scene& scene = outline_->scenes[page - 1];
+  draw_view(pen, session, page, motion.leads_in ? lead_in_to(scene) : scene);
+}
+
+void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
+                            const Motion& motion) {
+  const class_picture::Frame frame = class_picture::slide_frame({0, 0, size_.x, size_.y});
+  const float progress =
+      static_cast<float>(before_ + page) / static_cast<float>(std::max<std::size_t>(all_, 2) - 1);
+  if (page == 0) return draw_class_title(pen, frame, *outline_, progress);
+  const std::size_t press = page - 1;
+  class_picture::Words shown =
+      motion.leads_in ? presenting::words_of(lead_in_to(outline_->scenes[press]), outline_->names)
+                      : deck_->words(press);
+  shown.progress = progress;
+  const class_picture::Content content = motion.arrived
+                                             ? deck_->scene().content(press)
+                                             : deck_->scene().on_the_way(press, session, stage_);
+  deck_->draw(pen, frame, press, {&shown, &content, motion.glide});
+}
+
+void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::size_t page,
+                       const story::Scene& scene) {
+  scene::DisplayList& list = pen.list;
   const float width = size_.x - 2 * kSlideMargin;
   const Words title(list, {{scene.title, {.size = 1, .color = theme_.ink, .weight = 700}}},
                     {width, 72}, scene.options.empty() ? 32 : 26);
-  if (arrived || !scene.options.empty()) {
-    title.draw(list, {kSlideMargin, 24});
-  } else {
-    const Words watch(list, {{words::tr("Watch what happens…"), {.size = 1, .color = theme_.ink3}}},
-                      {width, 72}, 32);
-    watch.draw(list, {kSlideMargin, 24});
-  }
+  title.draw(list, {kSlideMargin, 24});
   const float top = 28 + title.height(), bottom = size_.y - kSlideFoot;
   const Words text(list, paragraphs_of(scene, theme_), {width, bottom - top - kLeastPicture}, 21);
   // With short texts the picture keeps its size from page to page.
   const float text_top = bottom - std::max(text.height(), 90.0F);
-  if (arrived) text.draw(list, {kSlideMargin, text_top});
+  text.draw(list, {kSlideMargin, text_top});
   const scene::Box box{kSlideMargin / 2, top, size_.x - kSlideMargin, text_top - top - 8};
   list.push_clip(box);
   painter_.draw(pen, session,
@@ -169,6 +219,27 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
   const std::string place = scene::shortened(list.measure(), outline_->title, width / 2, foot) +
                             " · " + std::to_string(page + 1);
   list.text(size_.x - kSlideMargin - list.width(place, foot), size_.y - 14, place, foot);
+}
+
+story::Outline outline_as_shown(const Options& options) {
+  story::Outline outline = *options.story;
+  if (options.view != View::kClass) return outline;
+  const auto rename = [&outline](std::string& text) {
+    text = lesson::with_names(text, outline.names);
+  };
+  rename(outline.title);
+  rename(outline.goal);
+  for (story::Scene& scene : outline.scenes) {
+    rename(scene.title);
+    for (story::Option& option : scene.options) {
+      rename(option.text);
+      rename(option.comment);
+    }
+    for (lesson::Text& paragraph : scene.text) {
+      for (lesson::Span& span : paragraph) rename(span.text);
+    }
+  }
+  return outline;
 }
 
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page) {
@@ -195,10 +266,12 @@ Result<std::string> slides(const std::string& title, const std::vector<SlidesPar
         scene::DisplayList list(measure);
         for (const SlidesPart& part : parts) {
           Slides story(part.options);
+          story.set_place(done, pages);
           for (std::size_t page = 0; drawn && page < story.pages(); ++page) {
             drawn = story.show(list, *part.session, page);
             take(list);
-            if (progress && !progress(done++ * 1000 / pages))
+            ++done;
+            if (progress && !progress(done * 1000 / pages))
               drawn = Error{Code::kUnavailable, "cancelled"};
           }
         }

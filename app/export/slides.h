@@ -1,6 +1,7 @@
 // Draws a story as slides. Page 0 is the title, and each scene has a page after it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,24 +20,41 @@ class Slides {
   explicit Slides(const Options& options, scene::Point size = kSlide);
 
   std::size_t pages() const { return outline_->scenes.size() + 1; }
+  // For a story among others: `before` pages come before it, and all have `all` together.
+  void set_place(std::size_t before, std::size_t all);
   // Call before draw(). It moves the session. Errors: those of Session::seek().
   Status prepare(session::Session& session);
   // Moves the session to the page's moment, and draws it. Errors: those of approach().
   Status show(scene::DisplayList& list, session::Session& session, std::size_t page);
-  // Replaces the list's content. Until the run has `arrived` at the page's moment, a step's words
-  // are left out, because they would tell what is not yet there.
-  void draw(scene::DisplayList& list, session::Session& session, std::size_t page, bool arrived);
+
+  // How a film shows a page.
+  struct Motion {
+    bool arrived = true;    // the session is at the page's moment
+    bool leads_in = false;  // a question is not asked yet, or an answer is not given yet
+    class_picture::Glide* glide = nullptr;
+  };
+  // Replaces the list's content.
+  void draw(scene::DisplayList& list, session::Session& session, std::size_t page,
+            const Motion& motion);
 
  private:
+  void draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
+                      const Motion& motion);
+  void draw_view(const scene::Pen& pen, session::Session& session, std::size_t page,
+                 const story::Scene& scene);
+
   std::shared_ptr<const story::Outline> outline_;
   View view_;
   const scene::Theme& theme_;
   scene::Point size_;
+  std::size_t before_ = 0, all_;  // pages
   ViewPainter painter_;
   std::optional<presenting::Deck> deck_;  // for the class picture
   presenting::Stage stage_;
 };
 
+// Returns options.story with the names that its view gives the nodes. REQUIRES: options.story.
+story::Outline outline_as_shown(const Options& options);
 // Returns the paragraphs of a page, for those who cannot see it.
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page);
 

@@ -13,7 +13,8 @@ namespace exporter {
 namespace {
 
 // Describes the picture for screen readers.
-std::string description(session::Session& session, const Options& options) {
+std::string description(session::Session& session, const Options& options, const Picture& picture) {
+  if (options.view == View::kClass) return picture.class_description();
   const sim::ClusterView& view = session.view();
   std::string out = "The " + std::string(view_name(options.view)) + " at " +
                     session::position_text(session.position()) + ".";
@@ -64,7 +65,7 @@ Result<std::string> still(session::Session& session, const Options& options, con
       };
       about(CAIRO_PDF_METADATA_TITLE, title);
       if (!recording.author.empty()) about(CAIRO_PDF_METADATA_AUTHOR, recording.author);
-      about(CAIRO_PDF_METADATA_SUBJECT, description(session, options));
+      about(CAIRO_PDF_METADATA_SUBJECT, description(session, options, picture));
       about(CAIRO_PDF_METADATA_CREATOR, "Raftarium");
       draw(list, canvas.to, *fonts, picture.scale() * kPointsInUnit, false);
       cairo_show_page(canvas.to);
@@ -76,7 +77,7 @@ Result<std::string> still(session::Session& session, const Options& options, con
       cairo_svg_surface_set_document_unit(canvas.surface, CAIRO_SVG_UNIT_PX);
       draw(list, canvas.to, *fonts, picture.scale(), false);
       RAFT_TRY(finish(canvas));
-      return with_words(std::move(bytes), title, description(session, options));
+      return with_words(std::move(bytes), title, description(session, options, picture));
     }
   }
 }

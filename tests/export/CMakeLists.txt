@@ -2,9 +2,10 @@ raftarium_test(export_tests
   font_files_test.cc
   options_test.cc
   page_shapes_test.cc
+  story_film_test.cc
   text_test.cc
   vector_clocks_test.cc
-  LIBS exporter)
+  LIBS exporter story class_flaws)
 
 add_test(NAME export.files
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/files_test.py

@@ -38,6 +38,18 @@ def lesson(folder):
     return path
 
 
+def logs_lesson(folder):
+    """A lesson with five named nodes, a write, and a question with four options."""
+    path = os.path.join(folder, "logs.md")
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("""---\ntitle: Logs\ngoal: G\nminutes: 1\nnames: Ada Bob Cy Di Ed\n---\n## A write
+```raft\ncampaign n1\ntick 5\nput x 1\ntick 5\n```\nAll have it.
+```predict\nQ: Does n1 still lead after n2 has crashed?\n- [x] Yes | Four are a majority. | holds: leader n1
+- [ ] No, n3 leads | It does not. | holds: leader n3\n- [ ] No, n4 leads | It does not. | holds: leader n4
+- [ ] No, n5 leads | It does not. | holds: leader n5\n```\n```raft\ncrash n2\ntick 1\n```\n""")
+    return path
+
+
 def state(recording, position):
     return json.loads(call("replay", recording, "--at", position, "--state").stdout)
 

@@ -80,6 +80,14 @@ class FilesTest(unittest.TestCase):
                             self.assertTrue(value.startswith("#"), value)
         self.assertIn("<script>", root.find("{http://www.w3.org/2000/svg}title").text)
 
+    def test_the_class_picture_is_described_in_words(self):
+        options = ("--view", "class", "--at", "bookmark:partition")
+        words = xml.etree.ElementTree.fromstring(self.export("class.svg", *options)).find("{http://www.w3.org/2000/svg}desc").text
+        self.assertIn("The network is cut into 2 parts.", words)
+        for node in case.state(self.recording, "bookmark:partition")["nodes"]:
+            self.assertEqual(f"n{node['id']} leads term {node['term']}." in words, node["role"] == "leader", words)
+        self.assertIn(b"The network is cut into 2 parts.", with_objects_unpacked(self.export("class.pdf", *options)))
+
     def test_pdf(self):
         data = self.export("a.pdf", "--at", "bookmark:partition")
         self.assertEqual(data[:5], b"%PDF-")
@@ -188,7 +196,7 @@ for line in sys.stdin:
         out = self.path("new.png")
         self.refused(1, "give one of --html", "--view", "ring")
         self.refused(1, "one file at a time", "--png", out, "--svg", out)
-        self.refused(1, "--view expects ring, sequence, logs or ring-and-logs, found 'both'", "--png", out, "--view", "both")
+        self.refused(1, "--view expects class, ring, sequence, logs or ring-and-logs, found 'both'", "--png", out, "--view", "both")
         self.refused(1, "--theme expects", "--png", out, "--theme", "blue")
         self.refused(1, "--size expects WxH", "--png", out, "--size", "10")
         self.refused(1, "64 to 16384", "--png", out, "--size", "10x10")
@@ -198,6 +206,7 @@ for line in sys.stdin:
         self.refused(1, "is after --to", "--json", out, "--from", "tick:9", "--to", "tick:8")
         self.refused(1, "does not lie between", "--html", out, "--from", "tick:9", "--at", "tick:8")
         self.refused(1, "--png shows one moment", "--png", out, "--from", "tick:3")
+        self.refused(1, "class picture only for a whole lesson", "--html", out, "--view", "class")
         self.refused(1, "--fps expects", "--mp4", out, "--fps", "0")
         self.refused(1, "would overwrite", "--png", self.recording)
         self.refused(2, "", "--png", self.path("no/such/folder.png"))
@@ -384,6 +393,22 @@ class FilmTest(unittest.TestCase):
         assert captions.count("-->") == 5
         assert html.escape(case.NASTY, quote=False) in captions
         assert not any("chapters" in name for name in os.listdir(self.folder.name))
+
+    def test_a_still_picture_is_not_repeated_and_the_film_keeps_its_length(self):
+        for fps in (2, 25):
+            lengths = {}
+            for ending in ("mp4", "gif"):
+                film = self.path("uneven." + ending)
+                case.call("export", case.lesson(self.folder.name), "--" + ending, film, "--size", "160x90", "--fps", str(fps))
+                probed = json.loads(subprocess.check_output(
+                    ["ffprobe", "-v", "error", "-of", "json", "-select_streams", "v", "-show_entries", "packet=pts_time,duration_time", film]))
+                last = probed["packets"][-1]
+                lengths[ending] = float(last["pts_time"]) + float(last["duration_time"])
+                self.assertLess(len(probed["packets"]), 0.8 * lengths[ending] * fps, (ending, fps))
+            with open(self.path("uneven.vtt"), encoding="utf-8") as file:
+                minutes, seconds = re.findall(r"--> 00:(\d+):([\d.]+)", file.read())[-1]
+            for ending, length in lengths.items():
+                self.assertAlmostEqual(length, 60 * int(minutes) + float(seconds), delta=0.005, msg=(ending, fps))
 
 
 if __name__ == "__main__":

@@ -139,20 +139,56 @@ class PageTest(unittest.TestCase):
                                         for k, v in node["kv"].items()) or "empty"},
                     (moment, node["id"]))
 
-    def test_a_lesson_has_steps_and_questions(self):
-        def scene():
-            self.wait("return document.body.dataset.playing === 'false'")
-            return self.browser.find_element("id", "scene").text.split("\n")
+    def scene(self):
+        self.wait("return document.body.dataset.playing === 'false'")
+        return self.browser.find_element("id", "scene").text.split("\n")
 
-        self.open(self.export(case.lesson(self.folder.name), "story.html"))
-        assert self.browser.title == "A story"
-        assert scene() == ["One = 1; two", case.NASTY]
-        self.browser.find_element("id", "scene-next").click()
-        assert scene() == ["Is n2 up?", "Yes", "No"]
-        self.browser.find_element("css selector", "#scene button").click()
-        assert scene()[-2:] == ["Not quite. It crashes.", "Its power fails."]
-        self.browser.find_element("id", "scene-next").click()
-        assert scene() == ["Two", "The end."]
+    def test_a_lesson_has_steps_and_questions(self):
+        for options, canvas in (((), "picture"), (("--view", "ring-and-logs"), "ring")):
+            self.open(self.export(case.lesson(self.folder.name), "story.html", *options))
+            assert self.browser.title == "A story"
+            assert self.scene() == ["One = 1; two", case.NASTY]
+            self.browser.find_element("id", "scene-next").click()
+            assert self.scene() == ["Is n2 up?", "Yes", "No"]
+            before = self.pixels(canvas)
+            self.browser.find_element("css selector", "#scene button").click()
+            assert self.scene()[-2:] == ["Not quite. It crashes.", "Its power fails."]
+            assert self.pixels(canvas) != before
+            self.browser.find_element("id", "scene-next").click()
+            assert self.scene() == ["Two", "The end."]
+
+    def test_arrows_hand_in_no_answer_and_the_picture_is_told_in_words(self):
+        def told():
+            nodes = self.browser.execute_cdp_cmd("Accessibility.getFullAXTree", {})["nodes"]
+            return " ".join(node.get("name", {}).get("value", "") for node in nodes if not node["ignored"])
+
+        self.open(self.export(case.logs_lesson(self.folder.name), "logs.html"))
+        self.press(Keys.ARROW_RIGHT)
+        question = self.scene()
+        assert question[0] == "Does Ada still lead after Bob has crashed?"
+        assert "Ada leads term 1. Entry 1 of term 1: committed. Entry 2 of term 1, x=1: committed." in told()
+        self.press(Keys.ARROW_RIGHT, Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ARROW_LEFT, Keys.ARROW_UP)
+        assert self.scene() == question
+        assert "Bob is down." not in told()
+        self.press(Keys.ENTER)
+        assert self.scene()[-1] == "Right. Four are a majority."
+        assert self.browser.switch_to.active_element.text == "Right. Four are a majority."
+        assert "Bob is down." in told()
+        shown = self.pixels("picture")
+        self.browser.find_element("id", "theme").click()
+        assert self.pixels("picture") != shown
+
+    def test_a_phone_has_the_question_its_logs_and_its_options_in_sight(self):
+        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 390, "height": 664, "deviceScaleFactor": 1, "mobile": True})
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
+        self.open(self.export(case.logs_lesson(self.folder.name), "logs.html"))
+        self.press(Keys.PAGE_DOWN)
+        assert len(self.scene()) == 5
+        boxes = self.run_script("return [...document.querySelectorAll('#picture, #scene > *, .controls')].map(one => one.getBoundingClientRect())")
+        for above, below in zip(boxes, boxes[1:]):
+            self.assertLessEqual(above["bottom"], below["top"])
+        assert all(box["top"] >= 0 and box["bottom"] <= 664 and box["left"] >= 0 and box["right"] <= 390 for box in boxes), boxes
+        self.assertGreater(boxes[0]["height"], 250)
 
     def test_plays_and_pauses(self):
         self.open(self.page, "#t=1")

@@ -16,22 +16,22 @@ TEST(Markup, LeavesNothingThatMeansSomething) {
   EXPECT_EQ(escaped("n→m"), "n→m");
 }
 
-TEST(Wrapped, FillsLinesAndPutsTheRestIntoTheLast) {
+TEST(Wrapped, FillsAsManyLinesAsTheTextNeeds) {
   const scene::RoughMeasure measure;
   const scene::Style style{.size = 10};  // 5.5 units a letter
-  EXPECT_EQ(wrapped(measure, "one two three", 45, 3, style),
+  EXPECT_EQ(wrapped(measure, "one two three", 45, style),
             (std::vector<std::string>{"one two", "three"}));
-  EXPECT_EQ(wrapped(measure, "one two three four", 45, 2, style),
-            (std::vector<std::string>{"one two", "three four"}));
-  EXPECT_EQ(wrapped(measure, "one", 45, 2, style), (std::vector<std::string>{"one"}));
-  EXPECT_TRUE(wrapped(measure, "", 45, 2, style).empty());
+  EXPECT_EQ(wrapped(measure, "one two three four", 45, style),
+            (std::vector<std::string>{"one two", "three", "four"}));
+  EXPECT_EQ(wrapped(measure, "one", 45, style), (std::vector<std::string>{"one"}));
+  EXPECT_TRUE(wrapped(measure, "", 45, style).empty());
 }
 
 TEST(Wrapped, BreaksChineseLikeEnglish) {
   const scene::RoughMeasure measure;
   const scene::Style style{.size = 10};
   const float room = measure.width_in("领导者崩溃", style) + 1;
-  EXPECT_EQ(wrapped(measure, "领导者崩溃之后，集群", room, 2, style),
+  EXPECT_EQ(wrapped(measure, "领导者崩溃之后，集群", room, style),
             (std::vector<std::string>{"领导者崩溃", "之后，集群"}));
 }
 

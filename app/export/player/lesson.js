@@ -1,11 +1,12 @@
-// Plays the steps and questions of a lesson, and returns what its keys do. The page's script is
-// this file and then page.js.
+// Plays the steps and questions of a lesson. `stage.arrive(n)` shows the picture of scene n.
+// `stage.travel(n)` returns a function that plays some milliseconds of the way there, and returns
+// false at its end.
 /* exported playLesson */
-'use strict';
-function playLesson(story, { el, make, put, goTo, arrive, speed, still }) {
+function playLesson({ data, el, make, put, still }, stage) {
+  const story = data.story;
   const lesson = { scene: 0, chosen: new Map(), trip: 0 };
-  function optionButton(scene, option, i) {
-    const button = make('button', option.text, scene.answer && option.right ? 'right' : '');
+  function optionButton(scene, option, i, arrived) {
+    const button = make('button', option.text, arrived && scene.answer && option.right ? 'right' : '');
     button.type = 'button';
     button.disabled = scene.answer;
     button.setAttribute('aria-pressed', String(lesson.chosen.get(scene.question) === i));
@@ -22,41 +23,53 @@ function playLesson(story, { el, make, put, goTo, arrive, speed, still }) {
     const told = [story.words[chosen.right ? 'right' : 'wrong'] + ' ' + chosen.comment];
     return chosen.right || chosen.comment.includes(right.comment) ? told : [...told, right.comment];
   }
-  // Until the run has arrived, the words would tell what is not yet there.
+  // A step is read while its run moves. A question and an answer wait until the run has arrived.
+  function partsOf(scene, arrived) {
+    const waits = !arrived && scene.options.length > 0;
+    if (waits && !scene.answer) return [make('h2', story.words.watch)];
+    const parts = [make('h2', scene.title), ...scene.options.map((option, i) => optionButton(scene, option, i, arrived))];
+    if (waits) return parts;
+    if (scene.answer) parts.push(...verdicts(scene).filter(Boolean).map((text) => make('p', text, 'verdict')));
+    return [...parts, ...scene.text.map((text) => make('p', text))];
+  }
   function showScene(arrived) {
-    const scenes = story.scenes;
-    const scene = scenes[lesson.scene];
-    const parts = [make('h2', arrived || scene.options.length > 0 ? scene.title : story.words.watch)];
-    if (arrived) {
-      arrive(scene);
-      parts.push(...scene.options.map((option, i) => optionButton(scene, option, i)));
-      const text = scene.answer ? [...verdicts(scene), ...scene.text] : scene.text;
-      parts.push(...text.map((paragraph) => make('p', paragraph)));
+    const scene = story.scenes[lesson.scene];
+    const words = el('scene');
+    const parts = partsOf(scene, arrived);
+    const hadFocus = words.contains(document.activeElement);
+    // A screen reader would read a step's words a second time.
+    const same = scene.options.length === 0 && words.textContent === parts.map((part) => part.textContent).join('');
+    if (!same) {
+      words.replaceChildren(...parts);
+      words.scrollTop = 0;
     }
-    el('scene').replaceChildren(...parts);
+    document.body.classList.toggle('asks', scene.options.length > 0 && !scene.answer);
+    if (arrived) stage.arrive(lesson.scene);
+    const verdict = words.querySelector('.verdict');
+    if (hadFocus) {
+      const first = verdict || words.firstChild;
+      first.tabIndex = -1;
+      first.focus({ preventScroll: true });
+    }
+    if (verdict) verdict.scrollIntoView({ block: 'nearest' });
     put(el('scene-place'), scene.place);
     el('scene-back').disabled = lesson.scene === 0;
-    el('scene-next').disabled = arrived && lesson.scene === scenes.length - 1;
+    el('scene-next').disabled = arrived && lesson.scene === story.scenes.length - 1;
     document.body.dataset.playing = String(!arrived);
   }
-  // Plays from the scene before, without its trimmed time.
   function playScene() {
     const trip = ++lesson.trip;
-    const scenes = story.scenes;
-    const end = scenes[lesson.scene].at;
-    let at = lesson.scene > 0 ? scenes[lesson.scene - 1].at : 0;
+    const pass = stage.travel(lesson.scene);
+    if (still.matches || !pass(0)) return showScene(true);
     let last = performance.now();
     const move = (time) => {
       if (trip !== lesson.trip) return;
-      at += Math.max(0, time - last) * speed;
+      if (!pass((Math.max(0, time - last) * data.speed) / 1000)) return showScene(true);
       last = Math.max(last, time);
-      for (const [from, to] of story.trims) if (from <= at && at < to) at = to;
-      if (at >= end || still.matches) return showScene(true);
-      goTo(at);
       requestAnimationFrame(move);
     };
     showScene(false);
-    move(last);
+    requestAnimationFrame(move);
   }
   function turn(by) {
     const moving = document.body.dataset.playing === 'true';
@@ -67,7 +80,26 @@ function playLesson(story, { el, make, put, goTo, arrive, speed, still }) {
     if (by > 0 && !moving) playScene();
     else showScene(true);
   }
+  // At an open question, an arrow key only moves the focus among the options. Returns false if it
+  // has no use for the key.
+  function moveFocus(key) {
+    const options = [...el('scene').querySelectorAll('button:enabled')];
+    const by = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
+    const at = options.indexOf(document.activeElement);
+    if (options.length === 0 || !by || (at < 0 && by < 0)) return false;
+    options[(at + by + options.length) % options.length].focus();
+    return true;
+  }
 
+  document.addEventListener('keydown', (e) => {
+    if (e.ctrlKey || e.metaKey || e.altKey || (e.key === ' ' && e.target.tagName === 'BUTTON')) return;
+    const by = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[e.key];
+    if (!moveFocus(e.key)) {
+      if (!by) return;
+      turn(by);
+    }
+    e.preventDefault();
+  });
   document.body.classList.add('lesson');
   el('lesson').hidden = false;
   put(el('about'), story.goal);
@@ -76,5 +108,4 @@ function playLesson(story, { el, make, put, goTo, arrive, speed, still }) {
     el('scene-' + name).addEventListener('click', act);
   }
   showScene(true);
-  return { ' ': () => turn(1), ArrowRight: () => turn(1), PageDown: () => turn(1), ArrowLeft: () => turn(-1), PageUp: () => turn(-1) };
 }

@@ -218,7 +218,8 @@ Result<Exit> export_command(const Arguments& arguments) {
                                               : words::Language::kEnglish);
   Opened opened = open_for_export(file, lesson_path, options);
   if (!opened.session) return opened.exit;
-  if (options.follows_story() && exporter::is_film(options.format) && !arguments.has("--view"))
+  const bool plays = exporter::is_film(options.format) || options.format == exporter::Format::kHtml;
+  if (options.follows_story() && plays && !arguments.has("--view"))
     options.view = exporter::View::kClass;
   if (arguments.has("--short")) {
     RAFT_TRY(

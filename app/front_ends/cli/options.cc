@@ -291,13 +291,15 @@ constexpr std::array kExportOptions = {
                "make a small film of the last moments before --to, ten seconds at most"},
     OptionSpec{"--view", "V",
                "ring (default), sequence, logs, ring-and-logs or class (default for --slides and a "
-               "lesson's film)"},
+               "lesson's film or page)"},
     OptionSpec{
         "--size", "WxH",
         "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},
-    OptionSpec{"--theme", "T", "dark (default; --pdf and --slides light), light or projector"},
+    OptionSpec{"--theme", "T",
+               "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
-    OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1)"},
+    OptionSpec{"--speed", "X",
+               "ticks per second in a film or page; for a lesson, a factor (default 1)"},
 };
 
 constexpr std::array kCommands = {

@@ -5,7 +5,6 @@
 #include "app/teaching/lesson/node_names.h"
 
 namespace presenting {
-namespace {
 
 class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
   const auto renamed = [&names](const std::string& text) {
@@ -23,8 +22,6 @@ class_picture::Words words_of(const story::Scene& scene, const std::vector<std::
   }
   return words;
 }
-
-}  // namespace
 
 Result<Deck> Deck::of(std::shared_ptr<const story::Outline> outline, session::Session& session) {
   Deck deck;

@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "app/pictures/class_picture/picture.h"
@@ -12,6 +13,9 @@
 #include "app/teaching/story/outline.h"
 
 namespace presenting {
+
+// The words of a scene, without the progress bar. `names` are those of Outline::names.
+class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names);
 
 class Deck {
  public:

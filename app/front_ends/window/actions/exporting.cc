@@ -64,6 +64,7 @@ void Exporting::open_dialog() {
   can_copy_ = can_copy_pictures();
   state.copied = false;
   previewed_.clear();
+  film_seconds_.clear();
   played_.reset();
 }
 
@@ -77,6 +78,8 @@ bool Exporting::follows_story() {
   return state.lesson || state.format == exporter::Format::kSlides ||
          (plays && state.in_steps && story() != nullptr);
 }
+
+exporter::View& Exporting::view() { return follows_story() ? story_view_ : state_.exporting.view; }
 
 session::Session& Exporting::run() {
   if (story() == nullptr || story()->played() == nullptr) return session_;
@@ -119,8 +122,8 @@ const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) 
     return *preview_;
   }
   const std::string wanted = state.ending() + std::string(exporter::format_name(state.format)) +
-                             std::string(exporter::view_name(state.view)) +
-                             std::to_string(state.page) + " " + std::to_string(state.picture_width);
+                             std::string(exporter::view_name(view())) + std::to_string(state.page) +
+                             " " + std::to_string(state.picture_width);
   if (preview_ && wanted == previewed_) return *preview_;
   previewed_ = wanted;
   preview_.emplace(measure);
@@ -149,14 +152,21 @@ void Exporting::play_or_stop() {
       session::Session::replay(story()->played()->session.recording(), session::AtPosition{});
   if (!chosen || !own) return;
   chosen->theme = state_.theme;
-  played_ = std::make_unique<PlayedPreview>(*std::move(own), *chosen, state_.exporting.page);
+  Result<exporter::StoryFilm> film = exporter::StoryFilm::of(*own, *chosen);
+  if (!film) return;
+  played_ = std::make_unique<PlayedPreview>(*std::move(own), *std::move(film), chosen->fps,
+                                            state_.exporting.page);
   if (!played_->pass(0)) played_.reset();
 }
 
 std::uint64_t Exporting::film_seconds() {
   const Result<exporter::Options> chosen = options();
   if (!chosen || !can_play()) return 0;
-  return (exporter::shots_of(*chosen).back().end() + chosen->fps - 1) / chosen->fps;
+  const auto [known, fresh] = film_seconds_.try_emplace(chosen->millis_per_second);
+  if (!fresh) return known->second;
+  if (const auto shots = exporter::shots_of(story()->played()->session, *chosen))
+    known->second = (shots->back().end() + chosen->fps - 1) / chosen->fps;
+  return known->second;
 }
 
 Status Exporting::begin_copy() {
@@ -182,7 +192,11 @@ Result<exporter::Options> Exporting::options() {
   const ExportState& state = state_.exporting;
   exporter::Options options;
   options.format = state.format;
-  options.view = state.view;
+  options.view = view();
+  // Only the page of a story can show the class picture.
+  if (state.format == exporter::Format::kHtml && !follows_story() &&
+      options.view == exporter::View::kClass)
+    options.view = exporter::View::kRingAndLogs;
   options.name =
       std::filesystem::path(state_.file.empty() ? state_.opened : state_.file).stem().string();
   if (exporter::is_film(state.format)) options.millis_per_second = state.millis_per_second;

@@ -1,10 +1,13 @@
 // Previews and runs the export that the dialog Share describes.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 
+#include "app/export/format.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/support/files/scratch_folder.h"
 #include "raft/result.h"
@@ -38,6 +41,10 @@ class Exporting {
   void open_dialog();
   // Null if the run cannot become a story.
   story::Document* story();
+  // True if the chosen format shows the story's steps.
+  bool follows_story();
+  // The view of the chosen format. What follows the story has a choice of its own.
+  exporter::View& view();
   // Returns why the chosen format cannot be written, or an empty string.
   std::string obstacle();
   // 0: the chosen format has no preview.
@@ -64,7 +71,6 @@ class Exporting {
  private:
   // The run that is shared.
   session::Session& run();
-  bool follows_story();
   Result<exporter::Options> options();
   Status write_lesson(const std::string& path);
   Status start(const session::Session& run, const exporter::Options& options,
@@ -77,6 +83,8 @@ class Exporting {
   std::string why_no_draft_;
   std::string proposed_;  // the last name that the dialog has proposed, without its ending
   std::shared_ptr<const story::Outline> outline_;  // null unless the story is free of errors
+  exporter::View story_view_ = exporter::View::kClass;
+  std::map<std::uint64_t, std::uint64_t> film_seconds_;  // by speed
   bool has_ffmpeg_ = true, can_copy_ = false;
   std::optional<files::ScratchFolder> for_clipboard_;  // where the job writes a picture to copy
   std::unique_ptr<PlayedPreview> played_;

@@ -2,30 +2,28 @@
 #pragma once
 
 #include <cstddef>
-#include <vector>
+#include <cstdint>
 
-#include "app/export/shots.h"
-#include "app/export/slides.h"
+#include "app/export/story_film.h"
 
 namespace ui {
 
 class PlayedPreview {
  public:
   // Starts with the first frame of `page`. It has a run of its own, because the window behind the
-  // dialog shows another moment. REQUIRES: options.story.
-  PlayedPreview(session::Session run, const exporter::Options& options, std::size_t page);
+  // dialog shows another moment. `fps` is that of the film.
+  PlayedPreview(session::Session run, exporter::StoryFilm film, std::uint64_t fps,
+                std::size_t page);
 
   // Returns false when the film is over, or cannot go on.
   bool pass(double seconds);
-  std::size_t page() const { return shots_[shot_].page; }
-  void draw(scene::DisplayList& list);
+  std::size_t page() const { return film_.page(); }
+  void draw(scene::DisplayList& list) { film_.draw(list, run_); }
 
  private:
   session::Session run_;
-  exporter::Slides slides_;
-  std::vector<exporter::Shot> shots_;
+  exporter::StoryFilm film_;
   double frames_in_second_, frame_ = 0;
-  std::size_t shot_ = 0;
 };
 
 }  // namespace ui

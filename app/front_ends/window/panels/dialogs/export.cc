@@ -126,19 +126,23 @@ void add_preview_of(PanelContext& c, Column& box) {
        piece::fill()});
 }
 
-Piece view_choice(ExportState& state) {
-  const auto option = [&](const char* label, View view) {
-    return piece::Option{label, state.view == view, [&state, view] { state.view = view; }};
+Piece view_choice(PanelContext& c) {
+  View& chosen = c.exporting->view();
+  const auto option = [&chosen](const char* label, View view) {
+    return piece::Option{label, chosen == view, [&chosen, view] { chosen = view; }};
   };
+  // A page has no other views, and the class picture only for a story.
+  const bool page = c.state.exporting.format == Format::kHtml;
+  const bool for_class = !page || c.exporting->follows_story();
   std::vector<piece::Option> options = {option(tr_later("Ring and logs"), View::kRingAndLogs),
                                         option(tr_later("Logs"), View::kLogs)};
-  // An HTML page has only these two.
-  if (state.format == Format::kHtml) {
-    options.front().chosen = state.view != View::kLogs;
+  if (page) {
+    options.front().chosen = chosen != View::kLogs && !(for_class && chosen == View::kClass);
   } else {
     options.push_back(option(tr_later("Ring"), View::kRing));
     options.push_back(option(tr_later("Sequence"), View::kSequence));
   }
+  if (for_class) options.insert(options.begin(), option(tr_later("For a class"), View::kClass));
   return piece::choice("export.view", std::move(options));
 }
 
@@ -177,17 +181,18 @@ void add_options(PanelContext& c, Column& box) {
   const bool plays = state.format == Format::kHtml || chosen.family == Format::kMp4;
   const bool has_story = c.exporting->story() != nullptr;
   box.flow({formats.size() > 1 ? piece::choice("export.format", formats) : piece::none(),
-            data || whole ? piece::none() : view_choice(state),
+            data || whole ? piece::none() : view_choice(c),
             plays && has_story ? piece::either("export.steps", tr_later("In steps"),
                                                tr_later("As it ran"), state.in_steps)
                                : piece::none()});
   if (chosen.family == Format::kMp4) {
     const std::uint64_t seconds = c.exporting->film_seconds();
+    const char* usual =
+        c.exporting->follows_story() ? tr_later("Usual speed") : tr_later("A tick a second");
     box.flow(
-        {number_choice<std::uint64_t>("export.speed", state.millis_per_second,
-                                      {{tr_later("Slow"), 500},
-                                       {tr_later("A tick a second"), 1000},
-                                       {tr_later("Fast"), 3000}}),
+        {number_choice<std::uint64_t>(
+             "export.speed", state.millis_per_second,
+             {{tr_later("Slow"), 500}, {usual, 1000}, {tr_later("Fast"), 3000}}),
          seconds == 0 ? piece::none()
                       : piece::label(tr("The film lasts {1} seconds.", seconds), box.type().small)},
         Gap::kSmall);

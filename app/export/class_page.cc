@@ -1,0 +1,187 @@
+#include "app/export/class_page.h"
+
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "app/export/page_data.h"
+#include "app/export/page_shapes.h"
+#include "app/export/page_story.h"
+#include "app/export/shots.h"
+#include "app/export/slides.h"
+#include "app/pictures/class_picture/description.h"
+#include "app/presenting/for_class/deck.h"
+#include "app/support/words/tr.h"
+
+namespace exporter {
+namespace {
+
+using class_picture::Content;
+
+constexpr std::uint64_t kSampleMillis = 125;
+// A shape may be this far from its true place while it moves.
+constexpr float kMostOff = 12;
+
+// One for wide windows, and one for phones. The words stand beside the picture, as HTML.
+std::vector<class_picture::Frame> page_frames(std::size_t nodes) {
+  const auto rows = static_cast<float>(nodes);
+  return {{{0, 0, 1060, std::clamp(60 + 48 * rows, 370.0F, 480.0F)}, 0.8F, false, 18},
+          class_picture::inset_frame({0, 0, 374, std::clamp(90 + 42 * rows, 280.0F, 380.0F)})};
+}
+
+// True if the pictures differ only in where their shapes are, and how large.
+bool has_same_parts(const scene::DisplayList& one, const scene::DisplayList& other) {
+  return std::equal(
+      one.shapes().begin(), one.shapes().end(), other.shapes().begin(), other.shapes().end(),
+      [&](const scene::Shape& a, const scene::Shape& b) {
+        return a.kind == b.kind && a.count == b.count && a.closed == b.closed &&
+               a.paint == b.paint && a.style == b.style &&
+               (a.kind != scene::ShapeKind::kText || one.text_of(a) == other.text_of(b));
+      });
+}
+
+std::vector<float> places_in(const scene::DisplayList& list) {
+  std::vector<float> places;
+  for (const scene::Shape& shape : list.shapes()) {
+    places.insert(places.end(), {shape.box.x, shape.box.y, shape.box.w, shape.box.h});
+    for (std::uint32_t i = 0; shape.kind == scene::ShapeKind::kPath && i < shape.count; ++i)
+      places.insert(places.end(), {list.points(shape)[i].x, list.points(shape)[i].y});
+  }
+  return places;
+}
+
+// Films one scene in one frame.
+class Reel {
+ public:
+  Reel(ShapeBook& book, const class_picture::Frame& frame, const class_picture::Needs& needs)
+      : book_(book), frame_(frame), needs_(needs) {}
+
+  // Takes the next picture, kSampleMillis after the last one. `glide` is moved on.
+  void take(const Content& content, class_picture::Glide& glide) {
+    glide.pass(static_cast<double>(kSampleMillis) / 1000);
+    Sample sample{content, glide, scene::DisplayList(book_.measure())};
+    draw({sample.list, *book_.themes().front()}, content, glide);
+    sample.places = places_in(sample.list);
+    samples_.push_back(std::move(sample));
+  }
+
+  // Each key is its time in milliseconds, 1 if its shapes move on to the next key, and the shapes.
+  json::List keys() const {
+    json::List out;
+    for (std::size_t at = 0; at < samples_.size();) {
+      std::size_t end = at;
+      while (end + 1 < samples_.size() && moves_evenly(at, end + 1)) ++end;
+      const bool moves = samples_[end].places != samples_[at].places;
+      json::List key{at * kSampleMillis, moves ? 1 : 0};
+      for (const std::size_t id : ids_of(samples_[at])) key.add(id);
+      out.add(key);
+      const bool goes_on = end + 1 < samples_.size() && moves_evenly(end, end + 1);
+      at = moves || (goes_on && end > at) ? end : end + 1;
+    }
+    return out;
+  }
+
+ private:
+  struct Sample {
+    Content content;
+    class_picture::Glide glide;  // as it was before the picture
+    scene::DisplayList list;     // in the first theme
+    std::vector<float> places{};
+  };
+
+  void draw(const scene::Pen& pen, const Content& content, class_picture::Glide& glide) const {
+    class_picture::draw(pen, frame_, {content, needs_, {}, {}, &glide, false});
+  }
+
+  Ids ids_of(const Sample& sample) const {
+    return book_.ids([&](const scene::Theme& theme, scene::DisplayList& list) {
+      class_picture::Glide glide = sample.glide;
+      draw({list, theme}, sample.content, glide);
+    });
+  }
+
+  // True if the page can make the pictures between these two by itself.
+  bool moves_evenly(std::size_t first, std::size_t last) const {
+    if (!has_same_parts(samples_[first].list, samples_[last].list)) return false;
+    const std::vector<float>&from = samples_[first].places, &to = samples_[last].places;
+    for (std::size_t at = first + 1; at < last; ++at) {
+      const float share = static_cast<float>(at - first) / static_cast<float>(last - first);
+      for (std::size_t i = 0; i < from.size(); ++i) {
+        const float moved = from[i] + (to[i] - from[i]) * share;
+        if (std::abs(moved - samples_[at].places[i]) > kMostOff) return false;
+      }
+    }
+    return true;
+  }
+
+  ShapeBook& book_;
+  class_picture::Frame frame_;
+  const class_picture::Needs& needs_;
+  std::vector<Sample> samples_;
+};
+
+// Returns what the picture shows on the way to a scene, kSampleMillis apart.
+Result<std::vector<Content>> contents_to(session::Session& session, const presenting::Deck& deck,
+                                         std::size_t press) {
+  // An arc has other points at each length, so a timer moves in steps.
+  constexpr float kTimerSteps = 8;
+  RAFT_TRY_ASSIGN(const explain::Pace pace, pace_to(session, deck.outline(), press));
+  presenting::Stage stage;
+  std::vector<Content> contents;
+  for (std::uint64_t millis = 0; static_cast<double>(millis) < 1000 * pace.seconds();
+       millis += kSampleMillis) {
+    RAFT_TRY(play_to(session, span_to(deck.outline(), press),
+                     pace.at(static_cast<double>(millis) / 1000)));
+    contents.push_back(deck.scene().on_the_way(press, session, stage));
+    for (class_picture::Node& node : contents.back().nodes)
+      node.timer = std::floor(node.timer * kTimerSteps) / kTimerSteps;
+  }
+  contents.push_back(deck.scene().content(press));
+  return contents;
+}
+
+}  // namespace
+
+Result<std::string> class_page_data(session::Session& session, const Options& options,
+                                    const scene::TextMeasure& measure,
+                                    const session::Progress& progress) {
+  RAFT_TRY_ASSIGN(const presenting::Deck deck, presenting::Deck::of(options.story, session));
+  const presenting::ClassScene& moments = deck.scene();
+  std::size_t nodes = 0;
+  for (std::size_t press = 0; press < deck.size(); ++press)
+    nodes = std::max(nodes, moments.needs(press).nodes.size());
+  const std::vector<class_picture::Frame> frames = page_frames(nodes);
+  std::vector<class_picture::Glide> glides(frames.size());
+  ShapeBook book(measure, page_themes(options.theme));
+  json::List reels, described, sizes;
+  for (std::size_t press = 0; press < deck.size(); ++press) {
+    if (progress && !progress(press * 1000 / deck.size()))
+      return Error{Code::kUnavailable, "cancelled"};
+    RAFT_TRY_ASSIGN(const std::vector<Content> contents, contents_to(session, deck, press));
+    json::List by_frame;
+    for (std::size_t i = 0; i < frames.size(); ++i) {
+      Reel reel(book, frames[i], moments.needs(press));
+      for (const Content& content : contents) reel.take(content, glides[i]);
+      while (glides[i].moving()) reel.take(contents.back(), glides[i]);
+      by_frame.add(reel.keys());
+    }
+    reels.add_line(by_frame);
+    described.add(json::list_of(
+        class_picture::description_of(contents.back(), moments.needs(press).form), page_string));
+  }
+  for (const class_picture::Frame& frame : frames)
+    sizes.add(json::List{std::lround(frame.box.w), std::lround(frame.box.h)});
+  json::Object out{{"version", 1},
+                   {"title", page_string(page_title(session.recording(), options))},
+                   {"language", words::language() == words::Language::kChinese ? "zh" : "en"},
+                   {"fixed", options.theme != nullptr},
+                   {"speed", options.millis_per_second},
+                   {"sizes", sizes}};
+  out.add_line("themes", colors_json(book.themes()));
+  out.add_line("story", story_json(outline_as_shown(options)));
+  out.add_line("described", described).add_line("reels", reels);
+  book.add_to(out);
+  return out.text();
+}
+
+}  // namespace exporter

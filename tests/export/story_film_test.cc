@@ -1,0 +1,284 @@
+// The frames and slides of a lesson: what moves when, and what the words give away.
+#include "app/export/story_film.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/export/picture.h"
+#include "app/teaching/story/played.h"
+#include "tests/class_picture/flaws.h"
+
+namespace exporter {
+namespace {
+
+constexpr std::string_view kFilmed = R"(---
+title: The film of n1
+goal: A goal.
+minutes: 1
+names: Ada Bob Cy
+---
+## An election
+```raft
+nodes 3
+campaign n1
+until converged within 20
+```
+n1 asks the others for their votes, and wins.
+## A write
+```raft
+# trim
+tick 300
+# end of trim
+put x 1
+tick 4
+```
+All of them store it.
+```raft
+crash n3
+tick 1
+```
+```predict
+Q: Does n1 commit?
+- [x] Yes | Two are enough. | holds: commit n1 = 3
+- [ ] No | It does. | holds: commit n1 = 2
+```
+```raft
+put x 2 via n1
+tick 4
+```
+)";
+constexpr std::size_t kQuestionPage = 3, kAnswerPage = 4;
+
+std::string text_in(const scene::DisplayList& list) {
+  std::string text;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind == scene::ShapeKind::kText) text += std::string(list.text_of(shape)) + " ";
+  }
+  return text;
+}
+
+class LessonFilm : public ::testing::Test {
+ protected:
+  struct Seen {
+    Shot shot;
+    sim::Position at;
+    scene::DisplayList list;
+    bool rested = false;  // StoryFilm::rests() before it was drawn
+    bool says(const std::string& words) const {
+      return text_in(list).find(words) != std::string::npos;
+    }
+  };
+
+  void open(std::string_view text) {
+    lesson::Parsed parsed = lesson::parse_lesson(text, "film.md");
+    ASSERT_EQ(parsed.errors, std::vector<std::string>{});
+    played.emplace(*story::play(*std::move(parsed.lesson)));
+    ASSERT_EQ(played->checked.errors, std::vector<std::string>{});
+    options.format = Format::kMp4;
+    options.view = View::kClass;
+    options.fps = 10;
+    options.story = std::make_shared<story::Outline>(story::outline_of(*played));
+  }
+  void SetUp() override { open(kFilmed); }
+
+  std::vector<Seen> frames() {
+    StoryFilm film = *StoryFilm::of(played->session, options);
+    std::vector<Seen> all;
+    for (const Shot& shot : film.shots()) {
+      for (std::uint64_t frame = shot.first; frame < shot.end(); ++frame) {
+        EXPECT_TRUE(film.go_to(played->session, frame));
+        all.push_back({shot, played->session.position(), empty, film.rests()});
+        film.draw(all.back().list, played->session);
+      }
+    }
+    return all;
+  }
+  scene::DisplayList slide(std::size_t page, Slides slides) {
+    scene::DisplayList list = empty;
+    EXPECT_TRUE(slides.show(list, played->session, page));
+    return list;
+  }
+
+  std::optional<story::Played> played;
+  Options options;
+  const scene::DisplayList empty{flaws::real_fonts()};
+};
+
+TEST_F(LessonFilm, AStepMovesWhileItsWordsAreShown) {
+  for (const View view : {View::kClass, View::kRingAndLogs}) {
+    options.view = view;
+    std::set<std::uint64_t> instants;
+    for (const Seen& frame : frames()) {
+      if (frame.shot.page != 1) continue;
+      EXPECT_TRUE(frame.says("An election") && frame.says("asks the others"));
+      instants.insert(frame.at.at.millis);
+    }
+    EXPECT_GT(instants.size(), 10U) << view_name(view);
+  }
+}
+
+TEST_F(LessonFilm, AQuestionStandsStillAndItsAnswerWaitsForTheRun) {
+  const std::vector<story::Scene>& scenes = options.story->scenes;
+  std::size_t asked = 0, waited = 0, answered = 0;
+  for (const Seen& frame : frames()) {
+    const bool asks = frame.says("Does Ada commit?"), answers = frame.says("Two are enough.");
+    if (frame.shot.page == kQuestionPage && asks) {
+      ++asked;
+      EXPECT_EQ(frame.at, scenes[kQuestionPage - 1].at);
+    }
+    if (frame.shot.page == kAnswerPage && asks && !answers) ++waited;
+    if (!answers) continue;
+    ++answered;
+    EXPECT_EQ(frame.at, scenes[kAnswerPage - 1].at);
+  }
+  EXPECT_GE(std::min({asked, waited, answered}), 20U);
+}
+
+TEST_F(LessonFilm, EachPageComesToRestAsItsSlideAndIsThenNotDrawnAgain) {
+  const std::vector<Seen> all = frames();
+  std::size_t rested = 0;
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    EXPECT_FALSE(story::is_before(all[i].at, all[i - 1].at)) << i;
+    EXPECT_FALSE(played->trimmed.at(0).surrounds(all[i].at)) << i;
+    if (all[i].rested) ++rested;
+    EXPECT_TRUE(!all[i].rested || all[i].list.looks_as(all[i - 1].list)) << i;
+    const Shot& shot = all[i].shot;
+    if (shot.leads_in || i + 1 != shot.end()) continue;
+    EXPECT_TRUE(all[i].rested) << i;
+    EXPECT_TRUE(all[i].list.looks_as(slide(shot.page, Slides(options)))) << shot.page;
+  }
+  EXPECT_GT(rested, all.size() / 4);
+}
+
+TEST_F(LessonFilm, SpeedChangesTheMotionAndNotTheReading) {
+  const std::vector<Shot> usual = *shots_of(played->session, options);
+  options.millis_per_second = 250;
+  const std::vector<Shot> slow = *shots_of(played->session, options);
+  ASSERT_EQ(slow.size(), usual.size());
+  for (std::size_t i = 0; i < slow.size(); ++i) {
+    EXPECT_NEAR(static_cast<double>(slow[i].way.size()),
+                4 * static_cast<double>(usual[i].way.size()), 4);
+    EXPECT_TRUE(slow[i].way.size() > 0 || slow[i].frames == usual[i].frames) << i;
+  }
+  EXPECT_GT(usual[1].way.size(), 0U);
+}
+
+TEST_F(LessonFilm, ALongTextSlowsMessagesDownButNotQuietTime) {
+  const auto moving = [this](const std::string& commands, std::size_t letters) {
+    open("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft\n" + commands + "\n```\n" +
+         std::string(letters, 'a'));
+    return shots_of(played->session, options)->at(1).way.size();
+  };
+  EXPECT_GT(moving("campaign n1\ntick 3", 400), moving("campaign n1\ntick 3", 4) + 20);
+  EXPECT_EQ(moving("tick 3\ncrash n1", 400), moving("tick 3\ncrash n1", 4));
+}
+
+TEST_F(LessonFilm, CaptionsHaveTheNamesThatThePictureHas) {
+  const std::vector<Shot> shots = *shots_of(played->session, options);
+  const std::string captions = captions_text(options, shots);
+  EXPECT_NE(captions.find("An election\nAda asks the others"), std::string::npos) << captions;
+  EXPECT_EQ((captions + chapters_text(options, shots)).find("n1"), std::string::npos);
+  options.view = View::kRing;
+  EXPECT_NE(captions_text(options, shots).find("n1 asks the others"), std::string::npos);
+}
+
+TEST_F(LessonFilm, TheBarOfAPlaylistShowsTheWholeLecture) {
+  const auto bar = [this](std::size_t page) {
+    Slides slides(options);
+    slides.set_place(10, 21);
+    float shortest = kSlide.x;
+    const scene::DisplayList list = slide(page, std::move(slides));
+    for (const scene::Shape& shape : list.shapes()) {
+      if (shape.box.x == 0 && shape.box.y > kSlide.y - 5)
+        shortest = std::min(shortest, shape.box.w);
+    }
+    return shortest / kSlide.x;
+  };
+  EXPECT_NEAR(bar(0), 0.5, 0.001);
+  EXPECT_NEAR(bar(4), 0.7, 0.001);
+}
+
+TEST_F(LessonFilm, NoViewCutsALongText) {
+  std::string words;
+  for (int i = 0; i < 700; ++i) words += "word ";
+  open("---\ntitle: T\ngoal: " + words + "Omega\nminutes: 1\n---\n## One\n```raft\nsay \"" +
+       words.substr(0, 900) + "Omega\"\ntick 1\n```\n" + words + "Omega\n");
+  const auto expect_whole = [](const scene::DisplayList& list) {
+    EXPECT_NE(text_in(list).find("Omega"), std::string::npos);
+    for (const scene::Shape& shape : list.shapes()) {
+      if (shape.kind != scene::ShapeKind::kText) continue;
+      EXPECT_LE(shape.box.y, list.shapes().front().box.h) << list.text_of(shape);
+    }
+  };
+  for (const View view : {View::kClass, View::kRingAndLogs, View::kSequence}) {
+    SCOPED_TRACE(view_name(view));
+    options.view = view;
+    for (const std::size_t page : {0U, 1U}) expect_whole(slide(page, Slides(options)));
+    for (const Format format : {Format::kPng, Format::kMp4}) {
+      options.format = format;
+      Picture picture(flaws::real_fonts(), options, {}, played->session.recording());
+      expect_whole(picture.build(played->session));
+    }
+  }
+}
+
+TEST_F(LessonFilm, ALostWriteIsShownInRows) {
+  open(R"(---
+title: T
+goal: G
+minutes: 1
+---
+## Cut off
+```raft
+campaign n1
+tick 8
+partition {n1 n2} {n3 n4 n5}
+put x 2 via n1
+tick 4
+```
+## Lost
+```raft
+campaign n3
+tick 9
+heal
+tick 6
+```
+)");
+  const presenting::Deck deck = *presenting::Deck::of(options.story, played->session);
+  EXPECT_EQ(deck.scene().needs(0).form, class_picture::Form::kRows);
+}
+
+TEST_F(LessonFilm, ATaskIsAStepWithoutWhatItSaysToAMouse) {
+  open(R"(---
+title: T
+goal: G
+minutes: 1
+---
+## A crash
+Now n2 fails.
+```raft window
+Click n2, and type its command.
+```
+```raft do
+crash n2
+```
+```goal
+not up n2
+```
+)");
+  Slides slides(options);
+  ASSERT_EQ(slides.pages(), 2U);
+  const std::string text = text_in(slide(1, std::move(slides)));
+  EXPECT_NE(text.find("Now n2 fails."), std::string::npos);
+  EXPECT_EQ(text.find("Click"), std::string::npos) << text;
+  EXPECT_EQ(options.story->scenes[0].at, played->span_of(0).to);
+}
+
+}  // namespace
+}  // namespace exporter
