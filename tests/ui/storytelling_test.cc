@@ -158,7 +158,7 @@ TEST_F(StoryMode, QuestionsAreRewordedAndTasksRemovedAfterwards) {
   EXPECT_FALSE(document().has_errors());
 }
 
-TEST_F(StoryMode, ThePreviewPlaysAFilmAndNamesAStepOnlyAtItsEnd) {
+TEST_F(StoryMode, ThePreviewPlaysTheClassPictureWithTheWordsOfItsStep) {
   play_lost_write();
   press(
       {"mode:Story", "button.file.export", "share:Film", "share.next", "share.next", "share.play"});
@@ -170,12 +170,43 @@ TEST_F(StoryMode, ThePreviewPlaysAFilmAndNamesAStepOnlyAtItsEnd) {
     });
   };
   ASSERT_TRUE(h.app().exporting().plays());
-  EXPECT_TRUE(previews("Watch what happens…") && !previews(title));
-  for (int i = 0; i < 100 && !previews(title); ++i) h.app().exporting().follow(0.2);
+  EXPECT_TRUE(previews(title) && !previews("x=2"));
+  for (int i = 0; i < 100 && !previews("x=2"); ++i) h.app().exporting().follow(0.2);
   EXPECT_EQ(h.state().exporting.page, 3U);
-  EXPECT_TRUE(previews(title));
+  EXPECT_TRUE(previews(title) && previews("x=2"));
   h.app().exporting().follow(1000);
   EXPECT_FALSE(h.app().exporting().plays());
+}
+
+TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
+  play_lost_write();
+  press({"mode:Story", "button.file.export"});
+  for (const std::string family : {"Slides", "Film", "Web page"}) {
+    press({"share:" + family});
+    EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass) << family;
+  }
+  press({"export.view:Logs"});
+  EXPECT_EQ(h.app().exporting().view(), exporter::View::kLogs);
+  press({"share:Picture"});
+  EXPECT_EQ(h.app().exporting().view(), exporter::View::kRingAndLogs);
+  press({"export.view:For a class"});
+  EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass);
+  press({"share:Web page", "export.steps:As it ran"});
+  share("Web page");
+  EXPECT_NE(bytes_of("a-run.html").find("id=\"ring\""), std::string::npos);
+}
+
+TEST_F(StoryMode, TheStageShowsTypedWordsAndAClickOnAnEntryPointsAtIt) {
+  play_lost_write();
+  press({"mode:Story", "story.step:3", "entry:n2:2"});
+  EXPECT_EQ(document().focus_of(2), "log 2");
+  press({"entry:n1:2"});
+  EXPECT_EQ(document().focus_of(2), "");
+  press({"story.step_title"});
+  h.replace("Just typed");
+  h.frame(2);
+  EXPECT_TRUE(h.draws("Just typed"));
+  EXPECT_NE(document().title_of(2), "Just typed");
 }
 
 TEST_F(StoryMode, TypedTextWrapsAndKeepsItsParagraphs) {

@@ -11,7 +11,6 @@ raftarium_library(story COLD
   document_run.cc
   draft.cc
   entry_lives.cc
-  glance.cc
   moment.cc
   outline.cc
   passage.cc

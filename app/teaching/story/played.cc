@@ -38,10 +38,7 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images) {
   watcher.reached = [&](std::size_t step, std::size_t part) {
     const std::vector<lesson::Part>& parts = played.lesson.steps[step].parts;
     positions.push_back(session.position());
-    if (part == parts.size()) {
-      played.glances.push_back(glance_of(session.view()));
-      return played.parts.push_back(std::exchange(positions, {}));
-    }
+    if (part == parts.size()) return played.parts.push_back(std::exchange(positions, {}));
     next.step = step;
     if (const auto* commands = std::get_if<lesson::Commands>(&parts[part]))
       next.doing = commands->doing;

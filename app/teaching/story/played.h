@@ -7,7 +7,6 @@
 
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/story/chronicle.h"
-#include "app/teaching/story/glance.h"
 
 namespace story {
 
@@ -28,7 +27,6 @@ struct Played {
   std::map<std::size_t, PlayedStatement> statements{};  // by line
   std::map<std::size_t, sim::Position> judged{};        // by Predict::index
   std::vector<Span> trimmed{};
-  std::vector<Glance> glances{};  // at the end of each step
 
   bool is_whole() const { return parts.size() == lesson.steps.size(); }
   // REQUIRES: step < parts.size().

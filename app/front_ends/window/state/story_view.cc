@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
+#include <vector>
 
 namespace ui {
 
 void StoryView::show(story::Played* played) {
   played_ = played;
   tape_ = {};
+  deck_.reset();
   if (played == nullptr) return void(pause());
   const sim::Position end = played->parts.back().back();
   tape_.update(played->session.milestones(), end.at, end.at);
@@ -63,11 +66,34 @@ sim::Position StoryView::event_at(sim::Instant at) {
   return session.seek(session::AtEvent{session.position().events}) ? session.position() : at_;
 }
 
-const presenting::Stage& StoryView::stage(const lesson::Covers& covers,
-                                          presenting::Pointed pointed) {
-  stage_.show(session(), covers, std::move(pointed));
+const presenting::Deck* StoryView::deck() {
+  if (!deck_) {
+    deck_ = presenting::Deck::of(std::make_shared<story::Outline>(story::outline_of(*played_)),
+                                 played_->session);
+  }
+  return *deck_ ? &**deck_ : nullptr;
+}
+
+std::size_t StoryView::press_of(std::size_t step, const sim::Position& position) const {
+  const std::vector<story::Scene>& scenes = (*deck_)->outline().scenes;
+  std::size_t found = 0;
+  for (std::size_t press = 0; press < scenes.size(); ++press) {
+    if (scenes[press].step != step || scenes[press].kind != story::SceneKind::kStep) continue;
+    found = press;
+    if (!story::is_before(scenes[press].at, position)) break;
+  }
+  return found;
+}
+
+class_picture::Content StoryView::content(std::size_t press) {
+  const presenting::ClassScene& moments = (*deck_)->scene();
+  if (moments.cue(press).at == at_) return moments.content(press);
+  return moments.on_the_way(press, session(), stage_);
+}
+
+scene::TapeInput& StoryView::tape() {
   tape_.input.now = at_.at;
-  return stage_;
+  return tape_.input;
 }
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "app/explaining/explain/run_words.h"
+#include "app/presenting/for_class/deck.h"
 #include "app/presenting/stage.h"
 #include "app/teaching/story/played.h"
 
@@ -29,14 +30,20 @@ class StoryView {
   sim::Position event_at(sim::Instant at);
   // The session, at the shown moment.
   session::Session& session();
-  const presenting::Stage& stage(const lesson::Covers& covers, presenting::Pointed pointed);
-  scene::TapeInput& tape() { return tape_.input; }
+  // The story as its slides show it. Null if its run cannot be played again.
+  const presenting::Deck* deck();
+  // Both REQUIRE: deck() is not null. Returns the press that tells the step at this position.
+  std::size_t press_of(std::size_t step, const sim::Position& position) const;
+  // What the class picture of this press shows at the shown moment.
+  class_picture::Content content(std::size_t press);
+  scene::TapeInput& tape();
 
  private:
   story::Played* played_ = nullptr;
   sim::Position at_;
   std::optional<sim::Position> goal_;
   presenting::Stage stage_;
+  std::optional<Result<presenting::Deck>> deck_;  // made when it is first needed
   explain::TapeBuilder tape_;
 };
 

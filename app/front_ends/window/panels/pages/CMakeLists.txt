@@ -8,6 +8,7 @@ target_sources(ui PRIVATE
   drawings/disk_pictures.cc
   drawings/matrices.cc
   drawings/raft_log.cc
+  drawings/scaled_copy.cc
   drawings/share_preview.cc
   drawings/signs.cc
   drawings/tab_bar.cc

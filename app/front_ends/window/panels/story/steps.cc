@@ -21,16 +21,15 @@ std::string place_of(const story::Document& document, std::size_t step) {
                                 sim::screen_text(played->span_of(step).to.at));
 }
 
-Piece picture_of(const story::Document& document, std::size_t step) {
-  const story::Played* played = document.played();
-  return played == nullptr ? piece::none() : drawing::step_picture(played->glances[step]);
+Piece picture_of(PanelContext& c, std::size_t step) {
+  return c.story->document()->played() == nullptr ? piece::none() : drawing::step_picture(c, step);
 }
 
 void add_chosen_step(PanelContext& c, Column& page) {
   Storytelling& story = *c.story;
   const story::Document& document = *story.document();
   const std::size_t step = story.step();
-  page.line({picture_of(document, step),
+  page.line({picture_of(c, step),
              piece::grown(piece::stacked(
                  piece::input("story.step_title", story.typed.step_title, {.mono = false}),
                  piece::text(place_of(document, step), page.type().faint)))});
@@ -63,7 +62,7 @@ void add_other_step(PanelContext& c, Column& page, std::size_t step) {
       document.problems().begin(), document.problems().end(),
       [step](const story::Problem& problem) { return problem.step == step && !problem.warning; });
   const Touch touch = page.item("story.step:" + std::to_string(step + 1), {}, [&](Column& row) {
-    row.beside(picture_of(document, step), [&](Column& words) {
+    row.beside(picture_of(c, step), [&](Column& words) {
       const scene::Color ink = wrong ? words.theme().danger : words.theme().ink;
       words.text(document.title_of(step), colored(words.type().body, ink));
       words.line({piece::text(place_of(document, step), words.type().faint)});

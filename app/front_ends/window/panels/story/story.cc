@@ -4,17 +4,13 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
-#include "app/front_ends/window/state/soft_lines.h"
-#include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/scenario/parser.h"
-#include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/goal_words.h"
 
 namespace ui {
 namespace {
 
-constexpr float kStoryEdge = 1, kStepsWidth = 336, kAskWidth = 360, kThreePanesFrom = 1200,
-                kLeastStoryRing = 190;
+constexpr float kStoryEdge = 1, kStepsWidth = 336, kAskWidth = 360, kThreePanesFrom = 1200;
 
 Piece story_button(const std::string& name, ButtonOptions options, Callback on_click) {
   return piece::button("story." + name, std::move(options), std::move(on_click));
@@ -79,18 +75,8 @@ void add_ending(PanelContext& c, Column& foot) {
              piece::grown(action_button(c, Action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
 
-// The step's words below the ring, as they are typed.
-void add_step_words(PanelContext& c, Column& words) {
-  constexpr std::size_t kMostBytes = 280;
-  std::string text = unwrapped(c.story->typed.text);
-  text = text.substr(0, text.find('\n'));
-  if (text.size() > kMostBytes) text = std::string(characters::beginning(text, kMostBytes)) + "…";
-  words.line({piece::text(c.story->typed.step_title, words.type().subtitle)});
-  if (!c.layout.small) words.text(text, words.type().soft);
-}
-
-void draw_middle(PanelContext& c, scene::Box rest) {
-  story::Played* played = c.story->document()->played();
+void draw_middle(PanelContext& c, const scene::Box& rest) {
+  const story::Played* played = c.story->document()->played();
   if (played == nullptr) {
     Pane s(c.gui, "###stage", rest, c.gui.theme->canvas);
     return draw_centred(s, pane_margin(c.layout), [](Column& middle) {
@@ -98,12 +84,7 @@ void draw_middle(PanelContext& c, scene::Box rest) {
                   middle.type().soft);
     });
   }
-  const std::size_t nodes = c.story->view().session().view().nodes.size();
-  const float logs = scene::compact_logs_height(nodes, c.layout.small) + scene::island_gap();
-  if (rest.h - logs >= kLeastStoryRing) drawing::draw_simple_cards(c, cut_bottom(rest, logs));
-  if (rest.h >= 1.5F * kLeastStoryRing)
-    draw_foot(c, "###story_words", rest, [&](Column& words) { add_step_words(c, words); });
-  drawing::draw_story_ring(c, rest);
+  drawing::draw_story_stage(c, rest);
 }
 
 }  // namespace

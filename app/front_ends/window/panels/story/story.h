@@ -23,10 +23,9 @@ namespace drawing {
 
 // A field of several lines that wraps its text (state/soft_lines.h).
 Piece prose_field(std::string name, std::string& text, std::size_t lines);
-Piece step_picture(const story::Glance& glance);
 // All three REQUIRE: the story plays to its end.
-void draw_story_ring(PanelContext& c, const scene::Box& box);
-void draw_simple_cards(PanelContext& c, const scene::Box& box);
+Piece step_picture(PanelContext& c, std::size_t step);
+void draw_story_stage(PanelContext& c, const scene::Box& box);
 // The steps above the tape, with a handle at each end, and the trimmed parts.
 Piece story_tape(PanelContext& c);
 

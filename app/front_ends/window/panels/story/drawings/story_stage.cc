@@ -1,66 +1,67 @@
-// The ring and the logs of a story's run. A click on a node or an entry makes it the step's focus.
+// The chosen step in the class picture. A click on a node or an entry makes it the step's focus.
 #include "app/front_ends/window/panels/story/story.h"
-#include "app/pictures/scene/simple_logs.h"
+#include "app/front_ends/window/state/soft_lines.h"
+#include "app/teaching/lesson/node_names.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {
 namespace {
 
-// At the step's end it shows what a learner would see there.
-const presenting::Stage& story_stage(PanelContext& c) {
-  const story::Played& played = *c.story->document()->played();
-  const std::size_t step = c.story->step();
-  const std::vector<lesson::Part>& parts = played.lesson.steps[step].parts;
-  lesson::Covers covers;
-  for (std::size_t part = 0; part < parts.size(); ++part) {
-    if (std::holds_alternative<lesson::Predict>(parts[part]) &&
-        played.parts[step][part] == c.story->view().at())
-      covers = lesson::covers_at(played.lesson, step, part);
+// The picture shows a title and a text while they are typed.
+class_picture::Words typed_words(PanelContext& c, const presenting::Deck& deck, std::size_t press) {
+  const std::vector<std::string>& names = deck.outline().names;
+  class_picture::Words shown{.headline = lesson::with_names(c.story->typed.step_title, names),
+                             .text = deck.words(press).text};
+  const std::string text = unwrapped(c.story->typed.text);
+  if (text == c.story->document()->text_of(c.story->step())) return shown;
+  shown.text.clear();
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find('\n', begin), text.size());
+    shown.text.push_back({{lesson::with_names(text.substr(begin, end - begin), names)}});
+    begin = end + 1;
   }
-  const auto focus = lesson::parts_of<lesson::Focus>(played.lesson.steps[step]);
-  return c.story->view().stage(covers,
-                               presenting::pointed_by(focus.empty() ? nullptr : focus.front()));
+  return shown;
 }
 
-void offer_focus(PanelContext& c, Surface& s, const Touch& touch, const std::string& item) {
-  s.tip("story.focus", touch, {tr("Click to point learners at this, or to stop that")});
-  if (touch.clicked) c.out.emplace_back(InStory{in_story::ToggleFocus{item}});
+// Returns what a click on the mark adds to a `focus`, or an empty text.
+std::string focus_item(const class_picture::Mark& mark) {
+  if (mark.kind == class_picture::MarkKind::kNode) return "node " + raft::node_name(mark.node);
+  if (mark.kind != class_picture::MarkKind::kEntries || mark.entries.first != mark.entries.last)
+    return "";
+  return "log " + std::to_string(mark.entries.first);
 }
 
 }  // namespace
 
-void draw_story_ring(PanelContext& c, const scene::Box& box) {
+void draw_story_stage(PanelContext& c, const scene::Box& box) {
+  // A lower pane needs its room for the nodes.
+  constexpr float kLeastForTitle = 260, kLeastForText = 420;
   Pane s(c.gui, "###stage", box, c.gui.theme->canvas);
-  const presenting::Stage& stage = story_stage(c);
+  StoryView& view = c.story->view();
+  const presenting::Deck* deck = view.deck();
+  if (deck == nullptr) return;
+  const std::size_t press = view.press_of(c.story->step(), view.at());
+  class_picture::Words shown = typed_words(c, *deck, press);
+  if (s.h() < kLeastForText) shown.text.clear();
+  if (s.h() < kLeastForTitle) shown.headline.clear();
   const scene::Box all{0, 0, s.w(), s.h()};
-  const presenting::DrawnRing ring =
-      presenting::draw_ring(s.pen(), stage.view(), stage.marks(), {.box = all.inset(8)});
+  const class_picture::Marks marks = class_picture::draw(
+      s.pen(), class_picture::inset_frame(all),
+      {view.content(press), deck->scene().needs(press), shown,
+       s.h() < kLeastForText ? class_picture::Bands{} : class_picture::usual_bands()});
   const Touch touch = s.touch("stage", all, true, false);
-  const scene::Target over = touch.hovered ? scene::hit(ring.hits, s.mouse()) : scene::Target{};
-  if (over.kind == scene::Target::Kind::kNode)
-    offer_focus(c, s, touch, "node " + raft::node_name(over.node));
-  for (const scene::HitRegion& hit : ring.hits) {
-    if (hit.target.kind == scene::Target::Kind::kNode)
-      c.gui.widgets.add("node:" + raft::node_name(hit.target.node), s.at(hit.a.x - 2, hit.a.y - 2),
-                        s.at(hit.a.x + 2, hit.a.y + 2), true);
+  for (const class_picture::Mark& mark : marks) {
+    const std::string item = focus_item(mark);
+    if (item.empty()) continue;
+    const std::string node = raft::node_name(mark.node);
+    const bool is_node = mark.kind == class_picture::MarkKind::kNode;
+    c.gui.widgets.add(
+        is_node ? "node:" + node : "entry:" + node + ":" + std::to_string(mark.entries.first),
+        s.at(mark.box.x, mark.box.y), s.at(mark.box.right(), mark.box.bottom()), true);
+    if (!touch.hovered || !mark.box.contains(s.mouse())) continue;
+    s.tip("story.focus", touch, {tr("Click to point learners at this, or to stop that")});
+    if (touch.clicked) c.out.emplace_back(InStory{in_story::ToggleFocus{item}});
   }
-}
-
-void draw_simple_cards(PanelContext& c, const scene::Box& box) {
-  Pane s(c.gui, "###logs", box, c.gui.theme->panel);
-  const presenting::Stage& stage = story_stage(c);
-  presenting::LogsLook look{.box = {0, 0, s.w(), s.h()}, .small = c.layout.small, .compact = true};
-  // The cards need their words more than the rows need their notes.
-  constexpr float kRoomForNotes = 900;
-  look.notes = s.w() >= kRoomForNotes;
-  const Touch touch = s.touch("logs", look.box, true, false);
-  const scene::SimpleLogsLayout layout =
-      presenting::draw_logs(s.pen(), stage.view(), stage.marks(), look);
-  s.list().line({0, 0.5F}, {s.w(), 0.5F}, {.stroke = s.t().divider, .width = 1});
-  const scene::SimpleHit hit =
-      touch.hovered ? scene::hit_simple_logs(layout, s.mouse()) : scene::SimpleHit{};
-  if (hit.column != nullptr && !hit.column->folded)
-    offer_focus(c, s, touch, "log " + std::to_string(hit.column->first));
 }
 
 }  // namespace ui::drawing
