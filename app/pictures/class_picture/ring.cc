@@ -167,6 +167,7 @@ class Ring {
                             {out * across, down * 0.5F * r_},
                             {out * across, down * r_},
                             {0, down * above},
+                            {0, down * (above + kCrownRoom)},
                             {0, -down * above},
                             {out * 0.5F * r_, -down * above},
                             {0, -above - kCrownRoom},

@@ -100,7 +100,7 @@ void set_place(const sim::MessageView& flying, sim::Instant now, const Subject& 
                Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
   out.share = flying.due ? scene::message_share(flying, now) : kWhereHeld;
-  if (flying.due && !subject.is_free_play())
+  if (flying.due && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
   if (flying.fate == sim::Fate::kLostOnWay) out.share = std::min(out.share, 0.5F);
   if (!flying.due && (subject.is_free_play() || subject.held)) out.passage = Passage::kHeld;
