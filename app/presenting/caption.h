@@ -19,6 +19,10 @@ bool in_hidden_block(std::uint64_t event, const Secrets& secrets);
 // Describes the fact, or says that it is hidden.
 words::Narration fact_words(const sim::Fact& fact, const Secrets& secrets);
 
+// The same for a headline, which has no numbers of clients, requests or messages.
+words::Narration headline_of(const sim::Fact& fact, const sim::Requests& requests,
+                             const Secrets& secrets);
+
 // Describes the latest notable event.
 scene::Told caption_of(session::Session& session, const Secrets& secrets = {});
 

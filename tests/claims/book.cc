@@ -63,6 +63,15 @@ NodeId Said::node(std::size_t place) const {
   return id;
 }
 
+bool is_list(const words::Phrase& phrase) {
+  const auto holds_names = [](const words::Phrase& part) {
+    return part.key().empty() || is_list(part);
+  };
+  const std::vector<words::Phrase>& parts = phrase.arguments();
+  return (phrase.key() == "{2}, {1}" || phrase.key() == "{2} {1}" || phrase.key() == "{1} | {2}") &&
+         std::all_of(parts.begin(), parts.end(), holds_names);
+}
+
 std::vector<NodeId> Said::nodes(std::size_t place) const {
   std::vector<NodeId> all;
   std::istringstream words(text(place));

@@ -43,6 +43,9 @@ class Said {
 // Returns the templates of all phrase() calls in these files or folders of the source tree.
 std::set<std::string> templates_in(std::initializer_list<std::string_view> paths);
 
+// True for a list of names. It claims nothing: the sentence around it does.
+bool is_list(const words::Phrase& phrase);
+
 // How often each template was met, and the false claims.
 class Tally {
  public:
@@ -92,7 +95,7 @@ class Book : public Tally {
 
  private:
   void check(const words::Phrase& phrase, Scene scene, const words::Phrase& whole) {
-    if (phrase.key().empty()) return;
+    if (phrase.key().empty() || is_list(phrase)) return;
     const auto fails = [&](const std::string& how) {
       refute(how + ": \"" + std::string(phrase.key()) + "\"\n  in: " + whole.english());
     };

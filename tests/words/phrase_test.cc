@@ -1,5 +1,6 @@
 // Sentences from values, in each language.
 #include "app/support/words/phrase.h"
+#include "app/support/words/lists.h"
 
 #include <gtest/gtest.h>
 
@@ -11,6 +12,16 @@
 
 namespace words {
 namespace {
+
+TEST(Phrase, AListHasTheChineseCommaOnlyInChinese) {
+  const Phrase nodes = node_list({{1}, {2}, {5}});
+  const Phrase entries = with_item(with_item({}, Phrase::as_is("x=1")), Phrase::as_is("y=2, 3"));
+  const LanguageScope chinese(Language::kChinese);
+  EXPECT_EQ(nodes.text(), "n1、n2、n5");
+  EXPECT_EQ(nodes.english(), "n1 n2 n5");
+  EXPECT_EQ(entries.text(), "x=1、y=2, 3");
+  EXPECT_EQ(entries.english(), "x=1, y=2, 3");
+}
 
 TEST(Phrase, SpeaksTheLanguageInWhichItIsRead) {
   const Phrase said = phrase("{1} leads term {2}", raft::NodeId{1}, raft::Term{3});

@@ -6,6 +6,7 @@
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
+#include "app/support/words/lists.h"
 #include "raft/node_name.h"
 
 namespace drawn {
@@ -37,7 +38,7 @@ std::optional<Log> whole_log(const sim::NodeView& node) {
 words::Phrase all_but_last(const Places& places) {
   words::Phrase list = words::phrase("{1}", id_of(places.front()));
   for (std::size_t i = 1; i + 1 < places.size(); ++i)
-    list = words::phrase("{1}, {2}", list, id_of(places[i]));
+    list = words::with_item(list, words::phrase("{1}", id_of(places[i])));
   return list;
 }
 

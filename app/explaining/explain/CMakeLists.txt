@@ -9,6 +9,7 @@ raftarium_library(explain
   first_start.cc
   forecast.cc
   gone_entries.cc
+  headline.cc
   moments.cc
   move_words.cc
   pace.cc

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/support/words/lists.h"
 #include "kv/command.h"
 #include "raft/conf_change.h"
 
@@ -85,9 +86,9 @@ Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
     if (!node.unknown.durable && node.durable < entry.index) writers.push_back(node.id);
   }
   const Phrase all =
-      phrase("on {1}, {2} of {3}", words::names(holders), holders.size(), view.nodes.size());
+      phrase("on {1}, {2} of {3}", words::node_list(holders), holders.size(), view.nodes.size());
   return writers.empty() ? all
-                         : phrase("{1}, but only in memory on {2}", all, words::names(writers));
+                         : phrase("{1}, but only in memory on {2}", all, words::node_list(writers));
 }
 
 }  // namespace explain

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/ring.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -59,9 +60,10 @@ struct MoveWords {
     if (found == nullptr) return "";
     std::string words = scene::message_words(*found);
     if (found->message != nullptr && !found->message->entries.empty()) {
-      words.clear();
+      words::Phrase list;
       for (const raft::EntryPtr& entry : found->message->entries)
-        words += (words.empty() ? "" : ", ") + scene::entry_label(*entry);
+        list = words::with_item(list, words::Phrase::as_is(scene::entry_label(*entry)));
+      words = list.text();
     }
     return tr("{1} to {2}: {3}", scene::endpoint_name(found->from), scene::endpoint_name(found->to),
               words);

@@ -1,6 +1,7 @@
 #include "app/explaining/explain/plain_words.h"
 
 #include "app/simulation/scenario/parser.h"
+#include "app/support/words/lists.h"
 #include "kv/server.h"
 
 namespace explain {
@@ -63,16 +64,18 @@ struct NetworkWords {
   Phrase operator()(const sim::Partition& command) const {
     if (command.groups.size() == 1)
       return phrase("The network cuts off {1} from the others",
-                    words::names(command.groups.front()));
-    std::string groups;
-    for (const auto& group : command.groups)
-      groups += (groups.empty() ? "" : " | ") + words::names(group);
+                    words::node_list(command.groups.front()));
+    Phrase groups;
+    for (const auto& group : command.groups) {
+      const Phrase nodes = words::node_list(group);
+      groups = groups.empty() ? nodes : phrase("{1} | {2}", groups, nodes);
+    }
     return phrase("The network is cut into parts: {1}", groups);
   }
   Phrase operator()(const sim::LinksOnly& command) const {
-    std::string links;
+    Phrase links;
     for (const auto& [a, b] : command.links)
-      links += (links.empty() ? "" : ", ") + way({a}, {b}, true);
+      links = words::with_item(links, Phrase::as_is(way({a}, {b}, true)));
     return phrase("All links are cut but {1}", links);
   }
   Phrase operator()(const sim::Cut& command) const {

@@ -9,6 +9,7 @@
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -25,11 +26,11 @@ std::string term_of(const sim::NodeView& node) {
 }
 
 std::string names(const NodeList& nodes) {
-  std::string before;
+  words::Phrase before;
   for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
-    before += (i == 0 ? "" : ", ") + node_label(nodes[i]->id);
+    before = words::with_item(before, words::Phrase::as_is(node_label(nodes[i]->id)));
   const std::string last = node_label(nodes.back()->id);
-  return before.empty() ? last : tr("{1} and {2}", before, last);
+  return before.empty() ? last : tr("{1} and {2}", before.text(), last);
 }
 
 NodeList running_as(const sim::ClusterView& view, RoleName role) {

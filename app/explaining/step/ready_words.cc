@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/account.h"
+#include "app/support/words/lists.h"
 
 namespace step {
 namespace {
@@ -31,7 +32,7 @@ Phrase messages_words(const std::vector<raft::Message>& messages) {
   }
   Phrase all;
   for (const auto& [kind, receivers] : kinds) {
-    const Phrase one = phrase("{1} → {2}", kind, words::names(receivers));
+    const Phrase one = phrase("{1} → {2}", kind, words::node_list(receivers));
     all = all.empty() ? one : phrase("{1}, {2}", all, one);
   }
   return all;

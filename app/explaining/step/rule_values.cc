@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/rules.h"
+#include "app/support/words/lists.h"
 #include "kv/server.h"
 #include "raft/raft.h"
 
@@ -61,7 +62,7 @@ Values heard_from(const Seen& seen) {
     if (peer.recently_active && id != seen.node) active.push_back(id);
   }
   if (active.empty()) return {phrase("Nobody has answered since the last check.")};
-  return {phrase("Answers since the last check: {1}.", words::names(active))};
+  return {phrase("Answers since the last check: {1}.", words::node_list(active))};
 }
 
 Values own_vote(const Seen& seen) {
@@ -93,7 +94,7 @@ Values tally(const Seen& seen, bool granted) {
     if (vote == granted && is_voter(seen.core.members(), voter)) voters.push_back(voter);
   }
   const raft::ConfState& members = seen.core.members();
-  const std::string names = words::names(voters);
+  const words::Phrase names = words::node_list(voters);
   if (!granted) return {phrase("Refusals: {1}.", names)};
   if (voters.empty()) return {phrase("No vote counts yet.")};
   if (!members.outgoing.empty())
@@ -149,11 +150,11 @@ Values acknowledged(const Seen& seen) {
 }
 
 Values majority(const Seen& seen) {
-  std::string matches;
+  words::Phrase matches;
   for (const auto& [id, peer] : seen.core.progress()) {
     if (!is_voter(seen.core.members(), id)) continue;
-    matches +=
-        (matches.empty() ? "" : ", ") + words::names({id}) + " " + std::to_string(peer.match.value);
+    const std::string match = words::names({id}) + " " + std::to_string(peer.match.value);
+    matches = words::with_item(matches, words::Phrase::as_is(match));
   }
   return {phrase("matchIndex: {1}. A majority holds {2}, and the commit index is {3}.", matches,
                  seen.number, seen.log.committed()),
@@ -311,7 +312,7 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
                      seen.log.applied()),
               compared(seen.number, seen.log.applied().value)};
     case kSwitchesMembers:
-      return {phrase("The voters are {1}.", words::names(voter_ids(core.members())))};
+      return {phrase("The voters are {1}.", words::node_list(voter_ids(core.members())))};
     case kTargetNoVoter:
     case kTargetUnchanged:
       return {phrase("The target is {1}.", raft::NodeId{seen.number})};

@@ -10,6 +10,7 @@
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/simulation/fact_words/narrate.h"
+#include "app/support/words/lists.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -97,7 +98,7 @@ std::optional<Phrase> old_log_warning(const Moment& moment, const NodeView& node
       node.config, [&](NodeId id) { return std::count(newer.begin(), newer.end(), id) == 0; });
   if (!missing || !moment.keeps_rules) return std::nullopt;
   return phrase("{1} could not win now, because its log is older than that of {2} (§5.4.1)",
-                node.id, words::names(newer));
+                node.id, words::node_list(newer));
 }
 
 // Says that running nodes are no help, because `counter` does not count their votes.
@@ -283,7 +284,7 @@ Phrase wait_for_timer(const Moment& moment, const NodeView& node) {
     if (is_candidate(other)) candidates.push_back(other.id);
   }
   if (candidates.empty()) return phrase("no election is running, and {1}", timer_words(node));
-  return phrase("the election of {1} cannot succeed, and {2}", words::names(candidates),
+  return phrase("the election of {1} cannot succeed, and {2}", words::node_list(candidates),
                 timer_words(node));
 }
 

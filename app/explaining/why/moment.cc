@@ -7,6 +7,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/words/lists.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -250,7 +251,7 @@ std::optional<Shortfall> shortfall(const raft::ConfState& members,
 void name_the_missing(Answer& answer, const Shortfall& shortfall) {
   if (shortfall.joint) {
     answer.more.push_back(phrase("the members are changing, and this is the count among {1}",
-                                 words::names(shortfall.voters)));
+                                 words::node_list(shortfall.voters)));
   }
   std::vector<const NodeLine*> missing;
   for (const NodeLine& line : answer.nodes) {

@@ -5,6 +5,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/entry_words.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/words/lists.h"
 #include "kv/command.h"
 
 namespace why {
@@ -182,7 +183,8 @@ Answer origin_of_commit(const Moment& moment, const NodeView& node) {
     if (origin->role != raft::Role::kLeader)
       return phrase("it learned that from {1}", message_behind(moment, *origin));
     if (origin->core.members.empty()) return phrase("it committed that entry as the leader");
-    return phrase("it led, and knew that {1} have that entry", words::names(origin->core.members));
+    return phrase("it led, and knew that {1} have that entry",
+                  words::node_list(origin->core.members));
   };
   return traced(moment, node, phrase("{1}'s commit index is {2}", node.id, node.commit), origin,
                 how);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/explaining/why/logs.h"
+#include "app/support/words/lists.h"
 
 namespace why {
 namespace {
@@ -99,7 +100,7 @@ std::optional<std::vector<Repair>> shelter_for(const Moment& moment, const NodeV
   if (shortfall(node.config, is_inside)) return std::nullopt;
   std::sort(inside.begin(), inside.end());
   repairs.push_back({{sim::Partition{{inside}}},
-                     phrase("cut off {1} from the other nodes", words::names(inside))});
+                     phrase("cut off {1} from the other nodes", words::node_list(inside))});
   return repairs;
 }
 

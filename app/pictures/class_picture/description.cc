@@ -4,6 +4,7 @@
 
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/tokens.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -25,10 +26,10 @@ std::string name_of(const Content& content, NodeId id) {
 }
 
 std::string names_of(const Content& content, const std::vector<NodeId>& nodes) {
-  std::string list;
+  words::Phrase list;
   for (const NodeId id : nodes)
-    list = list.empty() ? name_of(content, id) : tr("{1}, {2}", list, name_of(content, id));
-  return list;
+    list = words::with_item(list, words::Phrase::as_is(name_of(content, id)));
+  return list.text();
 }
 
 std::string standing_of(const Node& node) {

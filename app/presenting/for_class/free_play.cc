@@ -82,7 +82,7 @@ void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
   if (network && !in_hidden_block(network->event, setting.secrets)) {
     headline_ = {network->event, network->what};
   } else if (best != nullptr) {
-    const words::Narration told = fact_words(*best, setting.secrets);
+    const words::Narration told = headline_of(*best, stage.view().requests, setting.secrets);
     const bool plain =
         !in_hidden_block(best->event, setting.secrets) && !has_mistakes(stage.view());
     headline_ = {best->event, told.what, plain ? rule_behind(*best) : words::Phrase(),

@@ -1,5 +1,7 @@
 #include "app/simulation/checks/liveness.h"
 
+#include "app/support/words/lists.h"
+
 #include <algorithm>
 #include <bit>
 #include <utility>
@@ -29,7 +31,7 @@ std::vector<sim::NodeId> list_of(std::uint16_t nodes) {
   return out;
 }
 
-std::string names_of(std::uint16_t nodes) { return words::names(list_of(nodes)); }
+words::Phrase names_of(std::uint16_t nodes) { return words::node_list(list_of(nodes)); }
 
 sim::Duration times(sim::Duration timeout, std::uint64_t n) { return {timeout.millis * n}; }
 
@@ -375,7 +377,7 @@ void LivenessChecks::find_leaderless(const sim::ClusterView& view, Findings& fin
     const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutLeader);
     const sim::Instant since = std::max(majority.healthy_since, leaderless_since_);
     if (since + limit > now.at) continue;
-    const std::string names = names_of(majority.nodes);
+    const words::Phrase names = names_of(majority.nodes);
     const Phrase text =
         with_cause(phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
                           sim::short_text(limit), names),

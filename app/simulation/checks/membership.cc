@@ -1,5 +1,7 @@
 #include "app/simulation/checks/membership.h"
 
+#include "app/support/words/lists.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -51,7 +53,7 @@ bool meet(const raft::ConfState& before, const raft::ConfState& after) {
 }
 
 Phrase names(const Nodes& nodes) {
-  return nodes.empty() ? phrase("nobody") : Phrase::as_is(words::names(nodes));
+  return nodes.empty() ? phrase("nobody") : words::node_list(nodes);
 }
 
 Phrase in_words(const raft::ConfState& config) {

@@ -1,5 +1,6 @@
 #include "app/simulation/fact_words/difference.h"
 
+#include "app/support/words/lists.h"
 #include "app/support/words/reason.h"
 
 namespace words {
@@ -64,7 +65,7 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
       return phrase(
           "your {1} commits entry {2}, known to be held by {3} alone; the reference core waits "
           "for a majority",
-          node, index, names(difference.members));
+          node, index, node_list(difference.members));
     case DifferenceKind::kLeadsWithoutMajority:
       return difference.members.empty()
                  ? phrase("your {1} leads term {2} without a vote; the reference core does not",
@@ -72,7 +73,7 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
                  : phrase(
                        "your {1} leads term {2} with the votes of {3} alone; the reference core "
                        "waits for a majority",
-                       node, difference.term, names(difference.members));
+                       node, difference.term, node_list(difference.members));
     case DifferenceKind::kOwnVoteNotStored:
       return phrase(
           "your {1} leads term {2}, but did not store its own vote; the reference core stores it "

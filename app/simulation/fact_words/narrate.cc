@@ -5,6 +5,7 @@
 
 #include "app/simulation/fact_words/difference.h"
 #include "app/simulation/fact_words/note.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/reason.h"
 
 namespace words {
@@ -49,12 +50,13 @@ Phrase counted(const raft::Event& event) {
 
 Phrase configured(const raft::ConfState& config) {
   if (config.voters.empty()) return phrase("has a new configuration");
-  Phrase out = config.outgoing.empty() ? phrase("has the voters {1}", names(config.voters))
-                                       : phrase("needs majorities of both {1} and {2}",
-                                                names(config.outgoing), names(config.voters));
-  if (!config.learners.empty()) out = phrase("{1}, learning: {2}", out, names(config.learners));
+  Phrase out = config.outgoing.empty()
+                   ? phrase("has the voters {1}", node_list(config.voters))
+                   : phrase("needs majorities of both {1} and {2}", node_list(config.outgoing),
+                            node_list(config.voters));
+  if (!config.learners.empty()) out = phrase("{1}, learning: {2}", out, node_list(config.learners));
   if (!config.learners_next.empty())
-    out = phrase("{1}, to be learners: {2}", out, names(config.learners_next));
+    out = phrase("{1}, to be learners: {2}", out, node_list(config.learners_next));
   return out;
 }
 

@@ -1,4 +1,5 @@
 raftarium_library(words
+  lists.cc
   phrase.cc
   reason.cc
   server_names.cc

@@ -1,5 +1,7 @@
 #include "app/support/words/reason.h"
 
+#include "app/support/words/lists.h"
+
 #include <utility>
 
 namespace words {
@@ -89,7 +91,7 @@ Phrase without_reason(const Event& event) {
     case EventKind::kReadConfirmed:
       return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
     case EventKind::kConfigChanged:
-      return phrase("the voters are now {1}", names(event.members));
+      return phrase("the voters are now {1}", node_list(event.members));
     case EventKind::kTermChanged:
     case EventKind::kRoleChanged:
     case EventKind::kVoteGranted:
@@ -200,7 +202,7 @@ Phrase describe(const Event& event) {
     case Reason::kAlreadyCommitted:
       return phrase("entry {1} is not past my commit index {2}", event.index, event.other_index);
     case Reason::kHeldByMajority:
-      return phrase("entry {1} of this term is on {2}", event.index, names(event.members));
+      return phrase("entry {1} of this term is on {2}", event.index, node_list(event.members));
     case Reason::kLeaderSaid:
       return event.kind == EventKind::kAppended
                  ? phrase("the leader {1} sent entries that follow mine", event.peer)
@@ -210,7 +212,7 @@ Phrase describe(const Event& event) {
       return phrase(
           "entry {1} is on {2}, but of term {3} and not of mine, {4}, so counting does not commit "
           "it",
-          event.index, names(event.members), event.term, event.other_term);
+          event.index, node_list(event.members), event.term, event.other_term);
     case Reason::kConflict:
       return conflict(event);
     case Reason::kNoLeader:

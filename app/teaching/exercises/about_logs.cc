@@ -4,6 +4,7 @@
 
 #include "app/checking/drawn/fates.h"
 #include "app/checking/drawn/occurrence.h"
+#include "app/support/words/lists.h"
 #include "app/teaching/exercises/makers.h"
 #include "app/teaching/exercises/practice.h"
 
@@ -53,7 +54,7 @@ Phrase leaders_of(const drawn::Reigns& reigns) {
         reign.appends == 0
             ? phrase("{1} in term {2} (it only copies)", drawn::id_of(reign.leader), reign.term)
             : phrase("{1} in term {2}", drawn::id_of(reign.leader), reign.term);
-    list = list.empty() ? one : phrase("{1}, {2}", list, one);
+    list = words::with_item(list, one);
   }
   if (list.empty()) return phrase("They need no leader at all.");
   return phrase("These leaders can write them, one after another: {1}.", list);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/support/characters/line_breaks.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
@@ -89,9 +90,9 @@ scene::Point draw_logs(DisplayList& list, scene::Point at, const Problem& proble
 words::Phrase logs_in_words(const Problem& problem) {
   words::Phrase text = words::phrase("The terms of the entries, from index 1 on.");
   for (std::size_t place = 0; place < problem.drawing.size(); ++place) {
-    std::string terms;
+    words::Phrase terms;
     for (const raft::Term term : problem.drawing[place].log)
-      terms += (terms.empty() ? "" : ", ") + std::to_string(term.value);
+      terms = words::with_item(terms, words::Phrase::as_is(std::to_string(term.value)));
     text = terms.empty() ? words::phrase("{1} {2} has no entry.", text, drawn::id_of(place))
                          : words::phrase("{1} {2} has {3}.", text, drawn::id_of(place), terms);
   }

@@ -1,5 +1,6 @@
 #include "app/teaching/story/wording.h"
 
+#include "app/support/words/lists.h"
 #include "app/teaching/story/command_words.h"
 
 namespace story {
@@ -8,10 +9,10 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-std::string all_but_last(const std::vector<raft::NodeId>& nodes) {
-  std::string text;
+Phrase all_but_last(const std::vector<raft::NodeId>& nodes) {
+  Phrase text;
   for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
-    text += (i == 0 ? "" : ", ") + words::names({nodes[i]});
+    text = words::with_item(text, words::node_list({nodes[i]}));
   return text;
 }
 
