@@ -188,7 +188,7 @@ def step_through_an_event(window):
 
 
 def set_up_logs(window):
-    window.click("mode:Set up")
+    window.click("mode:Draw logs")
     window.click("drawn.add:n1")
     window.wait_for("a proof", lambda dump: any(name.startswith("proof:") for name in dump["widgets"]))
 

@@ -34,6 +34,7 @@ raftarium_test(ui_test
   lessons_fit_test.cc
   lesson_test.cc
   puzzle_test.cc
+  menus_test.cc
   movement_test.cc
   open_test.cc
   own_core_test.cc
@@ -51,6 +52,7 @@ raftarium_test(ui_test
   trace_test.cc
   unsaved_test.cc
   web_keys_test.cc
+  welcome_test.cc
   wire_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <set>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/actions/completion.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/files/scratch_folder.h"
@@ -382,26 +383,19 @@ TEST(Window, ABandOnTheTapeEndsWhereItsLeaderStepsDown) {
   EXPECT_GT(tape.input.bands[1].from, down->at.at);
 }
 
-TEST(Window, TheFirstCardPromisesALeaderOnlyIfOneCanBeElected) {
-  Harness h(started());
-  h.app().begin_first_start();
-  h.frame(2);
-  const auto tip_has = [&](const std::string& words) {
-    EXPECT_TRUE(h.hover("welcome.crash"));
-    h.frame(60);
-    const std::vector<Fonts::Drawn> texts = h.drawn();
-    return std::any_of(texts.begin(), texts.end(), [&](const Fonts::Drawn& one) {
-      return one.text.find(words) != std::string::npos;
-    });
-  };
+TEST(FirstWords, PromiseALeaderOnlyIfOneCanBeElected) {
+  session::Session run = started();
   for (int crashed = 0; crashed < 3; ++crashed) {
-    ASSERT_TRUE(h.frames_until(60 * 20, [&] { return h.view().leader.value != 0; }));
-    EXPECT_EQ(tip_has("will choose a new leader"), crashed < 2) << crashed;
-    EXPECT_EQ(tip_has("have no majority"), crashed == 2) << crashed;
-    ASSERT_TRUE(h.click("welcome.crash"));
+    explain::play_first_election(run);
+    if (crashed == 0) {
+      EXPECT_EQ(explain::first_words(run).more, "The others will choose a new leader.");
+    }
+    ASSERT_TRUE(run.act(sim::Crash{run.view().leader}));
   }
-  EXPECT_FALSE(tip_has("new leader"));
-  EXPECT_TRUE(h.draws("Without a majority, nobody can be elected."));
+  EXPECT_EQ(explain::first_words(run).more, "Without a majority, nobody can be elected.");
+  run = with_leader(1, 2);
+  EXPECT_EQ(explain::first_words(run).more,
+            "The others have no majority, so they cannot choose a new leader.");
 }
 
 TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
@@ -425,27 +419,6 @@ TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
   const words::LanguageScope chinese(words::Language::kChinese);
   EXPECT_TRUE(
       error_for("logs.txt", "n1: 1 1 2\nn2: 1 1\n").starts_with(" 是画出的日志，但窗口只接受"));
-}
-
-TEST(Window, FirstStartShowsALeaderAndTheNextOneWithinThreeSecondsOfItsCrash) {
-  Harness h(started());
-  h.app().begin_first_start();
-  h.frame(2);
-  const raft::NodeId first = h.view().leader;
-  const std::string name = "n" + std::to_string(first.value);
-  EXPECT_TRUE(h.draws(name + " leads. Switch it off."));
-  ASSERT_TRUE(h.click("welcome.crash"));
-  h.frame(2);
-  EXPECT_TRUE(h.draws(name + " is silent. Who is next?"));
-  EXPECT_TRUE(h.state().hurried);
-  EXPECT_TRUE(h.frames_until(60 * 3, [&] { return h.view().leader.value != 0; }));
-  EXPECT_NE(h.view().leader, first);
-  h.frame(2);
-  EXPECT_FALSE(h.state().hurried);
-  EXPECT_FALSE(h.app().files().unsaved());
-  EXPECT_TRUE(h.has("welcome.play"));
-  h.key(key::kEscape);
-  EXPECT_FALSE(h.has("welcome.play"));
 }
 
 TEST(Window, ThemesScalesAndSizesAllDraw) {

@@ -103,6 +103,8 @@ void through_the_window(Language language, float width, float height, Look look)
     pages(h, seen, "at the start");
     h.app().begin_first_start();
     seen("first start");
+    h.app().welcome().choose(FromWelcome::What::kTeach);
+    seen("lectures");
   });
   visit(with_leader(), [&](Harness& h, const auto& seen) {
     (void)h.session().execute(*scenario::parse_statement("put x 1", "t"));

@@ -88,7 +88,7 @@ TEST(Lecturing, EachStepByOneEventIsNamed) {
     return text.ends_with("'s clock ticks");
   }));
   EXPECT_TRUE(std::any_of(said.begin(), said.end(), [](const std::string& text) {
-    return text.find("receives heartbeat") != std::string::npos;
+    return text.find("receives a heartbeat from n") != std::string::npos;
   }));
 }
 
@@ -119,7 +119,7 @@ TEST(Lecturing, AClientIsSaidToAskAgainWhenItsEntryWasReplaced) {
   Harness h(started());
   h.app().commands().run({"campaign n1", "until converged", "partition {n1} {n2 n3 n4 n5}",
                           "put x 1", "tick 2", "campaign n2", "until leader n2", "tick 2", "heal"});
-  const auto said = [&] { return h.state().told.what.text() == "c1 will ask again"; };
+  const auto said = [&] { return h.state().told.what.text() == "A client will ask again"; };
   for (int step = 0; step < 300 && !said(); ++step) {
     h.session().step_event();
     h.frame();

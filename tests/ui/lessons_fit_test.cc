@@ -1,4 +1,4 @@
-// The panels of lessons, puzzles and lectures, the welcome card and the tour fit every screen.
+// The panels of lessons, puzzles and lectures, and the tour fit every screen.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -216,36 +216,11 @@ TEST(GuideFits, QuestionOnTheWall) {
   });
 }
 
-TEST(GuideFits, Welcome) {
-  expect_panel_fits("###welcome", [](Harness& h) { h.app().begin_first_start(); });
-}
-
-TEST(GuideFits, TheWelcomeCardLeavesTheButtonsFree) {
-  for (const ImVec2 size : {ImVec2{864, 540}, ImVec2{1024, 768}, ImVec2{1440, 900}}) {
-    Harness h(with_leader(), size.x, size.y);
-    h.state().welcome_open = true;
-    h.frame(2);
-    ASSERT_TRUE(h.click("quick.write"));
-    EXPECT_EQ(h.view().requests.size(), 1u) << size.x;
-  }
-}
-
 TEST(GuideFits, Tour) {
   expect_panel_fits("###tour", [](Harness& h) {
     h.app().perform(Action::kTour);
     h.state().tour = 2;  // a long text, and all three buttons
   });
-}
-
-TEST(GuideFits, APhoneScrollsTheWelcomeCardToItsEnd) {
-  Harness h(started(), 390, 664);
-  h.app().begin_first_start();
-  h.frame(2);
-  ASSERT_TRUE(h.has("welcome.lesson"));
-  h.wheel("welcome.tour", -10);
-  h.frame(2);
-  EXPECT_TRUE(h.has("welcome.play"));
-  EXPECT_TRUE(h.has("welcome.theme:Projector"));
 }
 
 TEST(GuideFits, AHintShowsItsPictureInFrontOfItsBackground) {

@@ -147,7 +147,7 @@ class RandomUser {
     }
   }
 
-  // Clicks something in Set up, or presses one of its keys.
+  // Clicks something in Draw logs, or presses one of its keys.
   void set_up() {
     std::vector<std::string> names;
     const std::string start = one_of<std::string>(
@@ -200,7 +200,7 @@ class RandomUser {
 
   void note_what_opens(Action action) {
     const auto* window = std::get_if<OnWindow>(&info(action).does);
-    // From a problem, some actions lead to Practice although they name Set up, and the reverse.
+    // From a problem, some actions lead to Practice although they name Draw logs, and the reverse.
     if (window == nullptr || !window->opens || h_.app().setting_up().practice() != nullptr) return;
     if (!h_.state().shown.has(*window->opens)) wanted_ = window->opens;
   }

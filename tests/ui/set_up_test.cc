@@ -1,4 +1,4 @@
-// The mode Set up, and Practice.
+// The mode Draw logs, and Practice.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -40,9 +40,10 @@ TEST(SetUp, ClicksDrawFigure8cAndShowHowEntry2IsLost) {
   for (const auto& [width, height] :
        {std::pair{1440.0F, 900.0F}, {1280.0F, 720.0F}, {800.0F, 540.0F}}) {
     Harness h(with_leader(), width, height);
-    click_all(h, {"mode:Set up", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n1",
-                  "drawn.choice:4", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3", "drawn.add:n3",
-                  "drawn.add:n4", "drawn.add:n5", "drawn.add:n5", "drawn.choice:3"});
+    click_all(h,
+              {"mode:Draw logs", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n1",
+               "drawn.choice:4", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3", "drawn.add:n3",
+               "drawn.add:n4", "drawn.add:n5", "drawn.add:n5", "drawn.choice:3"});
     ASSERT_EQ(drawn_now(h), drawn::figure("8c"));
     EXPECT_TRUE(h.draws("Not safe: may commit or be lost") && h.draws("n5 can remove it"));
     click_all(h, {"proof:lose:2:2"});
@@ -84,7 +85,7 @@ TEST(SetUp, KeysAndDragsEditAndUndoTakesThemBack) {
 
 TEST(SetUp, AChoiceShowsItsEffectAndLogsThatCannotOccurHaveOneAnswer) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up", "start:8c", "drawn.entry:n5:2"});
+  click_all(h, {"mode:Draw logs", "start:8c", "drawn.entry:n5:2"});
   ASSERT_TRUE(h.hover("drawn.choice:2"));
   EXPECT_TRUE(h.draws("If n5 has entry 2:2") && h.draws("2:2 is then safe."));
   EXPECT_EQ(drawn_now(h), drawn::figure("8c"));
@@ -97,7 +98,7 @@ TEST(SetUp, AChoiceShowsItsEffectAndLogsThatCannotOccurHaveOneAnswer) {
 
 TEST(SetUp, TermsAreOpenUntilTheyAreSet) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2",
+  click_all(h, {"mode:Draw logs", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2",
                 "drawn.add:n2", "drawn.add:n3", "drawn.add:n3", "drawn.add:n4", "drawn.add:n5",
                 "drawn.add:n5", "drawn.choice:3"});
   const drawn::Drawing open = typed_logs("1 2\n1 2\n1 2\n1\n1 3");
@@ -115,7 +116,7 @@ TEST(SetUp, TermsAreOpenUntilTheyAreSet) {
 
 TEST(SetUp, Figure8dIsInTerm5AndN5Leads) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up", "start:8c", "start:8d"});
+  click_all(h, {"mode:Draw logs", "start:8c", "start:8d"});
   for (const drawn::Node& node : drawn_now(h)) EXPECT_EQ(node.term.value, 5U);
   click_all(h, {"proof:past"});
   EXPECT_TRUE(h.frames_until(
@@ -124,7 +125,7 @@ TEST(SetUp, Figure8dIsInTerm5AndN5Leads) {
 
 TEST(SetUp, ALostElectionEndsWithTheCountOfVotes) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up", "start:7", "proof:elect:n6"});
+  click_all(h, {"mode:Draw logs", "start:7", "proof:elect:n6"});
   EXPECT_TRUE(h.draws("n6 asks the others for their votes"));
   EXPECT_TRUE(h.frames_until(
       20'000, [&] { return h.draws("n6 gets only 3 of the 4 votes that it needs"); }));
@@ -134,7 +135,7 @@ TEST(SetUp, ALostElectionEndsWithTheCountOfVotes) {
 
 TEST(SetUp, PastedTextGetsItsRemarksAndPartsOfAClusterAreNamed) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up"});
+  click_all(h, {"mode:Draw logs"});
   clipboard::set("Figure 8\nS1: 2 3 3\nS2: 2 5 5 5\n");
   h.key('V', true);
   h.frame(2);
@@ -149,7 +150,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   ASSERT_TRUE(h.app().files().save(path));
   h.app().commands().run({"put x 1", "tick 3"});
   const sim::Position there = h.session().position();
-  click_all(h, {"mode:Set up", "start:moment"});
+  click_all(h, {"mode:Draw logs", "start:moment"});
   EXPECT_EQ(drawn_now(h)[0].commit.value, 2U);
   for (const Action action :
        {Action::kPlayPause, Action::kSave, Action::kHeal, Action::kToStart, Action::kBookmark})
@@ -162,7 +163,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   EXPECT_EQ(h.session().position(), there);
   EXPECT_EQ(h.state().file, path);
 
-  click_all(h, {"mode:Set up", "proof:elect:n5", "button.proof.keep"});
+  click_all(h, {"mode:Draw logs", "proof:elect:n5", "button.proof.keep"});
   EXPECT_EQ(h.state().dialog.open, Dialog::kUnsaved);
   h.key(key::kEscape);
   click_all(h, {"start.pre-vote", "drawn.up:n1", "button.set_up.play", "dialog.yes"});
@@ -178,7 +179,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
 TEST(SetUp, ATraceWaitsToo) {
   Harness h(started(), 1440, 900);
   ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
-  click_all(h, {"mode:Set up", "start:8a", "button.session.undo", "start:8b", "proof:past"});
+  click_all(h, {"mode:Draw logs", "start:8a", "button.session.undo", "start:8b", "proof:past"});
   EXPECT_EQ(h.app().playback().run().trace(), nullptr);
   click_all(h, {"button.proof.back", "mode:Watch"});
   EXPECT_NE(h.app().playback().run().trace(), nullptr);
@@ -186,7 +187,7 @@ TEST(SetUp, ATraceWaitsToo) {
 
 TEST(SetUp, LogsArePastedAndCopiedAndBadTextLosesNothing) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up"});
+  click_all(h, {"mode:Draw logs"});
   clipboard::set("S1\t1\t2\r\nS2\t1\r\nS3\t1\t3\r\n");
   h.key('V', true);
   const drawn::Drawing pasted = typed_logs("n1: 1 2\nn2: 1\nn3: 1 3");
@@ -224,7 +225,7 @@ TEST(SetUp, LongLogsScroll) {
 
 TEST(SetUp, ExercisesAreThoseOfTheCommandLine) {
   Harness h(started(), 1440, 900);
-  click_all(h, {"mode:Set up", "button.set_up.exercises", "exercises.count:4",
+  click_all(h, {"mode:Draw logs", "button.set_up.exercises", "exercises.count:4",
                 "exercises.format:JSON", "exercises.seed"});
   h.replace("7");
   click_all(h, {"dialog.yes"});

@@ -336,8 +336,7 @@ TEST(Tour, GoesForwardAndBackAndEnds) {
   Harness h(started());
   h.app().begin_first_start();
   h.frame(2);
-  ASSERT_TRUE(h.state().welcome_open);
-  h.key(key::kEnter);
+  ASSERT_TRUE(h.click("welcome.play") && h.click("menu:Help") && h.click("help.tour"));
   ASSERT_TRUE(h.state().tour);
   EXPECT_FALSE(h.state().welcome_open);
   EXPECT_EQ(*h.state().tour, 0u);
@@ -375,42 +374,6 @@ TEST(Tour, EveryStepDrawsInEveryWindow) {
       h.key(key::kEnter);
     }
   }
-}
-
-TEST(Welcome, HasThreeWaysAndTheLooks) {
-  for (const auto& [width, height] : {std::pair{1024.0f, 768.0f}, std::pair{1920.0f, 1080.0f}}) {
-    Harness h(started(), width, height);
-    h.app().begin_first_start();
-    h.frame(2);
-    for (const char* name : {"welcome.crash", "welcome.lesson", "welcome.play",
-                             "welcome.theme:Light", "welcome.language:English"})
-      EXPECT_TRUE(h.has(name)) << name;
-    EXPECT_EQ(h.words_over_words(), std::vector<std::string>{});
-    ASSERT_TRUE(h.click("welcome.play"));
-    EXPECT_FALSE(h.state().welcome_open);
-  }
-}
-
-TEST(Welcome, BeginsTheFirstLesson) {
-  Harness h(started());
-  h.app().begin_first_start();
-  h.frame(2);
-  ASSERT_TRUE(h.click("welcome.lesson"));
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->number(), "Lesson 0");
-  EXPECT_FALSE(h.state().welcome_open);
-}
-
-TEST(Welcome, IsShownOnceAndTheElectionAlways) {
-  Harness h(started());
-  Settings settings;
-  settings.welcomed = true;
-  h.app().look().adopt(settings);
-  h.app().begin_first_start();
-  EXPECT_FALSE(h.state().welcome_open);
-  EXPECT_TRUE(h.state().playing);
-  h.app().perform(Action::kWelcome);
-  EXPECT_TRUE(h.state().welcome_open);
 }
 
 }  // namespace

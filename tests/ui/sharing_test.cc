@@ -53,18 +53,5 @@ TEST(Sharing, TimeKeepsItsSpeedForThoseWhoHaveSlowedItDown) {
   EXPECT_LT(h.view().position.at.millis, 1000U);
 }
 
-TEST(Sharing, SomebodyWhoComesBackIsOfferedTheirStep) {
-  Harness h(started());
-  Settings settings;
-  settings.welcomed = true;
-  h.app().look().adopt(settings);
-  h.app().learning().memory().remember_step("02-split-vote", 3, 7, false);
-  h.app().begin_first_start();
-  h.frame(2);
-  ASSERT_TRUE(h.click("welcome.go_on"));
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
-}
-
 }  // namespace
 }  // namespace ui

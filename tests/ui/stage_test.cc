@@ -245,7 +245,7 @@ TEST(Inbox, AClickChoosesAndTheMenuActs) {
   Harness h(with_messages());
   ASSERT_TRUE(h.click("menu:View"));
   h.frame(2);
-  ASSERT_TRUE(h.click("view.inbox"));
+  ASSERT_TRUE(h.click("view.more") && h.click("view.inbox"));
   h.frame(2);
   // What is not among the first of its queue has no place; the first of all has.
   const std::uint64_t id = scene::in_order_of_arrival(h.view()).front()->id;

@@ -15,6 +15,10 @@ def leader(dump):
     return max(up, key=lambda one: one["term"])["id"] if up else None
 
 
+def choose_play(window):
+    window.click("welcome.play")
+
+
 def tick_until(window, what, holds):
     for _ in range(80):
         if holds(window.dump()):
@@ -116,7 +120,8 @@ def click_through(program, display, failures, pictures=None, before_saving=(), v
 
     with scratch() as folder:
         first = Window(program, [], display, folder, variables)
-        if take_steps(first, named(tick, write, partition, heal, crash, restart, compact, *before_saving, ask_where_to_save, save), failures):
+        steps = named(choose_play, tick, write, partition, heal, crash, restart, compact, *before_saving, ask_where_to_save, save)
+        if take_steps(first, steps, failures):
             return 1
         digest = first.state()["digest"]
         first.dump_file.unlink()

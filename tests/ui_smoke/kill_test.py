@@ -31,7 +31,7 @@ def enter(window: Window, line: str) -> None:
 def use(window: Window, rng: random.Random) -> None:
     """One command after the other, each once the window has answered the one before, until a random moment."""
     window.wait_for("the window", lambda dump: len(dump["state"]["nodes"]) == 5)
-    window.key("Escape")  # the card of the first start
+    window.key("Escape")  # the welcome screen
     for _ in range(rng.randint(0, 6)):
         window.key("equal")  # faster
     window.tap("slash")

@@ -30,8 +30,22 @@ def first_start(window):
                            lambda dump: len(dump["state"]["nodes"]) == 5 and dump["playing"])
     tick = dump["state"]["tick"]
     window.wait_for("time to pass", lambda dump: dump["state"]["tick"] > tick)
-    expect("every node is on the stage", all(f"node:n{i}" in dump["widgets"] for i in range(1, 6)))
-    window.key("Escape")  # the card of the first start
+    expect("the welcome screen has the leader", "welcome.leader" in dump["widgets"])
+
+
+def save_slides(window):
+    for widget in ("welcome.teach", "welcome.lecture:lab:slides", "dialog.yes"):
+        window.click(widget)
+    window.wait_for("the slides", lambda dump: dump["notice"].startswith("exported to"))
+    expect("the slides are a PDF", (window.folder / "lab.pdf").read_bytes().startswith(b"%PDF"))
+    window.key("Escape")
+
+
+def choose_play(window):
+    window.click("welcome.play")
+    window.wait_for("every node on the stage", lambda dump: all(f"node:n{i}" in dump["widgets"] for i in range(1, 6)))
+    settings = window.folder / "raftarium" / "settings.ini"
+    window.wait_for("the choice to be kept", lambda _: settings.exists() and "welcomed = on" in settings.read_text(encoding="utf-8"))
 
 
 def play_and_pause(window):
@@ -121,7 +135,7 @@ def close_the_window(window):
     expect(f"the program ends with 0, not {status}", status == 0)
 
 
-STEPS = [first_start, play_and_pause, propose, french_keyboard, crash_the_leader, close_the_window]
+STEPS = [first_start, save_slides, choose_play, play_and_pause, propose, french_keyboard, crash_the_leader, close_the_window]
 
 
 def main(program, failures):

@@ -32,6 +32,8 @@ def window_in_weston(program, backend, scale, seat=False):
         environment = {**environment_in(display, folder), "XDG_RUNTIME_DIR": folder}
         subprocess.run(["setxkbmap", "de"], env=environment, check=True)
         (Path(folder) / "weston.ini").write_text("[keyboard]\nkeymap_layout=de\n", encoding="utf-8")
+        (Path(folder) / "raftarium").mkdir()
+        (Path(folder) / "raftarium" / "settings.ini").write_text("[window]\nwelcomed = on\n", encoding="utf-8")
         command = ["weston", f"--backend={backend}", "--renderer=pixman", "--shell=kiosk", "--socket=wayland-test",
                    f"--width={WIDTH // scale}", f"--height={HEIGHT // scale}", f"--scale={scale}"]
         if seat:

@@ -315,6 +315,7 @@ class Cases:
 
     def test_nothing_leaves_the_page(self) -> None:
         self.start()
+        self.user.press("Escape")
         self.line("put x 1")
         names = self.user.get("performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)")
         assert all(name.endswith(("raftarium.wasm", "files.bin", "fonts.bin")) for name in names), names
@@ -403,7 +404,7 @@ class Manners(unittest.TestCase):
     def test_set_up_loses_an_entry_of_figure_8_and_keeps_the_run(self) -> None:
         user = self.open_link_to("assets/examples/old-leader.scenario")
         digest = user.state()["digest"]
-        for name in ("mode:Set up", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3",
+        for name in ("mode:Draw logs", "drawn.add:n1", "drawn.add:n1", "drawn.choice:2", "drawn.add:n2", "drawn.add:n2", "drawn.add:n3",
                      "drawn.add:n3", "drawn.add:n4", "drawn.add:n5", "drawn.add:n5", "drawn.choice:3", "drawn.add:n1", "drawn.choice:4"):
             user.click(name)
         user.picture(PICTURES / "set-up.png")

@@ -45,14 +45,14 @@ bool can_elect(const sim::ClusterView& view, raft::NodeId without) {
   });
 }
 
-}  // namespace
-
+// REQUIRES: there is a leader.
 std::string after_crash_of_leader(const sim::ClusterView& view) {
-  if (view.leader == raft::kNoNode) return tr("Nobody leads.");
   return can_elect(view, view.leader)
              ? tr("The others will choose a new leader.")
              : tr("The others have no majority, so they cannot choose a new leader.");
 }
+
+}  // namespace
 
 void play_first_election(session::Session& session) {
   auto stops = std::exchange(session.breakpoints(), {{scenario::Converged{}}});

@@ -16,7 +16,5 @@ struct FirstWords {
   bool explains = false;  // a leader has failed, and `more` says what follows from that
 };
 FirstWords first_words(session::Session& session);
-// Says what follows if the leader crashes now, or that there is none.
-std::string after_crash_of_leader(const sim::ClusterView& view);
 
 }  // namespace explain

@@ -1,9 +1,11 @@
 #include "app/front_ends/web/description.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "app/front_ends/window/app.h"
+#include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
@@ -56,7 +58,7 @@ std::string describe_set_up(ui::App& app) {
     for (std::size_t i = 0; i < problem.options.size(); ++i)
       lines.push_back(exercises::letter(i) + ": " + problem.options[i].text.text());
   } else {
-    lines.push_back(draft.hidden ? tr("Set up") : draft.answers().occurrence.reason.text());
+    lines.push_back(draft.hidden ? tr("Draw logs") : draft.answers().occurrence.reason.text());
     for (std::size_t place = 0; !draft.hidden && place < draft.answers().ballots.size(); ++place)
       lines.push_back(drawn::ballot_words(draft.drawing(), place).text());
     for (const drawn::Stretch& stretch : draft.answers().stretches) {
@@ -84,9 +86,36 @@ std::string describe_story(ui::App& app) {
       .text();
 }
 
+std::string describe_welcome(ui::App& app) {
+  const ui::WelcomePage page = app.welcome().page();
+  std::vector<std::pair<std::string, std::string>> controls;  // each widget's name and words
+  for (const ui::WelcomeChoice& card : page.cards) {
+    controls.emplace_back(card.name, tr("{1}: {2}", card.title, card.line));
+    if (card.slides)
+      controls.emplace_back(card.name + ":slides", tr("{1}: {2}", card.title, tr("Slides…")));
+  }
+  for (const ui::WelcomeChoice& link : page.links) controls.emplace_back(link.name, link.title);
+  if (page.target != raft::kNoNode) controls.emplace_back("welcome.leader", tr("Crash the leader"));
+  std::string now = tr("{1}: {2}", page.title, page.line) + " " +
+                    tr("The arrow keys move through the choices, and Enter chooses.");
+  if (!page.cards.empty()) now += " " + controls.front().second;
+  std::vector<std::string> choices;
+  for (const auto& [name, text] : controls) {
+    if (name == app.gui().focus) now = text;
+    choices.push_back(text);
+  }
+  if (!app.state().notice.empty()) now += " " + app.state().notice;
+  return json::Object{
+      {"now", now},
+      {"events", choices},
+      {"nodes", class_picture::description_of(page.cluster, class_picture::Form::kRing)}}
+      .text();
+}
+
 }  // namespace
 
 std::string description(ui::App& app) {
+  if (app.state().welcome_open) return describe_welcome(app);
   if (app.state().shown.sets_up()) return describe_set_up(app);
   if (app.state().shown.has(ui::Show::kStory)) return describe_story(app);
   ui::Run& run = app.playback().run();

@@ -83,8 +83,7 @@ void follow_cursor() {
 }
 
 void keep_settings() {
-  ui::Settings now = window->app.look().settings();
-  now.welcomed = window->kept.welcomed || !window->app.state().welcome_open;
+  const ui::Settings now = window->app.look().settings();
   if (now == window->kept || ImGui::IsMouseDown(ImGuiMouseButton_Left)) return;
   window->kept = now;
   keep(kSettings, ui::print_settings(now));
@@ -236,7 +235,9 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
 }
 
 // Plays the first election for a visitor whose link holds no run.
-EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
+EMSCRIPTEN_KEEPALIVE void web_first_start(bool bare) {
+  window->app.begin_first_start(bare && window->app.story().file().left_behind().empty());
+}
 
 // Draws a frame. Sizes are in pixels of the screen. Returns the milliseconds until the next frame
 // is due, or -1 to wait for the next input.

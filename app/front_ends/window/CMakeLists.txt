@@ -12,11 +12,13 @@ raftarium_library(ui
   app_keys.cc
   app_requests.cc
   dialog_actions.cc
+  welcome.cc
   actions/asking.cc
   actions/choosing.cc
   actions/commands.cc
   actions/completion.cc
   actions/exporting.cc
+  actions/lecture_slides.cc
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc
@@ -42,6 +44,7 @@ raftarium_library(ui
   panels/header.cc
   panels/history.cc
   panels/logs.cc
+  panels/menu_bar.cc
   panels/newest_answer.cc
   panels/own_sentence.cc
   panels/panel_context.cc

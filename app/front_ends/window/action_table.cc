@@ -23,6 +23,11 @@ namespace {
 
 // --- Actions on the window that are too long to write inside the table.
 
+template <Menu which>
+void open_submenu(App& app) {
+  app.state().menu_asked = which;
+}
+
 void copy_link(App& app) { copy_link_with(app, ""); }
 void ask_for_link_sentence(App& app) { open_dialog(app, Dialog::kLink, ""); }
 
@@ -188,8 +193,7 @@ void toggle_faults(App& app) {
 }
 
 void toggle_welcome(App& app) {
-  app.state().welcome_open = !app.state().welcome_open;
-  if (app.state().welcome_open) app.guide().find_lessons();
+  if (!std::exchange(app.state().welcome_open, false)) app.welcome().open();
 }
 
 void open_palette(App& app) {
@@ -225,14 +229,14 @@ void escape(App& app) {
   } else if (state.dialog.open != Dialog::kNone) {
     give_up_choosing(state);
     app.leaving().stay();
+  } else if (state.welcome_open) {
+    app.welcome().go_back();
   } else if (app.playback().cancel_seek() || app.stepping().cancel() ||
              app.classroom().cancel_home() || app.setting_up().close_chooser()) {
     return;
   } else if (state.console.active) {
     state.console.text.clear();
     state.console.error.clear();
-  } else if (state.welcome_open) {
-    state.welcome_open = false;
   } else if (state.core.asked) {
     state.core.asked = false;
   } else if (!app.gui().focus.empty()) {
@@ -368,7 +372,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
      OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }, .use = Use::kRun}},
     {Action::kGoTo, Menu::kSession, "session.go_to", "Go to", "", 0, false, "Move in time", "",
-     OnWindow{.act = [](App& app) { app.state().go_to_asked = true; }, .use = Use::kRun}},
+     OnWindow{.act = open_submenu<Menu::kGoTo>, .use = Use::kRun}},
     {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
      OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kNextStop, Menu::kNone, "session.next_stop", "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "After the end of the run, it looks up to 500 ticks ahead.",
@@ -485,13 +489,15 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Remove it from the cluster"), tr_later("Remove {1} from the cluster")}, .command = change<raft::ConfChangeType::kRemoveNode>, .why_off = why_no_removal}},
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
-    {Action::kWatchMode, Menu::kView, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
+    {Action::kMode, Menu::kView, "view.modes", "Mode", "", 0, false, "Choose what the window is for", "",
+     OnWindow{.act = open_submenu<Menu::kMode>}},
+    {Action::kWatchMode, Menu::kMode, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
      OnWindow{.act = [](App& app) { app.state().shown.open(Show::kWatch); }, .on = [](const UiState& state) { return state.shown.has(Show::kWatch); }, .opens = Show::kWatch}},
-    {Action::kStepMode, Menu::kView, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
+    {Action::kStepMode, Menu::kMode, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
      OnWindow{.act = begin_stepping, .on = [](const UiState& state) { return state.shown.has(Show::kStep); }, .opens = Show::kStep}},
-    {Action::kSetUpMode, Menu::kView, "view.set_up", "Set up", "Ctrl+3", key::k1 + 2, true, "Draw any logs, see what can become of them, and play from there", "",
+    {Action::kSetUpMode, Menu::kMode, "view.set_up", "Draw logs", "Ctrl+3", key::k1 + 2, true, "Draw any logs, see what can become of them, and play from there", "",
      OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .on = [](const UiState& state) { return state.shown.sets_up(); }, .opens = Show::kSetUp}},
-    {Action::kStoryMode, Menu::kView, "view.story", "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
+    {Action::kStoryMode, Menu::kMode, "view.story", "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
      OnWindow{.act = [](App& app) { app.story().enter(); }, .on = [](const UiState& state) { return state.shown.has(Show::kStory); }, .opens = Show::kStory}},
     {Action::kStartFrom, Menu::kNone, "set_up.start", "Start from…", "", 0, false, "Figures, random logs, the number of nodes and Raft's options", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kStartFrom); }, .within = Show::kSetUp}},
@@ -507,21 +513,23 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.setting_up().replay_proof(); }, .within = Show::kProof}},
     {Action::kKeepProof, Menu::kNone, "proof.keep", "Keep this run", "", 0, false, "Go on with this run instead of your last one", "",
      OnWindow{.act = [](App& app) { app.setting_up().keep_proof(); }, .within = Show::kProof}},
-    {Action::kProofBack, Menu::kNone, "proof.back", "Back to Set up", "", 0, false, "Leave this run, and return to the drawn logs", "",
+    {Action::kProofBack, Menu::kNone, "proof.back", "Back to Draw logs", "", 0, false, "Leave this run, and return to the drawn logs", "",
      OnWindow{.act = [](App& app) { app.setting_up().enter(); }, .within = Show::kProof, .opens = Show::kSetUp}},
     {Action::kDecidingRun, Menu::kNone, "practice.run", "Show the run", "", 0, false, "Play the run that decides this problem", "",
      OnWindow{.act = [](App& app) { app.setting_up().show_deciding_run(); }, .why_off = why_no_problem}},
     {Action::kNextProblem, Menu::kNone, "practice.next", "Next problem", "", 0, false, "Leave this problem", "",
      OnWindow{.act = [](App& app) { app.setting_up().next_problem(); }, .why_off = why_no_problem, .opens = Show::kPractice}},
-    {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
+    {Action::kMoreViews, Menu::kView, "view.more", "Ring and other views", "", 0, false, "Choose how the run is drawn", "",
+     OnWindow{.act = open_submenu<Menu::kMoreViews>}},
+    {Action::kRing, Menu::kMoreViews, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }, .use = Use::kRun}, kAfterLine},
-    {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
+    {Action::kSequence, Menu::kMoreViews, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }, .use = Use::kRun}},
-    {Action::kBoth, Menu::kView, "view.both", "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
+    {Action::kBoth, Menu::kMoreViews, "view.both", "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }, .use = Use::kRun}},
-    {Action::kHistory, Menu::kView, "view.history", "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
+    {Action::kHistory, Menu::kMoreViews, "view.history", "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }, .use = Use::kRun}},
-    {Action::kInbox, Menu::kView, "view.inbox", "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
+    {Action::kInbox, Menu::kMoreViews, "view.inbox", "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
      OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }, .use = Use::kRun}, kAfterLine},
     {Action::kNextMessage, Menu::kNone, "message.next", "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",
      OnWindow{.act = step_message<1>, .use = Use::kRun}, false, KeyScope::kInbox},
@@ -537,12 +545,12 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnMessage{delay}, false, KeyScope::kMessage},
     {Action::kHoldLink, Menu::kNone, "message.hold", "Hold or release the link of the chosen message", "K", 'K', false, "Messages from its sender to its receiver wait, or go on", "",
      OnMessage{hold_or_release}, false, KeyScope::kMessage},
-    {Action::kFold, Menu::kView, "view.fold", "Fold quiet spans", "", 0, false, "Fold the sequence where there are only heartbeats", "",
+    {Action::kFold, Menu::kMoreViews, "view.fold", "Fold quiet spans", "", 0, false, "Fold the sequence where there are only heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().sequence.fold = !app.state().sequence.fold; app.state().sequence.shown = 0; }, .on = [](const UiState& state) { return state.sequence.fold; }}},
-    {Action::kCause, Menu::kView, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
+    {Action::kCause, Menu::kMoreViews, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
      OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
     {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The ring alone in large type, with captions", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
-     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}},
+     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
     {Action::kNotes, Menu::kView, "view.notes", "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
@@ -555,7 +563,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }, .use = Use::kRun}},
     {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
      OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
-    {Action::kHeartbeatReplies, Menu::kView, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
+    {Action::kHeartbeatReplies, Menu::kMoreViews, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},
     {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Every mark and figure of logs and nodes, or only the main ones", "Commit, applied, durable, match and next.",
      OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }, .use = Use::kRun}},
@@ -567,18 +575,20 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }}},
     {Action::kProjector, Menu::kView, "view.projector", "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }}},
-    {Action::kEnglish, Menu::kView, "view.english", "English", "", 0, false, "English words", "",
+    {Action::kLanguageAndSize, Menu::kView, "view.language", "Language and size", "", 0, false, "Choose the language and the size of the text", "",
+     OnWindow{.act = open_submenu<Menu::kLanguageAndSize>}, kAfterLine},
+    {Action::kEnglish, Menu::kLanguageAndSize, "view.english", "English", "", 0, false, "English words", "",
      OnWindow{.act = [](App& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }}, kAfterLine},
-    {Action::kChinese, Menu::kView, "view.chinese", "中文", "", 0, false, "Chinese words", "",
+    {Action::kChinese, Menu::kLanguageAndSize, "view.chinese", "中文", "", 0, false, "Chinese words", "",
      OnWindow{.act = [](App& app) { app.state().language = words::Language::kChinese; }, .why_off = [](App& app) { return app.look().why_no_chinese(); }, .on = [](const UiState& state) { return state.language == words::Language::kChinese; }}},
-    {Action::kLarger, Menu::kView, "view.larger", "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
+    {Action::kLarger, Menu::kLanguageAndSize, "view.larger", "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
      OnWindow{.act = [](App& app) { app.look().larger(); }}, kAfterLine},
-    {Action::kSmaller, Menu::kView, "view.smaller", "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
+    {Action::kSmaller, Menu::kLanguageAndSize, "view.smaller", "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
      OnWindow{.act = [](App& app) { app.look().smaller(); }}},
-    {Action::kNaturalSize, Menu::kView, "view.natural", "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
+    {Action::kNaturalSize, Menu::kLanguageAndSize, "view.natural", "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
      OnWindow{.act = [](App& app) { app.state().scale = 1; }}},
     {Action::kSettings, Menu::kView, "view.settings", "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
-     OnWindow{.act = open_settings}, kAfterLine},
+     OnWindow{.act = open_settings}},
     {Action::kLessons, Menu::kLesson, "lesson.list", "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
      OnWindow{.act = [](App& app) { app.guide().toggle_list(); }, .opens = Show::kLessonList}},
     {Action::kMakeLesson, Menu::kLesson, "lesson.make", "Make a lesson of this run", "", 0, false, "Turn this run into a lesson, or edit the open lesson", "",
@@ -587,21 +597,23 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun}},
     {Action::kAskAgain, Menu::kLesson, "lesson.ask_again", "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
      OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
-    {Action::kLessonNext, Menu::kLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
+    {Action::kThisLesson, Menu::kLesson, "lesson.this", "This lesson", "", 0, false, "Move through the open lesson", "",
+     OnWindow{.act = open_submenu<Menu::kThisLesson>, .within = Show::kLesson}, kAfterLine},
+    {Action::kLessonNext, Menu::kThisLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
      OnWindow{.act = [](App& app) { app.guide().next(); }, .within = Show::kLesson}, kAfterLine},
-    {Action::kLessonFollowing, Menu::kLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
+    {Action::kLessonFollowing, Menu::kThisLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
      OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .within = Show::kLesson}},
-    {Action::kLessonBack, Menu::kLesson, "lesson.menu_back", "Previous step", "Page Up", 0, false, "Go to the previous step and its moment", "",
+    {Action::kLessonBack, Menu::kThisLesson, "lesson.menu_back", "Previous step", "Page Up", 0, false, "Go to the previous step and its moment", "",
      OnWindow{.act = [](App& app) { app.guide().back(); }, .within = Show::kLesson}},
-    {Action::kLessonHint, Menu::kLesson, "lesson.menu_hint", "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
+    {Action::kLessonHint, Menu::kThisLesson, "lesson.menu_hint", "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
      OnWindow{.act = [](App& app) { app.guide().toggle_hint(); }, .within = Show::kLesson}},
-    {Action::kLessonReturn, Menu::kLesson, "lesson.menu_return", "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
+    {Action::kLessonReturn, Menu::kThisLesson, "lesson.menu_return", "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
      OnWindow{.act = [](App& app) { app.guide().return_to_lesson(); }, .within = Show::kLesson}},
-    {Action::kLessonOwnRun, Menu::kLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
+    {Action::kLessonOwnRun, Menu::kThisLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
      OnWindow{.act = [](App& app) { app.guide().own_run(); }, .within = Show::kLesson}},
-    {Action::kLessonInside, Menu::kLesson, "lesson.menu_inside", "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
+    {Action::kLessonInside, Menu::kThisLesson, "lesson.menu_inside", "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
      OnWindow{.act = [](App& app) { app.guide().look_inside(); }, .why_off = [](App& app) { return app.guide().why_not_inside(); }}},
-    {Action::kLessonClose, Menu::kLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
+    {Action::kLessonClose, Menu::kThisLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
      OnWindow{.act = [](App& app) { app.guide().close(); }, .within = Show::kLesson}, kAfterLine},
     {Action::kEndLecture, Menu::kLesson, "lecture.end", "End the lecture", "", 0, false, "Close the playlist and the notes. The run stays", "",
      OnWindow{.act = [](App& app) { app.lecture().end(); }, .within = Show::kLecture}},
@@ -625,24 +637,26 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.practise(1); }, .opens = Show::kPractice}},
     {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
      OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }, .opens = Show::kPuzzleList}, kAfterLine},
-    {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
+    {Action::kThisPuzzle, Menu::kLesson, "puzzle.this", "This puzzle", "", 0, false, "Go back in the open puzzle, or get a hint", "",
+     OnWindow{.act = open_submenu<Menu::kThisPuzzle>, .within = Show::kPuzzle}},
+    {Action::kPuzzleNext, Menu::kThisPuzzle, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
      OnWindow{.act = [](App& app) { app.puzzling().next(); }, .within = Show::kPuzzle}},
-    {Action::kPuzzleBack, Menu::kLesson, "puzzle.menu_back", "One move back", "", 0, false, "Take the last move back", "",
+    {Action::kPuzzleBack, Menu::kThisPuzzle, "puzzle.menu_back", "One move back", "", 0, false, "Take the last move back", "",
      OnWindow{.act = [](App& app) { app.puzzling().step_back(); }, .within = Show::kPuzzle}},
-    {Action::kPuzzleAgain, Menu::kLesson, "puzzle.menu_again", "Begin the puzzle again", "", 0, false, "Take all moves back", "",
+    {Action::kPuzzleAgain, Menu::kThisPuzzle, "puzzle.menu_again", "Begin the puzzle again", "", 0, false, "Take all moves back", "",
      OnWindow{.act = [](App& app) { app.puzzling().start_again(); }, .within = Show::kPuzzle}},
-    {Action::kPuzzleHint, Menu::kLesson, "puzzle.menu_hint", "Hint for the puzzle", "", 0, false, "Show the next hint. The last one says how many moves are left", "",
+    {Action::kPuzzleHint, Menu::kThisPuzzle, "puzzle.menu_hint", "Hint for the puzzle", "", 0, false, "Show the next hint. The last one says how many moves are left", "",
      OnWindow{.act = [](App& app) { app.puzzling().hint(); }, .within = Show::kPuzzle}},
-    {Action::kPuzzleCopy, Menu::kLesson, "puzzle.menu_copy", "Copy the moves", "", 0, false, "Copy the moves so far as text", "Paste them into this puzzle's console to repeat them.",
+    {Action::kPuzzleCopy, Menu::kThisPuzzle, "puzzle.menu_copy", "Copy the moves", "", 0, false, "Copy the moves so far as text", "Paste them into this puzzle's console to repeat them.",
      OnWindow{.act = copy_moves, .within = Show::kPuzzle}},
-    {Action::kPuzzleClose, Menu::kLesson, "puzzle.menu_close", "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
+    {Action::kPuzzleClose, Menu::kThisPuzzle, "puzzle.menu_close", "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
      OnWindow{.act = [](App& app) { app.puzzling().close(); }, .within = Show::kPuzzle}},
     {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
      OnWindow{.act = open_palette}},
-    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions, Set up and the scenario language", "",
+    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions, Draw logs and the scenario language", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kManual); }}},
-    {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Show the welcome card again", "",
-     OnWindow{.act = toggle_welcome, .use = Use::kRun}},
+    {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Choose again: learn, teach a class or play", "",
+     OnWindow{.act = toggle_welcome}},
     {Action::kTour, Menu::kHelp, "help.tour", "Tour of the window", "", 0, false, "What is where, in seven steps", "",
      OnWindow{.act = begin_tour, .use = Use::kRun}},
     {Action::kKeys, Menu::kHelp, "help.keys", "Keys", "", 0, false, "Every key", "",

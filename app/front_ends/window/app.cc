@@ -107,8 +107,9 @@ bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
   return plays || story_.plays() || exporting_.plays() || unshown_ || playback_.busy() ||
-         stepping_.busy() || guide_.busy() || classroom_.busy() || console_fades ||
-         state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits();
+         stepping_.busy() || guide_.busy() || classroom_.busy() || slides_.busy() ||
+         console_fades || state_.alarm > 0 || state_.console.focus || state_.dialog.fresh ||
+         look_.waits();
 }
 
 std::string App::title() {
@@ -118,13 +119,10 @@ std::string App::title() {
   return text + "Raftarium";
 }
 
-void App::begin_first_start() {
+void App::begin_first_start(bool bare) {
   explain::play_first_election(session_);
   state_.playing = true;
-  // The card also offers the lesson that the user has not finished.
-  state_.welcome_open = !look_.settings().welcomed || learning_.begun().has_value();
-  if (state_.welcome_open) guide_.find_lessons();
-  look_.expect_drawn("中文");  // the welcome card shows this word
+  if (bare && !look_.settings().welcomed) welcome_.open();
   state_.pane_open = false;
   state_.lower_page = Page::kEvents;  // this page lists the run's key moments
 }
@@ -219,6 +217,7 @@ void App::frame(double seconds) {
   puzzling_.follow();
   learning_.follow();
   exporting_.follow(seconds);
+  slides_.follow();
   searching_.follow();
   cores_.follow();
   if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
@@ -357,6 +356,10 @@ void App::draw_panels() {
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);
+  if (state_.welcome_open) {
+    draw_welcome(c, welcome_.page());
+    return draw_dialogs(c);
+  }
   if (again.h > 0) draw_asked_again(c, again);
   draw_window(c);
 }

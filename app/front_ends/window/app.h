@@ -11,6 +11,7 @@
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/actions/commands.h"
 #include "app/front_ends/window/actions/exporting.h"
+#include "app/front_ends/window/actions/lecture_slides.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/actions/searching.h"
@@ -26,6 +27,7 @@
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/welcome.h"
 #include "app/front_ends/window/widgets/gui.h"
 #include "app/simulation/session/session.h"
 
@@ -67,7 +69,9 @@ class App {
   std::string line_of(Action action);
 
   // Skips to just before the first election, and starts playing so that the user can watch it.
-  void begin_first_start();
+  // `bare` means that the user has asked for nothing, and has no work to recover. Then the welcome
+  // screen opens, until the user has once chosen Play.
+  void begin_first_start(bool bare = true);
   // Opens a recording, scenario, trace or lesson, depending on the file's extension. `core` is the
   // command line of a program that the user allows the nodes to run. A recording uses that program
   // to continue past its end. On an error nothing changes.
@@ -104,6 +108,8 @@ class App {
   Lecture& lecture() { return lecture_; }
   Classroom& classroom() { return classroom_; }
   Learning& learning() { return learning_; }
+  Welcome& welcome() { return welcome_; }
+  LectureSlides& slides() { return slides_; }
   Exporting& exporting() { return exporting_; }
   Searching& searching() { return searching_; }
   OwnCores& cores() { return cores_; }
@@ -143,6 +149,8 @@ class App {
   Exporting exporting_;
   Searching searching_;
   OwnCores cores_;
+  Welcome welcome_{*this};
+  LectureSlides slides_{state_};
   Wait shows_;
   bool drawing_ = false;  // true between ImGui::NewFrame() and ImGui::Render()
   // The last frame has carried out requests after drawing, or has left the checks unfinished.

@@ -85,6 +85,7 @@ void App::perform(Action action) {
     state_.notice = std::move(why);
     return;
   }
+  if (!stays_on_welcome(action)) state_.welcome_open = false;
   if (const auto* window = std::get_if<OnWindow>(&info(action).does)) return window->act(*this);
   const scene::Target chosen = state_.selected;
   if (const auto command = command_of(action)) commands_.act(*command);

@@ -1,6 +1,8 @@
 // Handles the keyboard in each frame: shortcuts from the action table, other special keys, and
 // moving the focus with Tab.
 #include <algorithm>
+#include <string>
+#include <vector>
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
@@ -27,6 +29,27 @@ void tour_keys(UiState& state, const Gui& gui) {
   } else if (any({key::kLeft, key::kBackspace, key::kPageUp}) && step > 0) {
     state.tour = step - 1;
   }
+}
+
+// The arrows move the focus, and Enter or Space chooses. At first they start from the first card.
+void welcome_keys(Gui& gui) {
+  const std::vector<std::string>& order = gui.order_before;
+  const auto is_own = [](const std::string& name) { return name.starts_with("welcome."); };
+  // In the first frame, and after a dialog, the order is still that of other widgets.
+  const auto first = std::find_if(order.begin(), order.end(), is_own);
+  if (first == order.end()) return;
+  auto at = std::find(first, order.end(), gui.focus);
+  if (at == order.end()) at = first;
+  if (key_pressed(key::kDown) || key_pressed(key::kRight)) {
+    if (at + 1 != order.end()) ++at;
+  } else if (key_pressed(key::kUp) || key_pressed(key::kLeft)) {
+    if (at != first) --at;
+  } else if (key_pressed(key::kEnter, false) || key_pressed(key::kSpace, false)) {
+    gui.press = true;
+  } else {
+    return;
+  }
+  gui.focus = *at;
 }
 
 // The keys 1 to 9 select a node.
@@ -81,13 +104,13 @@ void App::handle_keys() {
   const ImGuiIO& io = ImGui::GetIO();
   const bool typing = io.WantTextInput;
   if (state_.tour) return tour_keys(state_, gui_);
-  const bool enter = key_pressed(key::kEnter, false);
-  if (enter && state_.welcome_open && !typing && gui_.focus.empty() &&
-      state_.dialog.open == Dialog::kNone && !gui_.menu_open)
-    return perform(Action::kTour);
   const bool free = !typing && state_.dialog.open == Dialog::kNone && !gui_.menu_open;
-  if (state_.shown.sets_up() && free && !gui_.press && setting_up_.take_keys()) return;
-  if (state_.shown.has(Show::kStory) && free && !gui_.press && story_.take_keys()) return;
+  const bool welcomes = state_.welcome_open;
+  if (welcomes && free) welcome_keys(gui_);
+  if (!welcomes && gui_.focus.starts_with("welcome.")) gui_.focus.clear();
+  const bool for_mode = free && !welcomes && !gui_.press;
+  if (state_.shown.sets_up() && for_mode && setting_up_.take_keys()) return;
+  if (state_.shown.has(Show::kStory) && for_mode && story_.take_keys()) return;
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
     // Page Up and Page Down work even while typing. A text field does not need them, and a
@@ -97,6 +120,8 @@ void App::handle_keys() {
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
     if (state_.dialog.open != Dialog::kNone) continue;
+    // On the welcome screen, a stray letter must not change the run.
+    if (welcomes && !row.control && row.code < key::kF1) continue;
     if (slider_takes(gui_.focus, row.code)) continue;
     // While a menu is open, the arrow and page keys must not step or rewind the run.
     if (gui_.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
@@ -123,7 +148,8 @@ void App::handle_keys() {
       perform(Action::kEscape);
     }
   }
-  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.shown.hides_run())
+  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone && !state_.shown.hides_run() &&
+      !welcomes)
     choose_by_digit(*this);
 }
 

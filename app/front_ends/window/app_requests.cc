@@ -100,6 +100,9 @@ struct Handler {
         return finish_saving(ask.path, app.classroom().save_tallies(ask.path));
       case Writing::kExercises:
         return finish_saving(ask.path, app.setting_up().write_exercises(ask.path));
+      case Writing::kSlides:
+        dialog.open = Dialog::kSave;
+        return close_dialog_if(app.state(), app.slides().begin(ask.path));
       case Writing::kStory:
         return finish_saving(ask.path, app.story().save_as(ask.path));
       case Writing::kDatabase:
@@ -115,12 +118,8 @@ struct Handler {
     const bool named = !split_path(typed).rest.empty();
     ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
   }
-  void operator()(const SwitchOffLeader&) {
-    const bool unsaved = app.files().unsaved();
-    app.commands().run({"crash " + scene::node_label(app.view().leader)});
-    if (!unsaved) app.files().forgive();
-    app.state().welcome_open = app.state().playing = true;
-  }
+  void operator()(const FromWelcome& ask) { app.welcome().choose(ask.what); }
+  void operator()(const SlidesOfLecture& ask) { app.slides().ask(ask.playlist); }
   void operator()(const CopyLink& ask) {
     DialogState& dialog = app.state().dialog;
     if (const Status fits = session::check_sentence(ask.sentence); !fits) {

@@ -31,7 +31,8 @@ const openFirst = async (trace) => {
     document.documentElement.classList.remove('window');
     throw new Error(chinese ? `无法开始运行：\n${problem}\n改正之后，请重新加载本页。` : `The run cannot begin:\n${problem}\nMend that, then reload this page.`);
   }
-  if (problem || !(run || lesson || named)) call('first_start');
+  const bare = !problem && !isEmbedded() && !wantedRoom() && (terminal !== null || [...wishes.keys()].every((name) => name === 'lang'));
+  if (problem || !(run || lesson || named)) call('first_start', bare);
   return problem;
 };
 

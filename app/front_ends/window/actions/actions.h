@@ -66,6 +66,7 @@ enum class Action : std::uint8_t {
   kBuildAgain,
   kLessons,
   kMakeLesson,
+  kThisLesson,
   kLessonNext,
   kLessonFollowing,
   kLessonBack,
@@ -75,6 +76,7 @@ enum class Action : std::uint8_t {
   kLessonInside,
   kLessonClose,
   kPuzzles,
+  kThisPuzzle,
   kPuzzleNext,
   kPuzzleBack,
   kPuzzleAgain,
@@ -133,6 +135,7 @@ enum class Action : std::uint8_t {
   kDuplicate,
   kDelay,
   kHoldLink,
+  kMode,
   kWatchMode,
   kStepMode,
   kSetUpMode,
@@ -148,6 +151,7 @@ enum class Action : std::uint8_t {
   kPractice,
   kDecidingRun,
   kNextProblem,
+  kMoreViews,
   kRing,
   kSequence,
   kBoth,
@@ -168,6 +172,7 @@ enum class Action : std::uint8_t {
   kDark,
   kLight,
   kProjector,
+  kLanguageAndSize,
   kEnglish,
   kChinese,
   kLarger,
@@ -182,7 +187,22 @@ enum class Action : std::uint8_t {
   kEscape,
 };
 
-enum class Menu : std::uint8_t { kFile, kSession, kGoTo, kView, kLesson, kHelp, kNone };
+// No menu has more than 14 items. A submenu is opened by the action of the same name.
+enum class Menu : std::uint8_t {
+  kFile,
+  kSession,
+  kView,
+  kLesson,
+  kHelp,
+  // The submenus.
+  kGoTo,
+  kMode,
+  kMoreViews,
+  kLanguageAndSize,
+  kThisLesson,
+  kThisPuzzle,
+  kNone
+};
 
 // The situation in which a shortcut applies. A key can have another meaning in five situations: the
 // mode is Step, a message is selected, the inbox is shown, two branches are compared, or the

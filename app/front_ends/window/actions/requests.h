@@ -65,8 +65,14 @@ struct Unfinished {};
 struct CloseQuestion {};
 struct ShowWayOn {};
 
-// Crashes the leader from the welcome card, which stays open and explains what happens.
-struct SwitchOffLeader {};
+// --- The welcome screen
+struct FromWelcome {
+  enum class What : std::uint8_t { kTeach, kBack, kPlay, kCrashLeader, kFigures };
+  What what = What::kPlay;
+};
+struct SlidesOfLecture {
+  std::string playlist;
+};
 
 // --- Runs and files
 struct StartRun {
@@ -108,7 +114,7 @@ struct StartCore {
   bool go_on = false;  // continue the current run instead of starting a new one
 };
 
-// --- Set up and Practice
+// --- Draw logs and Practice
 struct Redraw {
   drawn::Drawing drawing;
 };
@@ -160,12 +166,12 @@ struct GiveHome {
 using AnyRequest =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, SwitchOffLeader,
-                 CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork, StartExport,
-                 BrowseFor, OpenExported, PlayPreview, CopyPicture, SetMenuEntry, StartSearch,
-                 StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom,
-                 GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
-                 AnswerProblem, CloseProblem, ChangeMark, InStory>;
+                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FromWelcome,
+                 SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork,
+                 StartExport, BrowseFor, OpenExported, PlayPreview, CopyPicture, SetMenuEntry,
+                 StartSearch, StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
+                 OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
+                 Practise, AnswerProblem, CloseProblem, ChangeMark, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

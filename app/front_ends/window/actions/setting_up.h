@@ -1,4 +1,4 @@
-// The mode Set up. It shows the editor for drawn logs or a problem of Practice, and leads to the
+// The mode Draw logs. It shows the editor for drawn logs or a problem of Practice, and leads to the
 // runs that prove their answers. The user's own run waits meanwhile.
 #pragma once
 

@@ -38,7 +38,7 @@ class Classroom {
   void play(double seconds);
   // True while a game moves the run.
   bool busy() const { return played_; }
-  // `drawn` is what Set up shows to the class, or null.
+  // `drawn` is what Draw logs shows to the class, or null.
   void show(double seconds, const presenting::DrawnBoard* drawn);
   // Without a second window, makes this one the wall. Does nothing while no room is open.
   void turn_to_class();

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "app/explaining/explain/compare.h"
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/logs.h"
@@ -42,11 +42,14 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
           : side.name,
       box.w - 68 - (fits ? w + 12 : 0.0f), {.size = 15, .color = t.ink, .weight = 600});
 
+  const auto headline = [&side](const sim::Fact& fact) {
+    return explain::headline_words(fact, side.view.requests);
+  };
   presenting::RingLook look{.box = {box.x, box.y + kTitle, box.w, std::max(1.0f, box.h - kTitle)},
                             .kind = presenting::RingKind::kDetails,
                             .labels = true,
                             .heartbeat_replies = c.state.heartbeat_replies,
-                            .told = explain::narration(side.facts, explain::plain_words),
+                            .told = explain::narration(side.facts, headline),
                             .differences = &all};
   if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
   if (c.compare->first()) look.differs_first = c.compare->first()->node;

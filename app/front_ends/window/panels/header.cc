@@ -2,7 +2,7 @@
 #include <array>
 
 #include "app/front_ends/window/actions/asking.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/menu_bar.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
@@ -13,16 +13,6 @@ namespace {
 using scene::Anchor;
 using scene::Face;
 using scene::Style;
-
-struct MenuTitle {
-  Menu which;
-  const char *label, *id;
-};
-constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
-                                {Menu::kSession, tr_later("Session"), "menu.session"},
-                                {Menu::kView, tr_later("View"), "menu.view"},
-                                {Menu::kLesson, tr_later("Lesson"), "menu.lesson"},
-                                {Menu::kHelp, tr_later("Help"), "menu.help"}};
 
 // One figure in the header: term, leader or commit.
 struct Headline {
@@ -68,38 +58,11 @@ void offer_no_leader(PanelContext& c, Surface& s, const scene::Box& box) {
   if (touch.clicked) c.out.emplace_back(question);
 }
 
-void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
-  if (!ImGui::IsPopupOpen(id)) return;
-  std::vector<MenuItem> items;
-  std::vector<Action> actions;
-  for (const ActionInfo& row : action_table()) {
-    if (row.menu != which) continue;
-    if (row.separator_before && !items.empty()) {
-      items.push_back({});
-      actions.push_back(row.action);
-    }
-    MenuItem item;
-    item.name = std::string(row.name);
-    item.label = tr(row.label);
-    item.key = key_of(row);
-    item.why_off = c.why_off(row.action);
-    item.enabled = item.why_off.empty();
-    const auto* window = std::get_if<OnWindow>(&row.does);
-    if (row.action == Action::kGoTo) item.key = "›";
-    item.checked = window != nullptr && window->on != nullptr && window->on(c.state);
-    item.line = item.enabled ? c.line_of(row.action) : "";
-    items.push_back(item);
-    actions.push_back(row.action);
-  }
-  const int chosen = menu(c.gui, id, at, "", items, MenuPlace::kBelow);
-  if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
-}
-
 bool shows_modes(const PanelContext& c) {
   return c.state.shown.hides_run() || c.state.shown.why_not(Show::kStep).empty();
 }
 
-// Returns the place of the mode in the switch. Practice is a part of Set up.
+// Returns the place of the mode in the switch. Practice is a part of Draw logs.
 int place_of_mode(const Shown& shown) {
   if (shown.has(Show::kStory)) return 3;
   if (shown.sets_up()) return 2;
@@ -110,8 +73,8 @@ int place_of_mode(const Shown& shown) {
 // if it is hidden.
 float draw_modes(PanelContext& c, Surface& s, float left) {
   if (c.layout.narrow || !shows_modes(c)) return left;
-  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"), tr_later("Set up"),
-                                          tr_later("Story")};
+  const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"),
+                                          tr_later("Draw logs"), tr_later("Story")};
   constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode,
                                    Action::kStoryMode};
   const float wide = segmented_width(s, names);
@@ -120,37 +83,6 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
   if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
   return x + wide + 12;
-}
-
-// Draws the menu bar. While a menu is open, hovering over another title opens that menu.
-float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
-  std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
-  Menu open = Menu::kNone;
-  for (const auto& [which, label, id] : kMenus) {
-    if (ImGui::IsPopupOpen(id)) open = which;
-  }
-  for (const auto& [which, label, id] : kMenus) {
-    const std::string word = tr(label);
-    const float w = s.list().width(word, {.size = 14});
-    const scene::Box box{x - gap / 2, 8, w + gap, 28};
-    const Touch touch = s.touch(std::string("menu:") + label, box);
-    const bool over = box.contains(s.mouse());
-    if (touch.hovered || open == which)
-      s.list().rect({box.x + 2, box.y, box.w - 4, box.h}, 6, {.fill = s.t().select});
-    s.list().text(x, 27, word, {.size = 14, .color = open == which ? s.t().ink : s.t().ink2});
-    if (touch.clicked || (open != Menu::kNone && open != which && over)) wanted = {id, box.x};
-    if (open == which) c.state.menu_at = s.at(box.x, 42);
-    x += w + gap;
-  }
-  constexpr const char* kGoToId = "menu.go_to";
-  if (std::exchange(c.state.go_to_asked, false)) ImGui::OpenPopup(kGoToId);
-  draw_menu(c, Menu::kGoTo, kGoToId, c.state.menu_at);
-  if (wanted) {
-    c.state.menu_at = s.at(wanted->second, 42);
-    ImGui::OpenPopup(wanted->first);
-  }
-  for (const auto& [which, label, id] : kMenus) draw_menu(c, which, id, c.state.menu_at);
-  return x;
 }
 
 }  // namespace

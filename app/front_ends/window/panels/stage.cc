@@ -116,15 +116,11 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
   if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
-  // The welcome card lies to the right of the ring, never over a node.
-  if (state.welcome_open && !c.layout.tabbed) look.box.w = std::max(500.0f, box.w - 596);
-  if (state.welcome_open && c.layout.tabbed && !c.layout.narrow && !c.layout.has_logs)
-    look.box.h = std::max(200.0f, box.h - kWelcomeFoot);
   constexpr float kSentence = 48;  // below the small ring in the notes
   if (look.kind == presenting::RingKind::kBare)
     look.nodes = wall::ring_box({box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)});
   if (state.stage_view == StageView::kRing && !state.shown.has(Show::kDemo) && !c.gui.picture &&
-      !c.layout.has_caption && !state.welcome_open) {
+      !c.layout.has_caption) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) look.told = state.told;

@@ -48,9 +48,7 @@ void draw_window(PanelContext& c) {
     if (c.layout.has_lesson_bar) draw_lesson_bar(c);
     if (c.layout.stage.h > 1) draw_stage(c);
     if (c.layout.has_caption) draw_caption(c);
-    // In a small window, the welcome card lies where the logs are.
-    if (c.layout.has_logs && !(c.state.welcome_open && c.layout.tabbed))
-      draw_logs(c, c.layout.logs);
+    if (c.layout.has_logs) draw_logs(c, c.layout.logs);
     if (c.layout.has_pane && c.state.shown.has(Show::kNotes)) {
       draw_notes_pane(c, c.layout.pane);
     } else if (c.layout.has_pane) {
@@ -60,7 +58,6 @@ void draw_window(PanelContext& c) {
   draw_time(c);
   draw_splitters(c);
   draw_panel_focus(c);
-  if (c.state.welcome_open) draw_welcome(c);
   draw_context_menu(c);
   draw_dialogs(c);
   draw_tour(c);

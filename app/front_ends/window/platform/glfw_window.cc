@@ -109,8 +109,6 @@ class SettingsKeeper {
     Settings now = app.look().settings();
     now.width = width;
     now.height = height;
-    now.welcomed = kept_.welcomed || (seen_card_ && !app.state().welcome_open);
-    seen_card_ = seen_card_ || app.state().welcome_open;
     // Do not write in every frame while the user resizes the window or drags a border.
     const bool calm = now == last_ && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
     last_ = now;
@@ -125,7 +123,6 @@ class SettingsKeeper {
 
  private:
   Settings kept_, last_ = kept_;
-  bool seen_card_ = false;
 };
 
 // Keeps the window responsive while the user's program is slow. Returns whether to keep waiting.
@@ -414,7 +411,9 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     const Status begun = app.cores().start(options.core, usual.seed, usual.nodes);
     if (!begun) return fail(begun.error().message);
   } else {
-    app.begin_first_start();
+    const bool recovers =
+        session::worth_offering(left) != nullptr || !app.story().file().left_behind().empty();
+    app.begin_first_start(options.room.empty() && !recovers);
   }
   if (!options.room.empty()) {
     const Status opened = app.classroom().open(options.room);

@@ -1,4 +1,4 @@
-// The drawing that the mode Set up edits, with its answers and its undo history.
+// The drawing that the mode Draw logs edits, with its answers and its undo history.
 #pragma once
 
 #include <map>

@@ -22,7 +22,7 @@ struct Layout {
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
-  scene::Box banner;      // below the header, while a run proves an answer of Set up
+  scene::Box banner;      // below the header, while a run proves an answer of Draw logs
   scene::Box notes;       // the lecturer's notes, between `header` and `time`
   scene::Box console;     // used in demo mode, while the user types
   scene::Box alarm;       // used in demo mode, while a property is broken

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/front_matter.h"
@@ -26,11 +27,12 @@ void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
     const auto playlist =
         lesson::load_playlist((chinese ? folder / "zh" / file : folder / file).generic_string());
     if (!playlist) continue;
-    std::string titles;
+    words::Phrase titles;
     for (const lesson::Scene& scene : playlist->scenes) {
-      if (!scene.file.empty()) titles += (titles.empty() ? "" : ", ") + scene.title;
+      if (!scene.file.empty()) titles = words::with_item(titles, words::Phrase::as_is(scene.title));
     }
-    out.push_back({playlist->file, name, "", playlist->title, titles, playlist->minutes(), true});
+    out.push_back(
+        {playlist->file, name, "", playlist->title, titles.text(), playlist->minutes(), true});
   }
 }
 

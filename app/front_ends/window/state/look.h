@@ -49,6 +49,8 @@ class Look {
   // adopt() applies saved settings, and settings() returns the ones to save.
   void adopt(const Settings& settings);
   Settings settings() const;
+  // From now on, settings() says that the program starts without the welcome screen.
+  void skip_welcome() { settings_.welcomed = true; }
   // Sets the language until the program exits, without changing the saved setting.
   void lend_language(words::Language language);
   // Returns why Chinese is unavailable, or an empty string if it is available.

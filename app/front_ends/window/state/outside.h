@@ -1,7 +1,9 @@
 // Services that differ between the desktop and the browser.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +24,11 @@ std::string why_not_here();
 // Opens the file in the desktop's default program, without waiting. Errors: kIo, also if xdg-open
 // is missing.
 Status open_outside(const std::string& path);
+
+// Returns nullopt while the command runs. The command is stopped when its last copy is destroyed.
+using CommandOutcome = std::function<std::optional<Status>()>;
+// Starts one of this program's commands, without waiting. Errors: kIo, and always in a browser.
+Result<CommandOutcome> start_own_command(std::vector<std::string> arguments);
 
 // True if the system has a way to put a picture on the clipboard.
 bool can_copy_pictures();

@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/headline.h"
 #include "app/explaining/step/stops.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
@@ -38,7 +39,9 @@ scene::Told ShownRun::told_of_event(std::uint64_t event) const {
   for (auto one = facts().rbegin(); one != facts().rend() && one->event == event; ++one)
     first = &*one;
   if (first == nullptr || covers().hides(*first)) return {};
-  const words::Narration told = words(*first);
+  const words::Narration told = session() == nullptr
+                                    ? words(*first)
+                                    : explain::headline_words(*first, session()->view().requests);
   return {event, told.what, told.reason};
 }
 

@@ -19,7 +19,7 @@ struct Settings {
   int width = 0, height = 0;            // window size in pixels; 0: fit the screen
   // Pane sizes in 1/16 em; 0: use the layout's default.
   int pane_width = 0, logs_height = 0;
-  bool welcomed = false;  // the user has closed the welcome card
+  bool welcomed = false;  // the user has chosen Play, so the welcome screen is skipped
   std::string folder;     // where a file was last opened or written
   std::string page;       // base address for links to runs, up to the '#'
   // The last program that the user started as the nodes' Raft core. It only prefills the dialog's

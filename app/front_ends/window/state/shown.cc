@@ -36,11 +36,11 @@ struct ShowRow {
 constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows = {{
     {.show = Show::kWatch, .closes = kOtherModes},
     {.show = Show::kStep, .closes = joined({kOtherModes, kLists}), .missing = tr_later("Switch to Step first")},
-    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Set up first")},
+    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Draw logs first")},
     {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof}})},
     // Story opens the lesson for editing.
     {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial}})},
-    {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Set up first")},
+    {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Draw logs first")},
     {.show = Show::kTrial},
     {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
     {.show = Show::kPuzzle, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
@@ -74,7 +74,7 @@ struct Refusal {
 };
 
 constexpr const char* kNoRunYet =
-    tr_later("Set up has no run yet. Play from here, or go back to Watch");
+    tr_later("Draw logs has no run yet. Play from here, or go back to Watch");
 constexpr const char* kCloseTheGuide = tr_later("Close the lesson or puzzle first");
 constexpr const char* kFindItYourself =
     tr_later("In a lesson or a puzzle, the answer is yours to find");

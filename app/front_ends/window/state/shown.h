@@ -17,7 +17,7 @@ enum class Show : std::uint8_t {
   kPractice,
   kStory,
   // What a run can come with. These close when another run opens.
-  kProof,  // a run that proves an answer of Set up or Practice; the user's run waits
+  kProof,  // a run that proves an answer of Draw logs or Practice; the user's run waits
   kTrial,  // a story that is played as a lesson; the user's run waits
   kLesson,
   kPuzzle,

@@ -33,7 +33,7 @@ void close_dialog_if(UiState& state, const Status& done) {
   DialogState& dialog = state.dialog;
   dialog.error = done ? "" : done.error().message;
   if (done) dialog.open = Dialog::kNone;
-  // Lists and the welcome card open files without a dialog, so show the error as a notice.
+  // Lists and the welcome screen open files without a dialog, so show the error as a notice.
   if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
 }
 
@@ -93,6 +93,7 @@ Status show_panels(UiState& state, std::string_view list) {
 }
 
 void forget_run(UiState& state) {
+  state.welcome_open = false;
   state.opened.clear();
   state.step.scrolled_to.reset();
   state.step.stops.node = {};

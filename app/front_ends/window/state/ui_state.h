@@ -32,6 +32,8 @@ namespace ui {
 // Returns the number of steps in the guided tour of the window.
 std::size_t tour_steps();
 
+enum class Menu : std::uint8_t;
+
 enum class Dialog : std::uint8_t {
   kNone,
   kNew,
@@ -200,6 +202,7 @@ enum class Writing : std::uint8_t {
   kTallies,
   kDatabase,
   kExercises,
+  kSlides,
   kStory
 };
 
@@ -305,7 +308,7 @@ struct UiState {
   LookAt look_at;
   bool hurried = false;  // time passes faster than the chosen speed, until there is a leader
   bool context_asked = false;
-  bool go_to_asked = false;  // open the menu of moves in time
+  std::optional<Menu> menu_asked;  // a submenu to open
   ConsoleState console;
   LogsState logs;
   StageView stage_view = StageView::kRing;

@@ -301,11 +301,40 @@ MenuGrid menu_grid(const std::vector<MenuItem>& items, float room, std::size_t m
   }
 }
 
+// If most items are disabled, one last line stands for them, with their most frequent reason.
+std::vector<MenuItem> without_mostly_grey(const std::vector<MenuItem>& all) {
+  std::vector<MenuItem> kept;
+  std::vector<std::string> reasons;
+  std::size_t enabled = 0;
+  for (const MenuItem& item : all) {
+    if (item.name.empty()) {
+      if (!kept.empty() && !kept.back().name.empty()) kept.push_back(item);
+    } else if (item.enabled) {
+      kept.push_back(item);
+      ++enabled;
+    } else {
+      reasons.push_back(item.why_off);
+    }
+  }
+  if (reasons.size() <= std::max<std::size_t>(enabled, 1)) return all;
+  const auto is_rarer = [&reasons](const std::string& one, const std::string& other) {
+    return std::count(reasons.begin(), reasons.end(), one) <
+           std::count(reasons.begin(), reasons.end(), other);
+  };
+  if (!kept.empty() && !kept.back().name.empty()) kept.emplace_back();
+  kept.push_back({.name = "menu.left_out",
+                  .label = tr("{1} more do not apply now", reasons.size()),
+                  .enabled = false,
+                  .why_off = *std::max_element(reasons.begin(), reasons.end(), is_rarer)});
+  return kept;
+}
+
 }  // namespace
 
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
-         const std::vector<MenuItem>& items, MenuPlace place) {
+         const std::vector<MenuItem>& all, MenuPlace place) {
   if (!ImGui::IsPopupOpen(id)) return -1;
+  const std::vector<MenuItem> items = without_mostly_grey(all);
   gui.order.clear();
   constexpr float kMargin = 8;
   float column_width = 180;
@@ -374,7 +403,10 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
                       {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kEnd});
       }
       if (!item.enabled) s.list().pop_alpha();
-      if (touch.clicked) chosen = static_cast<int>(i);
+      if (touch.clicked) {
+        const auto is_it = [&item](const MenuItem& one) { return one.name == item.name; };
+        chosen = static_cast<int>(std::find_if(all.begin(), all.end(), is_it) - all.begin());
+      }
       row += row_height;
     }
     s.flush();

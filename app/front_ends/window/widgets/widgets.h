@@ -79,8 +79,9 @@ struct MenuItem {
 };
 // A menu that is too high either moves up, or stays below its point and takes more columns.
 enum class MenuPlace : std::uint8_t { kNear, kBelow };
-// Draws the popup `id` if it is open. Returns the index of the chosen item, or -1.
+// Draws the popup `id` if it is open. Returns the index of the chosen item, or -1. If most items
+// are disabled, it leaves those out. REQUIRES: the items have different names.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
-         const std::vector<MenuItem>& items, MenuPlace place = MenuPlace::kNear);
+         const std::vector<MenuItem>& all, MenuPlace place = MenuPlace::kNear);
 
 }  // namespace ui

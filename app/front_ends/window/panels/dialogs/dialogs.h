@@ -34,8 +34,4 @@ void draw_exercises(PanelContext& c, DialogBox& box);
 Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,
                   const Callback& on_enter);
 
-// Used by both the settings and the welcome card.
-Piece theme_choice(const PanelContext& c, std::string name);
-Piece language_choice(const PanelContext& c, std::string name);
-
 }  // namespace ui

@@ -1,4 +1,4 @@
-// The dialogs of Set up: what to start from, logs as text, and exercises.
+// The dialogs of Draw logs: what to start from, logs as text, and exercises.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/front_ends/window/state/file_dialog.h"

@@ -34,7 +34,7 @@ Place place_of(const ActionInfo& row) {
   if (row.menu == Menu::kFile) return kFile;
   if (row.name.starts_with("view.")) return kView;
   if (row.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
-  return row.menu == Menu::kLesson ? kLesson : kView;
+  return row.menu == Menu::kLesson || row.menu == Menu::kThisLesson ? kLesson : kView;
 }
 
 std::vector<Group> groups() {

@@ -1,4 +1,4 @@
-// Session > Raft's options. Each control runs a `set` command for all nodes. In Set up, it
+// Session > Raft's options. Each control runs a `set` command for all nodes. In Draw logs, it
 // sets the option for the run that will start there.
 #include <algorithm>
 

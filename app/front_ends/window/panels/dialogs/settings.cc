@@ -52,8 +52,6 @@ void draw_progress_row(PanelContext& c, Column& box) {
           })});
 }
 
-}  // namespace
-
 Piece theme_choice(const PanelContext& c, std::string name) {
   const std::string_view theme = c.state.theme->name;
   return piece::choice(
@@ -68,6 +66,8 @@ Piece language_choice(const PanelContext& c, std::string name) {
   return piece::choice(std::move(name), {{tr_later("English"), !chinese, c.sends(Action::kEnglish)},
                                          {tr_later("中文"), chinese, c.sends(Action::kChinese)}});
 }
+
+}  // namespace
 
 void draw_settings(PanelContext& c, DialogBox& box) {
   UiState& state = c.state;

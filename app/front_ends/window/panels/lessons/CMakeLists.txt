@@ -4,6 +4,7 @@ target_sources(ui PRIVATE
   drawings/marks.cc
   drawings/slider_plot.cc
   drawings/spotlight.cc
+  drawings/welcome_pictures.cc
   guide_pane.cc
   lesson.cc
   lesson_list.cc

@@ -1,4 +1,4 @@
-// The panels of lessons, puzzles and lectures, and the welcome card.
+// The panels of lessons, puzzles and lectures, and the welcome screen.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,8 @@
 #include "app/front_ends/window/panels/panels.h"
 
 namespace ui {
+
+struct WelcomePage;
 
 void draw_lesson(PanelContext& c, LessonRun& run);
 void draw_lesson_list(PanelContext& c);
@@ -26,9 +28,8 @@ void draw_notes_pane(PanelContext& c, const scene::Box& box);
 // The buttons of an open room, for the notes and for its dialog.
 void add_room_controls(PanelContext& c, Column& column);
 
-// The height that the ring leaves free for the welcome card in a small window without logs.
-inline constexpr float kWelcomeFoot = 192;
-void draw_welcome(PanelContext& c);
+// Fills the window.
+void draw_welcome(PanelContext& c, const WelcomePage& page);
 void draw_tour(PanelContext& c);
 
 }  // namespace ui

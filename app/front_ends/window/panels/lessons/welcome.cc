@@ -1,143 +1,197 @@
-// The card that greets a user at the first start.
+// The welcome screen: the choices at the left, and the live cluster at the right. An upright window
+// has the cluster between the title and the choices.
 #include <algorithm>
+#include <cmath>
+#include <string>
 #include <vector>
 
-#include "app/explaining/explain/first_start.h"
-#include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/panels/dialogs/dialogs.h"
-#include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
+#include "app/front_ends/window/actions/welcome_page.h"
+#include "app/front_ends/window/panels/lessons/drawings/welcome_pictures.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/state/lesson_run.h"
-#include "app/pictures/scene/ring.h"
 
 namespace ui {
 namespace {
 
-struct WelcomeRow {
-  scene::Icon icon;
-  const char* name;
-  std::string label, hint, key;
-  Callback on_click;
-};
+class WelcomeScreen {
+ public:
+  WelcomeScreen(PanelContext& c, Surface& s, const WelcomePage& page)
+      : c_(c),
+        s_(s),
+        page_(page),
+        upright_(s.w() < kLeastBeside),
+        k_(upright_ ? kLeastScale
+                    : std::clamp(std::min(s.w() / 1440, s.h() / 900), kLeastScale, 1.3F)) {}
 
-// With the button that crashes the leader, the card has three choices. The menus have the rest.
-std::vector<WelcomeRow> welcome_rows(PanelContext& c) {
-  std::vector<WelcomeRow> rows;
-  if (const auto begun = c.learning.begun()) {
-    rows.push_back({scene::Icon::kBook, "welcome.go_on", tr("Go on: {1}", begun->title),
-                    tr("step {1} of {2}", begun->step, begun->steps), "",
-                    c.sends(Action::kLessonGoOn)});
-  } else if (!c.lessons.empty()) {
-    const LessonEntry& first = c.lessons.front();
-    rows.push_back({scene::Icon::kBook, "welcome.lesson", tr("Begin the first lesson"),
-                    tr("{1}, {2} minutes", first.title, first.minutes), "",
-                    c.sends(OpenFile{first.path})});
+  void draw() {
+    const float all = std::min(s_.w() - 2 * kEdge, std::max(1296 * k_, 860.0F));
+    const float width = upright_ ? std::min(all, 480.0F) : std::max(568 * k_, 0.44F * all);
+    const float left = (s_.w() - (upright_ ? width : all)) / 2;
+    float height = height_of(c_.gui, width, [&](Column& column) { add_all(column); });
+    if (upright_) {
+      constexpr float kLeastCluster = 170, kMostCluster = 380;
+      const float spare = s_.h() - 2 * kEdge - height;
+      cluster_height_ = spare < kLeastCluster ? 0 : std::min(spare, kMostCluster);
+      height += cluster_height_;
+    }
+    const float top = std::max(kEdge, (s_.h() - height) / 2);
+    Column column(s_, {left, top}, width);
+    add_all(column);
+    if (top + height > s_.h()) column.scroll_if_needed();
+    // The cluster is drawn last, so that the keys reach the choices before the leader.
+    if (upright_) return draw_cluster();
+    const float x = left + width + 56 * k_, high = std::min(height, s_.h() - 2 * kEdge);
+    Column beside(s_, {x, top}, left + all - x);
+    cluster_height_ =
+        high - height_of(c_.gui, beside.width(), [&](Column& one) { add_caption(one); });
+    cluster_ = beside.picture(cluster_height_);
+    add_caption(beside);
+    draw_cluster();
   }
-  rows.push_back({scene::Icon::kHand, "welcome.play", tr("Play freely"),
-                  tr("right-click anything, or press Enter for a tour"), "Esc",
-                  [&c] { c.state.welcome_open = false; }});
-  return rows;
-}
 
-// Adds the card's choices. A small window leaves out their hints.
-void add_welcome_rows(PanelContext& c, Column& column) {
-  const scene::Theme& t = column.theme();
-  const Type& type = column.type();
-  const bool small = c.layout.tabbed;
-  for (const WelcomeRow& row : welcome_rows(c)) {
-    const auto texts = [&](Column& middle) {
-      middle.line({piece::text(row.label, type.subtitle)});
-      if (!small) middle.line({piece::text(row.hint, type.soft)});
+ private:
+  static constexpr float kLeastBeside = 720, kLeastScale = 0.6F, kEdge = 16;
+
+  // `size` is that in a window of 1440x900.
+  scene::Style style(float size, scene::Color color, int weight = 400) const {
+    return {.size = std::max(14.0F, std::round(size * k_)), .color = color, .weight = weight};
+  }
+
+  void add_all(Column& column) {
+    add_title(column);
+    column.text(page_.line, style(24, s_.t().ink2));
+    if (upright_) {
+      cluster_ = column.picture(cluster_height_);
+      add_caption(column);
+    }
+    column.picture(upright_ ? 8 : 56 * k_);
+    for (const WelcomeChoice& card : page_.cards) {
+      add_card(column, card);
+      column.picture(16 * k_);
+    }
+    column.picture(upright_ ? 0 : 16 * k_);
+    add_links(column);
+  }
+
+  void add_title(Column& column) const {
+    const scene::Box row = column.picture(upright_ ? 44 : 88 * k_);
+    const float middle = row.y + (upright_ ? 20 : 34 * k_);
+    Surface& s = column.surface();
+    drawing::draw_logo(s.pen(), {row.x + 26 * k_, middle + 2 * k_}, 23 * k_);
+    s.list().text(row.x + 72 * k_, middle + 18 * k_, page_.title, style(52, s.t().accent, 600));
+  }
+
+  void draw_cluster() const {
+    if (cluster_.h <= 0) return;
+    const class_picture::Marks marks =
+        drawing::draw_live_cluster(s_.pen(), cluster_, page_.cluster);
+    for (const class_picture::Mark& mark : marks) {
+      if (mark.kind != class_picture::MarkKind::kNode || mark.node != page_.target) continue;
+      const Touch touch = s_.touch("welcome.leader", mark.box);
+      if (touch.hovered) {
+        ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+        s_.list().rect(mark.box.inset(-4), mark.box.w / 2 + 4, s_.pen().stroked(s_.t().accent, 2));
+      }
+      if (touch.clicked) c_.out.emplace_back(FromWelcome{FromWelcome::What::kCrashLeader});
+    }
+  }
+
+  // A notice is shown even if the cluster has no room.
+  void add_caption(Column& column) const {
+    scene::Style look = style(17, c_.state.notice.empty() ? s_.t().ink2 : s_.t().ink);
+    look.anchor = scene::Anchor::kMiddle;
+    Surface& s = column.surface();
+    const bool only_measures = &s != &s_;
+    if (!only_measures && cluster_height_ <= 0 && c_.state.notice.empty()) return;
+    for (const std::string& line :
+         wrapped(s.list().measure(), page_.caption, column.width(), look)) {
+      const scene::Box row = column.picture(link_height());
+      s.list().text(row.x + row.w / 2, row.y + row.h / 2 + 0.35F * look.size, line, look);
+    }
+  }
+
+  float link_height() const { return std::max(28.0F, 34 * k_); }
+
+  void add_card(Column& column, const WelcomeChoice& card) const {
+    Surface& s = column.surface();
+    const scene::Theme& t = s.t();
+    const bool pictured = card.picture != nullptr;
+    const float pad = 16 * k_, picture = pictured ? 176 * k_ : 0;
+    const float left = pictured ? pad + picture + 24 * k_ : 24 * k_;
+    const std::string slides = tr("Slides…");
+    const float button_room = card.slides ? button_width(s, slides, "") + pad : 0;
+    const float room = column.width() - left - button_room - (pictured ? pad : 56 * k_);
+    const auto texts = [&](Column& lines) {
+      lines.text(card.title, style(pictured ? 28 : 24, t.accent, 600));
+      lines.picture(16 * (k_ - kLeastScale));
+      lines.text(card.line, style(17, t.ink2));
     };
-    const ItemOptions options{.padding = small ? Gap::kSmall : Gap::kMedium};
-    const Touch touch = column.tile(row.name, options, [&](Column& inside) {
-      inside.beside(piece::icon(row.icon, t.ink2), texts, piece::key(row.key, t.ink2));
-    });
-    if (touch.clicked) row.on_click();
+    const float high = height_of(c_.gui, room, texts);
+    const scene::Box box = column.picture(std::max(pictured ? 131 * k_ : 94 * k_, high + pad));
+    const scene::Box slides_box{box.right() - 48 * k_ - button_room + pad, box.y + box.h / 2 - 16,
+                                button_room - pad, 32};
+    // The mouse is over one widget at a time, so the card gives way to its button.
+    const bool over_button = card.slides && slides_box.contains(s.mouse());
+    const Touch touch =
+        s.touch(card.name, over_button ? scene::Box{box.x, box.y, left, box.h} : box);
+    const bool by_enter = c_.gui.focus.empty() && &card == &page_.cards.front();
+    const bool lit = touch.hovered || touch.focused || by_enter;
+    const scene::Color edge = t.outlined ? t.divider : scene::Color{};
+    s.list().rect(box, 14 * k_,
+                  {.fill = lit ? t.select : t.panel,
+                   .stroke = by_enter ? t.accent : edge,
+                   .width = by_enter ? 2.0F : 1.0F});
+    if (pictured && s.visible(box)) {
+      drawing::draw_card_picture(s.pen(),
+                                 {box.x + pad, box.y + (box.h - 99 * k_) / 2, picture, 99 * k_},
+                                 *card.picture, card.as_slide);
+    }
+    const float top = box.y + (box.h - high) / 2;
+    Column lines(s, {box.x + left, top}, room);
+    texts(lines);
+    const float x = box.right() - 28 * k_, r = 8 * k_;
+    const float y = pictured ? top + line_height(style(28, {})) / 2 : box.y + box.h / 2;
+    s.list().path({{x - r / 2, y - r}, {x + r / 2, y}, {x - r / 2, y + r}}, false,
+                  s.pen().rounded(lit ? t.accent : t.control, 2.5F * k_));
+    if (touch.clicked) c_.out.push_back(card.request);
+    if (card.slides && button(s, card.name + ":slides", slides_box, {.label = slides}))
+      c_.out.push_back(*card.slides);
   }
-}
 
-void add_welcome_text(const PanelContext& c, Column& column) {
-  const Type& type = column.type();
-  session::Session* session = c.run.session();
-  const explain::FirstWords words =
-      session == nullptr ? explain::FirstWords{"Raftarium", ""} : explain::first_words(*session);
-  if (!c.layout.tabbed)
-    column.paragraph(
-        tr("Five servers keep the same data with Raft. They really run in this program."),
-        type.soft);
-  column.text(words.what, type.title);
-  scene::Style style = type.soft;
-  if (!c.layout.tabbed) style.size = type.subtitle.size;
-  column.paragraph(words.more, style);
-  const bool led = session != nullptr && c.puzzle == nullptr && c.view.leader != raft::kNoNode;
-  column.flow({piece::button(
-      "welcome.crash",
-      {.label = led ? tr("Crash {1}", scene::node_label(c.view.leader)) : tr("Crash the leader"),
-       .kind = ButtonKind::kPrimary,
-       .enabled = led,
-       .tip = {explain::after_crash_of_leader(c.view)}},
-      c.sends(SwitchOffLeader{}))});
-  column.gap(Gap::kMedium);
-}
-
-// A new user should not have to search for the language and the theme.
-void add_welcome_looks(const PanelContext& c, Column& column) {
-  column.flow({language_choice(c, "welcome.language"), theme_choice(c, "welcome.theme")});
-}
-
-// Below the ring the card has little height, so it uses two columns if they fit.
-void add_welcome(PanelContext& c, Column& column) {
-  if (c.layout.tabbed && !c.layout.narrow) {
-    return column.grid(2, 2, Cell::kText, [&](Column& cell, std::size_t i) {
-      if (i > 0) return add_welcome_rows(c, cell);
-      cell.picture(length(Gap::kLarge));
-      add_welcome_text(c, cell);
-      add_welcome_looks(c, cell);
+  Piece link(const WelcomeChoice& choice) const {
+    const scene::Style look = style(17, s_.t().ink);
+    const scene::Point size{s_.list().width(choice.title, look), link_height()};
+    return piece::picture(size, [this, &choice, look](Surface& s, const scene::Box& box) {
+      const Touch touch = s.touch(choice.name, box);
+      const float base = box.y + box.h / 2 + 0.35F * look.size;
+      s.list().text(box.x, base, choice.title, look);
+      if (touch.hovered)
+        s.list().line({box.x, base + 4}, {box.right(), base + 4}, {.stroke = look.color});
+      if (touch.clicked) c_.out.push_back(choice.request);
     });
   }
-  add_welcome_text(c, column);
-  add_welcome_rows(c, column);
-  column.rule();
-  add_welcome_looks(c, column);
-}
 
-// Returns the area for the card: to the right of the ring, or below the ring in a small window.
-scene::Box welcome_room(const Layout& l) {
-  constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40, kLeastRing = 140;
-  constexpr float kEdge = length(Gap::kSmall);
-  if (!l.tabbed) {
-    // In a small window the card lies over the label of the checks, and must cover all of it.
-    const float right = (l.has_pane ? l.pane.x : l.w) - (l.small ? kEdge : kAround),
-                top = l.stage.y + kEdge + (l.small ? 0 : kAround);
-    return {right - kWidthBeside, top, kWidthBeside, l.h - top - kEdge};
+  // The third link stands at the right.
+  void add_links(Column& column) const {
+    Pieces row{link(page_.links[0]), piece::space(upright_ ? Gap::kSmall : Gap::kLarge),
+               link(page_.links[1]), piece::fill()};
+    if (page_.links.size() > 2) row.push_back(link(page_.links[2]));
+    column.flow(row, Gap::kNone);
   }
-  const float below_ring = l.narrow || l.has_logs
-                               ? l.stage.bottom()
-                               : std::max(l.stage.bottom() - kWelcomeFoot, l.stage.y + kLeastRing);
-  const float top = std::min(below_ring, l.h - kWelcomeFoot - kEdge);
-  const float width = std::min(kWidthBelow, l.w - 2 * kEdge);
-  return {(l.w - width) / 2, top, width, l.h - top - kEdge};
-}
+
+  PanelContext& c_;
+  Surface& s_;
+  const WelcomePage& page_;
+  bool upright_;
+  float k_;                   // how large all parts are; 1 in a window of 1440x900
+  float cluster_height_ = 0;  // 0 while the rest is measured, or if it has no room
+  scene::Box cluster_;
+};
 
 }  // namespace
 
-void draw_welcome(PanelContext& c) {
-  const float margin = length(Gap::kLarge);
-  const Gap ends = !c.layout.tabbed ? Gap::kLarge : c.layout.narrow ? Gap::kMedium : Gap::kSmall;
-  const auto content = [&](Column& column) { add_welcome(c, column); };
-  scene::Box box = welcome_room(c.layout);
-  const float height = height_of(c.gui, box.w, margin, ends, content);
-  const bool scrolls = height > box.h;
-  box.h = std::min(box.h, height);
-  // With many rows, the card grows upwards and leaves the buttons below it free.
-  if (c.layout.tabbed && !c.layout.narrow && c.layout.has_logs)
-    box.y = std::min(box.y, c.layout.time.y - length(Gap::kSmall) - box.h);
-  Pane s(c.gui, "###welcome", box, {}, true, true);
-  drawing::draw_floating_frame(c.gui, box);
-  Column column(s, margin, ends);
-  content(column);
-  if (scrolls) column.scroll_if_needed();
+void draw_welcome(PanelContext& c, const WelcomePage& page) {
+  Pane s(c.gui, "###welcome", {0, 0, c.layout.w, c.layout.h}, c.gui.theme->canvas, true);
+  WelcomeScreen(c, s, page).draw();
 }
 
 }  // namespace ui

@@ -47,7 +47,7 @@ void draw_try_again(PanelContext& c, Column& page, const session::Session& sessi
                      [&] { pressed = true; })});
   const bool enter_is_taken = c.state.selected.kind == scene::Target::Kind::kMessage ||
                               c.state.dialog.open != Dialog::kNone || c.gui.menu_open ||
-                              c.state.welcome_open || c.state.tour;
+                              c.state.tour;
   if (pressed || (!enter_is_taken && enter_is_free(c.gui))) c.out.emplace_back(Action::kBuildAgain);
 }
 

@@ -85,7 +85,7 @@ void add_problem(PanelContext& c, Column& page) {
                                  {.key = tr("Space"), .kind = ButtonKind::kPrimary}),
              action_button(
                  c, Action::kNextProblem,
-                 {.label = practice.level() == 0 ? tr("Back to Set up") : "", .key = "Enter"})});
+                 {.label = practice.level() == 0 ? tr("Back to Draw logs") : "", .key = "Enter"})});
   page.paragraph(c.state.notice, page.type().small);
 }
 

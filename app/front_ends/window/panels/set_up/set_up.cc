@@ -1,4 +1,4 @@
-// Arranges the panes of Set up. A smaller window first loses the left pane, and then the ring.
+// Arranges the panes of Draw logs. A smaller window first loses the left pane, and then the ring.
 #include "app/front_ends/window/panels/set_up/set_up.h"
 
 #include <algorithm>

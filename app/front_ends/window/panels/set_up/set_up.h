@@ -1,4 +1,4 @@
-// The panels of the mode Set up.
+// The panels of the mode Draw logs.
 #pragma once
 
 #include "app/front_ends/window/actions/setting_up.h"

@@ -1,4 +1,4 @@
-// The left pane of Set up: what to start from, and the cluster's size and options.
+// The left pane of Draw logs: what to start from, and the cluster's size and options.
 #include "app/checking/drawn/starts.h"
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/widgets.h"
 
 namespace ui::drawing {
@@ -28,15 +27,6 @@ scene::Box card_next_to(const Surface& s, const scene::Box& lit, scene::Point si
 }
 
 }  // namespace
-
-void draw_floating_frame(const Gui& gui, const scene::Box& box) {
-  scene::DisplayList list(*gui.fonts);
-  draw_floating({list, *gui.theme}, box, kCardCorner);
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.PushClipRect({0, 0}, gui.display);  // the shadow lies outside the ImGui window
-  draw(list, out, {0, 0}, *gui.fonts);
-  out.PopClipRect();
-}
 
 scene::Box draw_spotlight(Surface& s, const scene::Box& lit, scene::Point card_size) {
   const scene::Theme& t = s.t();

@@ -1,0 +1,103 @@
+#include "app/front_ends/window/panels/menu_bar.h"
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace ui {
+namespace {
+
+struct MenuTitle {
+  Menu which;
+  const char *label, *id;
+};
+constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
+                                {Menu::kSession, tr_later("Session"), "menu.session"},
+                                {Menu::kView, tr_later("View"), "menu.view"},
+                                {Menu::kLesson, tr_later("Lesson"), "menu.lesson"},
+                                {Menu::kHelp, tr_later("Help"), "menu.help"}};
+
+// Each with the action that opens it.
+constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kGoTo, Action::kGoTo},
+                                                 {Menu::kMode, Action::kMode},
+                                                 {Menu::kMoreViews, Action::kMoreViews},
+                                                 {Menu::kLanguageAndSize, Action::kLanguageAndSize},
+                                                 {Menu::kThisLesson, Action::kThisLesson},
+                                                 {Menu::kThisPuzzle, Action::kThisPuzzle}};
+
+MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
+  const auto* window = std::get_if<OnWindow>(&row.does);
+  const bool opens_menu = std::any_of(std::begin(kSubmenus), std::end(kSubmenus),
+                                      [&row](const auto& one) { return one.second == row.action; });
+  MenuItem item{.name = std::string(row.name),
+                .label = tr(row.label),
+                .key = opens_menu ? "›" : key_of(row),
+                .checked = window != nullptr && window->on != nullptr && window->on(c.state),
+                .why_off = c.why_off(row.action)};
+  item.enabled = item.why_off.empty();
+  item.line = item.enabled ? c.line_of(row.action) : "";
+  return item;
+}
+
+// An action on a lesson, a puzzle or a lecture is listed only while one is open.
+bool is_in_menu_now(const ActionInfo& row, const Shown& shown) {
+  const auto* window = std::get_if<OnWindow>(&row.does);
+  return window == nullptr || !window->within || shown.has(*window->within);
+}
+
+void draw_menu(PanelContext& c, Menu which, const char* id, std::string_view title) {
+  if (!ImGui::IsPopupOpen(id)) return;
+  std::vector<MenuItem> items;
+  std::vector<Action> actions;
+  for (const ActionInfo& row : action_table()) {
+    if (row.menu != which || !is_in_menu_now(row, c.state.shown)) continue;
+    if (row.separator_before && !items.empty()) items.emplace_back();
+    items.push_back(menu_item_of(c, row));
+    actions.resize(items.size(), row.action);
+  }
+  const int chosen = menu(c.gui, id, c.state.menu_at, tr(title), items, MenuPlace::kBelow);
+  if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
+}
+
+}  // namespace
+
+// While a menu is open, hovering over another title opens that menu.
+float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
+  std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
+  Menu open = Menu::kNone;
+  for (const auto& [which, label, id] : kMenus) {
+    if (ImGui::IsPopupOpen(id)) open = which;
+  }
+  for (const auto& [which, label, id] : kMenus) {
+    const std::string word = tr(label);
+    const float w = s.list().width(word, {.size = 14});
+    const scene::Box box{x - gap / 2, 8, w + gap, 28};
+    const Touch touch = s.touch(std::string("menu:") + label, box);
+    const bool over = box.contains(s.mouse());
+    if (touch.hovered || open == which)
+      s.list().rect({box.x + 2, box.y, box.w - 4, box.h}, 6, {.fill = s.t().select});
+    s.list().text(x, 27, word, {.size = 14, .color = open == which ? s.t().ink : s.t().ink2});
+    if (touch.clicked || (open != Menu::kNone && open != which && over)) wanted = {id, box.x};
+    if (open == which) c.state.menu_at = s.at(box.x, 42);
+    x += w + gap;
+  }
+  const std::optional<Menu> asked = std::exchange(c.state.menu_asked, std::nullopt);
+  for (const auto& [which, opener] : kSubmenus) {
+    const std::string id(info(opener).name);
+    if (asked == which) ImGui::OpenPopup(id.c_str());
+    draw_menu(c, which, id.c_str(), info(opener).label);
+  }
+  if (wanted) {
+    c.state.menu_at = s.at(wanted->second, 42);
+    ImGui::OpenPopup(wanted->first);
+  }
+  for (const auto& [which, label, id] : kMenus) draw_menu(c, which, id, "");
+  return x;
+}
+
+}  // namespace ui

@@ -1,0 +1,182 @@
+// The welcome screen.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/web/description.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "tests/source_tree.h"
+#include "tests/ui/every_size.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+struct Welcomed : Harness {
+  explicit Welcomed(float width = 1440, float height = 900) : Harness(started(), width, height) {
+    app().begin_first_start();
+    frame(2);
+  }
+};
+
+TEST(Welcome, HasThreeWaysThreeLinksAndTheLeaderInSightOnEveryScreen) {
+  for (const ImVec2 size : {ImVec2{390, 664}, {800, 540}, {1024, 768}, {1920, 1080}}) {
+    Welcomed h(size.x, size.y);
+    const std::vector<std::string>& order = h.app().gui().order;
+    EXPECT_EQ(order, (std::vector<std::string>{"welcome.learn", "welcome.teach", "welcome.play",
+                                               "welcome.figures", "welcome.open",
+                                               "welcome.language", "welcome.leader"}))
+        << size.x;
+    EXPECT_FALSE(h.has("menu:File"));
+  }
+}
+
+TEST(Welcome, BothPagesFitEverywhere) {
+  for (const bool lectures : {false, true}) {
+    expect_fits_everywhere([] { return started(); },
+                           [&](Harness& h) {
+                             h.app().begin_first_start();
+                             if (lectures) h.app().welcome().choose(FromWelcome::What::kTeach);
+                             return "###welcome";
+                           });
+  }
+}
+
+TEST(Welcome, TheCardsShowAnElectionAWriteAndTwoLeaders) {
+  using class_picture::MessageKind;
+  Welcomed h;
+  const WelcomePage page = h.app().welcome().page();
+  const auto messages = [&](std::size_t card, MessageKind kind) {
+    const auto& all = page.cards[card].picture->messages;
+    return std::count_if(all.begin(), all.end(), [&](const auto& one) { return one.kind == kind; });
+  };
+  EXPECT_EQ(messages(0, MessageKind::kYes), 2);
+  EXPECT_EQ(messages(1, MessageKind::kEntries), 4);
+  const class_picture::Content& cut = *page.cards[2].picture;
+  EXPECT_EQ(cut.islands.size(), 2U);
+  EXPECT_EQ(
+      std::count_if(cut.nodes.begin(), cut.nodes.end(),
+                    [](const auto& node) { return node.role == class_picture::Role::kLeader; }),
+      2);
+}
+
+TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
+  Welcomed h;
+  for (const int code : {'3', 'C', 'T', '/'}) h.key(code);
+  EXPECT_TRUE(h.state().welcome_open && h.state().playing);
+  EXPECT_TRUE(h.session().commands().empty());
+  h.key(key::kEnter);
+  ASSERT_NE(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().guide().lesson()->number(), "Lesson 0");
+  EXPECT_FALSE(h.state().welcome_open);
+  EXPECT_FALSE(h.app().look().settings().welcomed);
+}
+
+TEST(Welcome, LearnGoesOnWhereTheLearnerWas) {
+  Welcomed h;
+  h.app().learning().memory().remember_step("02-split-vote", 3, 7, false);
+  ASSERT_TRUE(h.click("welcome.learn"));
+  ASSERT_NE(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
+  EXPECT_FALSE(h.state().welcome_open);
+}
+
+TEST(Welcome, KeysAndTheBrowsersTextLeadToALecture) {
+  Welcomed h;
+  const auto says = [&](const std::string& text) {
+    return web::description(h.app()).find(text) != std::string::npos;
+  };
+  EXPECT_TRUE(says("Raftarium: See how servers agree") && says("Play: Crash servers"));
+  EXPECT_TRUE(says("n" + std::to_string(h.view().leader.value) + " leads term 1."));
+  h.key(key::kDown);
+  EXPECT_TRUE(says(R"("now":"Teach a class: Ready lectures)"));
+  h.key(key::kSpace);
+  EXPECT_TRUE(says("A first lecture: Slides…"));
+  h.key(key::kEscape);
+  EXPECT_TRUE(h.has("welcome.teach"));
+  h.key(key::kDown);
+  h.key(key::kEnter);
+  h.key(key::kEnter);
+  ASSERT_NE(h.app().lecture().playlist(), nullptr);
+  EXPECT_EQ(h.app().lecture().playlist()->title, "A first lecture");
+  EXPECT_FALSE(h.state().welcome_open);
+}
+
+TEST(Welcome, SlidesAndExercisesAreBesideTheLectures) {
+  Welcomed h;
+  ASSERT_TRUE(h.click("welcome.teach") && h.click("welcome.lecture:lab:slides"));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
+  EXPECT_TRUE(h.state().dialog.path.ends_with("lab.pdf"));
+  EXPECT_EQ(h.app().lecture().playlist(), nullptr);
+  EXPECT_FALSE(h.app().slides().begin(testing::TempDir() + "no/such/folder/lab.pdf"));
+  h.key(key::kEscape);
+  ASSERT_TRUE(h.click("welcome.exercises"));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kExercises);
+  h.key(key::kEscape);
+  ASSERT_TRUE(h.click("welcome.back"));
+  EXPECT_TRUE(h.has("welcome.play"));
+}
+
+TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsWithinThreeSeconds) {
+  Welcomed h;
+  const raft::NodeId first = h.view().leader;
+  ASSERT_TRUE(h.click("welcome.leader"));
+  h.frame(2);
+  EXPECT_EQ(h.view().node(first)->state, sim::NodeState::kDown);
+  EXPECT_TRUE(h.has("menu:File") && h.state().hurried);
+  EXPECT_TRUE(h.frames_until(60 * 3, [&] { return h.view().leader.value != 0; }));
+  h.frame(2);
+  EXPECT_FALSE(h.state().hurried);
+  EXPECT_FALSE(h.app().files().unsaved());
+}
+
+TEST(Welcome, TheLinksLeadToFigure7AFileAndChinese) {
+  const words::LanguageScope restore(words::language());
+  Welcomed h;
+  ASSERT_TRUE(h.click("welcome.open"));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kOpen);
+  h.key(key::kEscape);
+  ASSERT_TRUE(h.click("welcome.language"));
+  h.frame(3);
+  EXPECT_TRUE(h.draws("讲课") && h.draws("English"));
+  ASSERT_TRUE(h.click("welcome.figures"));
+  EXPECT_TRUE(h.state().shown.has(Show::kSetUp) && !h.state().welcome_open);
+  EXPECT_EQ(h.app().setting_up().draft().drawing().size(), 7U);
+}
+
+TEST(Welcome, IsOnlyForABareStartAndIsSkippedAfterPlay) {
+  Settings kept;
+  {
+    Welcomed h;
+    ASSERT_TRUE(h.click("welcome.play"));
+    EXPECT_FALSE(h.state().welcome_open);
+    kept = h.app().look().settings();
+  }
+  for (const bool bare : {true, false}) {
+    Harness h(started());
+    h.app().look().adopt(bare ? kept : Settings{});
+    h.app().begin_first_start(bare);
+    EXPECT_FALSE(h.state().welcome_open);
+    EXPECT_TRUE(h.state().playing && h.view().leader != raft::kNoNode);
+  }
+}
+
+TEST(Welcome, HelpBringsItBackAndLeavesALessonOrATraceAlone) {
+  for (const char* file : {"lessons/04-leader-dies.md", "assets/own-raft.jsonl"}) {
+    Harness h(started());
+    ASSERT_TRUE(h.app().open_file(in_source_tree(file)));
+    h.frame(2);
+    const Shown before = h.state().shown;
+    ASSERT_TRUE(h.click("menu:Help") && h.click("help.welcome"));
+    h.frame(2);
+    EXPECT_TRUE(h.has("welcome.play"));
+    EXPECT_FALSE(h.has("welcome.leader"));
+    h.key(key::kEscape);
+    EXPECT_TRUE(h.has("menu:Help") && h.state().shown == before);
+  }
+}
+
+}  // namespace
+}  // namespace ui
