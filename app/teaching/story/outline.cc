@@ -145,14 +145,16 @@ class Outliner {
   void add_walls() {
     const std::vector<lesson::Part>& parts = step().parts;
     const std::vector<lesson::Block>& wall = step().wall;
+    // Emscripten's std::span takes no iterators.
+    const auto blocks = [](auto from, auto to) { return std::vector<lesson::Block>(from, to); };
     auto heading = std::find_if(wall.begin(), wall.end(), is_heading);
     std::vector<lesson::Text> unheaded;
-    add_prose(unheaded, {wall.begin(), heading});
+    add_prose(unheaded, blocks(wall.begin(), heading));
     const auto add_headed = [&](std::size_t part, std::size_t before_line) {
       while (heading != wall.end() && heading->line < before_line) {
         const auto next = std::find_if(heading + 1, wall.end(), is_heading);
         Scene scene{.step = step_, .title = lesson::plain(heading->text), .focus = focus_at(part)};
-        add_prose(scene.text, {heading + 1, next});
+        add_prose(scene.text, blocks(heading + 1, next));
         add_scene(std::move(scene), part);
         heading = next;
       }
