@@ -36,6 +36,9 @@ std::string standing_of(const Node& node) {
   const std::string term = node.term ? std::to_string(node.term->value) : "?";
   if (node.health == Health::kDown) return tr("{1} is down.", node.name);
   if (node.health == Health::kHalted) return tr("{1} has halted.", node.name);
+  // Like the picture, a scene about the stores speaks of no roles and terms.
+  if (!node.value.empty())
+    return tr(node.role == Role::kLeader ? "{1} wears a crown." : "{1} is running.", node.name);
   if (node.role == Role::kLeader) return tr("{1} leads term {2}.", node.name, term);
   if (node.role == Role::kCandidate) return tr("{1} is a candidate for term {2}.", node.name, term);
   if (node.role == Role::kPreCandidate)
@@ -114,12 +117,14 @@ std::string node_words(const Content& content, const Node& node, Form form) {
 }
 
 std::string network_words(const Content& content) {
+  const bool of_stores = std::any_of(content.nodes.begin(), content.nodes.end(),
+                                     [](const Node& node) { return !node.value.empty(); });
   std::string text;
   if (content.islands.size() > 1) {
     text = tr("The network is cut into {1} parts.", content.islands.size());
     for (const Island& island : content.islands) {
       append(text, tr("One part: {1}.", names_of(content, island.nodes)));
-      if (island.majority)
+      if (island.majority && !of_stores)
         append(text, *island.majority ? tr("It has a majority.") : tr("It has no majority."));
     }
   }

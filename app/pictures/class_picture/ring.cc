@@ -58,6 +58,8 @@ class Ring {
     std::vector<NodeId> order;
     for (const auto& group : stage_.needs.groups_for(stage_.content))
       order.insert(order.end(), group.begin(), group.end());
+    // A server that is alone stands in the middle, even if others come later.
+    if (stage_.content.nodes.size() == 1) order = {stage_.content.nodes.front().id};
     const std::size_t count = order.size();
     r_ = std::min({kRadius, room_.h / (count > 4 ? 5.6F : 5.2F), room_.w / 7});
     const float step = 360 / real(count), start = count == 2 ? -90 : 0;
@@ -100,7 +102,10 @@ class Ring {
     const std::vector<Island>& islands = stage_.content.islands;
     if (islands.size() == 1 && places_.size() > 2) {
       std::vector<Point> ellipse = scene::polygon(0, 0, 1, 72);
-      for (Point& point : ellipse) point = {centre_.x + rx_ * point.x, centre_.y + ry_ * point.y};
+      // Between the two lower nodes of three, a high ellipse would leave the stage.
+      const float down = std::min(ry_, room_.bottom() - centre_.y);
+      for (Point& point : ellipse)
+        point = {centre_.x + rx_ * point.x, centre_.y + (point.y > 0 ? down : ry_) * point.y};
       brush_.shape(ellipse, brush_.colours().plate);
     }
     if (islands.size() < 2) return;

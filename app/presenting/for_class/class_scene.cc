@@ -90,9 +90,14 @@ const class_picture::Needs& ClassScene::needs(std::size_t number) const {
 
 class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
                                               Stage& stage) const {
+  return on_the_way(number, session, stage, cue(number).covers);
+}
+
+class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
+                                              Stage& stage, const lesson::Covers& covers) const {
   const Moment& goal = moments_[number];
   check_answers(session);
-  stage.show(session, goal.cue.covers);
+  stage.show(session, covers, goal.subject.pointed);
   // While the run moves, the class sees all messages travel.
   Subject subject = goal.subject;
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;

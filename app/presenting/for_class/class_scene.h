@@ -34,6 +34,9 @@ class ClassScene {
   // What it shows while the session is on its way to that cue.
   class_picture::Content on_the_way(std::size_t number, session::Session& session,
                                     Stage& stage) const;
+  // The same with other covers than the cue's, for a reader who has answered a later question.
+  class_picture::Content on_the_way(std::size_t number, session::Session& session, Stage& stage,
+                                    const lesson::Covers& covers) const;
 
  private:
   struct Moment {

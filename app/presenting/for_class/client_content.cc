@@ -41,7 +41,8 @@ class_picture::Client client_of(const sim::RequestView& request) {
 void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   constexpr std::size_t kMostClients = 2, kMostLookedAt = 16;
   const sim::Requests& requests = stage.view().requests;
-  for (std::size_t back = 1; back <= std::min(requests.size(), kMostLookedAt); ++back) {
+  for (std::size_t back = 1; back <= std::min<std::uint64_t>(requests.size(), kMostLookedAt);
+       ++back) {
     const sim::RequestView& request = requests[requests.size() - back];
     const sim::NodeView* asked = stage.view().node(request.asked);
     if (asked == nullptr || request.client >= sim::kFirstWorkloadClient) continue;
@@ -49,7 +50,9 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
     if (subject.only_named_clients && std::count(named.begin(), named.end(), asked->id) == 0)
       continue;
     const bool waits = request.outcome == sim::Outcome::kPending;
-    const bool news = (waits ? request.call_event : request.return_event) > subject.news_after;
+    // A client that has given up has no event for an answer.
+    const bool heard = !waits && request.outcome != sim::Outcome::kUnknown;
+    const bool news = (heard ? request.return_event : request.call_event) > subject.news_after;
     const bool in_hand =
         waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
     if (!news && !in_hand && !(subject.clients && (waits || content.clients.empty()))) continue;
