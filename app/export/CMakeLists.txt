@@ -1,6 +1,8 @@
 if(EMSCRIPTEN)
   # Cairo and ffmpeg stay on the desktop, and with them pictures and films.
   set(by_platform no_pictures.cc text_measure_stb.cc)
+  # Its job is a global object that needs all exports. In a file of its own, it stays out of the lessons' program, which only writes SVG.
+  set_source_files_properties(job.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 else()
   set(by_platform cairo_back_end.cc documents.cc encoder.cc film.cc font_set.cc still.cc)
 endif()

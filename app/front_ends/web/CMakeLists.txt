@@ -7,15 +7,15 @@ target_link_options(live_page INTERFACE -O2
   -sEXPORTED_FUNCTIONS=_malloc,_free -sEXIT_RUNTIME=0 -sDYNAMIC_EXECUTION=0 --no-entry)
 
 # The whole program, with the window.
-add_executable(raftarium_web description.cc input.cc main.cc outside.cc page_writer.cc room_line.cc
+add_executable(raftarium_web description.cc input.cc main.cc outside.cc page_writer.cc room_line.cc start_page.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/window/platform/gl_renderer.cc)
 target_link_libraries(raftarium_web PRIVATE live_page ui raftarium_warnings)
 target_link_options(raftarium_web PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
   -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ccall,FS,allocateUTF8,UTF8ToString)
 
 # The site's lessons and puzzles never show the window, so they load a program without it.
-add_executable(raftarium_live)
-target_link_libraries(raftarium_live PRIVATE live_page)
+add_executable(raftarium_live without_start_page.cc)
+target_link_libraries(raftarium_live PRIVATE live_page raftarium_warnings)
 target_link_options(raftarium_live PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString)
 
 # What tests/bench/web_start.py compares with: an empty window of ImGui.

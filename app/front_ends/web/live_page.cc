@@ -8,10 +8,10 @@
 #include <string>
 #include <tuple>
 
-#include "app/front_ends/pages/free_play.h"
 #include "app/front_ends/pages/page.h"
 #include "app/front_ends/pages/practising.h"
 #include "app/front_ends/web/learning_store.h"
+#include "app/front_ends/web/start_page.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
@@ -48,7 +48,7 @@ Status begin_page(const std::string& name, const std::string& source) {
     RAFT_TRY_ASSIGN(page.live,
                     pages::Practising::begin(std::random_device()(), page.measure, page.memory));
   } else if (source.empty()) {
-    RAFT_TRY_ASSIGN(page.live, pages::FreePlay::begin(page.measure, page.memory));
+    RAFT_TRY_ASSIGN(page.live, begin_start_page(page.measure, page.memory));
   } else {
     RAFT_TRY_ASSIGN(page.live, pages::live_article(own::from_base64(source).value_or(""), name,
                                                    page.measure, page.memory));
