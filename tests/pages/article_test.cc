@@ -1,6 +1,7 @@
 // The HTML of lessons.
 #include <filesystem>
 #include <fstream>
+#include <regex>
 
 #include "app/front_ends/pages/html.h"
 #include "app/simulation/session/link.h"
@@ -85,7 +86,7 @@ TEST(Article, HasThePagesProseAndTheWindowHasItsOwn) {
       "window\nRight-click.\n```\n```raft page\nTap.\n```\n";
   const auto page = page_of(text);
   ASSERT_TRUE(page) << page.error().message;
-  EXPECT_NE(page->body.find("<p>Both.</p><p>Tap.</p></section>"), std::string::npos);
+  EXPECT_NE(page->body.find("<p>Both.</p><p>Tap.</p><ul class=\"unseen\""), std::string::npos);
   const lesson::Lesson lesson = lesson::parse_lesson(text, "f.md").lesson.value();
   const auto prose = lesson::parts_of<lesson::Prose>(lesson.steps);
   ASSERT_EQ(prose.size(), 1U);
@@ -110,6 +111,61 @@ TEST(Article, EndsWithALinkIntoStepAtTheLessonsEvent) {
   EXPECT_EQ(run.view().leader, raft::NodeId{3});
   ASSERT_TRUE(run.seek(session::AtEvent{run.position().events - 1}));
   EXPECT_EQ(run.view().leader, raft::kNoNode);
+}
+
+// Returns the HTML from one text up to the next of another.
+std::string stretch_of(const std::string& html, const std::string& from, const std::string& to) {
+  const std::size_t begin = html.find(from);
+  return begin == std::string::npos ? "" : html.substr(begin, html.find(to, begin) - begin);
+}
+
+TEST(Article, LookInsideHoldsTheTaskAndTheRuleThatDecides) {
+  const scene::RoughMeasure measure;
+  const std::string inside =
+      stretch_of(must(page_named("lessons/10", measure)).body, "id=\"inside\"", "</details>");
+  EXPECT_NE(stretch_of(inside, "<summary>", "</summary>").find("rule"), std::string::npos);
+  const std::string rule = stretch_of(inside, "class=\"decides\"", "</li>");
+  EXPECT_NE(rule.find("Is it of the current term?"), std::string::npos) << rule;
+  EXPECT_NE(rule.find("Entry 2 has term 1. The current term is 3."), std::string::npos) << rule;
+}
+
+// Returns the heads of the tables beside a question with this condition.
+std::vector<std::string> heads_for(const std::string& condition) {
+  const std::string html =
+      must(page_of(
+               "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\n```raft\ncampaign n1\ntick 9\n```\n"
+               "```focus\npanel inspector\n```\n```predict\nQ: What now?\n- [x] A | | holds: " +
+               condition + "\n- [ ] B | | holds: no leader\n```\n```raft\ntick\n```\n"))
+          .body;
+  std::vector<std::string> heads;
+  for (auto at = html.find("<table>"); at != std::string::npos; at = html.find("<table>", at + 1))
+    heads.push_back(std::regex_replace(stretch_of(html.substr(at), "<tr>", "</tr>"),
+                                       std::regex("(<[^>]*>)+"), " "));
+  return heads;
+}
+
+TEST(Article, ATableHasTheColumnsThatItsQuestionNeedsAndAtMostSix) {
+  using Heads = std::vector<std::string>;
+  EXPECT_EQ(heads_for("commit n1 = 1"), Heads{" node role term commit match "});
+  EXPECT_EQ(heads_for("leader n1"), (Heads{" node role term vote last durable ",
+                                           " node commit applied timer next match "}));
+}
+
+TEST(Article, TheLogsAreToldBeforeTheQuestionUnlessTheyAreCovered) {
+  for (const bool covered : {false, true}) {
+    const std::string html =
+        must(page_of("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\n```raft\ncampaign n1\ntick 5\n"
+                     "put x 77\ntick 9\n```\n" +
+                     std::string(covered ? "```cover\nlog\n```" : "") +
+                     "\n```predict\nQ: What now?\n- [x] A | | holds: leader n1\n"
+                     "- [ ] B | | holds: no leader\n```\n```raft\ntick\n```\n"))
+            .body;
+    const std::string told = stretch_of(html, "What the picture shows", "<fieldset>");
+    EXPECT_NE(told.find(covered ? "Its log is not shown." : "Entry 2 of term 1, x=77: committed."),
+              std::string::npos)
+        << told;
+    EXPECT_EQ(html.find("x=77") == std::string::npos, covered);
+  }
 }
 
 TEST(Article, AMistakeInTheLessonIsNamedWithItsLine) {

@@ -18,6 +18,19 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneWithinThreeSeconds) {
   EXPECT_TRUE(reader.shows("words", "n2 fell silent, and a majority elected"));
 }
 
+TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
+  Reader reader;
+  reader.room.calm = true;
+  reader.act("new");
+  const sim::Position start = reader.view().position;
+  reader.wait(1);
+  EXPECT_EQ(reader.view().position, start);
+  EXPECT_FALSE(reader.frame.moving);
+  reader.act("run crash n2");
+  reader.wait(3);
+  EXPECT_TRUE(reader.shows("words", "a majority elected"));
+}
+
 TEST(FreePlay, ALeaderThatHandedOverAndCrashedLaterDidNotFallSilent) {
   Reader reader;
   reader.act("run transfer n4;tick 10;crash n2;tick");

@@ -15,7 +15,7 @@
 
 namespace pages {
 
-inline constexpr Room kPhone{.w = 390, .h = 196}, kLaptop{.w = 616, .h = 660};
+inline constexpr Room kPhone{.w = 390, .h = 246}, kLaptop{.w = 583, .h = 486};
 
 template <class T>
 T must(Result<T> result) {
@@ -54,6 +54,15 @@ class Reader {
   }
   bool shows(const std::string& id, const std::string& text) {
     return frame.parts[id].find(text) != std::string::npos;
+  }
+  // Counts the texts of the picture that are exactly this one.
+  std::size_t drawn(const std::string& text) const {
+    const std::string sought = ">" + text + "</text>";
+    std::size_t count = 0;
+    for (auto at = frame.picture.find(sought); at != std::string::npos;
+         at = frame.picture.find(sought, at + 1))
+      ++count;
+    return count;
   }
   bool is(const std::string& state) const {
     return std::count(frame.state.begin(), frame.state.end(), state) == 1;

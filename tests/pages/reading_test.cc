@@ -1,5 +1,9 @@
 // Lessons and puzzles as they are played on their pages.
+#include <set>
+
 #include "app/front_ends/pages/outline.h"
+#include "app/presenting/way_in.h"
+#include "app/support/words/tr.h"
 #include "tests/pages/reader.h"
 
 namespace pages {
@@ -67,18 +71,107 @@ TEST(Reading, NothingAfterAnOpenQuestionIsShownUntilItIsAnsweredOrSkipped) {
   EXPECT_EQ(linked.frame.veiled.front(), 7U) << "a link to a step skips on purpose";
 }
 
-TEST(Reading, ThePictureShowsWhatEachClientHears) {
-  Reader reader(text_of("lessons/00-what-raft-is-for.md"), "lessons/00-what-raft-is-for");
+Reader front_door(const std::string& folder = "") {
+  return Reader(text_of("lessons/" + folder + "00-what-raft-is-for.md"), "lessons/00");
+}
+
+TEST(FrontDoor, EachServerShowsItsValueAndEachClientWhatItHears) {
+  for (const Room& room : {kPhone, kLaptop}) {
+    Reader reader = front_door();
+    reader.room = {.w = room.w, .h = room.h, .calm = true};
+    EXPECT_EQ(reader.drawn("x=1"), 0U);
+    reader.act("do 0");
+    EXPECT_EQ(reader.drawn("x=1"), 2U) << "on the server, and on the client";
+    EXPECT_EQ(reader.drawn("done"), 1U);
+    reader.act("section 3");
+    EXPECT_EQ(reader.drawn("x=1"), 1U);
+    EXPECT_EQ(reader.drawn("x=2"), 1U);
+    EXPECT_EQ(reader.drawn("x=3"), 3U);
+    EXPECT_EQ(reader.drawn("client waits") + reader.drawn("done"), 2U);
+    reader.act("do 3");
+    EXPECT_EQ(reader.drawn("x=1"), 0U);
+  }
+}
+
+TEST(FrontDoor, TheReadAtTheCrashedServerGetsNoAnswer) {
+  Reader reader = front_door();
   reader.room.calm = true;
-  const auto draws = [&](const char* text) {
-    return reader.frame.picture.find(text) != std::string::npos;
-  };
-  EXPECT_FALSE(draws("put x=1"));
-  reader.act("do 0");
-  EXPECT_TRUE(draws("put x=1") && draws("hears “done”"));
-  reader.room.h = 700;
-  reader.act("section 3");
-  EXPECT_TRUE(draws("put x=2") && draws("client waits") && draws("put x=3"));
+  reader.act("do 1");
+  reader.act("do 1");
+  EXPECT_EQ(reader.drawn("no answer"), 1U);
+  reader.act("section 5");
+  EXPECT_EQ(reader.view().requests[1].outcome, sim::Outcome::kUnknown);
+}
+
+TEST(FrontDoor, NoWordAppearsBeforeItIsTaught) {
+  // Each word, with the section that teaches it.
+  using Taught = std::vector<std::pair<std::string, std::size_t>>;
+  const Taught english = {{"lead", 2},  {"majority", 3}, {"term", 9},    {"log", 9},
+                          {"entry", 9}, {"commit", 9},   {"applied", 9}, {"put", 9},
+                          {"vote", 5},  {"candidate", 9}};
+  const Taught chinese = {{"领导", 2}, {"多数", 3}, {"任期", 9},
+                          {"日志", 9}, {"提交", 9}, {"候选", 9}};
+  for (const bool in_chinese : {false, true}) {
+    const words::LanguageScope scope(in_chinese ? words::Language::kChinese
+                                                : words::Language::kEnglish);
+    Reader reader = front_door(in_chinese ? "zh/" : "");
+    for (std::size_t section = 0; section < 6; ++section) {
+      std::string seen;
+      for (const char* act : {"section ", "do ", "do "}) {
+        reader.act(act + std::to_string(section));
+        for (int frame = 0; frame < 15; ++frame) {
+          reader.frame = reader.live->frame(0.25, reader.room);
+          seen += reader.frame.picture;
+          for (const auto& [id, html] : reader.frame.parts)
+            seen += id.starts_with("task") ? "" : html;
+        }
+      }
+      for (const auto& [word, taught] : in_chinese ? chinese : english)
+        EXPECT_TRUE(taught <= section || seen.find(word) == std::string::npos)
+            << word << " in " << section;
+    }
+  }
+}
+
+TEST(Reading, TheOutcomeOfAnAnswerIsToldInWordsAlsoAfterAReload) {
+  Reader reader = first_lesson();
+  reader.room.calm = true;
+  reader.act("answer 0 0");
+  EXPECT_TRUE(reader.shows("outcome-2", "<li>n3 is a candidate for term 1.</li>"));
+  Reader again = first_lesson();
+  again.room.calm = true;
+  again.act(reader.live->kept());
+  again.act("section 2");
+  EXPECT_EQ(again.frame.parts["outcome-2"], reader.frame.parts["outcome-2"]);
+}
+
+TEST(Reading, ThePictureGlidesToWhereAStillOneStandsInBothThemes) {
+  std::set<std::string> pictures;
+  for (const bool dark : {false, true}) {
+    Reader moving(text_of("lessons/03-one-write.md")), calm(text_of("lessons/03-one-write.md"));
+    moving.room.dark = calm.room.dark = dark;
+    calm.room.calm = true;
+    for (Reader* reader : {&moving, &calm}) reader->act("section 2");
+    EXPECT_NE(moving.frame.picture, calm.frame.picture);
+    moving.wait(10);
+    EXPECT_FALSE(moving.frame.moving);
+    EXPECT_EQ(moving.frame.picture, calm.frame.picture);
+    pictures.insert(calm.frame.picture);
+  }
+  EXPECT_EQ(pictures.size(), 2U);
+}
+
+TEST(Reading, ALinkInTheFocusNamesItsHeartbeats) {
+  for (const bool link : {false, true}) {
+    Reader reader(
+        "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\nText.\n```raft\nnodes 3\nnetwork "
+        "perfect\nmistake vote-twice on\n"
+        "cut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign n1\ncampaign n3\ntick 3\nrelease "
+        "n2->n3\ntick 3\nhold n3->n2\ntick 2\n```\n" +
+        std::string(link ? "```focus\nlink n3->n2\n```\n" : ""));
+    reader.wait(8);
+    EXPECT_EQ(reader.drawn("heartbeat") > 0, link);
+  }
 }
 
 TEST(Reading, TheRunBeatsAFalseAnswerKey) {
@@ -210,6 +303,12 @@ void expect_playable(const std::string& path) {
       EXPECT_TRUE(reader.shows("why-" + std::to_string(question->index), "Right."));
   }
   EXPECT_TRUE(reader.memory.learnt().lessons.at("it").finished);
+  if (!(*outline)->lesson.way_in) return;
+  presenting::Inside inside = must(presenting::look_inside((*outline)->lesson));
+  reader.act("inside " + std::to_string(inside.session.position().events));
+  EXPECT_EQ(reader.live->session().cluster().digest(), inside.session.cluster().digest());
+  reader.act("section " + std::to_string((*outline)->sections.size() - 1));
+  EXPECT_EQ(reader.view().position, (*outline)->sections.back().end());
 }
 
 TEST(Reading, EveryLessonCanBePlayedToItsEnd) {

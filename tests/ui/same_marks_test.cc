@@ -132,7 +132,8 @@ TEST(SameMarks, ALinkAndAViolatingNodeAreMarkedEverywhere) {
         << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## S\n\nText.\n\n```raft\nnodes 3\nnetwork "
            "perfect\n"
         << (mistake ? "mistake vote-twice on\n" : "")
-        << "cut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign n1\ncampaign n3\ntick 3\n```\n"
+        << "cut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign n1\ncampaign n3\ntick 3\n"
+        << "release n2->n3\ntick 3\nhold n3->n2\ntick 2\n```\n"
         << (link ? "\n```focus\nlink n3->n2\n```\n" : "");
     ThreePlaces places(h, path);
     const MarkSet marks = places.compare();

@@ -179,7 +179,7 @@ class Firefox:
 
 KEYS = {"Enter": "\ue007", "Escape": "\ue00c", "Control": "\ue009", "Shift": "\ue008", "ArrowRight": "\ue014",
         "ArrowLeft": "\ue012", "PageDown": "\ue00f", "PageUp": "\ue00e", "Home": "\ue011", "End": "\ue010",
-        "ArrowDown": "\ue015", "Backspace": "\ue003", "Tab": "\ue004", "F2": "\ue032", "F8": "\ue038"}
+        "ArrowUp": "\ue013", "ArrowDown": "\ue015", "Backspace": "\ue003", "Tab": "\ue004", "F2": "\ue032", "F8": "\ue038"}
 
 
 class User:

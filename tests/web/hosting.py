@@ -15,6 +15,8 @@ os.chdir(Path(__file__).resolve().parents[2])
 ONE_FILE = (PAGES / "raftarium.html").as_uri()
 # The host /slow/ holds the program back until this is set.
 RELEASED = threading.Event()
+# The paths that browsers have asked for.
+ASKED: list[str] = []
 
 
 def run_program(*words: str) -> str:
@@ -31,6 +33,7 @@ class Quiet(http.server.SimpleHTTPRequestHandler):
         return "application/octet-stream" if self.path.startswith("/old/") and self.path.endswith(".wasm") else super().guess_type(path)
 
     def translate_path(self, path: str) -> str:
+        ASKED.append(path)
         lacking = path == "/half/raftarium.wasm"
         return super().translate_path(path if lacking else path.removeprefix("/old").removeprefix("/half").removeprefix("/slow"))
 

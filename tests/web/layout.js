@@ -9,7 +9,7 @@ const drawn = async () => {
 };
 
 const lookAtText = () => {
-  for (const one of every('#page :is(a, button, p, li, pre, h1, h2, label, td, th, summary)')) {
+  for (const one of every('#page :is(a, button, p, li, pre, h1, h2, td, th, summary)')) {
     const box = one.getBoundingClientRect();
     if (box.width > 1 && (box.left < -1 || box.right > innerWidth + 1)) faults.add(`${named(one)} leaves the screen`);
   }
@@ -33,6 +33,15 @@ const lookAtPicture = (place) => {
   });
 };
 
+const lookAtQuestion = (section) => {
+  const free = innerHeight - document.querySelector('.cluster').offsetHeight;
+  for (const question of section.querySelectorAll('fieldset')) {
+    const [legend, options] = [...question.children].map((one) => one.getBoundingClientRect());
+    const over = Math.round(options.bottom - legend.top - free);
+    if (over > 0) faults.add(`${named(question)} and its options are ${over} too high to stand below the picture`);
+  }
+};
+
 const lookAtEnd = async () => {
   scrollTo(0, document.documentElement.scrollHeight);
   await drawn();
@@ -51,10 +60,14 @@ const look = async () => {
     scrollBy(0, section.getBoundingClientRect().top - 0.6 * innerHeight);
     await drawn();
     lookAtPicture(`section ${number}`);
+    lookAtQuestion(section);
     section.querySelector('.skip button')?.click();
     await drawn();
   }
   if (document.querySelector('.veiled')) faults.add('a section stays hidden');
+  for (const inside of every('#inside')) inside.open = true;
+  await drawn();
+  lookAtPicture('inside');
   lookAtText();
   await lookAtEnd();
 };

@@ -15,10 +15,11 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from browsers import Chromium, Firefox, User
-from hosting import ONE_FILE, PAGES, PICTURES, SERVER, run_program
+from hosting import ASKED, ONE_FILE, PAGES, PICTURES, SERVER, run_program
+from listener import Listener
 
 LESSON, PUZZLE = SERVER + "/lessons/01-first-election.html", SERVER + "/puzzles/01-polite-voter.html"
-FIND = """const find = (text) => [...document.querySelectorAll('#page :is(button, a, label, summary)')].find((one) =>
+FIND = """const find = (text) => [...document.querySelectorAll('#page :is(button, a, summary)')].find((one) =>
     (one.getAttribute('aria-label') ?? one.textContent).includes(text) && one.getClientRects().length > 0);"""
 # Where the element is, whether a press in its middle would reach it, and between which heights a finger scrolls it.
 PLACE = FIND + """const one = find(arguments[0]), box = one?.getBoundingClientRect();
@@ -27,6 +28,16 @@ PLACE = FIND + """const one = find(arguments[0]), box = one?.getBoundingClientRe
     const list = one.closest('.scrolls')?.getBoundingClientRect();
     done({ x, y, least: Math.min(box.width, box.height), free: one.contains(document.elementFromPoint(x, y)),
       scrolls: list?.height ? [list.top + 4, list.bottom - 4] : [0.46 * innerHeight, 0.88 * innerHeight] });"""
+
+# The leader of lesson 1's opening.
+FIRST = re.findall(r"^crash (n\d)", Path("lessons/01-first-election.md").read_text(encoding="utf-8"), re.MULTILINE)[0]
+CHOSEN = "document.querySelectorAll('[aria-pressed=true]').length"
+
+
+def right_options(lesson: str) -> list[int]:
+    """The place of the right option in each question of the lesson's file."""
+    blocks = re.findall(r"```predict\n(.*?)```", Path(f"lessons/{lesson}.md").read_text(encoding="utf-8"), re.DOTALL)
+    return [re.findall(r"^- \[(.)\]", block, re.MULTILINE).index("x") for block in blocks]
 
 
 class Visit(unittest.TestCase):
@@ -96,41 +107,64 @@ class Visit(unittest.TestCase):
 
     def use_by_keys(self, text: str) -> None:
         focus = FIND + """const one = find(arguments[0]), now = document.activeElement;
-            done(one.contains(now) ? now.type ?? 'link' : now.type === 'radio' && one.parentElement.contains(now) ? 'group'
-              : now.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING ? 'later' : 'earlier');"""
+            if (one.contains(now)) return done('Enter');
+            done(now.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Tab' : 'Shift+Tab');"""
         for _ in range(40):
-            found = self.user.run(focus, text)
-            self.user.press({"later": "Tab", "earlier": "Shift+Tab", "group": "ArrowDown", "radio": " "}.get(found, "Enter"))
-            if found not in ("later", "earlier", "group"):
+            key = self.user.run(focus, text)
+            self.user.press(key)
+            if key == "Enter":
                 return
         self.fail(f"{text} cannot be reached by keys")
+
+    def option(self, question: int, right: bool = True) -> str:
+        """The letter and the words of the right option in lesson 1, or of a wrong one."""
+        place = right_options("01-first-election")[question]
+        act = f"answer {question} {place if right else int(place == 0)}"
+        return str(self.user.get("document.querySelector(`[data-act='${arguments[0]}']`).textContent", act))
+
+    def is_in_sight(self, selector: str) -> bool:
+        """Whether all of it is on the screen, with nothing in front."""
+        return bool(self.user.run("""const one = document.querySelector(arguments[0]), box = one.getBoundingClientRect();
+            done([box.top + 3, box.bottom - 3].every((y) => one.contains(document.elementFromPoint(box.left + box.width / 2, y))));""", selector))
+
+    def reduce_motion(self) -> None:
+        self.cdp("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
+        self.addCleanup(self.cdp, "Emulation.setEmulatedMedia", features=[])
+
+    def skip_questions(self) -> None:
+        while self.user.get("document.querySelector('.veiled') !== null"):
+            self.use("Skip")
+
+    def loaded_bytes(self) -> int:
+        paths = self.user.get("[location.pathname, ...performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)]")
+        return sum(len(gzip.compress((PAGES / "site" / path[1:]).read_bytes(), 6)) for path in paths)
 
 
 class InChromium(Visit):
     def play_lesson(self, *how: Any) -> None:
         self.visit(LESSON, *how)
-        self.sees("#sentence", "n2 leads term 1.")
+        self.sees("#sentence", f"{FIRST} leads term 1.")
         self.show("lesson-opening")
-        self.use("Crash n2")
-        self.sees("#sentence", "leads term 2. n2 is down.")
-        self.use("All five time out")
-        self.sees("#why-0", "Each has drawn")
-        self.sees("#why-0", "The right answer: Only n3 times out")
-        self.sees(".mistaken", "All five")
+        self.use(f"Crash {FIRST}")
+        self.sees("#sentence", f"leads term 2. {FIRST} is down.")
+        self.use(self.option(0, right=False))
+        self.sees("#why-0", "Not quite.")
+        self.sees("#why-0", "The right answer: " + self.option(0)[1:])
+        self.sees(".mistaken", self.option(0, right=False)[1:])
         self.show("lesson-wrong")
-        self.use("Only n3 times out")
+        self.use(self.option(0))
         self.sees("#why-0", "Right.")
-        self.use("BTwo")
+        self.use(self.option(1))
         self.use("Deliver n2's message to n3")
         self.sees("#why-1", "with the button below")
         self.show("lesson-task")
         self.use("Deliver n5's message to n3")
         self.sees("#why-1", "Right.")
         self.assertEqual(self.user.state()["nodes"][2]["role"], "leader")
-        self.use("n1 wins term 2")
+        self.use(self.option(2))
         self.sees("#why-2", "Right.")
         self.show("lesson-answered")
-        self.assertEqual(self.user.get("document.querySelectorAll(':checked').length"), 3)
+        self.assertEqual(self.user.get(CHOSEN), 3)
         self.use("Next lesson")
         self.sees("h1", "Two at once")
         self.user.open(SERVER + "/lessons/index.html")
@@ -148,6 +182,7 @@ class InChromium(Visit):
             self.use(move)
             self.sees("#score", f"{made} move")
         self.sees("#result", "Done")
+        self.assertTrue(self.is_in_sight(".foot .next"))
         self.show("puzzle-solved")
         self.use("Next puzzle")
         self.sees("h1", "A brand-new machine")
@@ -165,6 +200,7 @@ class InChromium(Visit):
                 self.show("puzzles")
                 self.use("Practice")
                 self.sees("#task", "Choose a level")
+                self.assertTrue(self.is_in_sight(".bar a[data-page='lessons/index']"))
                 self.use("Up to five nodes")
                 self.sees("#task", "Which nodes can win")
                 self.show("practice")
@@ -217,12 +253,12 @@ class InFirefox(InChromium):
 class Pages(Visit):
     def test_scrolling_over_options_answers_nothing_and_a_reload_keeps_answers(self) -> None:
         self.visit(LESSON, "touch", (390, 664))
-        self.user.get("(document.querySelector('[name=q0]').scrollIntoView({block: 'end'}), true)")
-        place, before = self.user.run(PLACE, "All five time"), self.user.get("scrollY")
+        self.user.get("(document.querySelector('.answer').scrollIntoView({block: 'end'}), true)")
+        place, before = self.user.run(PLACE, "A" + self.user.get("document.querySelector('.answer span').textContent")), self.user.get("scrollY")
         self.user.swipe((place["x"], place["y"]), (place["x"], place["y"] - 150))
         self.assertGreater(self.user.get("scrollY"), before)
-        self.assertEqual(self.user.get("document.querySelectorAll(':checked').length"), 0)
-        self.use("Only n3 times out")
+        self.assertEqual(self.user.get(CHOSEN), 0)
+        self.use(self.option(0))
         self.sees("#why-0", "Right.")
         self.user.browser.call("refresh", {})
         self.sees("#why-0", "Right.")
@@ -235,9 +271,8 @@ class Pages(Visit):
             self.visit(PUZZLE, *how)
             self.user.browser.call("navigate", {"url": SERVER + "/"})
             self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
-            for stage, (button, effect) in enumerate((("Write x=1", "hears “done”"), ("Crash n1", ""), ("Read x", "client waits"),
-                                                      ("Cut the network", "No majority"),
-                                                      ("Restore all links", ""), ("Crash n2", ""), ("Write x=4", "hears “done”"))):
+            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", ""), ("Read x", "no answer"), ("Cut the network", "n3"),
+                                                      ("Restore all links", "x=3"), ("Crash n2", ""), ("Write x=4", "done"))):
                 self.use(button)
                 self.user.wait("document.getElementById('share').value === '1000'")
                 self.user.wait("document.getElementById('picture').textContent.includes(arguments[0])", effect, seconds=20)
@@ -253,17 +288,18 @@ class Pages(Visit):
     def test_nothing_after_an_open_question_can_be_read_unless_it_is_skipped(self) -> None:
         self.visit(LESSON)
         self.sees("article", "Skip the question")
-        for later in ("How many are enough?", "Next lesson"):
+        heading = self.user.get("document.querySelector('#step-4 h2').textContent")
+        for later in (heading, "Next lesson"):
             self.assertNotIn(later, self.user.get("document.body.innerText"))
         self.use("Skip the question")
-        self.sees("article", "How many are enough?")
+        self.sees("article", heading)
+        self.assertEqual(self.user.get("document.activeElement.id"), "step-3", "a screen reader goes on there")
         self.visit(LESSON + "#step-5")
-        self.sees("article", "How many are enough?")
+        self.sees("article", heading)
 
     def test_on_a_phone_nothing_overlaps_leaves_the_screen_or_is_out_of_reach(self) -> None:
-        self.cdp("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": "reduce"}])
-        self.addCleanup(self.cdp, "Emulation.setEmulatedMedia", features=[])
-        patterns = ["lessons/0[06]*.html", "lessons/1[06]*.html", "puzzles/01*.html"]
+        self.reduce_motion()
+        patterns = ["lessons/0[016]*.html", "lessons/1[06]*.html", "puzzles/01*.html"]
         if os.environ.get("WEB_TEST_NIGHT"):
             patterns = ["**/lessons/[0-9]*.html", "**/puzzles/[0-9]*.html"]
         pages = sorted(page.relative_to(PAGES / "site").as_posix() for pattern in patterns for page in (PAGES / "site").glob(pattern))
@@ -277,14 +313,15 @@ class Pages(Visit):
     def test_a_screen_reader_gets_the_lesson(self) -> None:
         self.visit(LESSON + "#step-4")
         self.user.get("(scrollTo(0, 0), true)")
-        self.sees("#sentence", "n2 leads term 1.")
+        self.sees("#sentence", f"{FIRST} leads term 1.")
         tree = [(node["role"]["value"], node["name"]["value"]) for node in self.cdp("Accessibility.getFullAXTree")["nodes"] if not node["ignored"]]
-        for node in (("heading", "How many are enough?"), ("group", "How many answers must arrive before n3 leads?"),
-                     ("radio", "Two"), ("button", "Crash n2"), ("button", "Play this part again"), ("slider", "Time"),
-                     ("StaticText", "n2 leads term 1."), ("StaticText", "election timeout")):
+        for node in (("heading", self.user.get("document.querySelector('#step-4 h2').textContent")),
+                     ("group", self.user.get("document.querySelector('#step-4 legend').textContent")),
+                     ("button", self.option(1)[1:]), ("button", f"Crash {FIRST}"), ("button", "Play this part again"), ("slider", "Time"),
+                     ("StaticText", f"{FIRST} leads term 1."), ("StaticText", "election timeout")):
             self.assertIn(node, tree)
         self.assertEqual(self.user.get("document.getElementById('said').textContent"), "")
-        self.use("Crash n2")
+        self.use(f"Crash {FIRST}")
         self.user.wait("document.querySelector('#said[role=status]').textContent.includes('leads term 2')")
 
     def test_axe_finds_no_serious_fault(self) -> None:
@@ -312,7 +349,7 @@ class Pages(Visit):
 
     def test_a_moment_opens_in_the_program(self) -> None:
         self.visit(LESSON)
-        self.use("Crash n2")
+        self.use(f"Crash {FIRST}")
         self.sees("#sentence", "leads term 2")
         digest = self.user.state()["digest"]
         self.use("Open this moment")
@@ -322,15 +359,60 @@ class Pages(Visit):
 
     def test_a_lessons_end_opens_step_at_its_event(self) -> None:
         self.visit(f"{SERVER}/lessons/34-lab-messages-to-oneself.html")
-        while self.user.get("document.querySelector('.veiled') !== null"):
-            self.use("Skip")
+        self.skip_questions()
         self.use("Look inside")
+        self.use("Open this event in Step")
         self.user.wait("document.documentElement.classList.contains('window')")
         self.user.ready()
         self.user.wait("'stops.more' in raftarium.places()")
         self.show("inside")
-        event = json.loads(run_program("explain", "lessons/34-lab-messages-to-oneself.md", "--json"))["event"]
-        self.assertEqual(self.user.state()["event"], event)
+        account = json.loads(run_program("explain", "lessons/34-lab-messages-to-oneself.md", "--json"))
+        self.assertEqual(self.user.state()["event"], account["event"])
+        task = Path("lessons/34-lab-messages-to-oneself.md").read_text(encoding="utf-8").split("```raft step")[1].split("\n```")[0].splitlines()[-1]
+        for words in (re.sub("[`*]", "", task), "Entry 1 of term 1", *(rule["text"] for rule in account["rules"])):
+            Listener(self.user).waits_for(words)
+
+    def test_on_a_phone_look_inside_is_a_part_of_the_page(self) -> None:
+        self.visit(f"{SERVER}/lessons/10-figure-8.html", "touch", (390, 664))
+        self.skip_questions()
+        self.use("Look inside")
+        account = json.loads(run_program("explain", "lessons/10-figure-8.md", "--json"))
+        self.user.wait("raftarium.state().event === arguments[0]", account["event"], seconds=20)
+        self.show("inside")
+        self.sees(".decides", next(rule["text"] for rule in account["rules"] if rule["decides"]))
+        self.assertTrue(self.is_in_sight(".decides"))
+        self.use("Next lesson")
+        self.user.wait("location.pathname.includes('/11-')")
+
+    def test_the_logo_leads_to_the_next_lesson(self) -> None:
+        self.visit(SERVER + "/lessons/00-what-raft-is-for.html")
+        for lesson in ("01-first-election", "02-split-vote"):
+            self.skip_questions()
+            self.user.get("(scrollTo(0, document.body.scrollHeight), true)")
+            self.user.rest()
+            self.use("Raftarium")
+            self.user.wait("location.pathname.includes(arguments[0]) && document.querySelector('.live .lesson') !== null", lesson, seconds=20)
+
+    def test_the_front_door_is_small(self) -> None:
+        self.visit(PUZZLE)
+        ASKED.clear()
+        self.user.browser.call("navigate", {"url": SERVER + "/index.html"})
+        self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
+        self.assertEqual(ASKED[:2], ["/index.html", "/lessons/00-what-raft-is-for.html"])
+        self.assertLess(len(gzip.compress((PAGES / "site/index.html").read_bytes(), 6)), 20_000)
+
+    def test_with_reduced_motion_a_new_cluster_waits(self) -> None:
+        self.reduce_motion()
+        for how in (("touch", (390, 664)), ("mouse", (1366, 680))):
+            self.visit(SERVER + "/index.html?play", *how)
+            tick = self.user.state()["tick"]
+            self.user.rest(30)
+            self.assertEqual(self.user.state()["tick"], tick, how)
+
+    def test_a_site_without_downloads_offers_the_program_as_one_file(self) -> None:
+        self.user.browser.call("navigate", {"url": SERVER + "/downloads/index.html"})
+        link = self.user.get("document.querySelector('a[download]').pathname")
+        self.assertEqual((PAGES / "site" / link[1:]).read_bytes(), (PAGES / "raftarium.html").read_bytes())
 
     def test_a_phone_shows_the_sentence_of_a_link(self) -> None:
         recording = str(self.folder / "demo.raftrec")
@@ -377,8 +459,10 @@ class Pages(Visit):
         for _ in range(200):
             if not saved.exists():
                 self.user.rest()
-        self.visit(SERVER + "/lessons/index.html")
+        self.visit(SERVER + "/lessons/index.html", "mouse", (1366, 680))
         self.sees("#go-on", "Begin with lesson 0")
+        self.assertTrue(self.is_in_sight("#go-on b"))
+        self.assertEqual(*self.user.get("['scrollHeight', 'clientHeight'].map((name) => document.getElementById('go-on')[name])"))
         self.user.choose_file(str(Path("LICENSE").resolve()))
         self.sees("#kept", "not a file with progress")
         self.user.choose_file(str(saved))
@@ -392,8 +476,7 @@ class Pages(Visit):
 
     def test_a_lesson_does_not_load_the_window(self) -> None:
         self.visit(LESSON)
-        paths = self.user.get("[location.pathname, ...performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)]")
-        self.assertLessEqual(sum(len(gzip.compress((PAGES / "site" / path[1:]).read_bytes(), 6)) for path in paths), 1_400_000, paths)
+        self.assertLessEqual(self.loaded_bytes(), 1_400_000)
 
     def test_the_lessons_program_keeps_its_chinese(self) -> None:
         self.visit(SERVER + "/zh/lessons/01-first-election.html")
@@ -416,6 +499,79 @@ class Pages(Visit):
             self.assertRegex(html, "<title>.+</title>")
             for link in map(urlsplit, links):
                 self.assertTrue(link.scheme or not link.path or (page.parent / link.path).is_file(), f"{page}: {link.path}")
+
+
+class WithoutSight(Visit):
+    """After opening a page, these use nothing but keys and the accessibility tree."""
+
+    def listen(self, page: str) -> Listener:
+        self.reduce_motion()
+        self.visit(f"{SERVER}/{page}.html", "keys", (1366, 680))
+        return Listener(self.user)
+
+    def do_lesson(self, lesson: str) -> tuple[Listener, list[str]]:
+        """Answers each question and does each task. Also returns what the picture was said to show before each."""
+        student, rights, pictures = self.listen("lessons/" + lesson), right_options(lesson), []
+        asked: list[str] = []
+        while not (focus := student.tab_to(lambda one: one.is_in("article"))).name.startswith("Next lesson"):
+            question = next((name for role, name in focus.within if role == "group"), "")
+            if "pressed" in focus.states and question not in asked:
+                pictures.append(student.picture_before_focus())
+                for _ in range(rights[len(asked)]):
+                    student.press("ArrowDown")
+                self.assertEqual(student.press("Enter").states["pressed"], "true")
+                asked.append(question)
+            elif focus.role == "button" and "pressed" not in focus.states:
+                self.assertNotIn("Skip", focus.name)
+                pictures.append(student.picture_before_focus())
+                self.assertTrue(any(student.press("Enter").name == "Start again" for _ in range(8)), focus.name)
+            elif focus.name.startswith("Look inside"):
+                student.press("Enter")
+        self.assertEqual((len(asked), student.text("status").count("Right.")), (len(rights), len(rights)))
+        return student, pictures
+
+    def test_lesson_0(self) -> None:
+        student, pictures = self.do_lesson("00-what-raft-is-for")
+        for words in ("n1 wears a crown. Its store: x=1.", "n3 is running. Its store: x=3.", "x=2: client waits."):
+            self.assertIn(words, pictures[3])
+        self.assertIn("get x: no answer.", student.text())
+        self.assertIn("x=4: done.", student.text("status"))
+
+    def test_lesson_1(self) -> None:
+        student, pictures = self.do_lesson("01-first-election")
+        self.assertIn(f"{FIRST} leads term 1.", pictures[0])
+        self.assertEqual(pictures[1].count("Its timer is at"), 5)
+        self.assertIn("On its way from n2 to n3: “yes”.", pictures[2])
+
+    def test_lesson_10(self) -> None:
+        student, pictures = self.do_lesson("10-figure-8")
+        self.assertIn("n5 is down. Entry 1 of term 1: committed. Entry 2 of term 2: stored.", pictures[0])
+        self.assertEqual(pictures[0].count("Entry 2 of term 1, x=1: stored."), 4)
+        self.assertIn("Is it of the current term? Then commit it.", student.text())
+
+    def test_arrows_only_move_and_space_answers(self) -> None:
+        student = self.listen("lessons/01-first-election")
+        first = student.tab_to(lambda one: "pressed" in one.states)
+        names = [first.name, student.press("ArrowDown").name, student.press("ArrowDown").name]
+        self.assertEqual((len(set(names)), student.press("ArrowUp").name), (3, names[1]))
+        self.assertEqual({one.states["pressed"] for one in student.tree() if "pressed" in one.states}, {"false"})
+        self.assertIn("Choose one.", student.text("status"))
+        student.press(" ")
+        student.waits_for("Right." if right_options("01-first-election")[0] == 1 else "Not quite.", "status")
+
+    def test_practice(self) -> None:
+        student = self.listen("practice")
+        student.tab_to(lambda one: "Up to five nodes" in one.name)
+        student.press("Enter")
+        for words in ("Which nodes can win", "n1 has"):
+            self.assertIn(words, student.text())
+        self.assertEqual(student.press("Tab").name[0], "A")
+        verdict = student.press("Enter")
+        self.assertEqual(verdict.role, "heading")
+        self.assertRegex(verdict.name, r"^(Right|Wrong)\.")
+        student.tab_to(lambda one: one.name == "Next problem")
+        student.press("Enter")
+        self.assertEqual(student.press("Tab").name[0], "A")
 
 
 if __name__ == "__main__":

@@ -59,11 +59,18 @@ class Cases:
         self.user.press("Enter")
         self.user.press("Escape")
 
+    def pause(self) -> None:
+        """Whether time runs at the start depends on the wish for reduced motion."""
+        self.user.press("Escape")
+        self.user.get("(raftarium.seek('end'), true)")
+        self.user.rest()
+
     def test_first_five_minutes(self) -> None:
         user = self.user
         self.start()
         self.show("start")
-        user.press("Escape")
+        self.pause()
+        user.press(" ")
         for _ in range(5):
             user.press("+")
         user.wait("raftarium.state().nodes.some((node) => node.role === 'leader')")
@@ -124,8 +131,7 @@ class Cases:
     def test_save_reload_and_open(self) -> None:
         user = self.user
         self.start()
-        user.press("Escape")
-        user.press(" ")
+        self.pause()
         self.line("campaign n2")
         self.line("tick 5")
         before = user.state()
@@ -158,8 +164,7 @@ class Cases:
     def test_two_tabs(self) -> None:
         user = self.user
         self.start()
-        user.press("Escape")
-        user.press(" ")
+        self.pause()
         self.line("campaign n1")
         self.line("tick 3")
         first = user.state()["digest"]
@@ -167,8 +172,7 @@ class Cases:
         other = user.browser.call("new", {"type": "tab"})["handle"]
         user.browser.call("switch", {"handle": other})
         user.open(self.address)
-        user.press("Escape")
-        user.press(" ")
+        self.pause()
         self.line("campaign n4")
         self.line("tick 9")
         second = user.state()["digest"]
@@ -208,8 +212,7 @@ class Cases:
     def test_export_in_the_window(self) -> None:
         user = self.user
         self.start("?lang=en")
-        user.press("Escape")
-        user.press(" ")
+        self.pause()
         self.line("campaign n1")
         self.line("tick 5")
         before = user.state()["digest"]
@@ -257,8 +260,7 @@ class Cases:
     def test_clipboard_and_input_method(self) -> None:
         user = self.user
         self.start("?lang=en")
-        user.press("Escape")
-        user.press(" ")
+        self.pause()
         self.line("campaign n1")
         self.line("tick 5")
         user.press("/")
@@ -289,7 +291,8 @@ class Cases:
         user.resize(500, 900)
         try:
             self.start("?window")
-            user.press("Escape")
+            self.pause()
+            user.press(" ")
             user.touch("play")
             tick = user.state()["tick"]
             user.rest()
@@ -318,7 +321,7 @@ class Cases:
         self.user.press("Escape")
         self.line("put x 1")
         names = self.user.get("performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)")
-        assert all(name.endswith(("raftarium.wasm", "files.bin", "fonts.bin")) for name in names), names
+        assert all(name.endswith(("program.js", "raftarium.wasm", "files.bin", "fonts.bin", "licences.txt")) for name in names), names
 
 
 class PoorBrowsers(unittest.TestCase):

@@ -4,6 +4,8 @@ raftarium_library(pages COLD
   canvas.cc
   free_play.cc
   html.cc
+  inside.cc
+  lesson_canvas.cc
   lists.cc
   live.cc
   node_sheet.cc

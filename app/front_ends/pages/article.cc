@@ -2,16 +2,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/pages/html.h"
+#include "app/front_ends/pages/inside.h"
 #include "app/front_ends/pages/reading.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/front_ends/pages/slider.h"
 #include "app/front_ends/pages/solving.h"
 #include "app/front_ends/pages/tables.h"
-#include "app/presenting/way_in.h"
 #include "app/simulation/own_core/base64.h"
-#include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -38,32 +36,16 @@ std::string source_html(std::string_view text) {
 }
 
 std::string cluster_html(const std::string& still, const std::string& sentence_html,
-                         const std::string& time_html) {
-  return element(
-      "section", attribute("class", "cluster") + attribute("aria-label", tr("The cluster")),
-      stage_html(still) +
-          element("div", attribute("class", "under"),
-                  part("p", "sentence", sentence_html) + part("span", "view") + time_html));
+                         const std::string& buttons_html) {
+  return element("section",
+                 attribute("class", "cluster") + attribute("aria-label", tr("The cluster")),
+                 stage_html(still) + element("div", attribute("class", "under"),
+                                             part("p", "sentence", sentence_html) + buttons_html));
 }
 
 std::string moment_html(const Site& site) {
   return element("a", link_to(site.root, "start") + R"( class="moment" data-moment)",
                  escaped(tr("Open this moment in the program")));
-}
-
-// Step is a mode of the window, so this link opens the window even on a phone.
-Result<std::string> way_in_html(const lesson::Lesson& lesson, const Site& site) {
-  if (!lesson.way_in) return std::string();
-  RAFT_TRY_ASSIGN(presenting::Inside inside, presenting::look_inside(lesson));
-  const session::Recording recording = inside.session.recording();
-  if (!session::check_for_link(recording)) return std::string();
-  const std::string run = session::link_to("", recording, inside.session.position(),
-                                           lesson::plain(lesson.way_in->text));
-  const std::string link =
-      link_to(site.root, "start", "&window" + run + std::string(session::kLinkIntoStep));
-  return element("p", attribute("class", "inside"),
-                 element("a", link, escaped(tr("Look inside with Step"))) + " " +
-                     inline_html(lesson.way_in->text));
 }
 
 // A link to the next file of the site's folder, or to its list.
@@ -72,10 +54,11 @@ std::string next_html(const std::string& path, const Site& site) {
   const std::string folder = site.name.substr(0, site.name.find('/') + 1),
                     next = lesson::next_beside(path);
   const bool lessons = folder == "lessons/";
-  const std::string label = next.empty()
-                                ? tr(lessons ? "All lessons" : "All puzzles")
-                                : tr("{1}: {2}", tr(lessons ? "Next lesson" : "Next puzzle"),
-                                     lesson::front_matter_of(next).title);
+  std::string label = tr(lessons ? "All lessons" : "All puzzles");
+  // A puzzle's link stands in its bar, which has no room for a title.
+  if (!next.empty())
+    label = lessons ? tr("{1}: {2}", tr("Next lesson"), lesson::front_matter_of(next).title)
+                    : tr("Next puzzle");
   return element("a",
                  link_to(site.root, folder + (next.empty() ? "index" : lesson::name_of(next))) +
                      attribute("class", "primary next"),
@@ -121,13 +104,13 @@ std::string question_html(const lesson::Predict& question) {
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
     const lesson::Choice& choice = question.choices[i];
     const std::string letter(1, static_cast<char>('A' + i % 26));
-    options += element("label", "",
-                       R"(<input type="radio" autocomplete="off")" + attribute("name", "q" + id) +
-                           attribute("data-answer", id + " " + std::to_string(i)) + ">" +
-                           element("span", attribute("class", "answer"),
-                                   element("i", attribute("aria-hidden", "true"), letter) +
-                                       element("span", "", inline_html(choice.text)) +
-                                       part("span", "mark-" + id + "-" + std::to_string(i))));
+    // Radio buttons would hand in an answer at each arrow key.
+    options += element("button",
+                       R"( class="answer" aria-pressed="false")" +
+                           attribute("data-act", "answer " + id + " " + std::to_string(i)),
+                       element("i", attribute("aria-hidden", "true"), letter) +
+                           element("span", "", inline_html(choice.text)) +
+                           part("span", "mark-" + id + "-" + std::to_string(i)));
     if (choice.right)
       key += element("p", "", text_in("strong", "", letter) + " " + inline_html(choice.comment));
   }
@@ -141,83 +124,90 @@ std::string question_html(const lesson::Predict& question) {
                   element("details", "", text_in("summary", "", tr("The answer")) + key)));
 }
 
-// REQUIRES: the section's run is at its rest.
-Result<std::string> parts_html(const Outline& outline, std::size_t number) {
+// `canvas` shows the section at its rest. `described` says that in words, or is empty.
+Result<std::string> parts_html(const Outline& outline, std::size_t number,
+                               const LessonCanvas& canvas, std::string described) {
   const Section& section = outline.sections[number];
   const std::string id = std::to_string(number);
   const std::string task =
       section.by_hand ? element("div", attribute("id", "task-" + id) + attribute("class", "task"),
                                 task_button(section, number, 0))
                       : "";
-  if (section.opening) return prose_html(outline.lesson.opening->prose, outline.lesson.file) + task;
+  const std::string outcome = part("div", "outcome-" + id);
+  if (section.opening)
+    return prose_html(outline.lesson.opening->prose, outline.lesson.file) + described + task +
+           outcome;
+  // A listener needs the picture before the first thing to answer or to do.
   std::string html;
   for (const lesson::Part& piece : section.parts) {
     if (const auto* prose = std::get_if<lesson::Prose>(&piece))
       html += prose_html(prose->blocks, outline.lesson.file);
     if (const auto* question = std::get_if<lesson::Predict>(&piece))
-      html += question_html(*question);
+      html += std::exchange(described, "") + question_html(*question);
     if (const auto* slider = std::get_if<lesson::Slider>(&piece)) {
       RAFT_TRY_ASSIGN(const std::string sliding, slider_html(*slider));
       html += sliding;
     }
     if (section.focus != nullptr && std::get_if<lesson::Focus>(&piece) == section.focus)
-      html += part("div", "tables-" + id, tables_html(section, section.covers));
-    if (&piece == lesson::last_of_goal(outline.lesson.steps[section.step])) html += task;
+      html += element("div", attribute("id", "tables-" + id) + attribute("class", "tables"),
+                      tables_html(section, section.covers, canvas.shows_stores()));
+    if (&piece == lesson::last_of_goal(outline.lesson.steps[section.step]))
+      html += std::exchange(described, "") + task;
   }
+  html += described + outcome;
   if (section.questions.empty()) return html;
   return html + element("div", attribute("id", "skip-" + id) + attribute("class", "skip"), "");
 }
 
-Look still_look(const Section& section) {
-  return {.logs = section.is_about_logs(), .covers = section.covers, .pointed = section.pointed};
-}
-
-Result<std::string> section_html(const Outline& outline, std::size_t number, const Site& site) {
-  const Section& section = outline.sections[number];
-  RAFT_TRY(section.run->seek(session::AtPosition{section.rest}));
-  RAFT_TRY_ASSIGN(const std::string parts, parts_html(outline, number));
-  const std::string& title = outline.lesson.steps[section.step].title;
-  const bool headed = section.begins_step && (section.step > 0 || title != outline.lesson.title);
-  const std::string sentence = explain::cluster_sentence(section.covers.seen(section.run->view()));
-  const std::string figure =
-      element("figure", "",
-              still_html(site.measure, *section.run, {}, still_look(section)) +
-                  text_in("figcaption", "", sentence));
-  return element(
-      "section",
-      section.begins_step ? attribute("id", "step-" + std::to_string(section.step + 1)) : "",
-      (headed ? text_in("h2", "", title) : "") + element("noscript", "", figure) + parts);
+Result<std::string> sections_html(const Outline& outline, const Site& site) {
+  LessonCanvas canvas(site.measure);
+  std::string html, before;
+  for (std::size_t i = 0; i < outline.sections.size(); ++i) {
+    const Section& section = outline.sections[i];
+    RAFT_TRY(canvas.show_rest(section));
+    const std::string figure = element(
+        "figure", "",
+        canvas.still_html({.w = 420, .h = 300}) + text_in("figcaption", "", canvas.sentence()));
+    // A picture that stays is told again only for a question or a task.
+    const std::string described = canvas.description_html();
+    const bool stays = std::exchange(before, described) == described && !section.by_hand &&
+                       section.questions.empty();
+    RAFT_TRY_ASSIGN(const std::string parts,
+                    parts_html(outline, i, canvas, stays ? "" : described));
+    if (!section.stretches.empty()) before.clear();
+    const std::string& title = outline.lesson.steps[section.step].title;
+    const bool headed = section.begins_step && (section.step > 0 || title != outline.lesson.title);
+    html += element(
+        "section",
+        section.begins_step ? attribute("id", "step-" + std::to_string(section.step + 1)) : "",
+        (headed ? text_in("h2", "", title) : "") + element("noscript", "", figure) + parts);
+  }
+  return html;
 }
 
 Result<Page> lesson_page(std::string_view text, const std::string& path, const Site& site) {
   RAFT_TRY_ASSIGN(const std::unique_ptr<Outline> outline, read_outline(text, path));
   if (!site.name.empty()) link_lessons(outline->lesson);
   const lesson::Lesson& lesson = outline->lesson;
-  std::string html = text_in("h1", "", lesson.title) + text_in("p", "goal", lesson.goal);
-  const Section* pictured = nullptr;
-  for (std::size_t i = 0; i < outline->sections.size(); ++i) {
-    RAFT_TRY_ASSIGN(const std::string section, section_html(*outline, i, site));
-    html += section;
-    if (outline->sections[i].step + 1 == lesson.card.step) pictured = &outline->sections[i];
-  }
-  RAFT_TRY_ASSIGN(const std::string way_in, way_in_html(lesson, site));
-  html += element("footer", "",
-                  way_in + next_html(path, site) + ways_on_html(path, site) + moment_html(site));
-  const Section& first = outline->sections.front();
-  RAFT_TRY(first.run->seek(session::AtPosition{first.rest}));
-  const std::string still =
-      still_html(site.measure, *first.run, {.w = 420, .h = 300}, {.covers = first.covers});
+  RAFT_TRY_ASSIGN(const std::string sections, sections_html(*outline, site));
+  RAFT_TRY_ASSIGN(const std::string inside, inside_html(lesson, site));
+  const std::string html =
+      text_in("h1", "", lesson.title) + text_in("p", "goal", lesson.goal) + sections +
+      element("footer", "",
+              inside + next_html(path, site) + ways_on_html(path, site) + moment_html(site));
+  LessonCanvas canvas(site.measure);
+  RAFT_TRY(canvas.show_rest(outline->sections.front()));
   const std::string cluster =
-      cluster_html(still, escaped(explain::cluster_sentence(first.covers.seen(first.run->view()))),
+      cluster_html(canvas.still_html({.w = 420, .h = 300}), escaped(canvas.sentence()),
                    part("span", "time", time_buttons(false)) + share_html());
   const std::string bar = bar_html(
       site, moment_html(site) + R"(<progress id="read" value="0" aria-hidden="true"></progress>)");
-  RAFT_TRY(pictured->run->seek(session::AtPosition{pictured->end()}));
+  RAFT_TRY(canvas.show_end(outline->pictured()));
   return Page{site.name, lesson.title, lesson.goal,
               page_element("lesson", site,
                            bar + element("main", "", cluster + element("article", "", html)) +
                                source_html(text)),
-              preview_of(site, *pictured->run, {.logs = lesson.card.logs})};
+              canvas.draw({.w = 600, .h = 315, .calm = true})};
 }
 
 Result<Page> puzzle_page(std::string_view text, const std::string& path, const Site& site) {
@@ -237,7 +227,7 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
               icon("back"));
   const std::string scrolling =
       element("div", attribute("class", "intro"), prose_html(puzzle.intro, path)) +
-      shown("div", "result") + next_html(path, site) +
+      shown("div", "result") +
       element("div",
               R"( id="moves" role="group")" + attribute("aria-label", tr("What can happen next")),
               frame.parts["moves"]) +
@@ -245,10 +235,11 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
   const std::string html =
       element("div", attribute("class", "task"), prose_html(puzzle.task, path)) +
       element("div", attribute("class", "scrolls"), scrolling) +
-      element("div", R"( id="news" role="status")", "") + shown("div", "score");
+      element("div", R"( id="news" role="status")", "") +
+      element("div", attribute("class", "foot"), shown("div", "score") + next_html(path, site));
   const std::string cluster =
       cluster_html(still_html(site.measure, solving->session(), room, solving->look_in(room)),
-                   frame.parts["sentence"], "");
+                   frame.parts["sentence"], part("span", "view"));
   std::string task;
   for (const lesson::Block& block : puzzle.task)
     task += (task.empty() ? "" : " ") + lesson::plain(block.text);

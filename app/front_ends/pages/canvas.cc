@@ -14,10 +14,6 @@ namespace {
 
 using lesson::Coverable;
 
-const scene::Theme& theme_of(const Room& room) {
-  return room.dark ? scene::dark_theme() : scene::light_theme();
-}
-
 std::string answer_note(session::Session& session, const sim::ClusterView& view) {
   constexpr std::uint64_t kStays = 8000;  // thousandths of a tick
   const std::uint64_t now = view.position.at.millis;
@@ -37,6 +33,21 @@ std::string answer_note(session::Session& session, const sim::ClusterView& view)
 }
 
 }  // namespace
+
+const scene::Theme& theme_of(const Room& room) {
+  return room.dark ? scene::dark_theme() : scene::light_theme();
+}
+
+std::string in_both_themes(Room room, const std::function<std::string(const Room&)>& draw) {
+  std::string out;
+  for (const bool dark : {false, true}) {
+    room.dark = dark;
+    out += element("span",
+                   attribute("class", dark ? "dark" : "light") + attribute("aria-hidden", "true"),
+                   draw(room));
+  }
+  return out;
+}
 
 std::vector<check::Violation> violations_so_far(session::Session& session) {
   presenting::check_answers(session);
@@ -101,14 +112,8 @@ void Canvas::draw_logs(const Room& room, const Look& look, scene::Box box) {
 
 std::string still_html(const scene::TextMeasure& measure, session::Session& session, Room room,
                        const Look& look) {
-  std::string out;
-  for (const bool dark : {false, true}) {
-    room.dark = dark;
-    out += element("span",
-                   attribute("class", dark ? "dark" : "light") + attribute("aria-hidden", "true"),
-                   Canvas(measure).draw(session, room, look));
-  }
-  return out;
+  return in_both_themes(
+      room, [&](const Room& themed) { return Canvas(measure).draw(session, themed, look); });
 }
 
 }  // namespace pages

@@ -1,6 +1,7 @@
-// Draws a run for a web page: the ring, the logs or both, as SVG.
+// Draws a run for a puzzle or for free play: Watch's ring, its logs or both, as SVG.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -17,6 +18,10 @@ struct Room {
   bool dark = false;
   bool calm = false;  // the user wants reduced motion
 };
+
+const scene::Theme& theme_of(const Room& room);
+// Draws a still picture twice. The page's style shows the theme that the device asks for.
+std::string in_both_themes(Room room, const std::function<std::string(const Room&)>& draw);
 
 struct Look {
   bool ring = true, logs = false;
@@ -69,7 +74,7 @@ std::vector<check::Violation> violations_so_far(session::Session& session);
 // "Election safety is broken: n1 and n3 lead term 1"
 std::string violation_words(const check::Violation& violation);
 
-// Draws the moment in both themes. The page's style shows the one that the device asks for.
+// Draws the moment in both themes.
 std::string still_html(const scene::TextMeasure& measure, session::Session& session, Room room,
                        const Look& look);
 

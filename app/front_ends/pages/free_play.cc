@@ -154,6 +154,7 @@ Status FreePlay::act(std::string_view line) {
   if (word == "new") {
     RAFT_TRY_ASSIGN(session::Session session, led_cluster());
     first_ = playing_ = true;
+    drawn_ = false;
     return replace(std::move(session));
   }
   if (word == "choose") {
@@ -221,7 +222,7 @@ std::string FreePlay::tape_html(const Room& room) {
   explain::TapeBuilder tape;
   tape.update(session_.milestones(), session_.position().at, tip);
   const scene::TapeScale scale{0, kWidth, std::max<std::uint64_t>(tip.millis, 1)};
-  const scene::Theme& theme = room.dark ? scene::dark_theme() : scene::light_theme();
+  const scene::Theme& theme = theme_of(room);
   scene::DisplayList list(measure_);
   list.rect({0, 0, kWidth, kHeight}, 4, {.fill = theme.sunken});
   for (const scene::TapeBand& band : tape.input.bands) {
@@ -239,6 +240,8 @@ std::string FreePlay::tape_html(const Room& room) {
 }
 
 Frame FreePlay::frame(double seconds, const Room& room) {
+  // With reduced motion, a new run waits for the user.
+  if (!std::exchange(drawn_, true) && first_ && room.calm) playing_ = false;
   if (runs()) pass(seconds);
   if (session_.view().node(chosen_) == nullptr) chosen_ = raft::kNoNode;
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};

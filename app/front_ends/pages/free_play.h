@@ -55,6 +55,7 @@ class FreePlay final : public Live {
   Canvas canvas_;
   bool first_ = true;  // nothing has been done yet
   bool playing_ = true, logs_ = false;
+  bool drawn_ = false;  // this run has had a frame
   presenting::Flow flow_;
   raft::NodeId chosen_;
   struct Entry {

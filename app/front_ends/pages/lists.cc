@@ -1,10 +1,9 @@
 // The lists of lessons and puzzles: a card for each, with a picture from its own run.
-#include <algorithm>
 #include <array>
 #include <utility>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/outline.h"
+#include "app/front_ends/pages/lesson_canvas.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/contents.h"
@@ -44,17 +43,16 @@ Result<ListCard> lesson_card(const std::string& path, const Site& site) {
                   outline_of(*std::move(loaded.parsed.lesson)));
   const lesson::Lesson& lesson = outline->lesson;
   const lesson::Card& card = lesson.card;
-  const auto pictured = std::find_if(outline->sections.rbegin(), outline->sections.rend(),
-                                     [&](const Section& one) { return one.step < card.step; });
-  RAFT_TRY(outline->run->seek(session::AtPosition{pictured->end()}));
+  LessonCanvas canvas(site.measure);
+  RAFT_TRY(canvas.show_end(outline->pictured()));
   std::string text = lesson.title + " " + lesson.goal + " ";
   for (const auto* prose : lesson::parts_of<lesson::Prose>(lesson.steps))
     text += plain_prose(prose->blocks);
-  return ListCard{
-      card.title.empty() ? lesson.title : card.title, card.idea.empty() ? lesson.goal : card.idea,
-      still_html(site.measure, *outline->run, kCardRoom,
-                 {.ring = !card.logs, .logs = card.logs, .upright = true, .words = false}),
-      std::move(text)};
+  return ListCard{card.title.empty() ? lesson.title : card.title,
+                  card.idea.empty() ? lesson.goal : card.idea,
+                  canvas.card_html(kCardRoom, card.logs ? class_picture::Form::kRows
+                                                        : class_picture::Form::kRing),
+                  std::move(text)};
 }
 
 Result<ListCard> puzzle_card(const std::string& path, const Site& site) {
@@ -79,12 +77,12 @@ Result<std::string> card_html(const std::string& folder, const std::string& path
                             text_in("small", "", number) + " " + text_in("b", "", card.title) +
                             element("span", attribute("class", "done"),
                                     icon("check") + text_in("span", "unseen", ", " + tr("done")));
-  return element("a",
-                 link_to(site.root, folder + "/" + name) + attribute("class", "card") +
-                     attribute("data-name", name) + attribute("data-text", card.text),
-                 element("span", attribute("class", "thumb"), card.picture) +
-                     element("span", attribute("class", "name"), title) +
-                     text_in("span", "idea", card.idea));
+  return element(
+      "a",
+      link_to(site.root, folder + "/" + name) + attribute("class", "card") +
+          attribute("data-name", name) + attribute("data-text", card.text),
+      element("span", attribute("class", lessons ? "thumb paper" : "thumb"), card.picture) +
+          element("span", attribute("class", "name"), title) + text_in("span", "idea", card.idea));
 }
 
 std::string playlists_html(const Site& site) {
@@ -162,6 +160,8 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
   const std::string side = element(
       "div", attribute("class", "side"),
       go_on_html(folder) + search +
+          element("a", link_to(site.root, "start", "&play"),
+                  icon("ring") + text_in("span", "", tr("Play freely"))) +
           element("nav", attribute("class", "chapters") + attribute("aria-label", tr("Chapters")),
                   text_in("h2", "", tr("Chapters")) + contents) +
           (lessons ? playlists_html(site) : ""));

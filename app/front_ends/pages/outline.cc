@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "app/explaining/explain/sentences.h"
-#include "app/pictures/scene/logs.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/verdict.h"
@@ -13,7 +12,6 @@ namespace pages {
 namespace {
 
 using lesson::Commands;
-using lesson::FocusKind;
 using lesson::Part;
 
 void add_stretch(Section& section, const sim::Command* command) {
@@ -107,7 +105,6 @@ class StepReader {
     if (section_.questions.empty() && section_.stretches.empty())
       section_.covers = section_.covers_after;
     section_.pointed_after = pointed_;
-    section_.has_writes = scene::last_index(run_.view()) > 1;
     outline_.sections.push_back(std::move(section_));
   }
 
@@ -121,7 +118,7 @@ class StepReader {
     }
     if (const auto* focus = std::get_if<lesson::Focus>(&part)) {
       section_.focus = focus;
-      pointed_ = presenting::pointed_by(focus);
+      pointed_ = focus;
       if (section_.questions.empty() && !decided_) section_.pointed = pointed_;
     }
     if (const auto* question = std::get_if<lesson::Predict>(&part)) {
@@ -159,22 +156,52 @@ class StepReader {
   const lesson::Step& step_;
   session::Session& run_;
   Section section_;
-  presenting::Pointed pointed_;  // a focus lasts to the end of its step
-  std::size_t first_ = 0;        // the section's first part
-  bool decided_ = false;         // the section's question or task is over
+  const lesson::Focus* pointed_ = nullptr;  // a focus lasts to the end of its step
+  std::size_t first_ = 0;                   // the section's first part
+  bool decided_ = false;                    // the section's question or task is over
 };
+
+void add_cues(Section& section, bool hides_mistakes, std::vector<presenting::Cue>& cues) {
+  const auto add = [&](const sim::Position& at, const lesson::Covers& covers,
+                       const lesson::Focus* focus) {
+    cues.push_back({at, covers, focus == nullptr ? lesson::Focus{} : *focus, hides_mistakes});
+  };
+  section.rest_cue = cues.size();
+  add(section.rest, section.covers, section.pointed);
+  for (const Stretch& stretch : section.stretches) {
+    const bool last = &stretch == &section.stretches.back();
+    add(stretch.end, section.covers_after, last ? section.pointed_after : section.pointed);
+  }
+  if (section.stretches.empty() && section.pointed_after != section.pointed)
+    add(section.rest, section.covers_after, section.pointed_after);
+  section.end_cue = cues.size() - 1;
+}
+
+// The prose calls the nodes n1, n2 and so on, so the picture does not use the names for a class.
+Status add_scene(Outline& outline, session::Session& run, presenting::ClassScene& scene) {
+  const auto blocks = lesson::parts_of<Commands>(outline.lesson.steps);
+  const bool has_hidden = std::any_of(blocks.begin(), blocks.end(), [](const Commands* block) {
+    return block->doing == lesson::Doing::kHidden;
+  });
+  std::vector<presenting::Cue> cues;
+  for (Section& section : outline.sections) {
+    if (section.run != &run) continue;
+    section.scene = &scene;
+    add_cues(section, has_hidden && section.step + 1 < outline.lesson.steps.size(), cues);
+  }
+  RAFT_TRY_ASSIGN(scene, presenting::ClassScene::of(run, std::move(cues)));
+  return ok();
+}
 
 }  // namespace
 
 bool Section::names_panel(std::string_view name) const {
-  return focus != nullptr &&
-         std::any_of(focus->items.begin(), focus->items.end(), [name](const auto& item) {
-           return item.kind == FocusKind::kPanel && item.panel == name;
-         });
+  return focus != nullptr && presenting::names_panel(*focus, name);
 }
 
-bool Section::is_about_logs() const {
-  return names_panel("logs") || !pointed.entries.empty() || !pointed_after.entries.empty();
+const Section& Outline::pictured() const {
+  return *std::find_if(sections.rbegin(), sections.rend(),
+                       [this](const Section& one) { return one.step < lesson.card.step; });
 }
 
 Result<std::unique_ptr<Outline>> outline_of(lesson::Lesson lesson) {
@@ -191,6 +218,9 @@ Result<std::unique_ptr<Outline>> outline_of(lesson::Lesson lesson) {
   for (std::size_t step = 0; step < outline->lesson.steps.size(); ++step)
     RAFT_TRY(StepReader(*outline, step).read());
   RAFT_TRY(skip_preparation(outline->sections[first]));
+  RAFT_TRY(add_scene(*outline, *outline->run, outline->scene));
+  if (outline->opening_run)
+    RAFT_TRY(add_scene(*outline, *outline->opening_run, outline->opening_scene));
   return outline;
 }
 

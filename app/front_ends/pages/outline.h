@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/pages/canvas.h"
+#include "app/presenting/for_class/class_scene.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace pages {
@@ -30,23 +30,28 @@ struct Section {
   sim::Position from, rest;
   std::vector<Stretch> stretches;
   bool by_hand = false;
-  bool has_writes = false;  // in the end, the logs hold more than a leader's first entry
   // What is hidden before the section's questions are answered, and before those of a later section
   // are.
   lesson::Covers covers, covers_after;
-  // What the step points at before the reader has answered or acted, and afterwards.
-  presenting::Pointed pointed, pointed_after;
+  // What the step points at before the reader has answered or acted, and afterwards. May be null.
+  const lesson::Focus *pointed = nullptr, *pointed_after = nullptr;
+  // Its cues in the class picture are those from `rest_cue` to `end_cue`: one for the rest, and one
+  // for the end of each stretch. Without a stretch, an answer may still change what is pointed at.
+  const presenting::ClassScene* scene = nullptr;  // belongs to the outline
+  std::size_t rest_cue = 0, end_cue = 0;
 
   const sim::Position& end() const { return stretches.empty() ? rest : stretches.back().end; }
   bool names_panel(std::string_view name) const;
-  bool is_about_logs() const;
-  bool has_logs() const { return has_writes || is_about_logs(); }
 };
 
 struct Outline {
   lesson::Lesson lesson;  // the run has judged its questions
   std::unique_ptr<session::Session> run, opening_run;
+  presenting::ClassScene scene, opening_scene;
   std::vector<Section> sections;
+
+  // Returns the last section of the step that the lesson's card shows.
+  const Section& pictured() const;
 };
 
 // Errors: a block of the lesson fails, or the lesson needs disk images.

@@ -23,7 +23,7 @@ std::string drawn_logs_svg(const scene::TextMeasure& measure, const presenting::
   constexpr float kMostRow = 56, kEdge = 10;
   scene::DisplayList list(measure);
   presenting::draw_drawn_logs(
-      {list, room.dark ? scene::dark_theme() : scene::light_theme()}, logs,
+      {list, theme_of(room)}, logs,
       presenting::lay_picture(logs, scene::Box{0, 0, room.w, room.h}.inset(kEdge), kMostRow));
   return exporter::svg_of(list, room.w, room.h);
 }
@@ -72,18 +72,10 @@ void add_problem(const exercises::Practice& practice, Frame& frame) {
 Result<Page> practice_page(const Site& site) {
   Frame frame;
   add_levels(frame);
-  std::string still;
-  for (const bool dark : {false, true}) {
-    still +=
-        element("span", attribute("class", dark ? "dark" : "light"),
-                drawn_logs_svg(site.measure, sample_logs(), {.w = 420, .h = 300, .dark = dark}));
-  }
+  const std::string still = in_both_themes({.w = 420, .h = 300}, [&site](const Room& room) {
+    return drawn_logs_svg(site.measure, sample_logs(), room);
+  });
   const std::string title = tr("Practice"), legend = exercises::legend().text();
-  const std::string back =
-      element("a",
-              link_to(site.root, "puzzles/index") + attribute("class", "back") +
-                  attribute("aria-label", tr("All puzzles")),
-              icon("back"));
   const std::string cluster =
       element("section", attribute("class", "cluster") + attribute("aria-label", tr("Logs")),
               stage_html(still) + part("p", "caption"));
@@ -91,9 +83,10 @@ Result<Page> practice_page(const Site& site) {
                                 part("div", "result") + part("div", "moves", frame.parts["moves"]) +
                                 part("p", "left", escaped(legend));
   const std::string main =
-      element("div", attribute("class", "title"), back + text_in("h1", "", title)) + cluster +
+      element("div", attribute("class", "title"), text_in("h1", "", title)) + cluster +
       element("article", "",
-              element("div", attribute("class", "scrolls"), scrolling) + part("div", "score"));
+              element("div", attribute("class", "scrolls"), scrolling) +
+                  element("div", attribute("class", "foot"), part("div", "score")));
   return Page{site.name, title,
               tr("Fresh problems about Raft's logs. A real cluster proves the answers."),
               page_element("puzzle practice", site, bar_html(site) + element("main", "", main)),

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/tables.h"
 #include "app/support/words/tr.h"
@@ -18,8 +17,6 @@ using words::tr;
 // What the reader starts is over within this many seconds.
 constexpr double kAct = 2.8;
 
-bool has_room_for_both(const Room& room) { return room.h >= 480; }
-
 std::string verdict_html(const lesson::Predict& question, const lesson::Choice& choice) {
   const std::string remark = lesson::contradiction(question);
   std::string html = (choice.right ? text_in("strong", "", tr("Right."))
@@ -32,28 +29,6 @@ std::string verdict_html(const lesson::Predict& question, const lesson::Choice& 
                         "<br>" + inline_html(other.comment));
   }
   return html + (remark.empty() ? "" : " " + text_in("strong", "", remark));
-}
-
-// Says where the newest write is that the step points at, or else the newest write of all. An empty
-// entry counts only if there is no write, since a lesson is seldom about it.
-std::string logs_sentence(const sim::ClusterView& view, std::vector<std::uint64_t> indexes) {
-  constexpr std::uint64_t kLookBack = 8;
-  const sim::NodeView* newest = explain::newest_log(view);
-  if (newest == nullptr) return "";
-  const std::uint64_t last = newest->last.value;
-  const bool pointed = !indexes.empty();
-  std::reverse(indexes.begin(), indexes.end());
-  for (std::uint64_t back = 0; !pointed && back < std::min(last, kLookBack); ++back)
-    indexes.push_back(last - back);
-  std::vector<const sim::NodeView*> holders = {newest};
-  for (const sim::NodeView& node : view.nodes) holders.push_back(&node);
-  for (const std::uint64_t index : indexes) {
-    for (const sim::NodeView* node : holders) {
-      std::string what = explain::entry_sentences(view, *node, index).what;
-      if (!what.empty() && !node->log->entry({index})->data.empty()) return what;
-    }
-  }
-  return explain::entry_sentences(view, *newest, last).what;
 }
 
 }  // namespace
@@ -107,7 +82,8 @@ const lesson::Covers& Reading::covers() const {
 Status Reading::move(const sim::Position& from, double most) {
   const std::size_t done = standings_[current_].done;
   paused_ = false;
-  canvas_.arrive();
+  inside_ = nullptr;
+  if (from != session().position()) canvas_.arrive();
   return movement_.begin(session(), from,
                          done == 0 ? shown().rest : shown().stretches[done - 1].end, most);
 }
@@ -117,11 +93,12 @@ Status Reading::enter(std::size_t section) {
   if (acted_) {
     // The reader scrolls on while an answer is being played. Its verdict must not be lost.
     RAFT_TRY(movement_.go_to(session(), 1));
+    show();
     settle();
     acted_ = false;
   }
+  if (outline_->sections[section].run != shown().run) canvas_.arrive();
   current_ = section;
-  other_view_ = false;
   standings_[section].seen = true;
   for (std::size_t i = 0; i < section; ++i) standings_[i].passed = true;
   if (!name_.empty() && shown().step > 0)
@@ -147,7 +124,7 @@ Status Reading::answer(std::size_t question, std::size_t choice) {
   for (std::size_t i = 0; i < standings_.size(); ++i) {
     for (const lesson::Predict* asked : outline_->sections[i].questions) {
       if (asked->index != question || choice >= asked->choices.size()) continue;
-      if (i != current_) RAFT_TRY(enter(i));
+      if (i != current_ || inside_ != nullptr) RAFT_TRY(enter(i));
       if (!answers_.contains(question) && !name_.empty())
         memory_.remember_answer(name_, progress::questions_of(outline_->lesson)[question],
                                 progress::stored_number(*asked, choice),
@@ -190,12 +167,26 @@ Status Reading::recall(std::string_view numbers) {
   return move(shown().from);
 }
 
+Status Reading::look_inside(std::uint64_t event) {
+  const std::vector<Section>& sections = outline_->sections;
+  const auto found = std::find_if(sections.begin(), sections.end(), [event](const Section& one) {
+    return !one.opening && one.end().events >= event;
+  });
+  if (found == sections.end()) return unknown_act("inside");
+  RAFT_TRY(enter(sections.size() - 1));
+  inside_ = &*found;
+  movement_ = {};
+  canvas_.arrive();
+  return session().seek(session::AtEvent{event});
+}
+
 Status Reading::act(std::string_view line) {
   const std::string_view word = lesson::take_word(line);
   if (word == "recall") return recall(line);
   const std::size_t number = take_number(line);
-  if (word == "section")
-    return number == current_ && standings_[current_].seen ? ok() : enter(number);
+  const bool stays = number == current_ && standings_[current_].seen && inside_ == nullptr;
+  if (word == "section") return stays ? ok() : enter(number);
+  if (word == "inside") return look_inside(number);
   if (word == "answer") return answer(number, take_number(line));
   if (word == "do") return press(number);
   if (word == "point") {
@@ -205,8 +196,6 @@ Status Reading::act(std::string_view line) {
   } else if (word == "finish") {
     const std::size_t steps = outline_->lesson.steps.size();
     if (!name_.empty()) memory_.remember_step(name_, steps, steps, true);
-  } else if (word == "logs") {
-    other_view_ = !other_view_;
   } else if (word == "share") {
     paused_ = true;
     canvas_.arrive();
@@ -223,32 +212,21 @@ Status Reading::act(std::string_view line) {
   return ok();
 }
 
-// Call when a movement that the reader has started is over.
+// Gives the current moment to the canvas.
+void Reading::show() {
+  if (inside_ != nullptr) return canvas_.show(*inside_, inside_->end_cue, {});
+  const Section& section = shown();
+  const std::size_t done = standings_[current_].done;
+  const bool over = done == section.stretches.size() && (done > 0 || is_answered(section));
+  canvas_.show(section, over ? section.end_cue : section.rest_cue + done, covers());
+}
+
+// Call after show(), when a movement that the reader has started is over.
 void Reading::settle() {
   Standing& standing = standings_[current_];
   standing.decided = standing.decided || standing.done == shown().stretches.size();
-  standing.tables = tables_html(shown(), covers());
-}
-
-Look Reading::look_in(const Room& room) const {
-  const std::size_t done = standings_[current_].done;
-  const bool over = done == shown().stretches.size() && (done > 0 || is_answered(shown()));
-  Look look{.covers = covers(),
-            .selected = pointed_,
-            .pointed = over ? shown().pointed_after : shown().pointed};
-  if (has_room_for_both(room)) {
-    look.logs = shown().has_logs();
-  } else {
-    look.logs = (shown().is_about_logs() && shown().has_writes) != other_view_;
-    look.ring = !look.logs;
-  }
-  return look;
-}
-
-std::string Reading::sentence(const Look& look) const {
-  const sim::ClusterView& view = canvas_.view();
-  const std::string entry = look.ring ? "" : logs_sentence(view, look.pointed.entries);
-  return entry.empty() ? explain::cluster_sentence(view) : entry;
+  standing.tables = tables_html(shown(), covers(), canvas_.shows_stores());
+  standing.outcome = canvas_.description_html();
 }
 
 void Reading::add_question(const lesson::Predict& question, std::size_t section,
@@ -265,46 +243,43 @@ void Reading::add_question(const lesson::Predict& question, std::size_t section,
               : escaped(tr(in.by_hand        ? "Now find out with the button below."
                            : is_answered(in) ? "Watch the cluster…"
                                              : "Answer the other question, too."));
-  for (std::size_t i = 0; i < question.choices.size(); ++i)
-    frame.parts["mark-" + id + "-" + std::to_string(i)] =
-        !decided                    ? ""
-        : question.choices[i].right ? icon("check")
-        : i == answer->second       ? element("span", attribute("class", "wrong"), icon("close"))
-                                    : "";
+  for (std::size_t i = 0; i < question.choices.size(); ++i) {
+    std::string& mark = frame.parts["mark-" + id + "-" + std::to_string(i)];
+    if (decided && i == answer->second)
+      mark = element("span", attribute("class", "wrong"), icon("close"));
+    if (decided && question.choices[i].right) mark = icon("check");
+  }
 }
 
 Frame Reading::frame(double seconds, const Room& room) {
   if (!paused_) movement_.pass(session(), room.calm ? explain::Pace::kMost : seconds);
   const bool settles = movement_.over() && std::exchange(acted_, false);
-  // After a reload, the tables of a decided section still show its beginning.
-  if (settles ||
-      (movement_.over() && standings_[current_].done > 0 && standings_[current_].tables.empty()))
-    settle();
-  const Look look = look_in(room);
+  show();
+  // After a reload, a decided section still tells its beginning.
+  const Standing& standing = standings_[current_];
+  const bool recalled = inside_ == nullptr && standing.done > 0 && standing.outcome.empty();
+  if (settles || (movement_.over() && recalled)) settle();
+  if (settles) said_ = canvas_.announcement();
   Frame frame;
-  frame.picture = canvas_.draw(session(), room, look, seconds);
+  frame.picture = canvas_.draw(room, seconds, pointed_);
   const bool playing = !paused_ && !movement_.over();
   frame.moving = playing || canvas_.moving();
   frame.share = movement_.share();
   frame.section = current_;
-  if (settles) said_ = escaped(sentence(look)) + " " + canvas_.note();
-  const bool switches = !has_room_for_both(room) && shown().has_logs();
-  frame.parts = {
-      {"sentence", escaped(sentence(look))},
-      {"note", canvas_.note()},
-      {"said", said_},
-      {"time", time_buttons(playing)},
-      {"view", switches ? button({"logs", look.logs ? "ring" : "logs",
-                                  tr(look.logs ? "Show the nodes" : "Show the logs"), "sign"})
-                        : ""}};
+  frame.parts = {{"sentence", escaped(canvas_.sentence())},
+                 {"note", canvas_.note()},
+                 {"said", said_},
+                 {"time", time_buttons(playing)}};
   const std::optional<std::size_t> open = open_section();
   for (std::size_t i = 0; i < standings_.size(); ++i) {
     const Section& section = outline_->sections[i];
     for (const lesson::Predict* question : section.questions) add_question(*question, i, frame);
     if (section.by_hand)
       frame.parts["task-" + std::to_string(i)] = task_button(section, i, standings_[i].done);
-    if (!standings_[i].tables.empty())
+    if (!standings_[i].outcome.empty()) {
       frame.parts["tables-" + std::to_string(i)] = standings_[i].tables;
+      frame.parts["outcome-" + std::to_string(i)] = standings_[i].outcome;
+    }
     if (!section.questions.empty())
       frame.parts["skip-" + std::to_string(i)] =
           open == i

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/pages/lesson_canvas.h"
 #include "app/front_ends/pages/live.h"
 #include "app/front_ends/pages/outline.h"
 #include "app/teaching/progress/memory.h"
@@ -21,9 +22,10 @@ namespace pages {
 //   skip S        shows what follows the section, although its question is open
 //   point N       selects a node; 0: none
 //   share P       goes to P thousandths of the current movement
+//   inside E      shows the moment after event E, until the next movement
 //   finish        the end of the text is in sight
 //   recall …      see kept()
-//   play, again, logs
+//   play, again
 class Reading final : public Live {
  public:
   // Progress is kept under `name`, unless that is empty. `measure` and `memory` must outlive this
@@ -35,7 +37,7 @@ class Reading final : public Live {
   Status act(std::string_view line) override;
   std::string kept() override;
   Frame frame(double seconds, const Room& room) override;
-  const Canvas& canvas() const { return canvas_; }
+  const LessonCanvas& canvas() const { return canvas_; }
 
  private:
   struct Standing {
@@ -43,7 +45,8 @@ class Reading final : public Live {
     bool seen = false;
     bool decided = false;  // the last stretch has been played to its end
     bool passed = false;   // the reader has skipped its questions, or has been at a later section
-    std::string tables;    // empty until the reader's acts have changed them
+    // These two are empty until the reader's acts have changed the cluster.
+    std::string tables, outcome;
   };
 
   const Section& shown() const { return outline_->sections[current_]; }
@@ -57,22 +60,22 @@ class Reading final : public Live {
   Status press(std::size_t section);
   Status answer(std::size_t question, std::size_t choice);
   Status recall(std::string_view numbers);
+  Status look_inside(std::uint64_t event);
+  void show();
   void settle();
-  Look look_in(const Room& room) const;
-  std::string sentence(const Look& look) const;
   void add_question(const lesson::Predict& question, std::size_t section, Frame& frame) const;
 
   std::unique_ptr<Outline> outline_;
   const std::string name_;
   progress::Memory& memory_;
-  Canvas canvas_;
+  LessonCanvas canvas_;
   presenting::Movement movement_;
   std::vector<Standing> standings_;
   std::map<std::size_t, std::size_t> answers_;  // by Predict::index
   std::size_t current_ = 0;
   bool paused_ = false;
-  bool other_view_ = false;  // the reader has switched between ring and logs
-  bool acted_ = false;       // the reader has started the current movement
+  const Section* inside_ = nullptr;  // the section with the event that the reader looks into
+  bool acted_ = false;               // the reader has started the current movement
   raft::NodeId pointed_;
   std::string said_;  // for screen readers
 };

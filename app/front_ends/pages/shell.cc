@@ -80,8 +80,10 @@ std::string bar_html(const Site& site, const std::string& more_html) {
         link_to(site.root, page) + (page == site.name ? attribute("aria-current", "page") : ""),
         escaped(label));
   };
-  const std::string home = element("a", link_to(site.root, "start") + attribute("class", "home"),
-                                   icon("logo") + text_in("span", "", "Raftarium"));
+  // The site's front door leads on to the lesson that the reader has not finished.
+  const std::string home =
+      element("a", link_to(site.root, "start", "&learn") + attribute("class", "home"),
+              icon("logo") + text_in("span", "", "Raftarium"));
   return element(
       "header", attribute("class", "bar"),
       element("nav", "",

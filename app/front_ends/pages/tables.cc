@@ -1,11 +1,16 @@
 #include "app/front_ends/pages/tables.h"
 
 #include <algorithm>
+#include <array>
+#include <cctype>
 #include <set>
+#include <utility>
 
 #include "app/explaining/explain/answers.h"
+#include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/html.h"
 #include "app/pictures/scene/log_cells.h"
+#include "app/simulation/scenario/predicate.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
@@ -42,9 +47,68 @@ void drop_empty_columns(Table& table) {
   }
 }
 
-std::string nodes_table(const sim::ClusterView& view, bool disks) {
-  Table table = {{tr("node"), tr("role"), tr("term"), tr("vote"), tr("last"), tr("durable"),
-                  tr("commit"), tr("applied"), tr("timer"), tr("next"), tr("match")}};
+// The conditions of options and the word `show` use these names, too.
+constexpr std::array kNodeColumns = {
+    words::tr_later("node"),   words::tr_later("role"),    words::tr_later("term"),
+    words::tr_later("vote"),   words::tr_later("last"),    words::tr_later("durable"),
+    words::tr_later("commit"), words::tr_later("applied"), words::tr_later("timer"),
+    words::tr_later("next"),   words::tr_later("match")};
+
+bool has_word(std::string_view text, std::string_view word) {
+  const auto goes_on = [text](std::size_t at) {
+    return at < text.size() &&
+           (text[at] == '-' || std::isalpha(static_cast<unsigned char>(text[at])) != 0);
+  };
+  for (std::size_t at = text.find(word); at != std::string_view::npos;
+       at = text.find(word, at + 1)) {
+    if (!goes_on(at - 1) && !goes_on(at + word.size())) return true;
+  }
+  return false;
+}
+
+// If a question tests an index, the table keeps only the columns that the section speaks of.
+void keep_needed_columns(Table& table, const Section& section) {
+  std::string tested, said;
+  for (const lesson::Predict* question : section.questions) {
+    said += lesson::plain(question->question) + " ";
+    for (const lesson::Choice& choice : question->choices) {
+      if (choice.holds) tested += scenario::print(*choice.holds) + " ";
+    }
+  }
+  const auto is_tested = [&tested](std::string_view name) { return has_word(tested, name); };
+  if (!is_tested("commit") && !is_tested("match") && !is_tested("last") && !is_tested("durable"))
+    return;
+  // A leader's commit index follows from its match indexes.
+  if (is_tested("commit")) tested += "match ";
+  tested += "node role term " + section.focus->source;
+  for (const lesson::Part& piece : section.parts) {
+    const auto* prose = std::get_if<lesson::Prose>(&piece);
+    if (prose == nullptr) continue;
+    for (const lesson::Block& block : prose->blocks) said += lesson::plain(block.text) + " ";
+  }
+  for (std::size_t column = kNodeColumns.size(); column-- > 0;) {
+    if (is_tested(kNodeColumns[column]) || has_word(said, table.front()[column])) continue;
+    for (auto& row : table) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
+  }
+}
+
+// A phone has room for six columns. Further ones get a second table, which names the rows again.
+std::string tables_of(const std::string& caption, Table table) {
+  constexpr std::ptrdiff_t kMostColumns = 6;
+  if (std::ssize(table.front()) <= kMostColumns) return table_html(caption, table);
+  Table rest;
+  for (auto& row : table) {
+    rest.push_back({row.front()});
+    rest.back().insert(rest.back().end(), row.begin() + kMostColumns, row.end());
+    row.resize(kMostColumns);
+  }
+  return table_html(caption, table) + tables_of(tr("{1}, continued", caption), std::move(rest));
+}
+
+std::string nodes_table(const sim::ClusterView& view, const Section& section) {
+  const bool disks = !section.names_panel("inspector");
+  Table table(1);
+  for (const char* name : kNodeColumns) table.front().push_back(tr(name));
   const sim::NodeView* leader = view.node(view.leader);
   for (const sim::NodeView& node : view.nodes) {
     const sim::Unknown& hidden = node.unknown;
@@ -68,17 +132,19 @@ std::string nodes_table(const sim::ClusterView& view, bool disks) {
       table.back().end()[-1] = figure_text(peer.progress.match.value, leader->unknown.match);
     }
   }
+  keep_needed_columns(table, section);
   drop_empty_columns(table);
-  return table_html(tr("The nodes"), table);
+  return tables_of(tr("The nodes"), std::move(table));
 }
 
-std::string stores_table(const sim::ClusterView& view) {
+std::string stores_table(const sim::ClusterView& view, bool pictured) {
   constexpr std::size_t kMostKeys = 8, kMostBytes = 40;
   std::set<std::string> keys;
   for (const sim::NodeView& node : view.nodes) {
     for (auto row = node.rows->begin(); row != node.rows->end() && keys.size() < kMostKeys; ++row)
       keys.insert(row->first);
   }
+  if (pictured && keys.size() <= 1) return "";
   Table table = {{tr("node"), tr("applied")}};
   table[0].insert(table[0].end(), keys.begin(), keys.end());
   for (const sim::NodeView& node : view.nodes) {
@@ -129,15 +195,16 @@ std::string checks_html(const std::vector<check::Violation>& violations) {
 
 }  // namespace
 
-std::string tables_html(const Section& section, const lesson::Covers& covers) {
+std::string tables_html(const Section& section, const lesson::Covers& covers,
+                        bool pictured_stores) {
   session::Session& run = *section.run;
   const std::vector<check::Violation> violations = violations_so_far(run);
   const sim::ClusterView view = covers.seen(run.view());
   const std::string hidden = text_in("p", "aside", tr("Hidden until you answer"));
   std::string html;
   if (section.names_panel("inspector") || section.names_panel("disk"))
-    html += nodes_table(view, !section.names_panel("inspector"));
-  if (section.names_panel("store")) html += stores_table(view);
+    html += nodes_table(view, section);
+  if (section.names_panel("store")) html += stores_table(view, pictured_stores);
   if (section.names_panel("clients"))
     html += covers.hides(Coverable::kClients) ? hidden : requests_table(run, view, covers);
   if (section.names_panel("checks"))

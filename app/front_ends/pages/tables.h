@@ -8,6 +8,7 @@
 namespace pages {
 
 // Describes the current moment of the section's run. Returns "" if its focus names no such pane.
-std::string tables_html(const Section& section, const lesson::Covers& covers);
+// `pictured_stores` says that the picture shows each node's newest value.
+std::string tables_html(const Section& section, const lesson::Covers& covers, bool pictured_stores);
 
 }  // namespace pages

@@ -4,11 +4,14 @@
 #include <utility>
 #include <vector>
 
+#include "app/front_ends/pages/html.h"
+#include "app/front_ends/pages/inside.h"
 #include "app/front_ends/window/app.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/for_class/content.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
@@ -43,6 +46,25 @@ std::string of_node(const sim::NodeView& node) {
 
 std::string sentence(const words::Phrase& phrase) {
   return phrase.empty() ? "" : " " + phrase.capitalised().text() + ".";
+}
+
+// The sentence that a link or a lesson has brought, and in Step the account of the event.
+std::string step_html(ui::App& app) {
+  const std::string& task = app.state().look_at.sentence;
+  const step::Account* account =
+      app.state().shown.has(ui::Show::kStep) ? app.stepping().account() : nullptr;
+  return (task.empty() ? "" : pages::text_in("p", "", task)) +
+         (account == nullptr ? "" : pages::account_html(*account));
+}
+
+// Lessons and Step speak of single entries.
+std::vector<std::string> logs_words(ui::App& app) {
+  if (app.guide().lesson() == nullptr && !app.state().shown.has(ui::Show::kStep)) return {};
+  presenting::Stage stage;
+  app.playback().run().show_on(stage);
+  constexpr auto kRows = class_picture::Form::kRows;
+  return class_picture::description_of(
+      presenting::content_of(stage, {.form = kRows, .hides_mistakes = true}), kRows);
 }
 
 std::string describe_set_up(ui::App& app) {
@@ -135,7 +157,12 @@ std::string description(ui::App& app) {
                      sentence(words.reason));
   }
   for (const sim::NodeView& node : view.nodes) nodes.push_back(of_node(node));
-  return json::Object{{"now", now}, {"events", events}, {"nodes", nodes}}.text();
+  return json::Object{{"now", now},
+                      {"events", events},
+                      {"nodes", nodes},
+                      {"logs", logs_words(app)},
+                      {"step", json::verbatim(step_html(app))}}
+      .text();
 }
 
 }  // namespace web

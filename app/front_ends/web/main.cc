@@ -237,6 +237,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
 // Plays the first election for a visitor whose link holds no run.
 EMSCRIPTEN_KEEPALIVE void web_first_start(bool bare) {
   window->app.begin_first_start(bare && window->app.story().file().left_behind().empty());
+  if (window->app.state().reduced_motion) window->app.state().playing = false;
 }
 
 // Draws a frame. Sizes are in pixels of the screen. Returns the milliseconds until the next frame

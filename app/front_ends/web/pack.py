@@ -39,17 +39,11 @@ CHINESE = "truetype/wqy/wqy-microhei.ttc"
 INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
           "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
           "fonts-wqy-microhei"]
-SCRIPTS = ["program", "terminal", "frames", "keeping", "page", "room", "input", "embedding", "loading",
+SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "page", "room", "input", "embedding", "loading",
            "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
 NO_SCRIPT = {"en": "The live cluster needs JavaScript. On a phone, open this page from a website, not from a mail.",
              "zh": "实时集群需要 JavaScript。在手机上，请从网站打开本页，而不是从邮件打开。"}
-# A release puts its list of downloads in this page's place.
-NO_DOWNLOADS = """<!doctype html>
-<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>Downloads – Raftarium</title>
-<p>This copy of the site has no downloads. You can <a href="../index.html?play">use the program in your browser</a>.</p>
-<p lang="zh">这份网站没有附带下载。你可以<a href="../index.html?play&amp;lang=zh">在浏览器里使用本程序</a>。</p>
-"""
 # What app/front_ends/window/widgets/fonts.cc asks the faces for.
 LATIN = "U+0020-00FF,U+2010-2026,U+2192,U+2212,U+2318,U+25A1"
 
@@ -170,6 +164,8 @@ class Frame:
     def __init__(self, whole: Program, live: Program, host: str) -> None:
         self.whole, self.live, self.host = whole, live, host
         self.script = "".join(without_comments(text_of(f"{name}.js")) for name in SCRIPTS)
+        # The braces keep its names apart from those of the script that it loads.
+        self.door = "{" + without_comments(text_of("arriving.js") + text_of("door.js")) + "}"
         self.style = "".join(text_of(f"{name}.css") for name in STYLES)
 
     def about(self, page: Page, root: str) -> str:
@@ -198,17 +194,30 @@ class Frame:
             out += before + texts[name]
         return out + rest
 
-    def program(self, starts: list[Page], parts: dict[str, bytes]) -> str:
-        """The start page in both languages, with its scripts inside. Without parts, it loads them from beside it."""
-        english, chinese = starts
+    def start(self, pages: list[Page], more: dict[str, str]) -> str:
+        """The start page in both languages."""
+        english, chinese = (page for page in pages if page.name == "start")
+        return self.filled(english, {"body": f'{english.body}<template id="chinese">{chinese.body}</template>', **more})
+
+    def one_file(self, pages: list[Page], parts: dict[str, bytes]) -> str:
         inside = [f'<script type="application/gzip" id="{name}">{base64.b64encode(smallest(content)).decode()}</script>'
                   for name, content in parts.items()]
-        return self.filled(english, {
-            "body": f'{english.body}<template id="chinese">{chinese.body}</template>',
-            "connect": "'none'" if parts else "'self'",
+        return self.start(pages, {
+            "connect": "'none'",
             "script-sources": f"{hash_of(self.whole.engine)} {hash_of(self.script)}",
             "scripts": "\n".join([f'<script type="text/plain" id="licences">{licences()}</script>', *inside,
                                   f"<script>{self.whole.engine}</script>", f"<script>{self.script}</script>"]),
+        })
+
+    def program_script(self) -> str:
+        return f"// The licences are in licences.txt.\n{self.whole.engine}\n{self.script}"
+
+    def front_door(self, pages: list[Page]) -> str:
+        """Most visitors only pass through, so it loads program.js later. An export from there puts that script inside, and needs its hash."""
+        lessons = " ".join(page.name.removeprefix("lessons/") for page in pages if re.match(r"lessons/\d", page.name) and page.language == "en")
+        return self.start(pages, {
+            "script-sources": f"'self' {hash_of(self.door)} {hash_of(self.program_script())}",
+            "scripts": f'<script data-lessons="{lessons}">{self.door}</script>',
         })
 
 
@@ -217,12 +226,16 @@ def write_preview(site: Path, page: Page) -> None:
                    input=page.preview.encode(), check=True)
 
 
-def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, bytes]) -> None:
+def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, bytes], one_file: str) -> None:
     shutil.rmtree(site, ignore_errors=True)
     texts = {page.file: frame.filled(page, {}) for page in pages if page.name != "start"}
-    texts["index.html"] = frame.program([page for page in pages if page.name == "start"], {})
-    texts["downloads/index.html"] = NO_DOWNLOADS
-    texts["raftarium.js"] = f"// The licences are in index.html.\n{frame.live.engine}\n{frame.script}"
+    texts["index.html"] = frame.front_door(pages)
+    texts["program.js"] = frame.program_script()
+    texts["licences.txt"] = licences()
+    # A release puts its own downloads in the place of these two.
+    texts["downloads/index.html"] = text_of("no_downloads.html")
+    texts["downloads/raftarium.html"] = one_file
+    texts["raftarium.js"] = f"// The licences are in licences.txt.\n{frame.live.engine}\n{frame.script}"
     for name, content in {**parts, frame.live.file: frame.live.wasm, **{name: text.encode() for name, text in texts.items()}}.items():
         (site / name).parent.mkdir(parents=True, exist_ok=True)
         (site / name).write_bytes(content)
@@ -251,10 +264,10 @@ def main() -> int:
     files = {**fonts(), **lessons_and_puzzles()}
     parts = {frame.whole.file: frame.whole.wasm, "files.bin": packed(files), "fonts.bin": packed(page_fonts())}
     pages = written_pages(folder, files)
-    whole = frame.program([page for page in pages if page.name == "start"], parts)
+    whole = frame.one_file(pages, parts)
     (folder / "raftarium.html").write_text(whole, encoding="utf-8")
     (folder / "lab.go").write_text(lab_with(whole), encoding="utf-8")
-    write_site(folder / "site", frame, pages, parts)
+    write_site(folder / "site", frame, pages, parts, whole)
     return 0
 
 

@@ -63,10 +63,12 @@ const tell = () => {
   if (wait > 0) { telling = setTimeout(() => whenIdle(tell), wait); return; }
   told = performance.now();
   const description = JSON.parse(ask('description'));
+  patch('step', description.step ?? '');
   if (element('now').textContent === description.now) return;
   element('now').textContent = description.now;
   list('events', description.events);
   list('nodes', description.nodes);
+  list('logs', description.logs ?? []);
 };
 
 /** A browser may take the WebGL context away, for example from a tab in the background. */

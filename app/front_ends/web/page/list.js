@@ -1,26 +1,5 @@
 // The lists of lessons and puzzles: progress, the search, and arrow keys. They work without the program.
 
-/** @typedef {{step: number, steps: number, finished: boolean, at: number}} Standing */
-
-/**
- * Reads the progress (docs/formats.md). Several lines about one lesson add up.
- * @returns {Map<string, Standing>}
- */
-const standings = () => {
-  /** @type {Map<string, Standing>} */
-  const found = new Map();
-  for (const text of settings.get('learning').split('\n')) {
-    let line;
-    try { line = JSON.parse(text); } catch { continue; }
-    const name = line?.puzzle ?? (line?.steps && !line.file ? line.lesson : undefined);
-    if (name === undefined) continue;
-    const known = found.get(name) ?? { step: 0, steps: 0, finished: false, at: 0 };
-    found.set(name, { step: Math.max(known.step, line.step ?? 0), steps: line.steps ?? 0,
-      finished: known.finished || 'puzzle' in line || line.finished === true, at: Math.max(known.at, line.at ?? 0) });
-  }
-  return found;
-};
-
 /**
  * @param {string | undefined} text
  * @param {...(string | number | null)} values
@@ -28,9 +7,9 @@ const standings = () => {
 const filled = (text, ...values) => (text ?? '').replace(/\{(\d)\}/g, (_, place) => String(values[place - 1]));
 
 const showStandings = () => {
-  const known = standings(), cards = /** @type {HTMLAnchorElement[]} */ (all('.card'));
+  const standing = standingsIn(settings.get('learning')), cards = /** @type {HTMLAnchorElement[]} */ (all('.card'));
   /** @param {HTMLElement} card */
-  const of = (card) => known.get(card.dataset.name ?? '') ?? { step: 0, steps: 0, finished: false, at: 0 };
+  const of = (card) => standing(card.dataset.name ?? '');
   for (const card of cards) {
     card.classList.toggle('finished', of(card).finished);
     card.classList.toggle('begun', !of(card).finished && of(card).step > 0);
@@ -38,14 +17,14 @@ const showStandings = () => {
   for (const link of /** @type {HTMLAnchorElement[]} */ (all('.chapters a'))) {
     link.children[1].textContent = filled(link.dataset.count, all(link.hash + ' .finished').length, all(link.hash + ' .card').length);
   }
-  const latest = cards.reduce((best, card) => (of(card).at >= of(best).at && of(card).at > 0 ? card : best));
-  const next = [...cards.slice(cards.indexOf(latest)), ...cards].find((card) => !of(card).finished);
+  const name = nextAmong(cards.map((card) => card.dataset.name ?? ''), standing);
+  const next = cards.find((card) => card.dataset.name === name);
   const link = /** @type {HTMLAnchorElement} */ (element('go-on'));
   link.hidden = next === undefined;
   if (next === undefined) return;
   const { step, steps } = of(next);
   link.href = next.href + (step > 0 ? '#step-' + step : '');
-  link.children[0].textContent = filled(of(latest).at > 0 ? link.dataset.goOn : link.dataset.begin, all('small', next)[0].textContent);
+  link.children[0].textContent = filled(cards.some((card) => of(card).at > 0) ? link.dataset.goOn : link.dataset.begin, all('small', next)[0].textContent);
   link.children[1].textContent = all('b', next)[0].textContent;
   link.children[2].textContent = step > 0 ? filled(link.dataset.step, step, steps) : '';
 };
@@ -54,7 +33,7 @@ const showStandings = () => {
 const search = (text) => {
   const words = text.toLowerCase().split(/\s+/);
   for (const card of all('.card')) {
-    const has = `${card.textContent} ${card.dataset.text}`.toLowerCase();
+    const has = `${all('.name, .idea', card).map((one) => one.textContent).join(' ')} ${card.dataset.text}`.toLowerCase();
     card.hidden = !words.every((word) => has.includes(word));
   }
   for (const chapter of all('.all section')) chapter.hidden = all('.card:not([hidden])', chapter).length === 0;

@@ -21,9 +21,9 @@ const drawFrame = () => {
   keepingFocus(() => {
     element('page').dataset.state = frame.state;
     for (const [id, html] of Object.entries(frame.parts)) patch(id, html);
+    showSections(frame);
   });
   for (const slider of /** @type {HTMLInputElement[]} */ (all('#share:not(:active)'))) slider.value = String(frame.permille);
-  showSections(frame);
   if (frame.moving) redraw();
 };
 const redraw = () => { if (frameDue === 0 && early === null) frameDue = requestAnimationFrame(drawFrame); };

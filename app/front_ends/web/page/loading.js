@@ -7,6 +7,14 @@ const programFile = document.documentElement.dataset.program ?? '';
 /** @type {Map<string, Response>} What came from the folder beside the page. */
 const beside = new Map();
 
+/** @param {string} name a file of the folder beside the page */
+const fetchBeside = async (name) => {
+  const response = await fetch(document.documentElement.dataset.root + name);
+  if (response.ok) return response;
+  throw new Error(chinese ? `无法加载 ${name}（HTTP ${response.status}）。请把整个 site 文件夹复制到服务器上。`
+    : `${name} cannot be loaded (HTTP ${response.status}). Copy the whole folder site to the host.`);
+};
+
 /**
  * A part of the page, or of the folder beside it.
  * @param {string} name
@@ -15,11 +23,7 @@ const beside = new Map();
 const part = async (name) => {
   const packed = document.getElementById(name);
   if (packed === null) {
-    const response = await fetch(document.documentElement.dataset.root + name);
-    if (!response.ok) {
-      throw new Error(chinese ? `无法加载 ${name}（HTTP ${response.status}）。请把整个 site 文件夹复制到服务器上。`
-        : `${name} cannot be loaded (HTTP ${response.status}). Copy the whole folder site to the host.`);
-    }
+    const response = await fetchBeside(name);
     beside.set(name, response.clone());
     return response;
   }
@@ -56,7 +60,12 @@ const wholePage = async () => {
     script.textContent = await base64(await packed.blob());
     return script.outerHTML;
   }));
-  return came.replace("connect-src 'self'", "connect-src 'none'").replace('<script>', () => parts.join('\n') + '<script>');
+  const [licences, script] = await Promise.all(['licences.txt', 'program.js'].map(async (name) => (await fetchBeside(name)).text()));
+  // This script will stand within a page, so it must not hold its own end tag.
+  const end = '<\/script>'; // eslint-disable-line no-useless-escape
+  const scripts = [`<script type="text/plain" id="licences">${licences}${end}`, ...parts, `<script>${script}${end}`];
+  return came.replace("connect-src 'self'", "connect-src 'none'").replace(/script-src 'self' \S+/, 'script-src')
+    .replace(/<script id="program".*?script>/, () => scripts.join('\n'));
 };
 
 /**

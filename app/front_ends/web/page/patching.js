@@ -68,10 +68,14 @@ const keepingFocus = (change) => {
   const [borrower] = all('[data-focus]');
   change();
   const [now] = all('[data-focus]');
-  if (now && !borrower) {
-    lender = focused;
+  if (now && now !== borrower) {
+    if (!borrower) lender = focused;
     now.focus({ preventScroll: true });
     now.closest('.scrolls')?.scrollTo(0, 0);
+  } else if (!focused.isConnected && holder?.matches('.skip')) {
+    const next = /** @type {HTMLElement} */ (holder.closest('section')?.nextElementSibling);
+    next.tabIndex = -1;
+    next.focus({ preventScroll: true });
   } else if (!focused.isConnected) {
     const buttons = [...(lender && borrower ? [lender] : []), ...all('button', holder ?? document), ...all('#page main button')];
     buttons.find((one) => one.isConnected && one.getClientRects().length > 0)?.focus({ preventScroll: true });

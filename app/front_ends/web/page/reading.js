@@ -2,25 +2,43 @@
 
 const sections = () => all('article > section');
 
+/** @param {HTMLElement} chosen */
+const showChosen = (chosen) => {
+  for (const option of all('.answer', chosen.parentElement ?? document)) option.setAttribute('aria-pressed', String(option === chosen));
+};
+
 /** @param {Frame} frame */
 const showSections = (frame) => {
   sections().forEach((section, i) => {
     section.classList.toggle('playing', i === frame.section);
     section.classList.toggle('veiled', frame.veiled.includes(i));
   });
-  for (const answer of frame.chosen) /** @type {HTMLInputElement} */ (all(`[data-answer="${answer}"]`)[0]).checked = true;
+  for (const answer of frame.chosen) showChosen(all(`[data-act="answer ${answer}"]`)[0]);
   for (const answer of all('.answer')) answer.classList.toggle('mistaken', answer.querySelector('.wrong') !== null);
 };
 
-let reached = 0;
+let reached = 'section 0';
 
 const followScrolling = () => {
   const line = innerHeight * (innerWidth < 900 ? 0.62 : 0.46);
   const passed = sections().filter((section) => !section.classList.contains('veiled') && section.getBoundingClientRect().top < line);
-  const now = scrollY < 40 ? 0 : Math.max(0, passed.length - 1);
-  if (now !== reached) act('section ' + now);
+  const inside = all('#inside[open]').find((one) => one.offsetHeight > 0 && one.getBoundingClientRect().top < innerHeight);
+  const now = inside ? 'inside ' + inside.dataset.event : 'section ' + (scrollY < 40 ? 0 : Math.max(0, passed.length - 1));
+  if (now !== reached) act(now);
   reached = now;
   /** @type {HTMLProgressElement} */ (element('read')).value = scrollY / Math.max(1, document.body.scrollHeight - innerHeight);
+};
+
+/**
+ * The arrow keys go from option to option. Only Enter or Space answers.
+ * @param {KeyboardEvent} event
+ */
+const moveAmongOptions = (event) => {
+  const from = around(event, '.answer');
+  if (from === null || !event.key.startsWith('Arrow') || event.altKey || event.metaKey) return;
+  const options = all('.answer', from.parentElement ?? document), by = event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : -1;
+  options[(options.indexOf(from) + by + options.length) % options.length].focus();
+  event.preventDefault();
 };
 
 const followReading = () => {
@@ -29,9 +47,15 @@ const followReading = () => {
   const [article] = all('article');
   // On a tall screen, the reader finishes before the last section reaches the line.
   new IntersectionObserver((seen) => { if (seen.some((one) => one.isIntersecting)) act('finish'); }).observe(all('article footer')[0]);
-  article.addEventListener('change', (event) => {
-    const answer = around(event, '[data-answer]')?.dataset.answer;
-    if (answer) act('answer ' + answer);
+  article.addEventListener('keydown', moveAmongOptions);
+  // The program may still be loading.
+  article.addEventListener('click', (event) => {
+    const option = around(event, '.answer');
+    if (option) showChosen(option);
+  });
+  document.getElementById('inside')?.addEventListener('toggle', () => {
+    all('#inside[open] .decides')[0]?.scrollIntoView({ block: 'nearest' });
+    followScrolling();
   });
   // A finger points until it touches something else.
   let pointed = '0';

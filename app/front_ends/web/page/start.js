@@ -79,20 +79,11 @@ const startWindow = async () => {
   setTimeout(async () => program.FS.writeFile('/usr/share/raftarium/raftarium.html', await wholePage()), 1000);
 };
 
-/** Another page of the same host may control this one, and expects the window. */
-const isEmbedded = () => {
-  try { return parent !== window || opener?.location.origin === location.origin; } catch { return false; }
-};
-
 const wantsWindow = () => {
   const phone = innerWidth < 900 || (innerHeight < 480 && matchMedia('(pointer: coarse)').matches);
   return terminal !== null || wantedRoom() !== '' || !phone ||
     wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
 };
-
-/** The site's plain address leads a newcomer to the lesson that says what Raft is for. */
-const wantsFrontDoor = () => !isOneFile && terminal === null && !isEmbedded() && element('page').classList.contains('start') &&
-  location.hash === '' && [...wishes.keys()].every((name) => name === 'lang') && !settings.get('settings') && !settings.get('learning');
 
 /**
  * Lets the program write a page that this file does not hold.
@@ -115,10 +106,6 @@ const start = async () => {
   if (typeof WebAssembly !== 'object' || typeof DecompressionStream !== 'function' || !('findLast' in Array.prototype)) {
     throw new Error(chinese ? '浏览器版本太旧：Raftarium 需要 Chrome 97、Firefox 113 或 Safari 16.4 以上。'
       : 'This browser is too old for Raftarium: it needs Chrome 97, Firefox 113 or Safari 16.4.');
-  }
-  if (wantsFrontDoor()) {
-    location.replace(`${chinese ? 'zh/' : ''}lessons/00-what-raft-is-for.html`);
-    return;
   }
   if (terminal) await connectToTerminal();
   const inChinese = /** @type {HTMLTemplateElement | null} */ (document.getElementById('chinese'));

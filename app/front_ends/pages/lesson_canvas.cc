@@ -1,0 +1,111 @@
+#include "app/front_ends/pages/lesson_canvas.h"
+
+#include <algorithm>
+
+#include "app/explaining/explain/sentences.h"
+#include "app/export/svg.h"
+#include "app/front_ends/pages/html.h"
+#include "app/pictures/class_picture/description.h"
+#include "app/pictures/class_picture/picture.h"
+#include "app/support/words/tr.h"
+
+namespace pages {
+namespace {
+
+std::string class_svg(const scene::TextMeasure& measure, const Room& room,
+                      const class_picture::Content& content, const class_picture::Needs& needs,
+                      class_picture::Glide* glide = nullptr) {
+  class_picture::Frame frame = class_picture::inset_frame({0, 0, room.w, room.h});
+  // Beside a text the room is nearly square, so a ring can be larger than rows.
+  const float ring_scale = std::min(room.w / 720, room.h / 520);
+  if (needs.form == class_picture::Form::kRing && ring_scale > frame.scale) {
+    frame.scale = ring_scale;
+    frame.narrow = true;
+  }
+  scene::DisplayList list(measure);
+  const class_picture::Words none;
+  class_picture::draw({list, theme_of(room)}, frame,
+                      {.content = content, .needs = needs, .words = none, .glide = glide});
+  return exporter::svg_of(list, room.w, room.h);
+}
+
+}  // namespace
+
+void LessonCanvas::show(const Section& section, std::size_t cue, const lesson::Covers& covers) {
+  // The reader may have gone back to an earlier stretch.
+  const std::uint64_t now = section.run->position().events;
+  while (cue > section.rest_cue && now < section.scene->cue(cue - 1).at.events) --cue;
+  content_ = section.scene->on_the_way(cue, *section.run, stage_, covers);
+  needs_ = &section.scene->needs(cue);
+}
+
+Status LessonCanvas::show_rest(const Section& section) {
+  RAFT_TRY(section.run->seek(session::AtPosition{section.rest}));
+  arrive();
+  show(section, section.rest_cue, section.covers);
+  return ok();
+}
+
+Status LessonCanvas::show_end(const Section& section) {
+  RAFT_TRY(section.run->seek(session::AtPosition{section.end()}));
+  arrive();
+  show(section, section.end_cue, {});
+  return ok();
+}
+
+std::string LessonCanvas::draw(const Room& room, double seconds, raft::NodeId pointed) {
+  if (room.calm) glide_.jump();
+  glide_.pass(seconds);
+  class_picture::Content content = content_;
+  if (content.node(pointed) != nullptr) content.highlighted_nodes = {pointed};
+  return class_svg(measure_, room, content, *needs_, room.calm ? nullptr : &glide_);
+}
+
+std::string LessonCanvas::still_html(const Room& room) const {
+  return in_both_themes(
+      room, [this](const Room& themed) { return class_svg(measure_, themed, content_, *needs_); });
+}
+
+std::string LessonCanvas::card_html(const Room& room, class_picture::Form form) const {
+  const class_picture::Needs needs = class_picture::needs_of(content_, form);
+  return in_both_themes(
+      room, [&](const Room& themed) { return class_svg(measure_, themed, content_, needs); });
+}
+
+void LessonCanvas::arrive() {
+  stage_.arrive();
+  glide_.jump();
+}
+
+bool LessonCanvas::shows_stores() const {
+  return std::none_of(content_.nodes.begin(), content_.nodes.end(),
+                      [](const class_picture::Node& node) { return node.value.empty(); });
+}
+
+std::string LessonCanvas::sentence() const {
+  return shows_stores() ? "" : explain::cluster_sentence(view());
+}
+
+std::string LessonCanvas::note() const {
+  return stage_.alarm() ? text_in("span", "broken", violation_words(*stage_.alarm())) : "";
+}
+
+std::string LessonCanvas::announcement() const {
+  if (!shows_stores()) return escaped(sentence()) + " " + note();
+  std::string html;
+  for (const std::string& line : class_picture::description_of(content_, needs_->form))
+    html += escaped(line) + " ";
+  return html + note();
+}
+
+std::string LessonCanvas::description_html() const {
+  std::string items;
+  for (const std::string& line : class_picture::description_of(content_, needs_->form))
+    items += text_in("li", "", line);
+  return element(
+      "ul",
+      attribute("class", "unseen") + attribute("aria-label", words::tr("What the picture shows")),
+      items);
+}
+
+}  // namespace pages

@@ -1,0 +1,55 @@
+// Draws the class picture for a lesson's page, as SVG, and says the same in words.
+#pragma once
+
+#include <string>
+
+#include "app/front_ends/pages/canvas.h"
+#include "app/front_ends/pages/outline.h"
+#include "app/pictures/class_picture/glide.h"
+
+namespace pages {
+
+class LessonCanvas {
+ public:
+  // `measure` must outlive the canvas.
+  explicit LessonCanvas(const scene::TextMeasure& measure) : measure_(measure) {}
+
+  // Takes the current moment of the section's run, which plays up to this cue. The outline must
+  // outlive the canvas.
+  void show(const Section& section, std::size_t cue, const lesson::Covers& covers);
+  // These two move the run first. At the end, nothing is covered.
+  Status show_rest(const Section& section);
+  Status show_end(const Section& section);
+  // `seconds` have passed since the last call. `pointed` gets a highlight, unless it is kNoNode.
+  std::string draw(const Room& room, double seconds = 0, raft::NodeId pointed = {});
+  // Draws the moment in both themes.
+  std::string still_html(const Room& room) const;
+  // The same for a card of the list, which has its own form and keeps no room for other moments.
+  std::string card_html(const Room& room, class_picture::Form form) const;
+  // Call after a jump in time.
+  void arrive();
+  bool moving() const { return glide_.moving(); }
+
+  // These describe what show() has taken. view() lacks what is covered, and is valid until the run
+  // moves.
+  const sim::ClusterView& view() const { return stage_.view(); }
+  const presenting::Marks& marks() const { return stage_.marks(); }
+  bool shows_stores() const;
+  // The sentence under the picture. It is empty if the picture is about the stores.
+  std::string sentence() const;
+  // A line of HTML about a violated property. May be empty.
+  std::string note() const;
+  // What a screen reader says at the end of a movement, as HTML.
+  std::string announcement() const;
+  // A list that says what the picture shows. Only screen readers get it.
+  std::string description_html() const;
+
+ private:
+  const scene::TextMeasure& measure_;
+  presenting::Stage stage_;
+  class_picture::Content content_;
+  const class_picture::Needs* needs_ = nullptr;
+  class_picture::Glide glide_;
+};
+
+}  // namespace pages
