@@ -125,6 +125,8 @@ const startLive = async (run) => {
   await Promise.all([loadFonts(), needProgram()]);
   const problem = ask('page_begin', shown.dataset.name ?? '', shown.lang, document.getElementById('source')?.textContent ?? '');
   if (problem) throw new Error(problem);
+  // A busy browser may not have reported the jump to a link's step yet, and the first frame would hide that step.
+  if (shown.classList.contains('lesson')) followScrolling();
   // A link's run is opened once. After a reload, the reader's own changes to it count.
   const first = run && history.state?.opened !== run ? 'open ' + run : tab.get(name);
   if (run) history.replaceState({ opened: run }, '');
