@@ -1,5 +1,6 @@
 raftarium_library(presenting
   PRECOMPILED app/simulation/session/session.h
+  branches.cc
   caption.cc
   drawn_board.cc
   drawn_logs.cc
@@ -21,6 +22,9 @@ raftarium_library(presenting
   offers.cc
   pictures.cc
   proof.cc
+  quick_offers.cc
+  scene_script.cc
+  sight.cc
   stage.cc
   way_in.cc
   wrong_file.cc

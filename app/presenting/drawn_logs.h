@@ -1,5 +1,5 @@
 // The picture of drawn logs: a row for each node, and a box with its term for each entry. The
-// editor, Practice, the wall and the phones all use it.
+// editor and Practice use it.
 #pragma once
 
 #include <map>

@@ -2,81 +2,375 @@
 
 #include <algorithm>
 
-#include "app/support/files/text_file.h"
+#include "app/presenting/branches.h"
+#include "app/support/characters/line_breaks.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
 
 namespace presenting {
+namespace {
 
-Result<SceneStart> Lecture::start_of(std::size_t number) const {
-  using Kind = SceneStart::Kind;
-  const lesson::Scene& wanted = playlist_.scenes[number];
-  SceneStart start;
-  if (wanted.file.empty()) return start;
-  start.path = lesson::path_of(playlist_, wanted);
-  const std::string ending = files::ending_of(start.path);
-  start.kind = files::names_lesson(start.path) ? Kind::kLesson
-               : ending == ".jsonl"            ? Kind::kTrace
-               : ending == ".scenario"         ? Kind::kScenario
-                                               : Kind::kRecording;
-  start.step = std::max<std::size_t>(wanted.step, 1) - 1;
-  if (!wanted.at.empty()) {
-    RAFT_TRY_ASSIGN(start.at, session::parse_target(wanted.at));
+using story::SceneKind;
+using words::tr;
+
+constexpr std::uint64_t kSecondsOfMinute = 60;
+
+// The bar at the bottom edge gives each scene its planned minutes.
+void set_progress(const lesson::Playlist& playlist, std::size_t scene, SceneScript& script) {
+  std::uint64_t before = 0;
+  for (std::size_t i = 0; i < scene; ++i) before += playlist.scenes[i].minutes;
+  const std::size_t presses = script.presses.size();
+  for (std::size_t i = 0; i < presses; ++i) {
+    script.presses[i].sight.words.progress =
+        static_cast<float>(before * presses + playlist.scenes[scene].minutes * (i + 1)) /
+        static_cast<float>(std::max<std::uint64_t>(1, playlist.minutes()) * presses);
   }
-  return start;
 }
 
-Status Lecture::go_to(std::size_t number, const std::function<Status(const SceneStart&)>& open) {
-  if (number >= playlist_.scenes.size()) return ok();
-  RAFT_TRY_ASSIGN(const SceneStart start, start_of(number));
-  RAFT_TRY(open(start));
-  number_ = number;
+// A script holds messages back for its next press, and the class sees them as on their way.
+Status release_links(session::Session& session) {
+  const std::vector<sim::LinkView> links = session.view().links;
+  for (const sim::LinkView& link : links) {
+    if (link.held) RAFT_TRY(session.act(sim::Release{link.from, link.to}));
+  }
   return ok();
 }
 
-std::optional<std::size_t> Lecture::next(const lesson::Walkthrough* walk, bool more) const {
-  const bool stays = walk != nullptr ? !walk->finished() : more && !is_spoken();
-  if (stays || number_ + 1 == playlist_.scenes.size()) return std::nullopt;
-  return number_ + 1;
+bool speaks_of_holding(const lesson::Focus& focus) {
+  return subject_of(focus, class_picture::Form::kRows).held;
 }
 
-std::optional<std::size_t> Lecture::previous(const lesson::Walkthrough* walk, bool more) const {
-  const bool stays = walk != nullptr ? walk->step() > 0 : more && !is_spoken();
-  if (stays || number_ == 0) return std::nullopt;
-  return number_ - 1;
+}  // namespace
+
+Result<Lecture> Lecture::begin(lesson::Playlist playlist, Venue& venue) {
+  Lecture lecture(std::move(playlist), venue);
+  RAFT_TRY(lecture.open({}));
+  return lecture;
+}
+
+Result<Lecture> Lecture::begin(const lesson::Walkthrough& walk, Venue& venue) {
+  const lesson::Lesson& taught = walk.lesson();
+  lesson::Scene only;
+  only.minutes = taught.minutes;
+  only.title = taught.title;
+  Lecture lecture({taught.file, taught.title, {only}}, venue);
+  RAFT_TRY_ASSIGN(OpenedScene opened, open_lesson(taught));
+  lecture.borrows_run_ = true;
+  lecture.script_ = std::move(opened.script);
+  set_progress(lecture.playlist_, 0, lecture.script_);
+  RAFT_TRY(lecture.play_on_branch());
+  const std::vector<Press>& presses = lecture.script_.presses;
+  const auto first = std::find_if(presses.begin(), presses.end() - 1, [&walk](const Press& one) {
+    const story::Scene& scene = *one.in_outline();
+    if (walk.asked() == nullptr) return scene.step >= walk.step();
+    return scene.kind == SceneKind::kQuestion && scene.question == walk.asked()->index;
+  });
+  RAFT_TRY(lecture.stand_at(static_cast<std::size_t>(first - presses.begin())));
+  return lecture;
+}
+
+// The learner's own way through the lesson stays on its branch.
+Status Lecture::play_on_branch() {
+  session::Session* const session = venue_->session();
+  if (session == nullptr || !script_.lesson)
+    return Error{Code::kUnavailable, tr("No lesson is open")};
+  RAFT_TRY(session->open_branch(0, session::AtPosition{}));
+  RAFT_TRY_ASSIGN(const std::size_t number, fork_as(*session, "lecture"));
+  branch_ = session->branch(number).name;
+  run_ = venue_->runs();
+  lesson::Walkthrough walk(*script_.lesson);
+  RAFT_TRY(walk.begin(*session));
+  while (!walk.finished()) RAFT_TRY(walk.go_on(*session));
+  return ok();
+}
+
+const std::vector<std::string>& Lecture::names() const {
+  static const std::vector<std::string> kUsual;
+  return script_.lesson && venue_->runs() == run_ ? script_.lesson->names : kUsual;
+}
+
+lesson::Moment Lecture::here() const {
+  if (const session::Session* session = venue_->session()) return lesson::moment_of(*session);
+  return {"", venue_->trace()->view().position};
+}
+
+bool Lecture::improvises() const { return venue_->runs() != run_ || here() != left_at_; }
+
+Result<OpenedScene> Lecture::read(std::size_t scene) const {
+  RAFT_TRY_ASSIGN(OpenedScene opened, open_scene(playlist_, scene));
+  set_progress(playlist_, scene, opened.script);
+  return opened;
+}
+
+Status Lecture::open(Place place) {
+  std::optional<Result<OpenedScene>> opened = std::exchange(ahead_, std::nullopt);
+  if (!opened || !*opened || place.scene != place_.scene + 1) opened = read(place.scene);
+  if (!*opened) return opened->error();
+  RAFT_TRY(venue_->take(std::move((*opened)->run)));
+  script_ = std::move((*opened)->script);
+  place_ = {place.scene, 0};
+  run_ = venue_->runs();
+  branch_ = here().branch;
+  return stand_at(place.press);
+}
+
+Status Lecture::move_run(const std::string& branch, const session::Target& target) {
+  stage_.arrive();
+  session::Session* const session = venue_->session();
+  if (session == nullptr) return venue_->trace()->go_to(target);
+  const std::size_t number = branch_called(*session, branch).value_or(session->active_branch());
+  return number == session->active_branch() ? session->seek(target)
+                                            : session->open_branch(number, target);
+}
+
+void Lecture::note_arrival() {
+  left_at_ = here();
+  live_.reset();
+  before_actions_.clear();
+  headlines_.clear();
+}
+
+Status Lecture::stand_at(std::size_t press) {
+  motion_.reset();
+  const session::Session* const session = venue_->session();
+  // The lecturer may have opened another run, or deleted the script's branch.
+  if (venue_->runs() != run_ || (session != nullptr && !branch_called(*session, branch_))) {
+    if (!borrows_run_) return open({place_.scene, press});
+    RAFT_TRY(play_on_branch());
+  }
+  press = std::min(press, script_.presses.size() - 1);
+  RAFT_TRY(move_run(branch_, script_.presses[press].target));
+  place_.press = press;
+  note_arrival();
+  return ok();
+}
+
+Status Lecture::play_to(std::size_t press) {
+  const sim::Position from = here().at;
+  RAFT_TRY(stand_at(press));
+  session::Session* const session = venue_->session();
+  if (session == nullptr || !session::is_before(from, session->position())) return ok();
+  explain::Pace pace(session->facts(), from, session->position());
+  if (const auto& deck = script_.presses[press].sight.deck) {
+    for (const story::Span& trimmed : deck->outline().trimmed) pace.skip(trimmed.from, trimmed.to);
+  }
+  if (pace.seconds() == 0) return ok();
+  RAFT_TRY(session->seek(session::AtPosition{from}));
+  motion_.emplace(std::move(pace));
+  left_at_ = here();
+  return ok();
+}
+
+void Lecture::arrive() {
+  if (!motion_) return;
+  if (improvises()) return motion_.reset();
+  // The run has been there before, so it gets there again.
+  (void)stand_at(place_.press);
+}
+
+void Lecture::pass(double seconds) {
+  if (motion_ && improvises()) motion_.reset();
+  if (!motion_) return;
+  // A slow frame must not skip a part of the motion.
+  constexpr double kLongestFrame = 0.15;
+  motion_->pass(*venue_->session(), std::min(seconds, kLongestFrame));
+  left_at_ = here();
+  if (motion_->over()) arrive();
+}
+
+Status Lecture::next(bool moves) {
+  if (improvises()) {
+    ++jumps_;
+    return stand_at(place_.press);
+  }
+  arrive();
+  if (press().kind() == SceneKind::kQuestion) passed_.insert(place_);
+  if (const std::size_t following = place_.press + 1; following < script_.presses.size())
+    return moves ? play_to(following) : stand_at(following);
+  return place_.scene + 1 < playlist_.scenes.size() ? open({place_.scene + 1, 0}) : ok();
+}
+
+Status Lecture::back() {
+  ++jumps_;
+  if (!improvises()) {
+    if (place_.press > 0) return stand_at(place_.press - 1);
+    return place_.scene > 0 ? open({place_.scene - 1, SIZE_MAX}) : ok();
+  }
+  while (!before_actions_.empty() && before_actions_.back() == here()) before_actions_.pop_back();
+  if (before_actions_.size() < 2 || venue_->runs() != run_) return stand_at(place_.press);
+  const lesson::Moment before = std::move(before_actions_.back());
+  before_actions_.pop_back();
+  return move_run(before.branch, session::AtPosition{before.at});
+}
+
+Status Lecture::go_to(Place place) {
+  if (place.scene >= playlist_.scenes.size()) return ok();
+  ++jumps_;
+  RAFT_TRY(place.scene == place_.scene ? stand_at(place.press) : open(place));
+  std::erase_if(passed_, [this](const Place& one) {
+    return one.scene == place_.scene && one.press >= place_.press;
+  });
+  return ok();
+}
+
+Status Lecture::step_from_start() {
+  const auto step_of = [this](std::size_t number) {
+    const story::Scene* scene = script_.presses[number].in_outline();
+    return scene == nullptr ? 0 : scene->step;
+  };
+  std::size_t first = place_.press;
+  while (first > 0 && step_of(first - 1) == step_of(first)) --first;
+  return go_to({place_.scene, first});
+}
+
+Status Lecture::retell(lesson::Playlist playlist) {
+  if (borrows_run_ || playlist.scenes.size() != playlist_.scenes.size()) return ok();
+  playlist_ = std::move(playlist);
+  return open(place_);
+}
+
+Status Lecture::before_action() {
+  arrive();
+  session::Session* const session = venue_->session();
+  if (session == nullptr || venue_->runs() != run_) return ok();
+  if (!improvises()) note_arrival();
+  // The first entry stands for the script, also if arrow keys have moved the run since.
+  if (before_actions_.empty() && improvises()) before_actions_.push_back(left_at_);
+  before_actions_.push_back(here());
+  // A recording may play on. A command in its past starts a branch by itself.
+  const story::Scene* scene = press().in_outline();
+  const bool leaves = here().branch == branch_;
+  if (leaves ? scene == nullptr : !session->in_past()) return ok();
+  RAFT_TRY(fork_as(*session, "free-play"));
+  return leaves && !speaks_of_holding(scene->focus) ? release_links(*session) : ok();
+}
+
+void Lecture::show_stage(const lesson::Covers& covers) {
+  session::Session* const session = venue_->session();
+  if (session == nullptr) return stage_.show(*venue_->trace());
+  check_answers(*session);
+  stage_.show(*session, covers);
+}
+
+Sight Lecture::show_live(const Pacing& pacing) {
+  constexpr std::size_t kMostHeadlines = 5;
+  show_stage({});
+  const story::Scene* scene = venue_->runs() == run_ ? press().in_outline() : nullptr;
+  FreePlay::Setting setting{.seconds = pacing.seconds, .ticks_per_second = pacing.ticks_per_second};
+  if (!pacing.game) setting.names = names();
+  if (scene == nullptr) {
+    add_marks(stage_, venue_->session(), setting);
+  } else {
+    setting.hides_mistakes = scene->hides_mistakes;
+    setting.untold_until = scene->at.events;
+  }
+  if (!live_) live_.emplace();
+  Sight sight = live_->show(stage_, setting);
+  const std::uint64_t event = live_->play().event();
+  std::erase_if(headlines_, [event](const auto& one) { return one.first >= event; });
+  if (event > left_at_.at.events && setting.title.empty())
+    headlines_.emplace_back(event, sight.words.headline);
+  if (headlines_.size() > kMostHeadlines) headlines_.erase(headlines_.begin());
+  return sight;
+}
+
+Sight Lecture::show(const Pacing& pacing) {
+  if (improvises()) return show_live(pacing);
+  const story::Scene* scene = press().in_outline();
+  if (motion_ && scene == nullptr) {
+    Sight passing = show_live({pacing.seconds, 1});
+    passing.words.progress = press().sight.words.progress;
+    return passing;
+  }
+  live_.reset();
+  Sight sight = press().sight;
+  if (!motion_) {
+    show_stage(scene == nullptr ? lesson::Covers() : scene->covers);
+    return sight;
+  }
+  sight.content = sight.deck->scene().on_the_way(sight.press, *venue_->session(), stage_);
+  sight.fleeting = true;
+  if (scene->kind != SceneKind::kAnswer) return sight;
+  // The run gives the answer first.
+  const Press& before = script_.presses[place_.press - 1];
+  const bool asked_before =
+      before.kind() == SceneKind::kQuestion && before.in_outline()->question == scene->question;
+  sight.words.text = asked_before ? before.sight.words.text : decltype(sight.words.text){};
+  for (class_picture::Option& option : sight.words.options) option.right = false;
+  return sight;
+}
+
+Board Lecture::board() const {
+  if (!script_.lesson) return {playlist_.title};
+  Board board{script_.lesson->title, lesson::name_of(script_.lesson->file),
+              script_.question_at(place_.press, !motion_)};
+  board.question.revisited = passed_.contains(place_);
+  return board;
+}
+
+Lecture::Upcoming Lecture::upcoming() {
+  if (improvises())
+    return {&press().sight, false, tr("Return to the script"),
+            tr("Your free play is kept as a branch.")};
+  if (place_.press + 1 < script_.presses.size()) {
+    const Press& following = script_.presses[place_.press + 1];
+    switch (following.kind()) {
+      case SceneKind::kQuestion:
+        return {&following.sight, false, tr("Ask the question"), tr("A question for the class.")};
+      case SceneKind::kAnswer:
+        return {&following.sight, true, tr("Show the answer"), tr("The run gives the answer.")};
+      case SceneKind::kStep:
+        break;
+    }
+    return {&following.sight, false, tr("Next step")};
+  }
+  if (place_.scene + 1 == playlist_.scenes.size())
+    return {nullptr, false, "", tr("This was the last step")};
+  if (!ahead_) ahead_ = read(place_.scene + 1);
+  if (!*ahead_) return {nullptr, false, tr("Next scene"), ahead_->error().message};
+  return {&(*ahead_)->script.presses.front().sight, false, tr("Next scene"),
+          playlist_.scenes[place_.scene + 1].file.empty()
+              ? ""
+              : playlist_.scenes[place_.scene + 1].title};
+}
+
+std::vector<std::string> Lecture::since_leaving() const {
+  std::vector<std::string> texts;
+  texts.reserve(headlines_.size());
+  for (const auto& [event, text] : headlines_) texts.push_back(text);
+  return texts;
 }
 
 std::uint64_t Lecture::planned_seconds() const {
-  std::uint64_t planned = 0;
-  for (std::size_t i = 0; i <= number_; ++i) planned += 60 * playlist_.scenes[i].minutes;
-  return planned;
+  std::uint64_t minutes = 0;
+  for (std::size_t i = 0; i <= place_.scene; ++i) minutes += playlist_.scenes[i].minutes;
+  return kSecondsOfMinute * minutes;
 }
 
-const lesson::Scene* Lecture::to_leave_out() const {
-  for (std::size_t i = number_ + 1; i < playlist_.scenes.size(); ++i) {
-    if (playlist_.scenes[i].optional) return &playlist_.scenes[i];
+std::uint64_t Lecture::minutes_left(std::uint64_t seconds) const {
+  const std::uint64_t left = planned_seconds() - std::min(seconds, planned_seconds());
+  return std::min(playlist_.scenes[place_.scene].minutes,
+                  (left + kSecondsOfMinute - 1) / kSecondsOfMinute);
+}
+
+std::string Lecture::timing(std::uint64_t seconds) const {
+  const std::uint64_t late = (seconds - std::min(seconds, planned_seconds())) / kSecondsOfMinute;
+  if (late == 0) return tr("on time");
+  std::string text = tr("{1} min late.", late);
+  for (std::size_t i = place_.scene + 1; i < playlist_.scenes.size(); ++i) {
+    if (playlist_.scenes[i].optional)
+      return text + " " + tr("Leave out “{1}”", playlist_.scenes[i].title);
   }
-  return nullptr;
+  return text;
 }
 
-session::Landmark landmark_of(const session::Session& session) {
-  const auto& marks = session.milestones();
-  const bool known = std::any_of(marks.begin(), marks.end(), [](const session::Milestone& one) {
-    return one.kind == session::MilestoneKind::kBookmark;
-  });
-  const auto kind = session::Landmark::kBookmark;
-  return known || session.next(kind) ? kind : session::Landmark::kMoment;
-}
-
-std::vector<lesson::Block> Board::prose() const {
-  if (walk == nullptr) return {};
-  return lesson::wall_text(walk->lesson(), walk->step(), parts, question);
-}
-
-Board board_of(const Lecture* lecture, const lesson::Walkthrough* walk) {
-  if (walk != nullptr)
-    return {walk->lesson().title, walk->shown_step().title, walk, walk->shown_parts(),
-            lesson::class_question(*walk)};
-  if (lecture != nullptr) return {lecture->playlist().title, lecture->scene().title};
-  return {};
+std::string short_title(const lesson::Playlist& playlist, std::size_t scene) {
+  constexpr std::size_t kMostColumns = 32;
+  const lesson::Scene& wanted = playlist.scenes[scene];
+  if (!wanted.file.empty() || characters::columns_of(wanted.title) <= kMostColumns)
+    return wanted.title;
+  if (scene == 0) return tr("Opening");
+  return scene + 1 == playlist.scenes.size() ? tr("Closing") : tr("Scene {1}", scene + 1);
 }
 
 }  // namespace presenting

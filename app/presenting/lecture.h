@@ -1,72 +1,126 @@
-// The way through a playlist, and the words that the class sees. The window and `raftarium room`
-// both use it. Each opens the scenes' files itself.
+// A lecture, which behaves like slides. Its place is a scene and a press. The lecturer can leave
+// that script at any time, and play freely on a branch. The window and `raftarium room` both use
+// it.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "app/simulation/session/session.h"
-#include "app/teaching/lesson/playlist.h"
+#include "app/presenting/movement.h"
+#include "app/presenting/scene_script.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/lesson/wall.h"
 
 namespace presenting {
 
-// What to open for a scene.
-struct SceneStart {
-  // A spoken scene has no file, and shows a new cluster.
-  enum class Kind : std::uint8_t { kSpoken, kLesson, kScenario, kRecording, kTrace };
-  Kind kind = Kind::kSpoken;
-  std::string path{};
-  std::size_t step = 0;                    // of a lesson, from 0
-  session::Target at = session::AtTick{};  // in any other file
-};
-
 class Lecture {
  public:
-  explicit Lecture(lesson::Playlist playlist) : playlist_(std::move(playlist)) {}
+  struct Place {
+    std::size_t scene = 0, press = 0;
+    auto operator<=>(const Place&) const = default;
+  };
+
+  // The venue must outlive the lecture. Errors: those of open_scene().
+  static Result<Lecture> begin(lesson::Playlist playlist, Venue& venue);
+  // A lecture of one scene, at the step that `walk` shows. The venue keeps the lesson's session,
+  // and the script gets a branch of it.
+  static Result<Lecture> begin(const lesson::Walkthrough& walk, Venue& venue);
 
   const lesson::Playlist& playlist() const { return playlist_; }
-  std::size_t number() const { return number_; }
-  const lesson::Scene& scene() const { return playlist_.scenes[number_]; }
-  bool is_spoken() const { return scene().file.empty(); }
-  // REQUIRES: the playlist has this scene.
-  Result<SceneStart> start_of(std::size_t number) const;
-  // Stays where it is if there is no such scene, or if `open` fails.
-  Status go_to(std::size_t number, const std::function<Status(const SceneStart&)>& open);
+  const Place& place() const { return place_; }
+  const SceneScript& script() const { return script_; }
+  const Press& press() const { return script_.presses[place_.press]; }
+  // The branch of the venue's session that has the script's run.
+  const std::string& branch() const { return branch_; }
+  const std::vector<std::string>& names() const;  // see lesson::Lesson::names
+  // True if anything has taken the run away from the script.
+  bool improvises() const;
 
-  // These return the scene that Page Down or Page Up opens, or nullopt if the key stays in this
-  // one. `walk` is the open lesson, or null. `more` is true if the run has a landmark in that
-  // direction.
-  std::optional<std::size_t> next(const lesson::Walkthrough* walk, bool more) const;
-  std::optional<std::size_t> previous(const lesson::Walkthrough* walk, bool more) const;
+  // --- The lecturer's keys and clicks. A scene that cannot be opened leaves the place as it was.
+  // With `moves`, the run then plays to the next press. In free play, it returns to the script.
+  Status next(bool moves);
+  // Takes back one press, or one action of free play.
+  Status back();
+  // A press beyond the scene's end means its last one. Its questions are asked anew from there on.
+  Status go_to(Place place);
+  // Goes to the first press of the present step, or of a scene that has no steps.
+  Status step_from_start();
+  // Continues with a playlist that has the same scenes, such as a translation.
+  Status retell(lesson::Playlist playlist);
+  // Call before a command, or before time begins to pass freely.
+  Status before_action();
+  // Ends the motion at once.
+  void arrive();
 
-  // The planned end of this scene, from the lecture's start.
-  std::uint64_t planned_seconds() const;
-  // Returns the next optional scene, or null if there is none.
-  const lesson::Scene* to_leave_out() const;
+  // --- Each frame
+  void pass(double seconds);
+  bool moving() const { return motion_.has_value(); }
+  struct Pacing {
+    double seconds = 0, ticks_per_second = 0;  // see FreePlay::Setting
+    bool game = false;                         // the phones call the nodes n1, n2 and so on
+  };
+  Sight show(const Pacing& pacing);
+  // REQUIRES: the run has not moved since show().
+  const Stage& stage() const { return stage_; }
+  // True after the first show() of a violation in free play. A front end then stops time.
+  bool meets_violation() const { return live_ && live_->play().meets_violation(); }
+  // Changes when the next picture must stand at once, without a glide.
+  std::uint64_t jumps() const { return jumps_; }
+  Board board() const;
+
+  // --- For the lecturer's screen
+  struct Upcoming {
+    const Sight* sight = nullptr;  // null at the end, or if the next scene cannot be opened
+    bool answers = false;
+    std::string button{}, remark{};
+  };
+  // What the next press does. The result is valid until the place changes.
+  Upcoming upcoming();
+  // The latest headlines of free play, oldest first.
+  std::vector<std::string> since_leaving() const;
+  // Returns the minutes that are left for this scene, `seconds` after the lecture has begun.
+  std::uint64_t minutes_left(std::uint64_t seconds) const;
+  // "on time", or how late the lecture is and what could be left out.
+  std::string timing(std::uint64_t seconds) const;
 
  private:
+  Lecture(lesson::Playlist playlist, Venue& venue)
+      : playlist_(std::move(playlist)), venue_(&venue) {}
+  lesson::Moment here() const;
+  Result<OpenedScene> read(std::size_t scene) const;
+  Status open(Place place);
+  Status play_on_branch();
+  Status move_run(const std::string& branch, const session::Target& target);
+  Status stand_at(std::size_t press);
+  Status play_to(std::size_t press);
+  void note_arrival();
+  void show_stage(const lesson::Covers& covers);
+  Sight show_live(const Pacing& pacing);
+  std::uint64_t planned_seconds() const;
+
   lesson::Playlist playlist_;
-  std::size_t number_ = 0;
+  Venue* venue_;
+  bool borrows_run_ = false;  // it has begun with an open lesson
+  Place place_;
+  SceneScript script_;
+  std::optional<Result<OpenedScene>> ahead_;  // the next scene, once upcoming() has needed it
+  std::uint64_t run_ = 0, jumps_ = 0;
+  std::string branch_;
+  lesson::Moment left_at_;  // where the script has left the run
+  std::optional<Movement> motion_;
+  std::set<Place> passed_;  // the questions that the lecture has gone past
+  Stage stage_;
+  // --- Free play
+  std::optional<LiveSight> live_;
+  std::vector<lesson::Moment> before_actions_;
+  std::vector<std::pair<std::uint64_t, std::string>> headlines_;  // with their events
 };
 
-// Before a class, Page Down goes from bookmark to bookmark, or else through the turning points.
-session::Landmark landmark_of(const session::Session& session);
-
-// The words for the wall and the phones.
-struct Board {
-  std::string title{}, heading{};
-  const lesson::Walkthrough* walk = nullptr;  // null: no lesson is open
-  std::size_t parts = 0;                      // how many parts of its step are visible
-  lesson::ClassQuestion question{};
-  std::vector<lesson::Block> prose() const;
-};
-// Both may be null.
-Board board_of(const Lecture* lecture, const lesson::Walkthrough* walk);
+// Returns what a list of scenes calls this one. A spoken scene's title may be a whole sentence.
+std::string short_title(const lesson::Playlist& playlist, std::size_t scene);
 
 }  // namespace presenting

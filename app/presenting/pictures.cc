@@ -27,8 +27,7 @@ scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
   input.small = look.small;
   input.simple = look.kind != RingKind::kDetails;
   input.labels = look.labels;
-  input.wall = look.wall;
-  input.clients = look.clients || look.wall;
+  input.clients = look.clients;
   input.all_held = look.puzzle;
   input.inbox = look.inbox;
   input.show_heartbeat_replies = look.heartbeat_replies;

@@ -39,10 +39,9 @@ struct RingLook {
   RingKind kind = RingKind::kBare;
   std::optional<scene::Box> nodes{};  // the part of the box for the nodes, if it is not all of it
   bool small = true;
-  bool labels = false;  // the newest messages have a few words
-  bool wall = false;
+  bool labels = false;   // the newest messages have a few words
   bool puzzle = false;   // all messages are held, and fly to where they wait
-  bool clients = false;  // see scene::RingInput; a wall always has them
+  bool clients = false;  // see scene::RingInput
   bool islands = true;   // see scene::layout_bare_ring()
   bool inbox = false, heartbeat_replies = false;
   scene::Target selected{}, hovered{};

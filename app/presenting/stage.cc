@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include "app/explaining/explain/run_words.h"
+#include "app/explaining/explain/trace_run.h"
 
 namespace presenting {
 
@@ -30,6 +31,13 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
   mark({view(), session.facts(), session.milestones(), session.violations(),
         session.position().events},
        covers, std::move(pointed));
+}
+
+void Stage::show(const explain::TraceRun& trace) {
+  // The position counts lines, but facts and violations have the trace's own event numbers.
+  std::uint64_t event = trace.facts().empty() ? 0 : trace.facts().back().event;
+  if (trace.at_end()) event = UINT64_MAX;
+  show({trace.view(), trace.facts(), trace.milestones(), trace.report().violations, event}, {}, {});
 }
 
 void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed) {

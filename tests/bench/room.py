@@ -72,7 +72,7 @@ async def measure(room: Room, count: int) -> None:
     await asyncio.gather(*(phone.join(room.code) for phone in phones))
     print(f"{count} phones joined in {time.monotonic() - began:.2f} s")
     following = [asyncio.create_task(phone.follow()) for phone in phones]
-    for order in ("scene 1", "next"):
+    for order in ("scene 1", "press 1"):
         room.order(order)
     await asyncio.gather(*(phone.asked.wait() for phone in phones))
     dice = random.Random(1)
@@ -90,7 +90,7 @@ def main() -> None:
     parser.add_argument("program", type=Path)
     parser.add_argument("--phones", type=int, default=300)
     arguments = parser.parse_args()
-    room = Room(arguments.program, "lecture")
+    room = Room(arguments.program, str(Path(__file__).parent.parent / "room/short.playlist"))
     try:
         asyncio.run(measure(room, arguments.phones))
     finally:

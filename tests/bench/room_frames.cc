@@ -65,7 +65,8 @@ int main() {
   h.state().shown.open(ui::Show::kNotes);
   h.state().presenter.size = {1920, 1080};
   if (!h.app().open_file(in_source_tree("lessons/01-first-election.md"))) return 1;
-  h.app().guide().pass_to(1);
+  h.frame();
+  while (!h.app().audience().board().question.open) h.key(ui::key::kPageDown);
   h.frame(kFrames);
   for (int round = 0; round < kRounds; ++round) {
     const Cost alone = frames(h), full = frames_with_phones(h);

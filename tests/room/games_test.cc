@@ -101,16 +101,16 @@ TEST(Polls, HideTheAnswerUntilItIsDecidedAndWriteSafeCsv) {
   predict.choices[1].right = true;
   predict.choices[1].comment = predict.choices[1].text = *lesson::parse_inline("Yes", "", 1);
   Polls polls;
-  polls.follow("l", "Title", {&predict, true, false});
+  polls.follow({"Title", "l", {&predict, true, false}});
   polls.count({.question = 1, .first = {3, 4}, .second = {0, 0}});
-  polls.follow("l", "Title", {&predict, false, false});
+  polls.follow({"Title", "l", {&predict, false, false}});
   EXPECT_TRUE(polls.for_phones()->right.empty());
   EXPECT_EQ(polls.for_phones()->reason, "");
-  polls.follow("l", "Title", {&predict, false, true});
+  polls.follow({"Title", "l", {&predict, false, true}});
   EXPECT_EQ(polls.for_phones()->reason, "Yes");
   EXPECT_TRUE(polls.csv().ends_with("\"Title\",\"'=1+1, \"\"really\"\"?\",B,\"Yes\",yes,4,,1\n"))
       << polls.csv();
-  polls.follow("l", "Title", {&predict, true, false});
+  polls.follow({"Title", "l", {&predict, true, false}});
   EXPECT_EQ(polls.shown()->votes_now(), 0U) << "a question that is asked anew";
   polls.count({.question = 2, .first = {0, 5}, .second = {0, 0}});
   EXPECT_TRUE(polls.csv().ends_with("yes,5,,2\n")) << polls.csv();

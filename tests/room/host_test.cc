@@ -61,7 +61,10 @@ class Hosting : public testing::Test {
   }
   void pass(double seconds = 0.2) {
     host.play(session, 0, seconds);
-    host.show({session.view(), "Title", "lesson", question}, seconds);
+    presenting::Stage stage;
+    stage.show(session);
+    const presenting::Sight sight = presenting::LiveSight().show(stage, {});
+    host.show({session.view(), {"Title", "lesson", question}, &sight}, seconds);
     problem += host.take_problem();
   }
   bool until(const std::function<bool()>& done) {
@@ -94,7 +97,7 @@ class Hosting : public testing::Test {
   session::Session session = *session::Session::start({});
   Host host{std::make_unique<ProxyLine>(proxy)};
   lesson::Predict predict;
-  lesson::ClassQuestion question;
+  presenting::ClassQuestion question;
   std::string phone, problem;
 };
 
@@ -106,6 +109,20 @@ TEST_F(Hosting, ThePhonesGetEachCommentOnlyWithTheVerdict) {
   question = {&predict, false, true};
   ASSERT_TRUE(until([&] { return proxy.room.slide().question->comments.has_value(); }));
   EXPECT_EQ(proxy.room.slide().question->comments->at(1), "It lags.");
+}
+
+TEST_F(Hosting, ARevisitedQuestionKeepsItsVotesAndStaysClosed) {
+  expect_a_vote_to_count(1);
+  question = {&predict, false, true};
+  pass();
+  question = {&predict, true, false, true};
+  pass();
+  EXPECT_EQ(host.polls().shown()->question.stand, room::Stand::kClosed);
+  EXPECT_EQ(host.polls().shown()->votes_now(), 1U);
+  question.revisited = false;
+  pass();
+  EXPECT_EQ(host.polls().shown()->question.stand, room::Stand::kOpen);
+  EXPECT_EQ(host.polls().shown()->votes_now(), 0U);
 }
 
 TEST_F(Hosting, ThePhonesShowTheLogsButAGameOnlyNodesThatStayInPlace) {

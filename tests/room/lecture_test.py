@@ -13,16 +13,17 @@ from pathlib import Path
 from rooms import ROOT, Phone, Room, answer_of, until
 
 PROGRAM = sys.argv.pop(1)
+PLAYLIST = str(ROOT / "tests/room/short.playlist")
 
 
 class Lecture(unittest.TestCase):
     def setUp(self):
-        self.room = Room(PROGRAM, "lecture")
+        self.room = Room(PROGRAM, PLAYLIST)
         self.addCleanup(lambda: self.assertEqual(self.room.close(), 0))
 
     def first_question(self, count):
         phones = [Phone(self.room) for _ in range(count)]
-        for order in ("scene 1", "next"):
+        for order in ("scene 1", "press 1"):
             self.room.order(order)
         for phone in phones:
             self.assertEqual(phone.question()["text"], "What happens first?")
@@ -35,7 +36,7 @@ class Lecture(unittest.TestCase):
         rows = csv.DictReader(self.room.desk()["tallies"].lstrip("\ufeff").splitlines())
         return [(row["right"], row["first_vote"], row["second_vote"]) for row in rows]
 
-    def test_two_votes_stand_side_by_side_once_the_run_has_decided(self):
+    def test_the_second_vote_shows_once_the_run_has_decided(self):
         ann, bob, eve = phones = self.first_question(3)
         self.assertEqual((ann.question()["right"], ann.question()["reason"]), ([], ""))
         for phone, answer in ((ann, 2), (ann, 0), (bob, 0), (eve, 1)):
@@ -51,13 +52,35 @@ class Lecture(unittest.TestCase):
         self.assertEqual(question["right"], [1])
         self.assertEqual([ann.state[name] for name in ("first", "second", "class_right", "class_votes")], [0, 1, 2, 2])
         self.assertEqual(bob.vote(1), 409)
-        self.on_wall("first vote after talking")
-        self.assertIn("Its timer is the shortest", self.room.wall())
+        self.on_wall("n3 loses patience alone 100%")
+        self.assertIn("Its waiting time is the shortest", self.room.wall())
         until(lambda: self.tallies() == [("no", "2", "0"), ("yes", "1", "2"), ("no", "0", "0")])
         for order in ("next", "next"):
             self.room.order(order)
-        self.on_wall("How many answers")
+        self.on_wall("How many of these answers")
         self.on_wall("0 of 3 have voted")
+
+    def test_the_desk_leaves_the_script_and_returns_and_covers_the_wall(self):
+        for order in ("scene 1", "press 6"):
+            self.room.order(order)
+        self.on_wall("It has a majority.")
+        script = self.room.desk()["wall"]
+        self.assertIn("The end", self.room.desk()["notes"].partition("The next press shows")[2].partition("</svg>")[0])
+        for order in ("do partition", "node 2", "do crash-node"):
+            self.room.order(order)
+        self.on_wall("n2 crashes")
+        self.assertRegex(self.room.desk()["notes"], "Return to the script.*>Heal<")
+        for order in ("freeze", "next"):
+            self.room.order(order)
+        until(lambda: "Next scene" in self.room.desk()["notes"])
+        self.assertIn("n2 crashes", self.room.wall())
+        self.room.order("freeze")
+        until(lambda: self.room.desk()["wall"] == script)
+        self.room.order("black")
+        until(lambda: self.room.wall() == "")
+        for order in ("black", "end"):
+            self.room.order(order)
+        until(lambda: self.room.wall().startswith("A test"))
 
     def test_a_vote_outlives_a_lost_connection_and_a_reload(self):
         [ann] = self.first_question(1)
@@ -91,12 +114,12 @@ class Lecture(unittest.TestCase):
             phone.wait(lambda _: phone.offers())
         self.assertEqual((ann.act("crash n3"), ann.act("crash n1"), bob.act("cut n1 n2")), (200, 409, 200))
         self.assertEqual(ann.wait(lambda state: state["did"])["did"], "You crashed n3.")
-        self.on_wall("Nodes crashed: 1 Links cut: 1")
+        self.on_wall("Nodes crashed: 1 · Links cut: 1")
         until(lambda: re.search("Writes committed: [1-9].* 0 committed writes lost", self.room.wall()))
         for order in ("next", "next", "next"):
             self.room.order(order)
         self.assertIn("How many", ann.question()["text"])
-        self.on_wall("n3 asks for votes.")
+        self.on_wall("How many of these answers")
         self.assertNotIn("broken", self.room.desk()["notes"])
 
     def test_one_phone_steers_until_the_lecturer_takes_it_back(self):
@@ -108,13 +131,13 @@ class Lecture(unittest.TestCase):
         self.assertEqual(ann.act("crash n1"), 200)
         ann.wait(lambda _: "restart n1" in ann.offers())
         self.assertEqual(ann.act("campaign n2"), 200)
-        self.on_wall("n2 leads term 1. n1 is down.")
+        until(lambda: "n2 leads term 1." in self.room.desk()["said"])
         self.room.order("hand-over")
         bob.wait(lambda state: not state["slide"]["game"])
         self.assertEqual(ann.act("restart n1"), 409)
 
     def test_a_run_is_taken_home_by_a_short_address(self):
-        room = Room(PROGRAM, "lecture", "--page", "https://example.org/raft/")
+        room = Room(PROGRAM, PLAYLIST, "--page", "https://example.org/raft/")
         self.addCleanup(room.close)
         ann = Phone(room)
         for order in ("scene 1", "next", "next", "home 60"):
@@ -140,7 +163,7 @@ class Lecture(unittest.TestCase):
 
         def shown(one):
             """The wall's words, without those about the room."""
-            return re.sub(rf"127\S+ {one.code}|\d+ of \d+ have voted", "", one.wall())
+            return re.sub(rf"127\S+ · {one.code}|\d+ of \d+ have voted", "", one.wall())
 
         def obey(one, order):
             """An unknown order leaves a notice, which shows that the order before it is done."""
@@ -149,9 +172,9 @@ class Lecture(unittest.TestCase):
             one.order(mark)
             until(lambda: mark in one.desk()["notes"])
 
-        obey(calm, "next")
-        obey(room, "next")
-        for game, end in (("gremlins", "gremlins"), ("hand-over", "next"), ("gremlins", "back")) * 3:
+        obey(calm, "press 0")
+        obey(room, "press 0")
+        for press, (game, end) in enumerate((("gremlins", "gremlins"), ("hand-over", "next"), ("gremlins", "back")) * 3, 1):
             if "have voted" not in room.wall():
                 phone = Phone(room)
                 room.order(game)
@@ -162,10 +185,10 @@ class Lecture(unittest.TestCase):
                 self.assertEqual(phone.act(next(line for line in phone.offers() if line.startswith("crash"))), 200)
                 phone.wait(lambda state, done=phone.state["slide"]["acts_done"]: state["slide"]["acts_done"] > done)
                 obey(room, end)
-                self.assertEqual(shown(room), shown(calm))
-            obey(calm, "next")
-            obey(room, "next")
-            self.assertEqual(shown(room), shown(calm))
+                until(lambda: shown(room) == shown(calm))
+            obey(calm, f"press {press}")
+            obey(room, f"press {press}")
+            until(lambda: shown(room) == shown(calm))
 
     def test_without_the_browser_edition_the_phones_get_the_small_page(self):
         with tempfile.TemporaryDirectory() as folder:
@@ -202,7 +225,7 @@ class Commands(unittest.TestCase):
             room = Room(PROGRAM, f"{folder}/a.playlist")
             self.addCleanup(room.close)
             until(lambda: "Answer with your phone" in room.wall())
-            for words in ("Nobody leads", "n2 leads term 1", "&lt;b&gt;The end"):
+            for words in ("Nobody leads", "led", "&lt;b&gt;The end"):
                 room.order("next")
                 until(lambda: words in room.wall())
             self.assertNotIn("<b>The", room.desk()["notes"])

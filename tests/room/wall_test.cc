@@ -1,19 +1,14 @@
-// The wall of every step of every playlist, and the pictures that only a lecture needs.
-#include "app/classroom/wall/wall.h"
-
+// Parts of Watch's ring and tape that a projector makes large.
 #include <gtest/gtest.h>
 
-#include <cmath>
+#include <algorithm>
+#include <functional>
 
-#include "app/export/font_files.h"
 #include "app/pictures/scene/seats.h"
 #include "app/pictures/scene/tape.h"
 #include "app/presenting/pictures.h"
-#include "app/teaching/lesson/contents.h"
-#include "app/teaching/lesson/cover.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "tests/source_tree.h"
 
@@ -41,66 +36,6 @@ std::vector<std::pair<std::string, Box>> texts_of(const scene::DisplayList& list
                              0.7F * shape.style.size});
   }
   return texts;
-}
-
-void expect_readable(const scene::TextMeasure& fonts, const lesson::Walkthrough& walk,
-                     session::Session& session, float w, float h) {
-  presenting::Stage stage;
-  stage.show(session, lesson::covers_of(walk));
-  const sim::ClusterView& view = stage.view();
-  const presenting::Board board = presenting::board_of(nullptr, &walk);
-  const Layout layout = layout_of(w, h, wishes_of(stage, board, nullptr));
-  const Words words = words_of(stage, board, nullptr, layout.stage);
-  scene::DisplayList list(fonts);
-  const scene::Pen pen{list, scene::projector_theme()};
-  for (const lesson::Block& block : words.prose)
-    EXPECT_FALSE(lesson::plain(block.text).starts_with("Sources"));
-  EXPECT_LE(draw_words(pen, layout.words, words).bottom, layout.words.bottom());
-  draw_foot(pen, layout.foot, view, {}, words.name_size);
-  float largest = 0;
-  for (const scene::Shape& shape : list.shapes()) {
-    if (shape.kind == ShapeKind::kText && shape.count > 3)
-      largest = std::max(largest, shape.style.size);
-  }
-  EXPECT_LT(largest, words.name_size);
-  EXPECT_GE(largest, 13);
-
-  list.clear();
-  const scene::RingLayout ring = scene::layout_bare_ring(view, ring_box(layout.stage));
-  scene::RingInput input;
-  input.stage = layout.stage;
-  input.layout = &ring;
-  input.small = input.simple = input.wall = true;
-  std::vector<scene::HitRegion> hits;
-  scene::build_ring(view, input, pen.t, list, hits);
-  for (const scene::HitRegion& hit : hits) {
-    const auto held = [&](const sim::MessageView& message) {
-      return message.id == hit.target.message && !message.due;
-    };
-    if (std::none_of(view.messages.begin(), view.messages.end(), held)) continue;
-    for (const auto& [node, at] : ring.places)
-      EXPECT_GT(std::hypot(hit.a.x - at.x, hit.a.y - at.y), ring.r + 0.9F * ring.message_r)
-          << "a held message on n" << node.value;
-  }
-}
-
-TEST(EveryWall, HasNamesLargerThanItsWordsAndNoHeldMessageOnANode) {
-  const auto fonts = exporter::load_text_measure();
-  ASSERT_TRUE(fonts);
-  for (const std::string name : lesson::kPlaylists) {
-    const lesson::Playlist playlist =
-        *lesson::load_playlist(in_source_tree("lessons/" + name + ".playlist"));
-    for (const lesson::Scene& scene : playlist.scenes) {
-      if (scene.file.empty()) continue;
-      play_lesson(lesson::path_of(playlist, scene),
-                  [&](const lesson::Walkthrough& walk, session::Session& session) {
-                    SCOPED_TRACE(scene.file + ", step " + std::to_string(walk.step() + 1));
-                    expect_readable(**fonts, walk, session, 939, 528);
-                    SCOPED_TRACE("4:3");
-                    expect_readable(**fonts, walk, session, 800, 600);
-                  });
-    }
-  }
 }
 
 TEST(Seats, AJointConfigurationHasTwoRowsWithArrows) {
@@ -136,20 +71,6 @@ TEST(Seats, OnlyVotersThatTheLeaderReachesCountAndAProposedRemovalLeaves) {
   EXPECT_EQ(scene::seats_of(session.view()).rows.front(),
             (std::vector<scene::Seat>{
                 {{2}, true}, {{3}, true}, {{1}}, {{4}}, {{5}, false, scene::Seat::Move::kLeaves}}));
-}
-
-TEST(Seats, TheWallSaysWhatTheyCount) {
-  session::Session session = *session::Session::start({});
-  const scene::RoughMeasure measure;
-  const auto caption = [&] {
-    scene::DisplayList list(measure);
-    draw_foot({list, scene::projector_theme()}, {0, 0, 600, 66}, session.view(), {}, 30);
-    return texts_of(list).front().first;
-  };
-  ASSERT_TRUE(session.act(sim::Campaign{{2}}));
-  EXPECT_EQ(caption(), "Votes. A majority is 3");
-  session.tick(sim::ticks(5));
-  EXPECT_EQ(caption(), "Connected. A majority is 3");
 }
 
 TEST(SnapshotOnItsWay, NamesTheEntriesThatItReplaces) {

@@ -73,4 +73,4 @@ raftarium_test(ui_together_test
   settling_test.cc
   shown_test.cc
   ways_test.cc
-  LIBS ui_harness desk pages network)
+  LIBS ui_harness pages network)

@@ -64,8 +64,11 @@ class RoomInWindow : public testing::Test {
       ASSERT_TRUE(write_png(h.picture(), std::string(folder) + "/room-" + name + ".png"));
     }
   }
+  bool voted(const std::string& some) {
+    return h.app().audience().sight().words.corner.starts_with(some + " have voted");
+  }
   void open_lecture() {
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
   }
 
   Harness h;
@@ -83,18 +86,18 @@ TEST_F(RoomInWindow, AClassVotesOnDrawnLogsAndThenSeesTheRun) {
   EXPECT_FALSE(h.draws("safe") || h.draws("can win") || h.has("proof:lose:2:2"));
   ASSERT_TRUE(h.click("pose:entry:2:2"));
   vote(2);
-  EXPECT_TRUE(h.draws("3 of 3 have voted") && h.draws("It depends on who is elected"));
+  EXPECT_TRUE(voted("3 of 3") && h.draws("S5") && h.has("question.answer:3"));
   picture("drawn-question");
   const auto on_phone = [&](const std::string& text) {
     return ask_room(address, "/state", phones[0]).find(text) != std::string::npos;
   };
   EXPECT_TRUE(on_phone("the entry of term 2 at index 2"));
   const std::string logs = ask_room(address, "/picture", phones[0]);
-  EXPECT_TRUE(logs.find(">index<") != std::string::npos && logs.find(">safe<") == std::string::npos)
+  EXPECT_TRUE(logs.find(">S5<") != std::string::npos && logs.find(">safe<") == std::string::npos)
       << logs;
   EXPECT_FALSE(on_phone("can win and remove it"));
   h.key(key::kPageDown);
-  EXPECT_TRUE(until([&] { return on_phone("n5 can win and remove it"); }));
+  EXPECT_TRUE(until([&] { return on_phone("S5 can win and remove it"); }));
   picture("drawn-result");
   EXPECT_NE(host().polls().csv().find("\"It depends on who is elected\",yes,2,"),
             std::string::npos);
@@ -115,8 +118,8 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   picture("join");
   for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
   vote(1);
-  EXPECT_TRUE(h.draws("9 of 9 have voted"));
-  EXPECT_FALSE(h.draws("3")) << "the wall must not show which answer leads";
+  EXPECT_TRUE(voted("9 of 9"));
+  EXPECT_FALSE(h.draws("33%")) << "the wall must not show which answer leads";
   picture("question");
   h.key('Q');
   vote(9);
@@ -128,8 +131,8 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   picture("notes");
   h.key(key::kF11);
   h.key(key::kPageDown);
-  for (const char* text : {"first vote", "after talking", "3", "8"})
-    EXPECT_TRUE(h.draws(text)) << text;
+  EXPECT_TRUE(h.draws("89%"));
+  EXPECT_EQ(h.app().audience().sight().words.options[1].earlier_share, 3.0F / 9);
   picture("result");
   h.app().perform(Action::kCloseRoom);
   EXPECT_EQ(ask_room(address, "/", ""), "");
@@ -142,11 +145,11 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   const Result<std::string> csv = files::read_file(path, 1000);
   std::remove(path.c_str());
   ASSERT_TRUE(csv) << h.state().dialog.error;
-  EXPECT_NE(csv->find(R"(B,"Only n3 times out",yes,3,8)"), std::string::npos) << *csv;
+  EXPECT_NE(csv->find(R"(B,"n3 loses patience alone",yes,3,8)"), std::string::npos) << *csv;
 }
 
 TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
-  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/two-questions.md")));
   connect("127.0.0.1:0");
   join(1);
   h.key('Z');
@@ -166,13 +169,12 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   connect("127.0.0.1:0");
   h.key(key::kPageDown);
-  const LessonRun& run = *h.app().guide().lesson();
+  presenting::Lecture& lecture = *h.app().lecture().now();
   const std::array<int, 4> ends = {'Z', key::kPageDown, key::kPageUp, key::kLeft};
-  for (std::size_t point = 0; !run.finished(); ++point) {
+  for (std::size_t point = 0; lecture.upcoming().sight != nullptr; ++point) {
     const lesson::Moment before = lesson::moment_of(h.session());
-    const std::size_t step = run.walk().step(), parts = run.walk().shown_parts();
     h.key('Z');
-    ASSERT_EQ(host().game() == nullptr, run.walk().asked() != nullptr) << point;
+    ASSERT_EQ(host().game() == nullptr, lecture.board().question.open) << point;
     if (host().game() != nullptr) {
       ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
       for (int i = 0; i < 20; ++i) h.app().frame(0.1);
@@ -180,22 +182,24 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
       ASSERT_TRUE(until([&] { return host().game() == nullptr; }));
     }
     ASSERT_EQ(lesson::moment_of(h.session()), before) << point;
-    ASSERT_EQ(std::pair(run.walk().step(), run.walk().shown_parts()), std::pair(step, parts));
+    ASSERT_EQ(lecture.place().press, point);
     picture("after-game-" + std::to_string(point));
     h.key(key::kPageDown);
-    ASSERT_EQ(run.error, "") << point;
+    ASSERT_EQ(h.state().notice, "") << point;
   }
 }
 
 TEST_F(RoomInWindow, AGameDoesNotDoALessonsTaskOrTouchTheNextLesson) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
-  connect("127.0.0.1:0");
   h.app().guide().pass_until([](const auto& walk) { return walk.waits() == lesson::Waits::kGoal; });
+  connect("127.0.0.1:0");
+  while (h.app().lecture().now()->board().question.open) h.key(key::kPageDown);
   h.frame(2);
   const lesson::Walkthrough& walk = h.app().guide().lesson()->walk();
   ASSERT_EQ(walk.waits(), lesson::Waits::kGoal);
   h.key('O');
-  if (const lesson::Commands* answer = walk.shown_step().by_hand()) {
+  const lesson::Commands* answer = walk.shown_step().by_hand();
+  if (answer != nullptr && !h.session().holds(walk.shown_step().goal()->predicate)) {
     ASSERT_TRUE(lesson::play(h.session(), *answer));
   }
   ASSERT_TRUE(lesson::reach(h.session(), *walk.shown_step().goal()));
@@ -242,7 +246,7 @@ TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {
   ASSERT_TRUE(until([&] { return host().report() == nullptr; }));
   EXPECT_NE(h.state().notice.find("The lecture goes on"), std::string::npos);
   h.key(key::kPageDown);
-  EXPECT_TRUE(h.draws("Only n3 times out"));
+  EXPECT_TRUE(h.app().audience().sight().words.options[1].right);
   server = *network::Server::start(again);
   ASSERT_TRUE(until([&] { return host().report() != nullptr && host().report()->question == 1; }));
   EXPECT_EQ(host().polls().shown()->votes_now(), 2U);

@@ -44,34 +44,67 @@ TEST_F(LectureWindow, TheHealthyClusterHasItsFirstLeader) {
   EXPECT_TRUE(h.frames_until(60, [&] { return h.view().leader == first; }));
 }
 
-TEST_F(LectureWindow, PageUpGoesBackThroughARunsBookmarksBeforeItLeavesTheScene) {
-  std::ofstream(folder_ + "/a.scenario")
-      << "tick 5\nbookmark \"one\"\ntick 30\nbookmark \"two\"\ntick 1\n";
-  Harness h(started());
-  ASSERT_TRUE(h.app().open_file(playlist("5 Hello\n5 a.scenario at bookmark:two\n")));
-  h.key(key::kPageDown);
-  ASSERT_EQ(h.view().position.at, sim::Instant{35'000});
-  h.key(key::kPageUp);
-  EXPECT_TRUE(h.frames_until(600, [&] { return h.view().position.at == sim::Instant{5000}; }));
-  EXPECT_EQ(h.app().lecture().scene(), 1u);
-  h.key(key::kPageUp);
-  EXPECT_EQ(h.app().lecture().scene(), 0u);
+using Place = presenting::Lecture::Place;
+
+TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
+  Harness h(started(), 1440, 900);
+  h.key(key::kF2);
+  ASSERT_TRUE(h.click("lesson.open:lecture"));
+  ASSERT_TRUE(h.click("notes.open_wall"));
+  EXPECT_TRUE(h.state().presenter.wall);
+  presenting::Lecture& lecture = *h.app().lecture().now();
+  ASSERT_TRUE(h.click("lecture.next"));
+  EXPECT_EQ(lecture.place(), (Place{1, 0}));
+  ASSERT_TRUE(h.click("lecture.back"));
+  EXPECT_EQ(lecture.place(), Place{});
+  ASSERT_TRUE(h.click("notes.scene:3") && h.click("lecture.press:2"));
+  EXPECT_EQ(lecture.place(), (Place{2, 1}));
+  const presenting::Sight left = h.app().audience().sight();
+  ASSERT_TRUE(h.click("quick.partition"));
+  EXPECT_EQ(h.app().audience().sight().content.islands.size(), 2U);
+  EXPECT_TRUE(h.draws("Heal") && h.draws("Return to the script") &&
+              h.draws("The script waits here"));
+  ASSERT_TRUE(h.click("node:n4") && h.click("class.crash-node"));
+  EXPECT_EQ(h.view().node({4})->state, sim::NodeState::kDown);
+  ASSERT_TRUE(h.click("lecture.back") && h.click("lecture.play"));
+  const sim::Instant before = h.view().position.at;
+  h.frame(30);
+  EXPECT_GT(h.view().position.at, before);
+  EXPECT_EQ(h.view().node({4})->state, sim::NodeState::kUp);
+  ASSERT_TRUE(h.click("lecture.next"));
+  EXPECT_TRUE(h.app().audience().sight() == left);
+  EXPECT_FALSE(h.state().playing);
+  ASSERT_TRUE(h.click("notes.end"));
+  EXPECT_TRUE(h.state().shown == Shown{} && !h.state().presenter.wall);
 }
 
-TEST_F(LectureWindow, AClickerGoesFromSceneToScene) {
+TEST_F(LectureWindow, ALessonIsShownFromItsStepAndTheLearnerGoesOnFromThere) {
   Harness h(started());
-  ASSERT_TRUE(
-      h.app().open_file(playlist("5 What may be lost?\n8 01-first-election.md\n"
-                                 "5 06-leader-in-the-minority.md step 2\n")));
-  h.frame(2);
-  EXPECT_EQ(h.app().guide().lesson(), nullptr);  // that scene has no file
+  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/two-questions.md")));
   h.key(key::kPageDown);
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->walk().lesson().title, "First election");
-  for (int i = 0; i < 40 && h.app().lecture().scene() == 1; ++i) h.key(key::kPageDown);
-  EXPECT_EQ(h.app().lecture().scene(), 2u);
-  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 1u);
-  EXPECT_EQ(h.app().lecture().playlist()->scenes.size(), 3u);
+  h.key(key::kF11);
+  EXPECT_TRUE(h.draws("What happens first?"));
+  for (int i = 0; i < 2; ++i) h.key(key::kPageDown);
+  EXPECT_TRUE(h.draws("n3 asks for votes"));
+  h.key(key::kF11);
+  EXPECT_EQ(h.app().lecture().now(), nullptr);
+  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
+  EXPECT_EQ(h.session().branches(), 1U);
+  EXPECT_FALSE(h.app().files().unsaved());
+}
+
+TEST_F(LectureWindow, TheConsoleLeavesTheScriptAndTimeStopsAtAViolation) {
+  Harness h(started());
+  ASSERT_TRUE(h.app().open_file(playlist("5 Hello\n")));
+  h.key(key::kSlash);
+  h.frame(2);
+  h.replace("mistake vote-twice on");
+  h.key(key::kEnter);
+  ASSERT_TRUE(h.app().lecture().now()->improvises());
+  h.app().commands().run({"network perfect", "cut n1 n3", "campaign n1", "campaign n3"});
+  h.key(key::kSpace);
+  ASSERT_TRUE(h.frames_until(1000, [&] { return !h.state().playing; }));
+  EXPECT_TRUE(h.app().audience().sight().words.alarmed);
 }
 
 TEST_F(LectureWindow, WhatWasDoneInASceneIsKeptWithoutAQuestion) {
@@ -102,37 +135,7 @@ TEST_F(LectureWindow, OneKeyLeadsBackAndKeepsWhatWasLeft) {
   EXPECT_TRUE(std::all_of(states.begin(), states.end(), [](const sim::NodeView& node) {
     return node.state == sim::NodeState::kUp;
   }));
-  // The later part of the run is kept.
-  EXPECT_GT(h.session().tip().at, begin.at);
-}
-
-TEST_F(LectureWindow, TheClassSeesTheQuestionAndTheLecturerTheNotes) {
-  Harness h(started());
-  ASSERT_TRUE(h.app().open_file(playlist("8 06-leader-in-the-minority.md\n")));
-  // Pretend that the second window is open.
-  h.state().presenter.wall = true;
-  h.state().presenter.size = {1280, 720};
-  h.frame(3);
-  const auto wall = [&] {
-    std::vector<Fonts::Drawn> seen;
-    h.app().look().wall_fonts()->watch(&seen);
-    h.frame();
-    h.app().look().wall_fonts()->watch(nullptr);
-    std::string all;
-    for (const Fonts::Drawn& one : seen) {
-      EXPECT_GE(one.left, 1920) << one.text;  // right of the first window
-      all += one.text + " ";
-    }
-    return all;
-  };
-  std::string notes;
-  for (const Fonts::Drawn& one : h.drawn()) notes += one.text + " ";
-  EXPECT_NE(notes.find("crowns"), std::string::npos) << notes;
-  const std::string picture = wall();
-  EXPECT_NE(picture.find("Elect a new leader"), std::string::npos) << picture;
-  EXPECT_EQ(picture.find("crowns"), std::string::npos);
-  h.state().presenter.black = true;
-  EXPECT_EQ(wall(), "");
+  EXPECT_TRUE(h.session().recording().find_branch("free-play"));
 }
 
 TEST(Hands, AreCountedAsTheyAreTyped) {

@@ -186,31 +186,20 @@ void open_lecture_with_hands(Harness& h) {
   const std::string path = testing::TempDir() + "/fits.playlist";
   std::ofstream(path) << "8 01-fits.md\n5 A scene that the lecturer only talks about, at length\n";
   open_and_draw(h, path);
+  h.key(key::kPageDown);
   h.state().presenter.hands = "123 45";
   h.state().presenter.bars = true;
 }
 
-TEST(GuideFits, NotesAsAPane) {
-  expect_panel_fits("###notes", [](Harness& h) {
-    open_lecture_with_hands(h);
-    h.state().shown.open(Show::kNotes);
-    h.state().pane_open = true;
-    h.state().presenter.wall = false;
-    // On a phone the lesson's bar would take all of the pane.
-    if (h.app().gui().display.x < h.app().gui().display.y) h.app().perform(Action::kLessonClose);
-  });
-}
-
-TEST(GuideFits, NotesInTheWholeWindow) {
-  expect_panel_fits("###notes", [](Harness& h) {
-    open_lecture_with_hands(h);
-    h.state().shown.open(Show::kNotes);
-    h.state().presenter.wall = true;
-  });
+TEST(GuideFits, TheLecturersScreen) {
+  for (const char* pane : {"###notes_head", "###notes_wall", "###notes_buttons", "###notes_status",
+                           "###notes_scenes", "###notes"}) {
+    expect_panel_fits(pane, [](Harness& h) { open_lecture_with_hands(h); });
+  }
 }
 
 TEST(GuideFits, QuestionOnTheWall) {
-  expect_panel_fits("###question", [](Harness& h) {
+  expect_panel_fits("###class", [](Harness& h) {
     open_lecture_with_hands(h);
     h.state().shown.open(Show::kDemo);
   });

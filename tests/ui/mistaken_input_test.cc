@@ -98,7 +98,7 @@ TEST(FalseAnswerKey, TheRunDecidesInARoom) {
   ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
   h.state().shown.open(Show::kDemo);
   h.frame(3);
-  for (int i = 0; i < 3 && !h.app().guide().lesson()->finished(); ++i) h.key(key::kPageDown);
+  for (int i = 0; i < 2; ++i) h.key(key::kPageDown);
   const auto asked = h.app().classroom().host()->polls().for_phones();
   ASSERT_TRUE(asked);
   EXPECT_EQ(asked->right, std::vector<std::uint64_t>{1});

@@ -141,9 +141,6 @@ TEST_F(MovingLesson, ReducedMotionLecturesAndWhoeverHasNoDisplayJump) {
   h.state().reduced_motion = true;
   EXPECT_TRUE(jumps());
   h.state().reduced_motion = false;
-  h.state().shown.open(Show::kNotes);
-  EXPECT_TRUE(jumps());
-  h.state().shown.close(Show::kNotes);
   h.app().guide().set_moves(false);
   EXPECT_TRUE(jumps());
 }

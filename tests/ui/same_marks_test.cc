@@ -1,4 +1,4 @@
-// The window, a lesson's page and a room's wall show the same things, and offer the same actions.
+// The window and a lesson's page show the same things, and offer the same actions.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -6,7 +6,7 @@
 #include <fstream>
 #include <set>
 
-#include "app/front_ends/desk/talk.h"
+#include "app/classroom/host/offers.h"
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/front_ends/pages/reading.h"
 #include "app/simulation/scenario/parser.h"
@@ -41,35 +41,25 @@ MarkSet mark_set(const sim::ClusterView& view, const presenting::Marks& marks) {
   return all;
 }
 
-struct SilentLine final : host::Line {
-  void send(std::string) override {}
-  std::optional<Result<std::string>> receive() override { return std::nullopt; }
-  void send_last(std::string) override {}
-};
-
-// One lesson, open in all three places.
-class ThreePlaces {
+// One lesson, open in both places.
+class TwoPlaces {
  public:
-  ThreePlaces(Harness& h, const std::string& path)
-      : h_(h), talk_(*desk::Talk::begin({playlist_of(path), nullptr, ""})) {
+  TwoPlaces(Harness& h, const std::string& path) : h_(h) {
     EXPECT_TRUE(h.app().open_file(path));
     auto outline = *pages::outline_of(
         *lesson::parse_lesson(*lesson::read_lesson_file(path), path, lesson::Medium::kPage).lesson);
     sections_ = outline->sections;
     page_.emplace(std::move(outline), "", measure_, memory_);
-    host_.put_away(talk_.session());
-    talk_.pass(host_, 0);
   }
 
   // Compares them at each open question and at the end of each step. Returns the last marks.
   MarkSet compare() {
-    for (;; h_.app().guide().next(), talk_.obey("next", host_)) {
+    for (;; h_.app().guide().next()) {
       const lesson::Walkthrough& walk = h_.app().guide().lesson()->walk();
       SCOPED_TRACE("step " + std::to_string(walk.step() + 1));
       h_.frame();
       const presenting::Stage& stage = h_.app().playback().readings().stage;
       const MarkSet marks = mark_set(stage.view(), stage.marks());
-      EXPECT_EQ(mark_set(talk_.stage().view(), talk_.stage().marks()), marks) << "on the wall";
       if (walk.waits() != lesson::Waits::kGoal) {
         read_up_to(walk);
         EXPECT_EQ(mark_set(page_->canvas().view(), page_->canvas().marks()), marks)
@@ -79,13 +69,8 @@ class ThreePlaces {
     }
   }
   std::string page_picture() { return page_->frame(0, {.calm = true}).picture; }
-  std::string wall_picture() { return desk::wall_svg(talk_, host_, measure_, 939, 528); }
 
  private:
-  static lesson::Playlist playlist_of(const std::filesystem::path& path) {
-    return *lesson::parse_playlist("1 " + path.filename().string() + "\n",
-                                   (path.parent_path() / "a.playlist").string());
-  }
   void act(const std::string& word, std::size_t number) {
     EXPECT_TRUE(page_->act(word + " " + std::to_string(number)));
     page_picture();
@@ -106,8 +91,6 @@ class ThreePlaces {
   Harness& h_;
   scene::RoughMeasure measure_;
   progress::Memory memory_;
-  host::Host host_{std::make_unique<SilentLine>()};
-  desk::Talk talk_;
   std::vector<pages::Section> sections_;
   std::optional<pages::Reading> page_;
   std::size_t section_ = 0;
@@ -119,7 +102,7 @@ TEST(SameMarks, InEveryStepOfEveryLesson) {
   ASSERT_GE(paths.size(), 40U);
   for (const std::string& path : paths) {
     SCOPED_TRACE(path);
-    ThreePlaces(h, path).compare();
+    TwoPlaces(h, path).compare();
   }
 }
 
@@ -135,13 +118,13 @@ TEST(SameMarks, ALinkAndAViolatingNodeAreMarkedEverywhere) {
         << "cut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign n1\ncampaign n3\ntick 3\n"
         << "release n2->n3\ntick 3\nhold n3->n2\ntick 2\n```\n"
         << (link ? "\n```focus\nlink n3->n2\n```\n" : "");
-    ThreePlaces places(h, path);
+    TwoPlaces places(h, path);
     const MarkSet marks = places.compare();
     EXPECT_EQ(marks.contains("broken n2"), mistake);
     EXPECT_EQ(marks.contains("points at n3->n2"), link);
-    pictures.insert({places.page_picture(), places.wall_picture()});
+    pictures.insert(places.page_picture());
   }
-  EXPECT_EQ(pictures.size(), 6U);
+  EXPECT_EQ(pictures.size(), 3U);
   std::filesystem::remove(path);
 }
 

@@ -78,8 +78,9 @@ class PairWalker {
     }
     EXPECT_TRUE(shown().has(way.show)) << "neither shown nor refused";
     EXPECT_EQ(misfit_of_shown(h_), "");
-    // Demo mode has no header and no panes.
-    if (way.widget != nullptr && !shown().has(Show::kDemo)) {
+    // Demo mode has no header and no panes, and a lecture takes over a lesson.
+    const bool presented = way.show == Show::kLesson && h_.app().lecture().now() != nullptr;
+    if (way.widget != nullptr && !shown().has(Show::kDemo) && !presented) {
       EXPECT_TRUE(draws_widget(way.widget)) << way.widget;
     }
     expect_nothing_lost(before, had, asked);
@@ -89,7 +90,16 @@ class PairWalker {
   struct Belongings {
     std::string run, drawing, story;
     bool unsaved = false;
-    bool operator==(const Belongings&) const = default;
+    // A lecture plays an open lesson on a branch of its own. The learner's branches wait meanwhile.
+    std::string branches;
+    bool presented = false;
+    bool has_run_of(const Belongings& other) const {
+      return branches == other.branches && (presented != other.presented || run == other.run);
+    }
+    bool operator==(const Belongings& other) const {
+      return has_run_of(other) && drawing == other.drawing && story == other.story &&
+             unsaved == other.unsaved;
+    }
   };
 
   const Shown& shown() { return h_.state().shown; }
@@ -111,8 +121,18 @@ class PairWalker {
     const session::Session& own = aside != nullptr ? *aside : h_.session();
     std::string run = std::to_string(own.branches()) + " branches";
     for (const auto& command : own.commands()) run += ", " + command.line;
-    return {run, app.setting_up().draft().scenario(), app.story().document()->text(),
-            app.files().unsaved()};
+    const bool presented = app.guide().lesson() != nullptr && app.guide().lesson()->presented;
+    std::string branches;
+    for (std::size_t i = 0; i < own.branches(); ++i) {
+      if (presented && own.branch(i).name == app.lecture().now()->branch()) continue;
+      branches += own.branch(i).name + ": " + std::to_string(own.branch(i).commands.size()) + "; ";
+    }
+    return {run,
+            app.setting_up().draft().scenario(),
+            app.story().document()->text(),
+            app.files().unsaved(),
+            branches,
+            presented};
   }
 
   void make_unsaved_work() {
@@ -137,7 +157,7 @@ class PairWalker {
     // A game plays on a branch of its own.
     const bool game = before.has(Show::kGame) || shown().has(Show::kGame);
     if (had.unsaved && !asked) {
-      EXPECT_TRUE(has.unsaved && (game || has.run == had.run)) << has.run;
+      EXPECT_TRUE(has.unsaved && (game || has.has_run_of(had))) << has.run;
     }
     if (before.has(Show::kProof)) {
       // Only the ways back to the drawing, and opening another run, leave a proof.
@@ -271,9 +291,8 @@ TEST(ShownInWindow, ALectureEndsAndPageDownStaysInTheRun) {
   Harness h(started());
   EXPECT_EQ(h.app().why_off(Action::kEndLecture), "No lecture is open");
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
-  h.app().perform(Action::kLessonClose);
-  ASSERT_TRUE(h.click("menu:Lesson"));
-  ASSERT_TRUE(h.click("lecture.end"));
+  h.frame();
+  ASSERT_TRUE(h.click("notes.end"));
   EXPECT_TRUE(h.state().shown == Shown{});
   const std::uint64_t runs = h.app().playback().runs();
   for (int i = 0; i < 3; ++i) h.key(key::kPageDown);

@@ -266,13 +266,17 @@ TEST(Inbox, AClickChoosesAndTheMenuActs) {
   EXPECT_FALSE(h.state().inbox);
 }
 
-TEST(Demo, ShowsTheRingAloneAndAClickerGoesThroughBookmarks) {
+TEST(Demo, ShowsTheClassPictureOrTheRingAndAClickerGoesThroughBookmarks) {
   Harness h(with_leader(), 1024, 768);
   h.session().bookmark("a leader");
   const sim::Position there = h.session().position();
   h.session().tick(sim::ticks(10));
   h.key(key::kF11);
   h.frame(2);
+  EXPECT_TRUE(h.draws("a leader") && h.has("node:n1"));
+  EXPECT_FALSE(h.has("demo.tape"));
+  h.click_at({900, 60});
+  ASSERT_TRUE(h.click("demo.parts"));
   EXPECT_TRUE(h.has("demo.tape"));
   EXPECT_FALSE(h.has("console"));
   EXPECT_FALSE(h.has("tab:Store"));

@@ -19,14 +19,13 @@ class Wall : public testing::Test {
     h.state().presenter.size = {1280, 720};
     h.state().reduced_motion = true;
   }
-  void open(const std::string& name, std::size_t step) {
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/" + name)));
-    h.app().guide().set_lecture(true);
-    go_to(step);
+  void open(std::size_t press) {
+    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
+    go_to(press);
   }
-  void go_to(std::size_t step) {
-    h.app().guide().pass_to(step - 1);
-    h.frames_until(600, [&] { return !h.app().guide().lesson()->movement; });
+  void go_to(std::size_t press) {
+    ASSERT_TRUE(h.app().lecture().go_to(1, press));
+    h.frame(2);
   }
   std::vector<Fonts::Drawn> texts() {
     std::vector<Fonts::Drawn> seen;
@@ -48,23 +47,12 @@ class Wall : public testing::Test {
   Harness h;
 };
 
-TEST_F(Wall, AStepThatPointsAtTheTapeShowsItInsteadOfTheSeats) {
-  open("17-the-disruptive-rejoiner.md", 5);
-  EXPECT_TRUE(shows("stopped"));
-  open("01-first-election.md", 1);
-  EXPECT_FALSE(shows("stopped"));
-}
-
-TEST_F(Wall, TheLastStepShowsItsTakeAwaysAndFigure8ItsLostWrite) {
-  open("10-figure-8.md", 6);
+TEST_F(Wall, NamesABrokenPropertyOnlyOnceItIsBroken) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   EXPECT_FALSE(shows("is broken"));
-  go_to(10);
-  EXPECT_TRUE(shows("For an entry from an older term"));
-  EXPECT_TRUE(shows("Count only the entries of your own term"));
-  EXPECT_FALSE(shows("Try next"));
-  EXPECT_FALSE(shows("Sources"));
+  ASSERT_TRUE(h.app().lecture().go_to(0, SIZE_MAX));
   EXPECT_TRUE(shows("is broken"));
-  EXPECT_TRUE(shows("lacks entry 5"));
+  EXPECT_FALSE(shows("Try next") || shows("Sources"));
 }
 
 TEST_F(Wall, AStepHasAllItsParagraphsButNoInstructionsForAMouse) {
@@ -91,37 +79,41 @@ TEST_F(Wall, AnAuthorChoosesItsWords) {
   EXPECT_FALSE(shows("A long story."));
 }
 
-TEST_F(Wall, TheRightAnswersReasonFollowsAWrongAnswerAndTheNextQuestionHasNoVotes) {
-  open("10-figure-8.md", 3);
-  h.frame(2);
-  h.state().presenter.hands = "22 31 16";
-  h.state().presenter.bars = true;
-  EXPECT_FALSE(shows("A leader counts copies only"));
-  h.app().guide().answer(1);
-  h.frames_until(600, [&] { return !h.app().guide().lesson()->movement; });
-  EXPECT_TRUE(shows("A leader counts copies only"));
-  EXPECT_TRUE(shows("a majority 31"));
-  go_to(5);
-  EXPECT_TRUE(shows("Can n5 be elected without x?"));
+TEST_F(Wall, HandsShowAsSharesAndStayWithTheirQuestion) {
+  open(1);
+  h.state().presenter.hands = "2 5 3";
+  EXPECT_FALSE(shows("50%"));
+  ASSERT_TRUE(h.click("notes.bars"));
+  EXPECT_TRUE(shows("patience alone 50%"));
+  EXPECT_FALSE(shows("Its waiting time"));
+  h.key(key::kPageDown);
+  EXPECT_TRUE(shows("Its waiting time") && shows("patience alone 50%"));
+  go_to(4);
+  EXPECT_TRUE(shows("How many of these answers"));
   EXPECT_EQ(h.state().presenter.hands, "");
+  go_to(2);
+  EXPECT_TRUE(shows("patience alone 50%"));
 }
 
-TEST_F(Wall, NotesAreThoseOfTheStepAndNoticesStayWithTheLecturer) {
-  open("10-figure-8.md", 3);
-  h.frame(2);
-  EXPECT_TRUE(holds(h.drawn(), "Do not explain yet"));
-  go_to(4);
-  h.frame(2);
-  EXPECT_FALSE(holds(h.drawn(), "Do not explain yet"));
+TEST_F(Wall, NotesAreThoseOfTheStepAndStayWithTheLecturer) {
+  open(0);
+  EXPECT_TRUE(h.draws("Point at") && holds(h.drawn(), "the arcs."));
   h.state().notice = "for the lecturer alone";
-  EXPECT_FALSE(shows("for the lecturer alone"));
+  EXPECT_FALSE(shows("for the lecturer alone") || shows("the arcs") ||
+               shows("What happens first?"));
+  EXPECT_TRUE(shows("Five nodes wait"));
+  for (const Fonts::Drawn& one : texts()) EXPECT_GE(one.left, 1920) << one.text;
+  go_to(1);
+  EXPECT_FALSE(holds(h.drawn(), "the arcs."));
+  ASSERT_TRUE(h.click("notes.black"));
+  EXPECT_TRUE(texts().empty());
 }
 
 TEST_F(Wall, APlaylistBeginsWithAFreshCluster) {
   h.app().commands().run({"crash n1", "tick 30"});
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/running.playlist")));
   EXPECT_EQ(h.view().nodes.front().state, sim::NodeState::kUp);
-  EXPECT_TRUE(shows("What goes wrong in a year"));
+  EXPECT_TRUE(shows(h.app().lecture().playlist()->scenes.front().title));
 }
 
 TEST(LessonList, HasChaptersWholeSentencesPicturesAndAllPlaylists) {

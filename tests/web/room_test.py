@@ -130,6 +130,11 @@ class InChromium(unittest.TestCase):
             until(lambda: "30 of 3" in room.wall())
             return counts
 
+        def has_arrived(promised):
+            """True once the wall has the picture that the desk has shown as the next one, but for the room's words in its corner."""
+            shown = re.findall(r"<text[^>]*>([^<]*)", room.desk()["wall"])[:-1]
+            return "".join(shown) == re.sub(rf"127\S+ · {room.code}$", "", promised)
+
         def gremlins():
             lesson = room.wall()
             notes.tap("[data-order=gremlins]")
@@ -142,7 +147,6 @@ class InChromium(unittest.TestCase):
             until(lambda: room.wall() == lesson)
 
         until(lambda: "31 are here" in room.wall())
-        last = "a write is never lost" if WHOLE else "What you saw"
         while True:
             question = watcher.wait(lambda _: True)["slide"]["question"]
             if question and question["stand"] == "open":
@@ -161,10 +165,11 @@ class InChromium(unittest.TestCase):
                 played = True
                 gremlins()
             before = room.wall()
-            if last in before:
+            if "This was the last step" in room.desk()["notes"] or (not WHOLE and number == 6):
                 break
+            promised = "".join(re.findall(r"<text[^>]*>([^<]*)", room.desk()["notes"]))
             notes.front().press("PageDown")
-            until(lambda: room.wall() != before)
+            until(lambda: room.wall() != before and has_arrived(promised))
             # The phones hear of a change up to a tenth of a second after the wall.
             until(lambda: ((watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open") == ("have voted" in room.wall()))
             number += 1
@@ -215,7 +220,7 @@ class InChromium(unittest.TestCase):
             self.assertLessEqual(phone.get("document.documentElement.scrollHeight"), 664)
             phone.tap(f"[data-line='{line}']")
             phone.reads(text)
-        until(lambda: re.search("Links cut: 1 Writes committed: [1-9]", room.wall()))
+        until(lambda: re.search("Links cut: 1 · Writes committed: [1-9]", room.wall()))
         notes.picture("gremlins")
         self.assert_accessible(notes)
         notes.tap("[data-order=hand-over]")

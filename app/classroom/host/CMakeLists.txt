@@ -5,6 +5,7 @@ raftarium_library(host COLD
   line.cc
   offers.cc
   packing.cc
+  phone_picture.cc
   polls.cc
   write_ledger.cc
 )

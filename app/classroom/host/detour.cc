@@ -2,27 +2,17 @@
 
 #include <optional>
 
+#include "app/presenting/branches.h"
 #include "app/support/words/tr.h"
 
 namespace host {
-namespace {
 
-std::optional<std::size_t> branch_called(const session::Session& session, const std::string& name) {
-  for (std::size_t i = 0; i < session.branches(); ++i) {
-    if (session.branch(i).name == name) return i;
-  }
-  return std::nullopt;
-}
-
-}  // namespace
+using presenting::branch_called;
 
 Result<Detour> Detour::begin(session::Session& session, const std::string& name) {
   lesson::Moment from = lesson::moment_of(session);
-  std::string unused = name;
-  for (std::size_t i = 2; branch_called(session, unused); ++i)
-    unused = name + "-" + std::to_string(i);
-  RAFT_TRY_ASSIGN(const std::size_t number, session.fork(unused));
-  return Detour(std::move(from), std::move(unused), number);
+  RAFT_TRY_ASSIGN(const std::size_t number, presenting::fork_as(session, name));
+  return Detour(std::move(from), session.branch(number).name, number);
 }
 
 bool Detour::is_open(const session::Session& session) {

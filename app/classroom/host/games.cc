@@ -51,14 +51,18 @@ void Game::end(session::Session& session) {
   if (std::exchange(writing_, false)) try_to(session, sim::Workload{});
 }
 
+// An election must fit well into the life of a fault. One student needs more time to think.
+double Game::ticks_per_second() const {
+  const double timeouts_a_second = kind_ == room::GameKind::kGremlins ? 0.8 : 0.3;
+  return timeouts_a_second * static_cast<double>(timeout_);
+}
+
 void Game::pass(session::Session& session, double seconds) {
   if (over()) return;
   passed_ += seconds;
   repair(session, passed_);
   if (time_is_up()) end(session);
-  // An election must fit well into the life of a fault. One student needs more time to think.
-  const double timeouts_a_second = kind_ == room::GameKind::kGremlins ? 0.8 : 0.3;
-  std::uint64_t due = flow_.due(seconds, timeouts_a_second * static_cast<double>(timeout_)).millis;
+  std::uint64_t due = flow_.due(seconds, ticks_per_second()).millis;
   while (due > 0) {
     const std::uint64_t millis = std::min(due, 100 * timeout_);
     due -= millis;

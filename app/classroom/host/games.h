@@ -36,6 +36,7 @@ class Game {
   }
   bool over() const { return time_is_up() && passed_ >= kGremlinSeconds + kRecoverySeconds; }
   std::uint64_t seconds_left() const;
+  double ticks_per_second() const;
   const WriteLedger& writes() const { return writes_; }
   std::uint64_t crashes() const { return crashes_; }
   std::uint64_t cuts() const { return cuts_; }

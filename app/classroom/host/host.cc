@@ -5,14 +5,10 @@
 #include <random>
 #include <utility>
 
+#include "app/classroom/host/phone_picture.h"
 #include "app/classroom/room/limits.h"
 #include "app/classroom/room/wire.h"
-#include "app/explaining/explain/sentences.h"
-#include "app/export/svg.h"
-#include "app/presenting/drawn_logs.h"
-#include "app/presenting/pictures.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/library.h"
 
 namespace host {
 namespace {
@@ -24,66 +20,7 @@ constexpr double kWordEvery = 0.1, kRetryEvery = 1, kPictureEvery = 0.5;
 constexpr double kRefusedPictureEvery = 10;
 constexpr std::uint64_t kMostSouvenirTries = 3;
 
-// A question leaves room for one picture: the logs if its step is about them, or else the ring. A
-// game has only the ring, and its nodes stay where a finger expects them.
-room::Picture picture_of(const Shown& shown, const room::Slide& slide) {
-  constexpr float kWidth = 350, kLogsHead = 36, kLogsRow = 30, kMostLogs = 280;
-  const sim::ClusterView& view = shown.view;
-  const bool asks = slide.question.has_value(), plays = slide.game.has_value();
-  const bool with_logs =
-      shown.logs == nullptr && !plays && (asks ? shown.about_logs : scene::last_index(view) > 1);
-  const float rows = kLogsHead + kLogsRow * static_cast<float>(view.nodes.size());
-  const scene::Box ring_box{0, 0, kWidth,
-                            asks && with_logs   ? 0.0F
-                            : asks || with_logs ? 220.0F
-                                                : 320.0F};
-  const scene::Box logs_box{0, ring_box.h, kWidth, with_logs ? std::min(rows, kMostLogs) : 0.0F};
-  const scene::Box box{0, 0, kWidth, logs_box.bottom()};
-  const scene::RoughMeasure measure;  // a phone draws with its own fonts
-  room::Picture picture{.sentence = shown.logs == nullptr ? explain::cluster_sentence(view) : "",
-                        .width = static_cast<std::uint64_t>(box.w),
-                        .height = static_cast<std::uint64_t>(box.h)};
-  // Pictures come too seldom to follow a message in flight.
-  sim::ClusterView calm = view;
-  std::erase_if(calm.messages, [](const sim::MessageView& message) {
-    return message.due && (scene::is_heartbeat_type(message.type) || message.message == nullptr);
-  });
-  for (const bool dark : {false, true}) {
-    scene::DisplayList list(measure);
-    const scene::Pen pen{list, dark ? scene::dark_theme() : scene::light_theme()};
-    scene::RingLayout ring;
-    if (const presenting::DrawnLogs* logs = shown.logs) {
-      constexpr float kMostRow = 40;
-      presenting::draw_drawn_logs(pen, *logs,
-                                  presenting::lay_picture(*logs, box.inset(4), kMostRow));
-    } else if (ring_box.h > 0) {
-      ring = presenting::draw_ring(pen, calm, shown.marks,
-                                   {.box = ring_box, .clients = !plays, .islands = !plays})
-                 .layout;
-    }
-    if (with_logs) presenting::draw_logs(pen, view, shown.marks, {.box = logs_box, .notes = false});
-    std::string svg = exporter::svg_of(list, box.w, box.h);
-    if (svg.size() <= room::kMostPictureBytes)
-      (dark ? picture.dark : picture.light) = std::move(svg);
-    picture.places.clear();
-    for (const auto& [node, at] : ring.places)
-      picture.places.push_back({node.value, static_cast<std::uint64_t>(std::max(0.0F, at.x)),
-                                static_cast<std::uint64_t>(std::max(0.0F, at.y))});
-  }
-  return picture;
-}
-
 }  // namespace
-
-Shown shown_of(const presenting::Stage& stage, const presenting::Board& board) {
-  return {stage.view(),
-          board.title,
-          board.walk == nullptr ? "" : lesson::name_of(board.walk->lesson().file),
-          board.question,
-          stage.marks(),
-          nullptr,
-          board.walk != nullptr && lesson::is_about_logs(board.walk->shown_step())};
-}
 
 Host::Host(std::unique_ptr<Line> line)
     : line_(std::move(line)), name_(std::to_string(std::random_device()())) {}
@@ -124,7 +61,7 @@ bool Host::play(session::Session& session, std::uint64_t run, double seconds) {
 room::Slide Host::slide_of(const Shown& shown) {
   room::Slide slide{.lecture = name_,
                     .language = std::string(words::language_name(words::language())),
-                    .title = shown.title,
+                    .title = shown.board.title,
                     .acts_done = acts_done_,
                     .home = screen() == Screen::kHome};
   if (game_) {
@@ -137,7 +74,7 @@ room::Slide Host::slide_of(const Shown& shown) {
                     slide.title != sent_.title;
   if (news || since_picture_ >= kPictureEvery) {
     since_picture_ = 0;
-    slide.picture = picture_of(shown, slide);
+    if (shown.sight != nullptr) slide.picture = phone_picture(*shown.sight, slide);
   } else {
     slide.picture = sent_.picture;
   }
@@ -239,7 +176,7 @@ bool Host::choose_address(const std::string& address) {
 }
 
 bool Host::show(const Shown& shown, double seconds) {
-  polls_.follow(shown.lesson, shown.title, shown.question);
+  polls_.follow(shown.board);
   since_word_ += seconds;
   since_picture_ += seconds;
   without_pictures_ = std::max(0.0, without_pictures_ - seconds);

@@ -15,13 +15,9 @@
 #include "app/classroom/host/line.h"
 #include "app/classroom/host/packing.h"
 #include "app/classroom/host/polls.h"
-#include "app/presenting/lecture.h"
-#include "app/presenting/stage.h"
+#include "app/presenting/board.h"
+#include "app/presenting/sight.h"
 #include "app/support/words/tr.h"
-
-namespace presenting {
-struct DrawnLogs;
-}
 
 namespace host {
 
@@ -39,14 +35,9 @@ inline constexpr std::array<HomeTime, 3> kHomeTimes = {{{60, words::tr_later("an
 
 struct Shown {
   const sim::ClusterView& view;  // without what a lesson hides
-  std::string title;
-  std::string lesson;  // its name; empty if none is open
-  lesson::ClassQuestion question;
-  presenting::Marks marks{};
-  const presenting::DrawnLogs* logs = nullptr;  // if set, the phones show them instead of the run
-  bool about_logs = false;  // the lesson's step points at the logs or at an entry
+  presenting::Board board{};
+  const presenting::Sight* sight = nullptr;  // null: the phones get no picture
 };
-Shown shown_of(const presenting::Stage& stage, const presenting::Board& board);
 
 class Host {
  public:

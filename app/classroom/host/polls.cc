@@ -38,20 +38,25 @@ void describe(const lesson::Predict& predict, room::Question& question) {
 
 std::uint64_t Poll::votes_now() const { return sum_of(question.second ? second : first); }
 
-void Polls::follow(const std::string& lesson, const std::string& title,
-                   const lesson::ClassQuestion& question) {
+void Polls::follow(const presenting::Board& board) {
+  presenting::ClassQuestion question = board.question;
   shown_.reset();
   if (question.predict == nullptr) return;
   const std::size_t answers = question.predict->choices.size();
   const auto same = std::find_if(polls_.rbegin(), polls_.rend(), [&](const Poll& poll) {
-    return poll.lesson == lesson && poll.index == question.predict->index &&
+    return poll.lesson == board.lesson && poll.index == question.predict->index &&
            poll.first.size() == answers;
   });
   const bool known = same != polls_.rend();
+  if (question.revisited && known && got_votes(*same)) question.open = false;
   if (question.open && (!known || same->question.stand != room::Stand::kOpen)) {
     const std::vector<std::uint64_t> none(answers);
-    polls_.push_back(
-        {lesson, title, question.predict->index, {.id = polls_.size() + 1}, none, none});
+    polls_.push_back({board.lesson,
+                      board.title,
+                      question.predict->index,
+                      {.id = polls_.size() + 1},
+                      none,
+                      none});
     shown_ = polls_.size() - 1;
   } else if (known) {
     shown_ = static_cast<std::size_t>(polls_.rend() - same) - 1;

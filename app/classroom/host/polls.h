@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/classroom/room/slide.h"
-#include "app/teaching/lesson/wall.h"
+#include "app/presenting/board.h"
 
 namespace host {
 
@@ -22,9 +22,9 @@ struct Poll {
 
 class Polls {
  public:
-  // Call with the question on the wall. One that is asked anew starts without votes.
-  void follow(const std::string& lesson, const std::string& title,
-              const lesson::ClassQuestion& question);
+  // Call with the question on the wall. One that is asked anew starts without votes. One that
+  // is only revisited keeps its votes, and stays closed if it has any.
+  void follow(const presenting::Board& board);
   // Takes the counts from the report.
   void count(const room::Report& report);
   // Returns null if no question is shown, or if the phones were never asked it.

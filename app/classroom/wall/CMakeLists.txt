@@ -1,7 +1,5 @@
 raftarium_library(wall COLD
-  frame.cc
-  room_screens.cc
-  sheet.cc
-  words.cc
+  invitation.cc
+  room_words.cc
 )
-target_link_libraries(wall PUBLIC host lesson scene PRIVATE explain)
+target_link_libraries(wall PUBLIC host scene)

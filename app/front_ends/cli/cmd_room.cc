@@ -6,7 +6,6 @@
 #include "app/classroom/network/server.h"
 #include "app/export/font_files.h"
 #include "app/front_ends/cli/arguments.h"
-#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/desk/talk.h"
@@ -17,12 +16,6 @@ namespace {
 
 constexpr std::chrono::milliseconds kRoomPulse{50};
 
-Result<session::Session> open_scene_run(const std::string& path, const session::Target& at) {
-  Opened opened = open_run(path, at);
-  if (!opened.session) return file_error(path + ": the playlist cannot be played without it");
-  return *std::move(opened.session);
-}
-
 // `name` is a path, or the name of a playlist that comes with the program.
 Result<desk::Talk> begin_talk(const std::string& name, const std::string& page) {
   const bool bare = name.find_first_of("./\\") == std::string::npos;
@@ -32,7 +25,7 @@ Result<desk::Talk> begin_talk(const std::string& name, const std::string& page) 
   if (!playlist)
     return playlist.error().code == Code::kNotFound ? file_error(playlist.error().message)
                                                     : playlist.error();
-  return desk::Talk::begin({*std::move(playlist), open_scene_run, page});
+  return desk::Talk::begin(*std::move(playlist), page);
 }
 
 void play_talk(desk::Talk& talk, const std::shared_ptr<network::Server>& server,
@@ -45,7 +38,7 @@ void play_talk(desk::Talk& talk, const std::shared_ptr<network::Server>& server,
   host::Host host(network::local_line(server));
   talk.pass(host, 0);  // an order may need the room's first report
   const auto show = [&] {
-    room::Desk desk = desk::desk_of(talk, host, measure);
+    room::Desk desk = talk.desk(host, measure);
     server->with_routes(
         [&](room::Routes& routes, double /*now*/) { routes.show_desk(std::move(desk)); });
   };

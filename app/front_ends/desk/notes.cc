@@ -1,10 +1,11 @@
-// The lecturer's page: what to say, the class's answers, and the buttons.
+// The lecturer's page. It has the parts of the lecturer's screen in the window.
 #include <algorithm>
 
 #include "app/front_ends/desk/talk.h"
 #include "app/front_ends/pages/html.h"
+#include "app/presenting/quick_offers.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/node_names.h"
 
 namespace desk {
 namespace {
@@ -44,22 +45,76 @@ std::string answers_html(const host::Poll& poll) {
   return text_in("h2", "", tr("The class's answers")) + element("table", "", rows);
 }
 
-// Shows the step's notes, and then its text, of which the wall has only a sentence or two.
-std::string script_html(const Talk& talk) {
-  const lesson::Walkthrough* walk = talk.walk();
-  if (walk == nullptr) return text_in("h1", "", talk.playlist().scenes[talk.scene()].title);
-  const lesson::Step& step = walk->shown_step();
-  std::string html =
-      text_in("small", "",
-              walk->lesson().title + " · " +
-                  tr("step {1} of {2}", walk->step() + 1, walk->lesson().steps.size())) +
-      text_in("h1", "", step.title) + pages::prose_html(step.notes, walk->lesson().file);
-  for (const lesson::Prose* prose : lesson::parts_of<lesson::Prose>(step)) {
-    std::vector<lesson::Block> blocks = prose->blocks;
-    // The desk has none of the window's keys and panes.
-    std::erase_if(blocks, [](const lesson::Block& block) { return block.at_desk; });
-    html += pages::prose_html(blocks, walk->lesson().file);
+std::string block_of(const char* kind, const std::string& html) {
+  return element("div", attribute("class", kind), html);
+}
+
+std::string switch_button(const std::string& order, const std::string& label, bool on) {
+  return element("button",
+                 attribute("class", on ? "primary" : "plain") + attribute("data-order", order) +
+                     attribute("aria-pressed", on ? "true" : "false"),
+                 pages::escaped(label));
+}
+
+std::string head_html(Talk& talk) {
+  const presenting::Lecture& lecture = talk.lecture();
+  const Talk::State& state = talk.state();
+  return block_of(
+             "head",
+             text_in("h1", "", lecture.playlist().title) +
+                 text_in("span", "",
+                         tr("minute {1} of {2}", state.minutes(), lecture.playlist().minutes()) +
+                             " · " + lecture.timing(static_cast<std::uint64_t>(state.seconds))) +
+                 orders_html(order_button("end", tr("End the lecture"), !state.ended))) +
+         block_of("sees", text_in("h2", "", tr("The class sees")) +
+                              orders_html(order_button("wall", tr("Open a window for the class")) +
+                                          switch_button("freeze", tr("Freeze"), state.frozen) +
+                                          switch_button("black", tr("Black"), state.black)));
+}
+
+std::string controls_html(Talk& talk, const host::Host& host) {
+  presenting::Lecture& lecture = talk.lecture();
+  std::string main = host.screen() == host::Screen::kLecture && !talk.state().ended
+                         ? lecture.upcoming().button
+                         : tr("Back to the lecture");
+  std::string buttons =
+      order_button("back", tr("Back")) +
+      order_button("next", main.empty() ? tr("Next step") : main, !main.empty(), "primary") +
+      order_button("play", tr(talk.state().playing ? "Pause" : "Play"));
+  const auto offered = [](const presenting::QuickOffer& offer) {
+    return order_button(std::string("do ") + offer.name, offer.label, offer.command.has_value());
+  };
+  const sim::ClusterView& view = talk.session().view();
+  for (const presenting::QuickOffer& offer : presenting::lecture_offers(view, lecture.names()))
+    buttons += offered(offer);
+  std::string nodes;
+  for (const sim::NodeView& node : view.nodes) {
+    nodes +=
+        switch_button("node " + std::to_string(node.id.value),
+                      lesson::name_of_node(node.id, lecture.names()), node.id == talk.state().node);
   }
+  if (const sim::NodeView* node = view.node(talk.state().node)) {
+    for (const presenting::QuickOffer& offer :
+         presenting::node_offers(view, *node, lecture.names()))
+      nodes += offered(offer);
+  }
+  return orders_html(buttons) + orders_html(nodes);
+}
+
+std::string script_html(presenting::Lecture& lecture, const std::string& next) {
+  const bool free = lecture.improvises();
+  std::string html =
+      text_in("h2", "", tr(free ? "The script waits here" : "The next press shows")) +
+      element("div", R"( class="next" aria-hidden="true")", next) +
+      text_in("small", "", lecture.upcoming().remark);
+  const presenting::SceneScript& script = lecture.script();
+  if (!free) {
+    return script.lesson ? html + pages::prose_html(script.notes_at(lecture.place().press),
+                                                    script.lesson->file)
+                         : html;
+  }
+  html += text_in("h2", "", tr("Since you left it"));
+  for (const std::string& headline : lecture.since_leaving()) html += text_in("p", "", headline);
   return html;
 }
 
@@ -98,38 +153,28 @@ std::string room_html(const host::Host& host) {
          orders_html(homes) + addresses_html(host.report());
 }
 
-// The notes call a lesson by its own number, so its button does too.
-std::string scene_label(const lesson::Scene& scene, std::size_t place) {
-  constexpr std::size_t kLongestLabel = 40;
-  const bool fits = scene.title.size() <= kLongestLabel;
-  const auto number = lesson::number_of(scene.file);
-  if (number) return fits ? std::to_string(*number) + " " + scene.title : tr("Lesson {1}", *number);
-  return fits ? scene.title : tr("Scene {1}", place + 1);
-}
-
-std::string scenes_html(const Talk& talk) {
-  std::string buttons;
-  for (std::size_t i = 0; i < talk.playlist().scenes.size(); ++i) {
-    buttons += order_button("scene " + std::to_string(i), scene_label(talk.playlist().scenes[i], i),
-                            i != talk.scene());
-  }
-  return text_in("h2", "",
-                 talk.playlist().title + " · " +
-                     tr("minute {1} of {2}", talk.minutes(), talk.playlist().minutes())) +
-         orders_html(buttons);
+std::string scenes_html(const presenting::Lecture& lecture) {
+  const presenting::Lecture::Place& place = lecture.place();
+  std::string scenes, dots;
+  for (std::size_t i = 0; i < lecture.playlist().scenes.size(); ++i)
+    scenes += switch_button("scene " + std::to_string(i),
+                            presenting::short_title(lecture.playlist(), i), i == place.scene);
+  for (std::size_t i = 0; i < lecture.script().presses.size(); ++i)
+    dots += switch_button("press " + std::to_string(i), std::to_string(i + 1), i == place.press);
+  return orders_html(scenes) + orders_html(dots);
 }
 
 }  // namespace
 
-std::string notes_html(const Talk& talk, const host::Host& host) {
-  const std::string steps = orders_html(order_button("next", tr("Next step"), true, "primary") +
-                                        order_button("back", tr("Previous step")) +
-                                        order_button("wall", tr("Open a window for the class")));
-  const std::string notice = talk.notice().empty() ? "" : text_in("p", "broken", talk.notice());
+std::string notes_html(Talk& talk, const host::Host& host, const std::string& next) {
+  const std::string& notice = talk.state().notice;
   const host::Poll* poll = host.polls().shown();
-  return element("div", "", steps + notice + room_html(host) + scenes_html(talk)) +
-         element("div", attribute("class", "script"),
-                 script_html(talk) + (poll == nullptr ? "" : answers_html(*poll)));
+  return head_html(talk) +
+         block_of("controls", controls_html(talk, host) +
+                                  (notice.empty() ? "" : text_in("p", "broken", notice)) +
+                                  (poll == nullptr ? "" : answers_html(*poll))) +
+         block_of("script", script_html(talk.lecture(), next)) +
+         block_of("scenes", scenes_html(talk.lecture()) + room_html(host));
 }
 
 }  // namespace desk

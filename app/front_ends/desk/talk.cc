@@ -1,88 +1,92 @@
 #include "app/front_ends/desk/talk.h"
 
-#include <utility>
+#include <algorithm>
+#include <optional>
+#include <string_view>
 
-#include "app/explaining/explain/sentences.h"
+#include "app/classroom/wall/wall.h"
+#include "app/explaining/explain/pace.h"
+#include "app/export/svg.h"
+#include "app/pictures/class_picture/description.h"
+#include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/library.h"
-#include "app/teaching/lesson/play.h"
 
 namespace desk {
 namespace {
+
+// Free play is slow enough for a class to read the messages.
+constexpr double kFreeTicksPerSecond = 1;
 
 std::optional<std::uint64_t> number_after(std::string_view word, const std::string& order) {
   return order.starts_with(word) ? scenario::to_number(order.substr(word.size())) : std::nullopt;
 }
 
+Error no_such_order(const std::string& order) {
+  return {Code::kInvalidArgument, "there is no order '" + order + "'"};
+}
+
 }  // namespace
 
-Result<Talk::OpenScene> Talk::open(const Setup& setup, const presenting::SceneStart& start) {
-  using Kind = presenting::SceneStart::Kind;
-  if (start.kind == Kind::kSpoken) {
-    RAFT_TRY_ASSIGN(session::Session fresh, session::Session::start({}));
-    return OpenScene{std::move(fresh), nullptr};
+Result<Talk> Talk::begin(lesson::Playlist playlist, std::string program) {
+  for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
+    const lesson::Scene& scene = playlist.scenes[i];
+    if (files::ending_of(scene.file) == ".jsonl")
+      return Error{Code::kInvalidArgument, lesson::path_of(playlist, scene) +
+                                               ": a room cannot show a trace; start it without a "
+                                               "playlist, and open that in the window"};
+    if (i > 0) RAFT_TRY(presenting::open_scene(playlist, i));
   }
-  const std::string& path = start.path;
-  if (start.kind == Kind::kTrace)
-    return Error{Code::kInvalidArgument, path +
-                                             ": a room cannot show a trace; start it without a "
-                                             "playlist, and open that in the window"};
-  if (start.kind != Kind::kLesson) {
-    RAFT_TRY_ASSIGN(session::Session run, setup.open_run(path, start.at));
-    return OpenScene{std::move(run), nullptr};
-  }
-  lesson::Loaded loaded = lesson::load_lesson(path);
-  if (loaded.error) return *loaded.error;
-  if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
-  RAFT_TRY_ASSIGN(session::Session run, lesson::boot(*loaded.parsed.lesson));
-  auto walk = std::make_unique<lesson::Walkthrough>(*std::move(loaded.parsed.lesson));
-  RAFT_TRY(walk->begin(run));
-  while (walk->step() < start.step && !walk->finished()) RAFT_TRY(walk->go_on(run));
-  return OpenScene{std::move(run), std::move(walk)};
+  auto venue = std::make_unique<presenting::OwnVenue>();
+  RAFT_TRY_ASSIGN(presenting::Lecture lecture,
+                  presenting::Lecture::begin(std::move(playlist), *venue));
+  return Talk(std::move(venue), std::move(lecture), std::move(program));
 }
 
-Result<Talk> Talk::begin(Setup setup) {
-  RAFT_TRY_ASSIGN(OpenScene empty, open(setup, {}));
-  Talk talk(std::move(setup), std::move(empty));
-  for (std::size_t scene = 1; scene < talk.playlist().scenes.size(); ++scene)
-    RAFT_TRY(talk.go_to(scene));
-  RAFT_TRY(talk.go_to(0));
-  return talk;
-}
-
-Status Talk::go_to(std::size_t scene) {
-  return lecture_.go_to(scene, [this](const presenting::SceneStart& start) -> Status {
-    RAFT_TRY_ASSIGN(open_, open(setup_, start));
-    ++runs_;
-    return ok();
-  });
-}
-
-Status Talk::next() {
+Status Talk::turn(const std::string& order, host::Host& host) {
+  state_.playing = false;
+  state_.node = {};
+  const bool covered = host.put_away(session()) || state_.ended;
+  state_.ended = order == "end";
+  if (const auto scene = number_after("scene ", order))
+    return lecture_.go_to({static_cast<std::size_t>(*scene), 0});
+  if (const auto press = number_after("press ", order))
+    return lecture_.go_to({lecture_.place().scene, static_cast<std::size_t>(*press)});
+  if (covered || state_.ended) return ok();
+  if (order == "back") return lecture_.back();
   begun_ = true;
-  const auto moment = session().next(presenting::landmark_of(session()));
-  if (const auto scene = lecture_.next(walk(), moment.has_value())) return go_to(*scene);
-  if (open_.walk != nullptr) return open_.walk->go_on(session());
-  return moment ? session().seek(session::AtPosition{*moment}) : ok();
+  return lecture_.next(true);
 }
 
-Status Talk::back() {
-  const auto moment = session().previous(presenting::landmark_of(session()));
-  if (const auto scene = lecture_.previous(walk(), moment.has_value())) return go_to(*scene);
-  if (open_.walk != nullptr) return open_.walk->back(session());
-  return moment ? session().seek(session::AtPosition{*moment}) : ok();
-}
-
-Status Talk::carry_out(const std::string& order, host::Host& host) {
-  if (order == "next") return host.put_away(session()) ? ok() : next();
-  if (order == "back") return host.put_away(session()) ? ok() : back();
-  if (const auto scene = number_after("scene ", order)) {
-    host.put_away(session());
-    return go_to(static_cast<std::size_t>(*scene));
+// The page can only choose among what it was offered.
+Status Talk::improvise(const std::string& order, host::Host& host) {
+  host.put_away(session());
+  state_.ended = false;
+  if (order == "play") {
+    state_.playing = !state_.playing;
+    return state_.playing ? lecture_.before_action() : ok();
   }
-  if (const auto minutes = number_after("home ", order))
-    return host.give_home(session(), *minutes, setup_.program);
+  const sim::ClusterView& view = session().view();
+  std::vector<presenting::QuickOffer> offers;
+  if (const sim::NodeView* node = view.node(std::exchange(state_.node, {})))
+    offers = presenting::node_offers(view, *node, {});
+  for (presenting::QuickOffer& offer : presenting::lecture_offers(view, {}))
+    offers.push_back(std::move(offer));
+  for (const presenting::QuickOffer& offer : offers) {
+    if (!offer.command || order != std::string("do ") + offer.name) continue;
+    RAFT_TRY(lecture_.before_action());
+    return session().act(*offer.command);
+  }
+  return no_such_order(order);
+}
+
+Status Talk::order_room(const std::string& order, host::Host& host) {
+  if (const auto minutes = number_after("home ", order)) {
+    lecture_.arrive();
+    return host.give_home(session(), *minutes, program_);
+  }
   if (order == "cancel-home") {
     host.cancel_home();
     return ok();
@@ -91,47 +95,108 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
       order.starts_with(kAddress) && host.choose_address(order.substr(kAddress.size())))
     return ok();
   if (order == "again") return host.vote_again(session());
-  const bool in_lesson = walk() != nullptr;
-  if (order == "gremlins") return host.switch_game(room::GameKind::kGremlins, session(), in_lesson);
-  if (order == "hand-over")
-    return host.switch_game(room::GameKind::kSteering, session(), in_lesson);
-  if (order != "code") return Error{Code::kInvalidArgument, "there is no order '" + order + "'"};
+  if (order == "gremlins" || order == "hand-over") {
+    lecture_.arrive();
+    state_.playing = state_.ended = false;
+    pass(host, 0);  // the run may have arrived at a question
+    return host.switch_game(
+        order == "gremlins" ? room::GameKind::kGremlins : room::GameKind::kSteering, session(),
+        lecture_.script().lesson.has_value());
+  }
+  if (order != "code") return no_such_order(order);
   host.switch_code(session());
+  return ok();
+}
+
+Status Talk::carry_out(const std::string& order, host::Host& host) {
+  if (order == "next" || order == "back" || order == "end" || number_after("scene ", order) ||
+      number_after("press ", order))
+    return turn(order, host);
+  if (order == "play" || order.starts_with("do ")) return improvise(order, host);
+  if (const auto node = number_after("node ", order)) {
+    state_.node = {state_.node.value == *node ? 0 : *node};
+  } else if (order == "freeze") {
+    state_.frozen = !state_.frozen;
+  } else if (order == "black") {
+    state_.black = !state_.black;
+  } else {
+    return order_room(order, host);
+  }
   return ok();
 }
 
 void Talk::obey(const std::string& order, host::Host& host) {
   const Status done = carry_out(order, host);
-  notice_ = done ? "" : done.error().message;
-  stage_.arrive();
+  state_.notice = done ? "" : done.error().message;
   pass(host, 0);
 }
 
-presenting::Secrets Talk::secrets() const {
-  if (walk() == nullptr) return {};
-  return {lesson::covers_of(*walk()), walk()->finished() ? nullptr : walk()};
-}
-
 bool Talk::pass(host::Host& host, double seconds) {
-  const std::uint64_t before = minutes();
-  if (begun_) seconds_ += seconds;
-  const bool played = host.play(session(), runs_, seconds);
-  if (std::exchange(detours_, host.detours()) != host.detours()) stage_.arrive();
-  presenting::check_answers(session());
-  const bool points = walk() != nullptr && host.game() == nullptr;
-  stage_.show(session(), secrets().covers,
-              presenting::pointed_by(points ? walk()->focus() : nullptr));
-  const bool heard = host.show(host::shown_of(stage_, board()), seconds);
-  if (std::string problem = host.take_problem(); !problem.empty()) notice_ = std::move(problem);
-  return played || heard || minutes() != before;
+  const std::uint64_t before = state_.minutes();
+  if (begun_ && !state_.ended) state_.seconds += seconds;
+  undrawn_ += seconds;
+  const bool moves = lecture_.moving() || state_.playing;
+  lecture_.pass(seconds);
+  double speed = 0;
+  if (state_.playing) {
+    speed = std::max(kFreeTicksPerSecond, explain::least_speed(session().view()));
+    session().tick(flow_.due(seconds, speed));
+  }
+  const bool played = host.play(session(), venue_->runs(), seconds);
+  if (played && host.game() != nullptr) speed = host.game()->ticks_per_second();
+  sight_ = lecture_.show({seconds, speed, host.game() != nullptr});
+  if (lecture_.meets_violation()) state_.playing = false;
+  presenting::Board board = lecture_.board();
+  if (state_.ended) {
+    board = {lecture_.playlist().title};
+    sight_ = {.words = {.headline = board.title}};
+  }
+  const bool heard = host.show({lecture_.stage().view(), board, &sight_}, seconds);
+  wall::add_room(sight_, {&host}, board.question.decided);
+  if (std::string problem = host.take_problem(); !problem.empty())
+    state_.notice = std::move(problem);
+  return moves || played || heard || (walls_.front().glide.moving() && !state_.frozen) ||
+         state_.minutes() != before;
 }
 
-room::Desk desk_of(Talk& talk, const host::Host& host, const scene::TextMeasure& measure) {
+void Talk::draw(Wall& shape, const host::Host& host, const scene::TextMeasure& measure) {
+  if (state_.frozen && !state_.black) return;
+  scene::DisplayList list(measure);
+  const scene::Pen pen{list, scene::projector_theme()};
+  if (jumps_ != lecture_.jumps()) shape.glide.jump();
+  shape.glide.pass(undrawn_);
+  if (state_.black) {
+    list.rect(shape.box, 0, {.fill = {0, 0, 0, 255}});
+  } else if (wall::invites(&host)) {
+    wall::draw_invitation(pen, shape.box, host);
+  } else {
+    sight_.draw(pen, class_picture::slide_frame(shape.box), &shape.glide);
+  }
+  shape.svg = exporter::svg_of(list, shape.box.w, shape.box.h);
+}
+
+room::Desk Talk::desk(const host::Host& host, const scene::TextMeasure& measure) {
+  for (Wall& shape : walls_) draw(shape, host, measure);
+  jumps_ = lecture_.jumps();
+  undrawn_ = 0;
+  std::string next, said = sight_.words.headline;
+  if (const presenting::Lecture::Upcoming upcoming = lecture_.upcoming();
+      upcoming.sight != nullptr) {
+    presenting::Sight sight = *upcoming.sight;
+    if (upcoming.answers) wall::add_room(sight, {&host}, true);
+    const scene::Box& box = walls_.front().box;
+    scene::DisplayList list(measure);
+    sight.draw({list, scene::projector_theme()}, class_picture::slide_frame(box));
+    next = exporter::svg_of(list, box.w, box.h);
+  }
+  for (const std::string& sentence :
+       class_picture::description_of(sight_.content, sight_.needs().form))
+    said += " " + sentence;
   return {.language = std::string(words::language_name(words::language())),
-          .wall = wall_svg(talk, host, measure, 939, 528),
-          .narrow_wall = wall_svg(talk, host, measure, 800, 600),
-          .said = explain::cluster_sentence(talk.stage().view()),
-          .notes = notes_html(talk, host),
+          .wall = walls_[0].svg,
+          .narrow_wall = walls_[1].svg,
+          .said = said,
+          .notes = notes_html(*this, host, next),
           .tallies = host.polls().csv()};
 }
 

@@ -1,75 +1,74 @@
 // A lecture without a window, for `raftarium room PLAYLIST`. The lecturer steers it from a browser.
 #pragma once
 
-#include <functional>
+#include <array>
+#include <cstdint>
 #include <memory>
-#include <optional>
 #include <string>
+#include <utility>
 
 #include "app/classroom/host/host.h"
 #include "app/classroom/room/wire.h"
 #include "app/pictures/scene/display_list.h"
-#include "app/presenting/caption.h"
 #include "app/presenting/lecture.h"
-#include "app/presenting/stage.h"
 
 namespace desk {
 
 class Talk {
  public:
-  struct Setup {
-    lesson::Playlist playlist;
-    // Opens a scenario or a recording.
-    std::function<Result<session::Session>(const std::string&, const session::Target&)> open_run;
-    std::string program;  // see host::Host::give_home()
-  };
-  // Opens each scene once, so that none fails before the class.
-  static Result<Talk> begin(Setup setup);
+  // Opens each scene once, so that none fails before the class. For `program`, see
+  // host::Host::give_home().
+  static Result<Talk> begin(lesson::Playlist playlist, std::string program);
 
   // Carries out what the lecturer's page has sent. An error becomes the notice.
   void obey(const std::string& order, host::Host& host);
   // Returns true if the wall or the notes may have changed.
   bool pass(host::Host& host, double seconds);
+  // Writes what the lecturer's page and the wall show. REQUIRES: pass() or obey() has been called.
+  room::Desk desk(const host::Host& host, const scene::TextMeasure& measure);
 
-  const lesson::Playlist& playlist() const { return lecture_.playlist(); }
-  std::size_t scene() const { return lecture_.number(); }
-  const lesson::Walkthrough* walk() const { return open_.walk.get(); }
-  session::Session& session() { return open_.session; }
-  presenting::Secrets secrets() const;
-  presenting::Board board() const { return presenting::board_of(&lecture_, walk()); }
-  // REQUIRES: pass() or obey() has been called.
-  const presenting::Stage& stage() const { return stage_; }
-  const std::string& notice() const { return notice_; }
-  std::uint64_t minutes() const { return static_cast<std::uint64_t>(seconds_) / 60; }
+  presenting::Lecture& lecture() { return lecture_; }
+  session::Session& session() { return *venue_->session(); }
+
+  // What the lecturer has switched on, apart from the lecture's place.
+  struct State {
+    bool playing = false, frozen = false, black = false, ended = false;
+    raft::NodeId node{};  // its actions are offered
+    std::string notice{};
+    double seconds = 0;  // since the first press
+    std::uint64_t minutes() const { return static_cast<std::uint64_t>(seconds) / 60; }
+  };
+  const State& state() const { return state_; }
 
  private:
-  struct OpenScene {
-    session::Session session;
-    std::unique_ptr<lesson::Walkthrough> walk;  // null unless the scene is a lesson
+  // The wall has one of these for each of its shapes.
+  struct Wall {
+    scene::Box box;
+    class_picture::Glide glide{};
+    std::string svg{};
   };
-  static Result<OpenScene> open(const Setup& setup, const presenting::SceneStart& start);
-  Talk(Setup setup, OpenScene first)
-      : setup_(std::move(setup)), open_(std::move(first)), lecture_(setup_.playlist) {}
+  Talk(std::unique_ptr<presenting::OwnVenue> venue, presenting::Lecture lecture,
+       std::string program)
+      : venue_(std::move(venue)), lecture_(std::move(lecture)), program_(std::move(program)) {}
   Status carry_out(const std::string& order, host::Host& host);
-  Status go_to(std::size_t scene);
-  Status next();
-  Status back();
+  Status turn(const std::string& order, host::Host& host);
+  Status improvise(const std::string& order, host::Host& host);
+  Status order_room(const std::string& order, host::Host& host);
+  void draw(Wall& shape, const host::Host& host, const scene::TextMeasure& measure);
 
-  Setup setup_;
-  OpenScene open_;
+  std::unique_ptr<presenting::OwnVenue> venue_;
   presenting::Lecture lecture_;
-  presenting::Stage stage_;
-  std::uint64_t detours_ = 0;  // host::Host::detours() when the stage was last shown
-  std::uint64_t runs_ = 0;
-  std::string notice_;
-  bool begun_ = false;  // the clock starts with the first step
-  double seconds_ = 0;
+  std::string program_;
+  State state_;
+  bool begun_ = false;
+  presenting::Flow flow_;
+  presenting::Sight sight_;
+  std::array<Wall, 2> walls_ = {Wall{{0, 0, 1280, 720}}, Wall{{0, 0, 1024, 768}}};
+  std::uint64_t jumps_ = 0;  // Lecture::jumps() at the last picture
+  double undrawn_ = 0;       // seconds since then
 };
 
-// These write what the lecturer's page shows.
-std::string wall_svg(Talk& talk, const host::Host& host, const scene::TextMeasure& measure, float w,
-                     float h);
-std::string notes_html(const Talk& talk, const host::Host& host);
-room::Desk desk_of(Talk& talk, const host::Host& host, const scene::TextMeasure& measure);
+// The lecturer's page. `next` is the picture of the next press as SVG, or "".
+std::string notes_html(Talk& talk, const host::Host& host, const std::string& next);
 
 }  // namespace desk

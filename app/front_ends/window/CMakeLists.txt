@@ -28,6 +28,7 @@ raftarium_library(ui
   actions/stepping.cc
   actions/story_requests.cc
   actions/storytelling.cc
+  learning/audience.cc
   learning/classroom.cc
   learning/guide.cc
   learning/learning.cc
@@ -35,6 +36,7 @@ raftarium_library(ui
   learning/lesson_pictures.cc
   learning/missing_time.cc
   learning/puzzling.cc
+  panels/class_view.cc
   panels/comparison.cc
   panels/console.cc
   panels/context_menu.cc
@@ -57,7 +59,6 @@ raftarium_library(ui
   panels/tape_marks.cc
   panels/transport.cc
   panels/waiting.cc
-  panels/wall.cc
   panels/window.cc
   platform/composing.cc
   platform/frame.cc

@@ -97,7 +97,7 @@ void redo(App& app) {
 void previous_bookmark(App& app) {
   if (app.classroom().put_away()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
-  if (app.lecture().turn_scene(false)) return;
+  if (app.lecture().turn(false)) return;
   if (app.guide().lesson() != nullptr) return app.guide().back();
   app.playback().go_to_previous(app.lecture().landmark(), tr_later("No earlier moment"));
 }
@@ -105,11 +105,11 @@ void previous_bookmark(App& app) {
 void next_bookmark(App& app) {
   if (app.classroom().put_away() || app.setting_up().go_on()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
-  if (app.lecture().turn_scene(true)) return;
+  if (app.lecture().turn(true)) return;
   if (app.guide().lesson() != nullptr) return app.guide().next();
   // A presentation clicker has only two keys, so its forward key plays and pauses when there is no
   // later moment to jump to.
-  if (app.state().shown.has(Show::kDemo) && !app.playback().has_next(app.lecture().landmark())) {
+  if (has_audience(app.state()) && !app.playback().has_next(app.lecture().landmark())) {
     app.state().playing = !app.state().playing;
     return;
   }
@@ -173,7 +173,6 @@ void toggle_notes(App& app) {
   if (state.shown.has(Show::kNotes) && !state.shown.has(Show::kDemo))
     return state.shown.close(Show::kNotes);
   state.shown.open(Show::kNotes);
-  state.pane_open = true;
 }
 
 void toggle_second_window(App& app) {
@@ -549,8 +548,10 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.state().sequence.fold = !app.state().sequence.fold; app.state().sequence.shown = 0; }, .on = [](const UiState& state) { return state.sequence.fold; }}},
     {Action::kCause, Menu::kMoreViews, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
      OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
-    {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The ring alone in large type, with captions", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
+    {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The picture for a class, in the whole window", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
      OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
+    {Action::kDemoParts, Menu::kNone, "view.demo_parts", "Ring, logs and tape", "", 0, false, "Show them in demo mode, instead of the class picture", "",
+     OnWindow{.act = [](App& app) { app.state().demo.parts = !app.state().demo.parts; }, .why_off = [](App& app) { return app.lecture().now() == nullptr ? "" : tr("A lesson or a lecture has only the class picture"); }, .on = [](const UiState& state) { return state.demo.parts; }, .use = Use::kRun}},
     {Action::kNotes, Menu::kView, "view.notes", "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
@@ -561,6 +562,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.lecture().lesson_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
     {Action::kHealthy, Menu::kNone, "lecture.healthy", "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
      OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }, .use = Use::kRun}},
+    {Action::kRestartClock, Menu::kNone, "lecture.clock", "Start the clock again", "", 0, false, "Start the clock again", "",
+     OnWindow{.act = [](App& app) { app.lecture().start_clock(); }}},
     {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
      OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
     {Action::kHeartbeatReplies, Menu::kMoreViews, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
@@ -570,7 +573,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
      OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }, .use = Use::kRun}},
     {Action::kDark, Menu::kView, "view.dark", "Dark", "", 0, false, "Dark theme", "",
-     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); app.state().demo.dark = true; }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
     {Action::kLight, Menu::kView, "view.light", "Light", "", 0, false, "Light theme", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }}},
     {Action::kProjector, Menu::kView, "view.projector", "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
@@ -600,11 +603,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kThisLesson, Menu::kLesson, "lesson.this", "This lesson", "", 0, false, "Move through the open lesson", "",
      OnWindow{.act = open_submenu<Menu::kThisLesson>, .within = Show::kLesson}, kAfterLine},
     {Action::kLessonNext, Menu::kThisLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
-     OnWindow{.act = [](App& app) { app.guide().next(); }, .within = Show::kLesson}, kAfterLine},
+     OnWindow{.act = [](App& app) { if (!app.lecture().turn(true)) app.guide().next(); }, .within = Show::kLesson}, kAfterLine},
     {Action::kLessonFollowing, Menu::kThisLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
      OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .within = Show::kLesson}},
     {Action::kLessonBack, Menu::kThisLesson, "lesson.menu_back", "Previous step", "Page Up", 0, false, "Go to the previous step and its moment", "",
-     OnWindow{.act = [](App& app) { app.guide().back(); }, .within = Show::kLesson}},
+     OnWindow{.act = [](App& app) { if (!app.lecture().turn(false)) app.guide().back(); }, .within = Show::kLesson}},
     {Action::kLessonHint, Menu::kThisLesson, "lesson.menu_hint", "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
      OnWindow{.act = [](App& app) { app.guide().toggle_hint(); }, .within = Show::kLesson}},
     {Action::kLessonReturn, Menu::kThisLesson, "lesson.menu_return", "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
@@ -616,7 +619,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kLessonClose, Menu::kThisLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
      OnWindow{.act = [](App& app) { app.guide().close(); }, .within = Show::kLesson}, kAfterLine},
     {Action::kEndLecture, Menu::kLesson, "lecture.end", "End the lecture", "", 0, false, "Close the playlist and the notes. The run stays", "",
-     OnWindow{.act = [](App& app) { app.lecture().end(); }, .within = Show::kLecture}},
+     OnWindow{.act = [](App& app) { app.lecture().end(); }, .why_off = [](App& app) { return app.state().shown.has(Show::kNotes) ? "" : app.state().shown.why_missing(Show::kLecture); }}},
     {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
      OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
     {Action::kRoom, Menu::kLesson, "room.open", "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",

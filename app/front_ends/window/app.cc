@@ -4,7 +4,6 @@
 #include <random>
 #include <utility>
 
-#include "app/classroom/wall/wall.h"
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
@@ -80,14 +79,16 @@ App::App(session::Session& session)
       files_(session, state_, playback_, leaving_),
       guide_(session, state_, playback_, files_, look_),
       puzzling_(session, state_, playback_, files_, look_),
-      lecture_(state_, playback_, files_, guide_),
+      lecture_(state_, playback_, files_, guide_, look_),
       classroom_(session, state_, playback_, guide_, lecture_),
+      audience_(state_, playback_, look_, guide_, lecture_, classroom_),
       learning_(state_, guide_, puzzling_),
       setting_up_(session, state_, playback_, files_, learning_.memory()),
       story_(session, state_, playback_, files_, guide_),
       exporting_(session, state_, story_),
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
+  commands_.watch([this] { lecture_.before_action(); });
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
@@ -99,6 +100,7 @@ Status App::prepare(float width, float height) {
     state_.told = {};
     state_.notice.clear();
     guide_.speak();
+    lecture_.speak();
   }
   return look_.prepare(width, height);
 }
@@ -108,8 +110,8 @@ bool App::moving() const {
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
   return plays || story_.plays() || exporting_.plays() || unshown_ || playback_.busy() ||
          stepping_.busy() || guide_.busy() || classroom_.busy() || slides_.busy() ||
-         console_fades || state_.alarm > 0 || state_.console.focus || state_.dialog.fresh ||
-         look_.waits();
+         lecture_.moving() || audience_.moving() || console_fades || state_.alarm > 0 ||
+         state_.console.focus || state_.dialog.fresh || look_.waits();
 }
 
 std::string App::title() {
@@ -177,7 +179,7 @@ void App::open_by_hand(const std::string& path) {
   });
 }
 
-// In demo mode, shows the console while the user types and for a few seconds afterwards.
+// Before a class, shows the console while the user types and for a few seconds afterwards.
 void App::show_console(double seconds) {
   constexpr double kStays = 3;
   double& left = state_.demo.console;
@@ -205,15 +207,11 @@ void App::frame(double seconds) {
   show_console(seconds);
   setting_up_.follow();
   story_.follow(seconds);
+  lecture_.pass(seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   classroom_.play(seconds);
   if (!classroom_.plays()) guide_.follow();
-  lecture_.follow();
-  if (classroom_.host() != nullptr) {
-    const std::optional<presenting::DrawnBoard> drawn = setting_up_.for_class();
-    classroom_.show(seconds, drawn ? &*drawn : nullptr);
-  }
   puzzling_.follow();
   learning_.follow();
   exporting_.follow(seconds);
@@ -239,6 +237,8 @@ void App::frame(double seconds) {
   handle_focus();
   handle_keys();
   gui_.menu_open = false;
+  show_console(0);
+  show_to_class(seconds);
   draw_panels();
   draw_tooltip(gui_);
   ImGui::Render();
@@ -260,9 +260,25 @@ Status App::complete_frame(float width, float height, const std::function<void()
   return ok();
 }
 
-void App::draw_panels() {
+void App::show_to_class(double seconds) {
   setting_up_.follow();
   story_.follow(0);
+  lecture_.follow();
+  const words::ServerNumbers numbers(playback_.run().first_server());
+  audience_.follow(seconds, has_audience(state_) ? setting_up_.for_class() : std::nullopt,
+                   setting_up_.proof_title(), setting_up_.class_names());
+}
+
+// Only the class picture can show a script, drawn logs, or what a room adds.
+bool App::shows_demo_parts() const {
+  const host::Host* host = classroom_.host();
+  if (audience_.sees_lecture() || state_.shown.sets_up() ||
+      (host != nullptr && host->screen() != host::Screen::kLecture))
+    return false;
+  return state_.demo.parts || state_.stage_view == StageView::kSequence;
+}
+
+void App::draw_panels() {
   stepping_.follow();
   asking_.follow();
   Run& run = playback_.run();
@@ -279,7 +295,8 @@ void App::draw_panels() {
   playback_.lay_tape();
   playback_.readings().tape.input.stops = stepping_.marks();
   if (state_.shown.has(Show::kDemo) || state_.presenter.wall) playback_.tell_demo();
-  LessonRun* const lesson = guide_.lesson();
+  LessonRun* lesson = guide_.lesson();
+  if (lesson != nullptr && lesson->presented) lesson = nullptr;
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);
   Readings& readings = playback_.readings();
@@ -303,20 +320,17 @@ void App::draw_panels() {
   wishes.both = state_.stage_view == StageView::kBoth;
   wishes.demo = state_.shown.has(Show::kDemo);
   wishes.alarm = stage.alarm().has_value();
-  const host::Host* host = classroom_.host();
-  const bool room_has_wall = host != nullptr && host->screen() != host::Screen::kLecture;
-  if ((state_.shown.has(Show::kDemo) || state_.presenter.wall) &&
-      (lesson != nullptr || lecture_.is_spoken() || room_has_wall))
-    wishes.wall = wall::wishes_of(stage, lecture_.board(), host);
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;
   wishes.quick = run.why_not(Needs::kActing).empty() && puzzling_.puzzle() == nullptr;
   wishes.pane_width = state_.pane_width;
   wishes.logs_height = state_.logs_height;
-  // The notes get the whole window, unless the lecturer has opened something else in it.
-  wishes.notes = state_.shown.has(Show::kNotes) && state_.presenter.wall && !wishes.demo && !list &&
-                 !wishes.compare;
+  // The lecturer's screen gets the whole window, unless something else has opened in it.
+  wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo && !list && !wishes.compare &&
+                 !state_.shown.hides_run() && !wishes.banner && puzzling_.puzzle() == nullptr &&
+                 lesson == nullptr;
+  wishes.parts = !wishes.notes && shows_demo_parts();
   Layout layout = layout_window(gui_.display.x / gui_.k, gui_.display.y / gui_.k, wishes);
   const bool asks_again =
       learning_.round() != nullptr && !list && playback_.comparison() == nullptr;
@@ -352,7 +366,8 @@ void App::draw_panels() {
                         &stepping_,
                         &setting_up_,
                         &story_,
-                        &exporting_};
+                        &exporting_,
+                        &audience_};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

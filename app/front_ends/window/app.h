@@ -18,6 +18,7 @@
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/actions/storytelling.h"
+#include "app/front_ends/window/learning/audience.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/learning.h"
@@ -107,6 +108,7 @@ class App {
   Puzzling& puzzling() { return puzzling_; }
   Lecture& lecture() { return lecture_; }
   Classroom& classroom() { return classroom_; }
+  const Audience& audience() const { return audience_; }
   Learning& learning() { return learning_; }
   Welcome& welcome() { return welcome_; }
   LectureSlides& slides() { return slides_; }
@@ -123,6 +125,8 @@ class App {
   void show_console(double seconds);
   void handle_focus();
   void handle_keys();
+  void show_to_class(double seconds);
+  bool shows_demo_parts() const;
   void draw_panels();
   // Draws the second window, which uses the layout of demo mode.
   void draw_wall(const std::function<PanelContext(const Layout&)>& context, LayoutWishes wishes);
@@ -143,6 +147,7 @@ class App {
   Puzzling puzzling_;
   Lecture lecture_;
   Classroom classroom_;
+  Audience audience_;
   Learning learning_;
   SettingUp setting_up_;
   Storytelling story_;

@@ -193,7 +193,10 @@ struct Handler {
     app.state().notice =
         forgotten ? tr("What you have learnt is forgotten") : forgotten.error().message;
   }
-  void operator()(const GoToScene& ask) { show_error(app.state(), app.lecture().go_to(ask.scene)); }
+  void operator()(const GoToScene& ask) {
+    app.classroom().put_away();
+    show_error(app.state(), app.lecture().go_to(ask.scene, ask.press));
+  }
   void operator()(const OpenRoom& ask) {
     report(app.classroom().open(ask.where));
     DialogState& dialog = app.state().dialog;

@@ -55,7 +55,7 @@ void draw_middle_seats(const RingContext& c) {
 // Lists the members in the middle of the ring, unless all nodes are simply voters.
 void draw_members(const RingContext& c) {
   const raft::ConfState* members = c.view.members();
-  if (members == nullptr || members->voters.empty() || c.input.wall) return;
+  if (members == nullptr || members->voters.empty()) return;
   const bool joint = !members->outgoing.empty();
   const bool plain =
       !joint && members->learners.empty() && members->voters.size() == c.view.nodes.size();

@@ -48,9 +48,6 @@ struct RingInput {
   std::map<NodeId, float> tick_share;
   Told told;
   bool labels = true;
-  // A wall shows the members outside the ring. Nobody clicks its messages, so a queue may show
-  // fewer.
-  bool wall = false;
   bool clients = false;           // a ring without cards shows the clients and what they hear
   bool jumps = false;             // reduced motion: messages and timers move in steps
   std::vector<NodeId> broken;     // the nodes involved in a violation

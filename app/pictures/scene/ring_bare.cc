@@ -99,8 +99,7 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
     // Above or below the node, messages would cover them. So they rather shrink to fit beside it.
     const Point p = c.layout.places.at(node.id);
     const float edge = on_left(c, node.id) ? p.x - c.input.stage.x : c.input.stage.right() - p.x;
-    const float fitting =
-        (edge - kRings * c.layout.r - (c.input.wall ? 18.0F : 7.0F)) / (3 * count - 1);
+    const float fitting = (edge - kRings * c.layout.r - 7) / (3 * count - 1);
     if (fitting >= 4.6F) pips.size = std::min(pips.size, fitting);
     pips.gap = pips.size;
     const float width = (3 * count - 1) * pips.size;

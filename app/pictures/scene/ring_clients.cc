@@ -56,8 +56,6 @@ std::optional<Box> free_client_box(const RingContext& c, NodeId node, std::vecto
   for (const Island& island : c.layout.islands)
     taken.push_back(
         {island.words.x - kCaptionWidth / 2, island.words.y - 15, kCaptionWidth, kCaptionHeight});
-  // The wall has its title in this corner.
-  if (c.input.wall) taken.push_back({stage.x, stage.y, stage.w / 2 - 76, 52});
   for (const float away : {2.0F, 1.5F, 2.4F}) {
     for (const int turn : {0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8}) {
       const float angle = outwards + kStep * static_cast<float>(turn), reach = away * c.layout.r;

@@ -13,7 +13,6 @@ using sim::MessageView;
 
 // A held message waits at this fraction of its lane.
 constexpr float kHeldShare = 0.86F;
-constexpr float kSmallestHeld = 8;  // a sign's radius
 
 // Draws a held message that is still flying to its waiting place. Returns false for others.
 bool draw_departed(const RingContext& c, const MessageView& message) {
@@ -55,9 +54,7 @@ class HeldQueue {
       return is_apart() && !overlaps_any(box(), words) && !covers_node(c_, box());
     };
     shown_ = messages_.size() > 4 ? 3 : messages_.size();
-    while (c_.input.wall && shown_ > 1 && !slide(is_free)) --shown_;
-    while (c_.input.wall && r_ > kSmallestHeld && !slide(is_free)) r_ -= 1;
-    if (!slide(is_free) && (c_.input.wall || !slide(is_apart))) place_ = 0.5F;
+    if (!slide(is_free) && !slide(is_apart)) place_ = 0.5F;
     queues.push_back(box());
   }
 

@@ -21,6 +21,8 @@ class FreePlay {
     // The author's words, such as a bookmark and a `say`. They replace the headline and the
     // sentence.
     std::string title{}, caption{};
+    // LiveSight gives no headline to the events up to this one, which a script has told or hidden.
+    std::uint64_t untold_until = 0;
   };
   // Call before each picture. REQUIRES: the run has not moved since Stage::show().
   void show(const Stage& stage, const Setting& setting);
@@ -29,6 +31,8 @@ class FreePlay {
 
   const class_picture::Content& content() const { return content_; }
   const class_picture::Words& words() const { return words_; }
+  // The event that the headline tells.
+  std::uint64_t event() const { return headline_.event; }
   // Returns true in the first picture of a violation. A front end then stops time.
   bool meets_violation() const { return meets_violation_; }
   // `words` replace words() if they are not null.

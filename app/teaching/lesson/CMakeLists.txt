@@ -23,7 +23,6 @@ raftarium_library(lesson COLD
   trims.cc
   typed.cc
   verdict.cc walkthrough.cc
-  wall.cc
   terminal_text.cc
 )
 target_link_libraries(lesson PUBLIC session PRIVATE PkgConfig::MD4C)

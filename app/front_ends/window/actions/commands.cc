@@ -58,6 +58,7 @@ void Commands::act(const sim::Command& command) {
   state_.notice = why_not();
   if (!state_.notice.empty()) return;
   playback_.make_way();
+  if (before_) before_();
   Run& run = playback_.run();
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());
@@ -114,6 +115,7 @@ void Commands::run_line(const std::string& line) {
   console.error = why_not();
   if (!console.error.empty()) return;
   playback_.make_way();
+  if (before_) before_();
   Run& run = playback_.run();
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());

@@ -2,7 +2,9 @@
 // console's line.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/simulation/cluster/command.h"
@@ -18,6 +20,8 @@ class Commands {
   // The arguments must outlive this object.
   Commands(UiState& state, Playback& playback, Asking& asking)
       : state_(state), playback_(playback), asking_(asking) {}
+  // Sets a callback that is called just before each command or statement.
+  void watch(std::function<void()> before) { before_ = std::move(before); }
   void act(const sim::Command& command);
   // Runs the lines in order, and stops at the first one that fails.
   void run(const std::vector<std::string>& lines);
@@ -34,6 +38,7 @@ class Commands {
   UiState& state_;
   Playback& playback_;
   Asking& asking_;
+  std::function<void()> before_;
 };
 
 }  // namespace ui

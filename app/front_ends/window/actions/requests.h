@@ -154,7 +154,7 @@ struct HandIn {
 struct ForgetLearnt {};
 
 struct GoToScene {
-  std::size_t scene = 0;
+  std::size_t scene = 0, press = 0;
 };
 struct OpenRoom {
   std::string where;

@@ -252,12 +252,17 @@ bool SettingUp::go_on() {
 
 std::optional<presenting::DrawnBoard> SettingUp::for_class() const {
   if (practice_ && (state_.shown.sets_up() || proof_title() != nullptr))
-    return presenting::DrawnBoard(*practice_, problems_);
+    return presenting::DrawnBoard(*practice_, problems_, class_names());
   if (!state_.shown.sets_up()) return std::nullopt;
   presenting::DrawnLogs logs =
       presenting::logs_of(draft_.drawing(), draft_.hidden ? nullptr : &draft_.answers());
   logs.selected = draft_.selected;
-  return presenting::DrawnBoard(std::move(logs));
+  return presenting::DrawnBoard(logs, class_names());
+}
+
+std::vector<std::string> SettingUp::class_names() const {
+  const bool of_draft = !practice_ || practice_->problem().drawing == draft_.drawing();
+  return presenting::paper_names(of_draft ? draft_.origin() : "");
 }
 
 }  // namespace ui

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/front_ends/window/state/draft.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -76,6 +77,8 @@ class SettingUp {
   bool go_on();
   // What the wall and the phones show. Returns nullopt if they show the run or the lesson.
   std::optional<presenting::DrawnBoard> for_class() const;
+  // What a class calls the nodes: the paper's names, if the logs are one of its figures.
+  std::vector<std::string> class_names() const;
 
  private:
   void open_mode();

@@ -7,7 +7,6 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/presenting/drawn_board.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/whole_file.h"
 
@@ -16,7 +15,7 @@ namespace ui {
 using words::tr;
 
 Classroom::Classroom(session::Session& session, UiState& state, Playback& playback, Guide& guide,
-                     const Lecture& lecture)
+                     Lecture& lecture)
     : session_(session), state_(state), playback_(playback), guide_(guide), lecture_(lecture) {}
 
 Status Classroom::open(const std::string& where) {
@@ -85,11 +84,8 @@ void Classroom::turn_to_class() {
   present(ok());
 }
 
-void Classroom::show(double seconds, const presenting::DrawnBoard* drawn) {
+void Classroom::show(double seconds, const host::Shown& shown) {
   if (host_ == nullptr) return;
-  host::Shown shown =
-      host::shown_of(playback_.stage(), drawn != nullptr ? drawn->board() : lecture_.board());
-  if (drawn != nullptr && state_.shown.sets_up()) shown.logs = &drawn->logs();
   if (!host_->show(shown, seconds)) return;
   tell_home_progress();
   const room::Report* report = host_->report();
@@ -151,10 +147,12 @@ void Classroom::vote_again() {
 
 void Classroom::switch_game(room::GameKind kind) {
   if (host_ == nullptr) return;
+  lecture_.arrive();
   playback_.make_way();
   playback_.stand();
   catch_up();
-  present(host_->switch_game(kind, session_, guide_.lesson() != nullptr));
+  present(
+      host_->switch_game(kind, session_, guide_.lesson() != nullptr || lecture_.now() != nullptr));
   follow_host();
 }
 
@@ -165,6 +163,7 @@ void Classroom::give_home(std::uint64_t minutes) {
     cancel_home();
     return;
   }
+  lecture_.arrive();
   catch_up();
   const std::string why = playback_.run().why_not(Needs::kSaving);
   const Status begun = why.empty() ? host_->give_home(session_, minutes, state_.page_address)

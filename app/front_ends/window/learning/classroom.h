@@ -7,10 +7,6 @@
 
 #include "app/classroom/host/host.h"
 
-namespace presenting {
-class DrawnBoard;
-}
-
 namespace ui {
 
 class Guide;
@@ -22,7 +18,7 @@ class Classroom {
  public:
   // The arguments must outlive this object.
   Classroom(session::Session& session, UiState& state, Playback& playback, Guide& guide,
-            const Lecture& lecture);
+            Lecture& lecture);
 
   // `where` is HOST:PORT on this computer, or the lecturer's address of a room elsewhere. If it is
   // another address of the open room, the QR code gets that address. On an error nothing changes.
@@ -38,8 +34,7 @@ class Classroom {
   void play(double seconds);
   // True while a game moves the run.
   bool busy() const { return played_; }
-  // `drawn` is what Draw logs shows to the class, or null.
-  void show(double seconds, const presenting::DrawnBoard* drawn);
+  void show(double seconds, const host::Shown& shown);
   // Without a second window, makes this one the wall. Does nothing while no room is open.
   void turn_to_class();
 
@@ -72,7 +67,7 @@ class Classroom {
   UiState& state_;
   Playback& playback_;
   Guide& guide_;
-  const Lecture& lecture_;
+  Lecture& lecture_;
   std::unique_ptr<host::Host> host_;
   host::Polls last_polls_;
   std::string told_;           // the last notice about the connection

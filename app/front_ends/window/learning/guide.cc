@@ -48,7 +48,6 @@ void Guide::begin(std::unique_ptr<LessonRun> run) {
   expect(run->path());
   playback_.open_lesson(std::move(run));
   state_.pane_open = needs_pane();
-  lecture_ = false;
   clean_ = true;
   state_.file.clear();
   state_.notice.clear();
@@ -102,11 +101,6 @@ void Guide::expect(const std::string& path) {
 
 bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
 
-bool Guide::in_lecture() const {
-  return lecture_ || state_.shown.has(Show::kNotes) || state_.presenter.wall ||
-         state_.presenter.room;
-}
-
 void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
   lesson::Walkthrough& walk = lesson()->walk();
   const std::size_t number = walk.step();
@@ -114,7 +108,7 @@ void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
                                walk.goal_reached() || reached, true};
   const Status played = step(walk);
   after(played);
-  if (!played || !moves_ || in_lecture() || state_.reduced_motion) return;
+  if (!played || !moves_ || state_.reduced_motion) return;
   if (walk.step() != number) movement = {};
   show_movement(from, movement);
 }
@@ -147,7 +141,7 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
 // If only time is needed to reach the goal, lets time run so that the learner need not wait.
 void Guide::pass_missing_time() {
   lesson::Walkthrough& walk = lesson()->walk();
-  const bool wanted = moves_ && !in_lecture() && walk.waits() == lesson::Waits::kGoal;
+  const bool wanted = moves_ && walk.waits() == lesson::Waits::kGoal;
   const bool typing = state_.console.active && !state_.console.text.empty();
   if (!wanted || typing || state_.dialog.open != Dialog::kNone || playback_.moves()) return;
   std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
@@ -245,6 +239,10 @@ void Guide::follow() {
     (void)reload();
   }
   LessonRun& run = *lesson();
+  if (run.presented) {
+    clean_ = !files_.unsaved();
+    return;
+  }
   // In a small window the lesson replaces the right pane. A click on a node opens the pane again.
   if (std::exchange(run.fresh, false)) state_.pane_open = state_.pane_open && !shares_pane();
   run.moves = playback_.moves();

@@ -39,8 +39,7 @@ class Guide {
   // Sets whether steps are animated. By default they jump to their end, which suits screenshots and
   // tests.
   void set_moves(bool moves) { moves_ = moves; }
-  // In a lecture, steps are not animated.
-  void set_lecture(bool lecture) { lecture_ = lecture; }
+  bool moves() const { return moves_; }
 
   // Call once per frame. Checks whether the learner has reached the goal, or has moved the run away
   // from where the lesson left it.
@@ -86,7 +85,6 @@ class Guide {
   void go_on(const sim::Position& from, bool reached, const Step& step);
   void show_movement(const sim::Position& from, LessonRun::Movement movement);
   void arrive();
-  bool in_lecture() const;
   void pass_missing_time();
   void after(const Status& done, bool own_run = false);
   void stop_at_goal();
@@ -104,7 +102,6 @@ class Guide {
   std::string stop_;  // text of the goal's breakpoint; empty if there is none
   bool looks_ahead_ = false;
   bool moves_ = false;
-  bool lecture_ = false;
   bool clean_ = true;         // the learner has no unsaved changes
   bool step_clean_ = true;    // the value of `clean_` when the lesson last advanced
   lesson::Moment looked_at_;  // the moment at which the goal was last checked

@@ -1,11 +1,10 @@
-// Runs a lecture in the window: opens its scenes, keeps its clock, and can return to a known state.
+// Runs a lecture in the window. That is a playlist, or else the open lesson while a class sees it.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 
 #include "app/presenting/lecture.h"
 
@@ -13,39 +12,45 @@ namespace ui {
 
 class Files;
 class Guide;
+class Look;
 class Playback;
 struct UiState;
 
-class Lecture {
+class Lecture final : private presenting::Venue {
  public:
   // The arguments must outlive this object.
-  Lecture(UiState& state, Playback& playback, Files& files, Guide& guide);
+  Lecture(UiState& state, Playback& playback, Files& files, Guide& guide, Look& look);
 
   // Opens a playlist and shows its first scene. On an error nothing changes.
   Status open(const std::string& path);
   // Closes the playlist, the notes and what the class sees. The run and an open room stay.
   void end();
   const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
-  std::size_t scene() const { return plan_ ? plan_->number() : 0; }
-  // True while the scene in which the lecturer only talks is shown, with its own run.
-  bool is_spoken() const;
-  presenting::Board board() const;
-  // The kind of moment that Page Up and Page Down jump to.
+  // Returns null if nothing has a script. A lesson that is opened during a playlist comes first.
+  presenting::Lecture* now();
+  // The kind of moment that Page Up and Page Down jump to without a script.
   session::Landmark landmark() const;
-  // For Page Down, or else Page Up. Returns false if the key stays within the scene.
-  bool turn_scene(bool ahead);
-  // Shows a scene, if it exists. Unsaved changes are first saved to a file, without asking.
-  Status go_to(std::size_t scene);
-  // Call once per frame. Clears the hands when another question comes.
+
+  // Call before anything reads now(). It makes a lecture of the open lesson, or gives that back.
   void follow();
+  // Call once per frame, before the run's own time passes.
+  void pass(double seconds);
+  bool moving() const { return (plan_ && plan_->moving()) || (lesson_ && lesson_->moving()); }
+  // Switches a playlist to the selected language, if it has a translation.
+  void speak();
+
+  // For Page Down, or else Page Up. Returns false if there is no script.
+  bool turn(bool ahead);
+  // Unsaved changes of another scene are first saved to a file, without asking.
+  Status go_to(std::size_t scene, std::size_t press = 0);
+  // Call before a command of the lecturer.
+  void before_action();
+  // Ends the motion to a press at once.
+  void arrive();
 
   // Returns the wall-clock time since the lecture started.
   std::uint64_t seconds() const;
   void start_clock() { begun_ = std::chrono::steady_clock::now(); }
-  // Returns the seconds since the planned end of this scene. A negative value is the time left.
-  std::int64_t seconds_late() const;
-  // Returns the next optional scene, or null if there is none.
-  const lesson::Scene* to_leave_out() const { return plan_ ? plan_->to_leave_out() : nullptr; }
 
   // --- Return to a known state. The abandoned part of the run is kept as a branch.
   void scene_from_start();
@@ -54,17 +59,31 @@ class Lecture {
   void healthy_cluster();
 
  private:
-  Status show(const presenting::SceneStart& start);
+  session::Session* session() override;
+  explain::TraceRun* trace() override;
+  std::uint64_t runs() override;
+  Status take(presenting::SceneRun run) override;
+
+  void borrow_lesson();
+  void give_lesson_back();
+  void expect_texts(const lesson::Playlist& list);
+  void prepare_jump();
   Status keep_run();
 
   UiState& state_;
   Playback& playback_;
   Files& files_;
   Guide& guide_;
-  std::optional<presenting::Lecture> plan_;
-  std::uint64_t run_ = 0;  // Playback::runs() when the scene began
-  // The file and number of the question that the hands were counted for.
-  std::pair<std::string, std::size_t> voted_on_;
+  Look& look_;
+  std::optional<presenting::Lecture> plan_, lesson_;
+  // The lesson of `lesson_`, or the one that could not become a lecture.
+  struct Borrowed {
+    std::uint64_t run = 0;
+    std::string path{};
+    std::size_t first_press = 0;
+  };
+  Borrowed borrowed_;
+  bool was_playing_ = false;
   std::optional<std::chrono::steady_clock::time_point> begun_;
 };
 

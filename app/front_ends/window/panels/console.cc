@@ -155,8 +155,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
                   ImGuiInputTextFlags_CallbackCompletion;
   const bool entered = input(s, "console", field, console.text, options);
   if (entered) c.out.emplace_back(RunLines{{console.text}});
-  // Keep the focus for the next line, except in demo mode, where the console hides the result.
-  console.focus = entered && !c.state.shown.has(Show::kDemo);
+  // Keep the focus for the next line, except before a class, where the keys belong to the lecture.
+  console.focus = entered && !c.state.shown.has(Show::kDemo) && !c.layout.notes;
   if (options.focus) console.awaited = true;
   if (active) console.awaited = false;
   console.active = active;

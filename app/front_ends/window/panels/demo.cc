@@ -1,17 +1,15 @@
-// Demo mode for a lecture hall: a large ring, a caption and the tape (the run's timeline). A
-// presenter's remote steps through the bookmarks.
+// Demo mode and the window for the class. They show the class picture, or else a large ring, the
+// logs, a caption and the tape (the run's timeline).
 #include <algorithm>
 
-#include "app/classroom/wall/wall.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/front_ends/window/learning/classroom.h"
-#include "app/front_ends/window/learning/lecture.h"
-#include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/learning/audience.h"
+#include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/presenting/for_class/content.h"
 
 namespace ui {
 namespace {
@@ -84,14 +82,43 @@ void draw_tape(PanelContext& c) {
 // Names the property that broke first, even if the lesson expected that.
 void draw_alarm(PanelContext& c) {
   if (!c.stage.alarm()) return;
-  Pane s(c.gui, "###demo_alarm", c.layout.alarm, c.gui.theme->canvas);
-  wall::draw_alarm(s.pen(), {0, 0, s.w(), s.h()}, *c.stage.alarm());
+  Pane s(c.gui, "###demo_alarm", c.layout.alarm, c.gui.theme->danger, true);
+  Column column(s, length(Gap::kMedium), Gap::kSmall);
+  column.text(presenting::violation_title(*c.stage.alarm()).text(),
+              colored(column.type().subtitle, s.t().on_status));
+  column.text(c.stage.alarm()->text.capitalised().text(),
+              colored(column.type().body, s.t().on_status));
+  column.scroll_if_needed();
+}
+
+// Notices are for the lecturer, so the second window has none. The class sees the switch to the
+// other picture only while the mouse is near it.
+void draw_demo_corner(PanelContext& c) {
+  constexpr float kHigh = 36;
+  if (c.gui.picture) return;
+  const ImVec2 mouse = ImGui::GetIO().MousePos;
+  const bool beside = mouse.y >= 0 && mouse.y < 2 * kHigh * c.gui.k &&
+                      mouse.x > 0.7F * c.gui.display.x && c.why_off(Action::kDemoParts).empty();
+  const std::string notice = c.layout.class_picture ? c.state.notice : "";
+  if (!beside && notice.empty()) return;
+  const std::string label =
+      c.state.demo.parts ? tr("The class picture") : tr("Ring, logs and tape");
+  const float wide =
+      beside ? 180
+             : std::min(c.layout.w, c.gui.fonts->width(notice, 13, scene::Face::kSans, 400) + 24);
+  Pane s(c.gui, "###demo_corner", {c.layout.w - wide, 0, wide, beside ? kHigh : 22},
+         c.gui.theme->panel, false, true);
+  if (!beside) {
+    s.list().text_within(12, 16, notice, wide - 20, {.size = 13, .color = s.t().ink2});
+  } else if (button(s, "demo.parts", {4, 4, wide - 8, kHigh - 8}, {.label = label})) {
+    c.out.emplace_back(Action::kDemoParts);
+  }
 }
 
 // Draws the console over the picture. The second window shows what is typed in the first.
 void draw_typed(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
-  Pane s(c.gui, "###demo_console", c.layout.console, t.canvas);
+  Pane s(c.gui, "###demo_console", c.layout.console, t.canvas, false, true);
   const scene::Box line{2, 6, s.w() - 4, 32};
   if (!c.gui.picture) return draw_console(c, s, line);
   const ConsoleState& console = c.state.console;
@@ -110,11 +137,7 @@ void draw_caption(PanelContext& c) {
   Pane s(c.gui, "###demo_caption", c.layout.caption, t.canvas);
   const scene::Told& told = c.state.told;
   const bool said = !c.state.demo.note.empty();
-  const lesson::Playlist* playlist = c.lecture.playlist();
-  const lesson::Scene* scene = playlist == nullptr ? nullptr : &playlist->scenes[c.lecture.scene()];
-  const std::string first = scene != nullptr && scene->file.empty() ? scene->title
-                            : said                                  ? c.state.demo.note
-                                                                    : told.what.text();
+  const std::string first = said ? c.state.demo.note : told.what.text();
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
   if (first.empty()) return;
@@ -156,20 +179,19 @@ void draw_demo(PanelContext& c) {
     const Pane s(c.gui, "###demo_black", {0, 0, c.layout.w, c.layout.h}, {0, 0, 0, 255});
     return;
   }
-  if (wall::invites(c.classroom.host())) return draw_invitation(c);
-  if (const auto drawn = c.state.shown.sets_up() ? c.setting_up->for_class() : std::nullopt)
-    return drawing::draw_drawn_wall(c, *drawn);
-  draw_stage(c);
-  if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);
-  if (c.layout.alarm.h > 0) draw_alarm(c);
-  if (c.layout.console.w > 0) draw_typed(c);
-  if (c.layout.wall) {
-    if (!draw_around_cluster(c)) draw_tape(c);
-    return;
+  if (c.layout.class_picture) {
+    const bool dark = c.state.demo.dark && !c.gui.picture && c.gui.theme == &scene::dark_theme();
+    draw_class_view(c, c.layout.stage, dark ? scene::dark_theme() : scene::projector_theme());
+  } else {
+    draw_stage(c);
+    if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);
+    if (c.layout.alarm.h > 0) draw_alarm(c);
+    draw_head(c);
+    draw_caption(c);
+    draw_tape(c);
   }
-  draw_head(c);
-  draw_caption(c);
-  draw_tape(c);
+  if (c.layout.console.w > 0) draw_typed(c);
+  draw_demo_corner(c);
 }
 
 }  // namespace ui

@@ -30,6 +30,7 @@ struct ClusterView;
 namespace ui {
 
 class Asking;
+class Audience;
 class Changes;
 class Classroom;
 class Exporting;
@@ -80,6 +81,7 @@ struct PanelContext {
   SettingUp* setting_up = nullptr;                    // likewise
   Storytelling* story = nullptr;                      // likewise
   Exporting* exporting = nullptr;                     // likewise
+  Audience* audience = nullptr;                       // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const;

@@ -46,12 +46,6 @@ const session::Milestone* told_difference(const PanelContext& c);
 void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
 void draw_demo(PanelContext& c);
-// These draw the parts of a lecture's wall that app/classroom/wall provides.
-// Returns false if it has left the foot free for the tape.
-bool draw_around_cluster(PanelContext& c);
-void draw_invitation(PanelContext& c);
-// The title may lie in a corner of the stage, so it is drawn on the stage's surface.
-void draw_wall_head(PanelContext& c, Surface& s);
 // Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
@@ -88,7 +82,5 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box);
 // Left and right margin of panes.
 inline float pane_margin(const Layout& layout) { return layout.tabbed ? 16.0f : 24.0f; }
 std::string bytes_text(std::uint64_t bytes);
-// Returns the chosen node, else the leader, else the first node, or null if there is no node.
-const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
 
 }  // namespace ui

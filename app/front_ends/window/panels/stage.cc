@@ -2,7 +2,6 @@
 #include <cmath>
 #include <utility>
 
-#include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
@@ -94,7 +93,6 @@ StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
 presenting::RingKind ring_kind(const PanelContext& c) {
   using presenting::RingKind;
   if (c.state.details) return RingKind::kDetails;
-  if (c.layout.wall || c.layout.notes.w > 0) return RingKind::kBare;
   // Demo mode shows the sentence and the controls elsewhere.
   return c.state.shown.has(Show::kDemo) || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
 }
@@ -105,7 +103,6 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .kind = ring_kind(c),
                             .small = small,
                             .labels = true,
-                            .wall = c.layout.wall,
                             .puzzle = c.puzzle != nullptr,
                             .inbox = state.inbox && !state.playing,
                             .heartbeat_replies = state.heartbeat_replies,
@@ -116,9 +113,6 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
   if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
-  constexpr float kSentence = 48;  // below the small ring in the notes
-  if (look.kind == presenting::RingKind::kBare)
-    look.nodes = wall::ring_box({box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)});
   if (state.stage_view == StageView::kRing && !state.shown.has(Show::kDemo) && !c.gui.picture &&
       !c.layout.has_caption) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
@@ -214,10 +208,7 @@ void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits
 }  // namespace
 
 void draw_stage(PanelContext& c) {
-  const scene::Box& place = c.layout.stage;
-  const float above = c.layout.wall ? place.y : 0;  // the wall's title
-  Pane s(c.gui, "###stage", {place.x, place.y - above, place.w, place.h + above},
-         c.gui.theme->canvas);
+  Pane s(c.gui, "###stage", c.layout.stage, c.gui.theme->canvas);
   UiState& state = c.state;
   const bool small = c.layout.small;
   scene::Told told = c.run.told();
@@ -237,11 +228,10 @@ void draw_stage(PanelContext& c) {
         tr("ring and sequence need more room: close the pane [F4] or enlarge the window");
   }
   const StageView shown = state.stage_view;
-  if (state.shown.has(Show::kDemo) || c.gui.picture || c.layout.notes.w > 0) {
-    const StageBoxes boxes = split_stage(shown, {0, above, s.w(), s.h() - above}, c.layout.beside);
-    if (c.layout.wall) draw_wall_head(c, s);
+  if (state.shown.has(Show::kDemo) || c.gui.picture) {
+    const StageBoxes boxes = split_stage(shown, {0, 0, s.w(), s.h()}, c.layout.beside);
     std::vector<scene::HitRegion> shown_hits;
-    if (boxes.has_ring) draw_ring(c, s, boxes.ring, c.layout.wall || s.h() < 450, shown_hits);
+    if (boxes.has_ring) draw_ring(c, s, boxes.ring, s.h() < 450, shown_hits);
     if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, shown_hits);
     name_places(c, s, std::move(shown_hits));
     return;

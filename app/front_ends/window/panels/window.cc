@@ -18,8 +18,8 @@ void draw_lesson_place(PanelContext& c) {
 }  // namespace
 
 void draw_window(PanelContext& c) {
-  if (c.state.shown.has(Show::kDemo)) {
-    draw_demo(c);
+  if (c.state.shown.has(Show::kDemo) || c.layout.notes) {
+    c.layout.notes ? draw_lecturer_screen(c) : draw_demo(c);
     draw_context_menu(c);
     draw_dialogs(c);
     return;
@@ -32,13 +32,6 @@ void draw_window(PanelContext& c) {
   }
   if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
   if (c.state.shown.has(Show::kTrial)) draw_trial_bar(c);
-  if (c.layout.notes.w > 0) {
-    draw_notes(c);
-    draw_time(c);
-    draw_context_menu(c);
-    draw_dialogs(c);
-    return;
-  }
   if (c.layout.has_script) draw_step_side(c);
   if (c.layout.has_faults) draw_faults_pane(c);
   if (c.compare != nullptr) {
@@ -49,11 +42,7 @@ void draw_window(PanelContext& c) {
     if (c.layout.stage.h > 1) draw_stage(c);
     if (c.layout.has_caption) draw_caption(c);
     if (c.layout.has_logs) draw_logs(c, c.layout.logs);
-    if (c.layout.has_pane && c.state.shown.has(Show::kNotes)) {
-      draw_notes_pane(c, c.layout.pane);
-    } else if (c.layout.has_pane) {
-      draw_right_pane(c);
-    }
+    if (c.layout.has_pane) draw_right_pane(c);
   }
   draw_time(c);
   draw_splitters(c);

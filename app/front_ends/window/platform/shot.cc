@@ -53,6 +53,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   App app(session);
   RAFT_TRY(open(app));
   app.state().theme = theme;
+  app.state().demo.dark = theme == &scene::dark_theme();
   app.state().scale = options.scale;
   app.state().language = *words::find_language(options.language);
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
@@ -76,7 +77,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   if (options.view == "notes") shown.open(Show::kNotes);
   // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
-  if (app.view().leader.value != 0 && !guided && options.view != "step")
+  if (app.view().leader.value != 0 && !guided && options.view != "step" && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   for (int i = 0; i < 3 || app.stepping().busy(); ++i) {

@@ -52,6 +52,7 @@ class Files final : public Work {
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
   // shown.
   Status open_trace(const std::string& path, const session::Target& at);
+  Status show_trace(explain::TraceRun trace, const std::string& path, const session::Target& at);
   // Runs one of etcd's interaction files on bare Raft cores (without servers or disks), and shows
   // the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);
@@ -95,7 +96,6 @@ class Files final : public Work {
   void settle();
   Status begin_scenario(std::string_view text, const std::string& name, const session::Target& at,
                         const std::string& core);
-  Status show_trace(explain::TraceRun trace, const std::string& path, const session::Target& at);
 
   session::Session& session_;
   UiState& state_;

@@ -35,16 +35,11 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
-Layout wall_layout(Layout l, const wall::Wishes& wishes) {
-  const wall::Layout parts = wall::layout_of(l.w, l.h, wishes);
-  l.wall = l.small = true;
-  l.header = parts.head;
-  l.stage = parts.stage;
-  l.time = parts.foot;
-  l.logs = parts.logs;
-  l.has_logs = parts.logs.h > 0;
-  l.alarm = parts.alarm;
-  l.caption = parts.words;
+// The console lies over the picture's foot.
+Layout class_layout(Layout l) {
+  l.class_picture = true;
+  l.stage = {0, 0, l.w, l.h};
+  l.caption = l.stage.inset(12);
   return l;
 }
 
@@ -53,19 +48,6 @@ Layout with_console(Layout l) {
   constexpr float kConsole = 44;
   l.console = {l.caption.x, l.caption.bottom() - kConsole, l.caption.w, kConsole};
   l.caption.h = std::max(1.0F, l.caption.h - kConsole - 8);
-  return l;
-}
-
-// The layout of the lecturer's notes, which fill `body`. Ring and logs are at its upper left.
-Layout notes_layout(Layout l, const scene::Box& body) {
-  l.notes = body;
-  const float wide = std::clamp(0.32f * l.w, 400.0f, 620.0f);
-  // A small window hides the logs and gives their space to the ring.
-  l.has_logs = body.h > 560 && l.w >= 1200;
-  l.stage = {0, body.y, wide,
-             std::round(std::min((l.has_logs ? 0.6f : 0.8f) * wide, 0.5f * body.h))};
-  if (l.has_logs) l.logs = {0, l.stage.bottom(), wide, 180};
-  l.small = true;
   return l;
 }
 
@@ -99,13 +81,15 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.narrow = w < 45 * kEm;
   l.small = l.tabbed || h < 54 * kEm;
   if (wishes.demo) {
-    l = wishes.wall ? wall_layout(l, *wishes.wall) : demo_layout(l, wishes);
+    l = wishes.parts ? demo_layout(l, wishes) : class_layout(l);
     return wishes.console ? with_console(l) : l;
   }
+  l.notes = wishes.notes;
+  if (l.notes) return l;
   constexpr float kQuickBeside = 1240, kQuickRow = 36;
   l.quick_beside = wishes.quick && w >= kQuickBeside;
-  // Leave out the row of quick actions when charts, a lesson or the notes need the height.
-  if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson && !wishes.notes)
+  // Leave out the row of quick actions when charts or a lesson need the height.
+  if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson)
     l.quick_above = kQuickRow;
   const float time_h = kAboveTape + scene::kTapeHeight + (wishes.footnote ? 20.0F : 4.0F) +
                        l.quick_above + static_cast<float>(wishes.lanes) * scene::kKeptLane;
@@ -120,7 +104,6 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
   float left = 0, right = w;
   const float body_h = std::max(1.0f, time_y - top);
-  if (wishes.notes) return notes_layout(l, {0, top, w, body_h});
   if (!l.tabbed) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;

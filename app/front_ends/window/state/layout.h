@@ -3,9 +3,8 @@
 // side panes become tabs. In one narrower than 45 em, these tabs also take the place of the logs.
 #pragma once
 
-#include <optional>
+#include <cstddef>
 
-#include "app/classroom/wall/layout.h"
 #include "app/pictures/scene/tape.h"
 
 namespace ui {
@@ -23,12 +22,11 @@ struct Layout {
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
   scene::Box banner;      // below the header, while a run proves an answer of Draw logs
-  scene::Box notes;       // the lecturer's notes, between `header` and `time`
   scene::Box console;     // used in demo mode, while the user types
   scene::Box alarm;       // used in demo mode, while a property is broken
   scene::Box caption;     // the latest event in large type, in demo mode and on an upright phone
-  // Demo mode shows a lecture's wall. Its words stand in `caption`, and its seats in `time`.
-  bool wall = false;
+  // The class picture, or else the lecturer's screen, fills the window. Most boxes are empty then.
+  bool class_picture = false, notes = false;
   bool has_pane = false, has_script = false, has_faults = false, has_logs = false,
        has_lesson = false, has_lesson_bar = false, has_caption = false;
 };
@@ -51,14 +49,14 @@ struct LayoutWishes {
   bool page = false;      // the user has selected something that the right pane shows
   std::size_t lanes = 0;  // number of other branches shown below the tape
   bool both = false;      // show ring and sequence together
-  bool demo = false;      // show only stage, caption and tape
+  bool demo = false;      // show only what a class should see
   bool console = false;   // in demo mode: the user is typing
   bool alarm = false;     // in demo mode: a property is broken
   bool charts = false;    // the stage shows the charts
   bool quick = false;     // show the quick actions
-  bool notes = false;     // show the lecturer's notes; the class sees a second window
+  bool notes = false;     // show the lecturer's screen
   bool compare = false;   // two branches are compared; a small window hides the right pane
-  std::optional<wall::Wishes> wall{};  // in demo mode: a lecture's words stand beside the picture
+  bool parts = false;     // in demo mode: ring, logs and tape, not the class picture
   // The sizes that the user set by dragging, or 0 for the defaults. The layout clamps them to fit
   // the window.
   float pane_width = 0, logs_height = 0;

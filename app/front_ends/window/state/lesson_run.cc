@@ -59,13 +59,6 @@ const lesson::Predict* LessonRun::question() const {
   return last != nullptr && tells_verdict(*last) ? last : nullptr;
 }
 
-lesson::ClassQuestion LessonRun::class_question() const {
-  const lesson::ClassQuestion asked = lesson::class_question(walk_);
-  if (asked.predict == nullptr || asked.predict == question()) return asked;
-  // The run is still on its way to the question, or to its answer.
-  return {asked.open ? nullptr : asked.predict, false, false};
-}
-
 std::optional<Page> LessonRun::focused_page() const {
   std::optional<Page> page;
   const lesson::Focus* focus = walk_.focus();

@@ -10,7 +10,6 @@
 
 #include "app/front_ends/window/state/pages.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/lesson/wall.h"
 
 namespace ui {
 
@@ -63,12 +62,10 @@ class LessonRun {
   // Returns the shown step's unanswered question. If there is none, returns the step's last
   // question, provided that its outcome is shown. Returns null otherwise.
   const lesson::Predict* question() const;
-  // The same for a class, which also knows a question that is closed but not decided.
-  lesson::ClassQuestion class_question() const;
   // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;
   // Returns null while the run is not where the lesson left it.
-  const lesson::Focus* focus() const { return away ? nullptr : walk_.focus(); }
+  const lesson::Focus* focus() const { return away || presented ? nullptr : walk_.focus(); }
   bool hides_mistakes() const { return !finished() && walk_.has_hidden(); }
 
   // Returns true if the file has changed since it was read.
@@ -78,6 +75,9 @@ class LessonRun {
   // Its author tries it. So the answers are nobody's progress, and no lesson follows.
   void put_on_trial();
   bool is_on_trial() const { return on_trial_; }
+
+  // A lecture shows it to a class, and moves the run. The walk and the pane wait meanwhile.
+  bool presented = false;
 
   // --- The state of the lesson pane.
   std::string error;         // the error of a failed command block, if any

@@ -97,6 +97,9 @@ double Look::scale_with_room(float width, float height) const {
 float Look::shown_scale(double chosen, float width, float height) const {
   const auto natural = static_cast<float>(std::min(chosen, scale_with_room(width, height)));
   if (state_.shown.has(Show::kDemo)) return demo_scale(natural, width, height);
+  // The lecturer's screen grows with the window, so that its pictures stay sharp.
+  if (state_.shown.has(Show::kNotes) && state_.theme->zoom <= 1)
+    return scale_within(natural, width, height, 90, 56.25F, 2.5F);
   return state_.theme->zoom > 1 ? scale_within(natural, width, height, 62, 47, state_.theme->zoom)
                                 : natural;
 }

@@ -160,7 +160,8 @@ void Playback::pass(double seconds) {
   }
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
   // A lesson has its own pace, and a user who has slowed time down wants to watch the timers.
-  const bool free = !trace_ && own_run_.lesson == nullptr && state_.speed >= kFirstSpeed;
+  const bool guided = own_run_.lesson != nullptr && !own_run_.lesson->presented;
+  const bool free = !trace_ && !guided && state_.speed >= kFirstSpeed;
   const double least = free ? explain::least_speed(session_.view()) : 0;
   state_.hurried = least > chosen;
   const std::uint64_t due = flow_.due(std::min(seconds, 0.25), std::max(chosen, least)).millis;

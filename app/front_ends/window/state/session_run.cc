@@ -55,7 +55,8 @@ lesson::Covers SessionRun::covers() const {
     out.add({lesson::Coverable::kChecks, {}});
     return out;
   }
-  return lesson == nullptr ? lesson::Covers() : lesson::covers_of(lesson->walk());
+  return lesson == nullptr || lesson->presented ? lesson::Covers()
+                                                : lesson::covers_of(lesson->walk());
 }
 
 std::uint64_t SessionRun::telling() const {
@@ -174,7 +175,7 @@ Status SessionRun::execute(const scenario::Statement& statement) {
     const auto* command = std::get_if<sim::Command>(&statement.what);
     return command != nullptr ? act(*command) : Error{Code::kUnavailable, tr(kStandsStill)};
   }
-  if (lesson == nullptr || lesson->walk().waits() != lesson::Waits::kGoal)
+  if (lesson == nullptr || lesson->presented || lesson->walk().waits() != lesson::Waits::kGoal)
     return session_.execute(statement);
   return lesson::execute_up_to(session_, statement, *lesson->walk().shown_step().goal());
 }

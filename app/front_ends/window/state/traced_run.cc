@@ -28,13 +28,7 @@ class TracedRun final : public Run {
   std::optional<Lines> lines() const override { return Lines{trace_.position(), trace_.lines()}; }
   Futures futures() override { return {trace_.view().position.at, std::nullopt, "", {}}; }
 
-  void show_on(presenting::Stage& stage) override {
-    // The position counts lines, but facts and violations have the trace's own event numbers.
-    const std::uint64_t event = trace_.at_end()   ? UINT64_MAX
-                                : facts().empty() ? 0
-                                                  : facts().back().event;
-    stage.show({view(), facts(), milestones(), trace_.report().violations, event}, {}, {});
-  }
+  void show_on(presenting::Stage& stage) override { stage.show(trace_); }
 
   scene::Told told() const override {
     const sim::Position now = trace_.view().position;

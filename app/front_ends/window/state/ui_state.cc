@@ -16,6 +16,11 @@ std::optional<Page> page_named(std::string_view name) {
   return std::nullopt;
 }
 
+bool has_audience(const UiState& state) {
+  return state.shown.has(Show::kDemo) || state.shown.has(Show::kNotes) || state.presenter.wall ||
+         state.presenter.room;
+}
+
 void open_menu_on(UiState& state, const scene::Target& target) {
   state.selected = state.menu_target = target;
   state.menu_entry.reset();

@@ -281,6 +281,8 @@ struct UiState {
     std::size_t place = 0, of = 0;  // that bookmark's number, and the total
     std::string note;               // text of the last `say`, until a later event is narrated
     double console = 0;             // seconds until the console hides again
+    bool parts = false;             // ring, logs and tape stand instead of the class picture
+    bool dark = false;              // the user has chosen the dark theme, also for that picture
   };
   Demo demo;
   // The lecturer sees notes in this window, and the class sees a second window.
@@ -341,6 +343,9 @@ struct UiState {
     return selected.kind == scene::Target::Kind::kNode ? selected.node : raft::kNoNode;
   }
 };
+
+// True if a class sees the run, or if the lecturer's screen shows what it would see.
+bool has_audience(const UiState& state);
 
 // Selects the target, and opens its context menu at the mouse.
 void open_menu_on(UiState& state, const scene::Target& target);

@@ -28,6 +28,9 @@ constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSiz
 constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192, 0x2212,
                                0x2212, 0x2318, 0x2318, 0x25A1, 0x25A1, 0};
 
+constexpr ImWchar kFigures[] = {' ', ' ', '0', '9', 0x25A1, 0x25A1, 0};
+constexpr float kFigureSize = 62;
+
 // Small Chinese text needs a little more height than Latin. The large monospace sizes get no
 // Chinese, because each size would need atlas space for all the characters.
 constexpr float kSmallestHan = 14, kLargestEvenHan = 15;
@@ -179,11 +182,19 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
     std::stable_sort(fonts.faces_[i].begin(), fonts.faces_[i].end(),
                      [](const Baked& a, const Baked& b) { return a.em < b.em; });
   }
+  RAFT_TRY_ASSIGN(
+      const exporter::FontData* const strong,
+      exporter::font_for(exporter::kFaceFiles[exporter::face_index(scene::Face::kSans, 600)]));
+  RAFT_TRY_ASSIGN(
+      const AddedFont figures,
+      add_font(atlas, *strong, kFigureSize * std::max(pixels_per_unit, also), {}, kFigures));
+  fonts.figures_ = {figures.font, figures.line, figures.line / strong->line};
   fonts.discs_.reserve(atlas);
   if (!imgui::build(atlas, pixels_per_unit > 1.6f ? 4096 : 2048, exporter::kMissing))
     return Error{Code::kCorruption, "the fonts could not be drawn into a texture"};
   fonts.discs_.bake(atlas);
   boxes.bake(atlas);
+  fonts.figures_.glyphs = &imgui::glyphs_of(*figures.font, figures.line);
   for (auto& face : fonts.faces_) {
     for (Baked& baked : face) {
       baked.glyphs = &imgui::glyphs_of(*baked.font, baked.line);
@@ -216,6 +227,16 @@ Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
   const Baked& baked = baked_for(face, weight, size * scale_);
   const float pixels = pixels_for(size * scale_, baked.line, baked.em);
   return {baked.font, baked.glyphs, baked.line, pixels, baked.glyphs->Ascent * pixels / baked.line};
+}
+
+Fonts::Picked Fonts::pick(std::string_view text, scene::Face face, int weight, float size) const {
+  const Picked usual = pick(face_for(text, face, size), weight, size);
+  if (usual.pixels <= usual.line || face != scene::Face::kSans || weight < 600 ||
+      text.find_first_not_of("0123456789") != std::string_view::npos)
+    return usual;
+  const float pixels = pixels_for(size * scale_, figures_.line, figures_.em);
+  return {figures_.font, figures_.glyphs, figures_.line, pixels,
+          figures_.glyphs->Ascent * pixels / figures_.line};
 }
 
 // A faster CalcTextSizeA() that does not check each character for a line break.

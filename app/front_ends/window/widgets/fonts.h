@@ -54,6 +54,8 @@ class Fonts final : public scene::TextMeasure {
     float ascent = 0;  // from the top of ImGui's line to the baseline, in pixels
   };
   Picked pick(scene::Face face, int weight, float size) const;
+  // The same for a text. A large number, such as a count in the class picture, has its own font.
+  Picked pick(std::string_view text, scene::Face face, int weight, float size) const;
 
   // The discs are in the same texture as the fonts.
   const Discs& discs() const { return discs_; }
@@ -72,6 +74,7 @@ class Fonts final : public scene::TextMeasure {
   const Baked& baked_for(scene::Face face, int weight, float wanted) const;
   // The faces regular, medium, semi-bold, mono and mono bold. Each lists its sizes, smallest first.
   std::array<std::vector<Baked>, 5> faces_;
+  Baked figures_;  // only the semi-bold digits, larger than all other sizes
   Discs discs_;
   float scale_ = 1;
   std::vector<bool> known_;  // by code point

@@ -427,8 +427,8 @@ class BackEnd {
   void text(const Shape& shape) {
     if (!shape.style.color.visible() || shape.count == 0) return;
     std::string_view chars = list_.text_of(shape);
-    const Fonts::Picked picked = fonts_.pick(face_for(chars, shape.style.face, shape.style.size),
-                                             shape.style.weight, shape.style.size);
+    const Fonts::Picked picked =
+        fonts_.pick(chars, shape.style.face, shape.style.weight, shape.style.size);
     const ImVec2 at = place(shape.box.x, shape.box.y);
     std::string shown;
     if (!draws_as_it_is(chars)) chars = shown = for_drawing(chars);

@@ -6,10 +6,11 @@ target_sources(ui PRIVATE
   drawings/spotlight.cc
   drawings/welcome_pictures.cc
   guide_pane.cc
+  lecturer.cc
+  lecturer_parts.cc
   lesson.cc
   lesson_list.cc
   lesson_slider.cc
-  notes.cc
   prediction.cc
   puzzle.cc
   puzzle_list.cc

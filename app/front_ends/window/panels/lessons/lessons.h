@@ -22,9 +22,8 @@ void draw_lesson_bar(PanelContext& c);
 // Highlights the panels that a lesson's step points at.
 void draw_panel_focus(PanelContext& c);
 
-// Fills the window with the lecturer's notes. Used while the class sees a second window.
-void draw_notes(PanelContext& c);
-void draw_notes_pane(PanelContext& c, const scene::Box& box);
+// Fills the window.
+void draw_lecturer_screen(PanelContext& c);
 // The buttons of an open room, for the notes and for its dialog.
 void add_room_controls(PanelContext& c, Column& column);
 

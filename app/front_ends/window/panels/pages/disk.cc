@@ -6,6 +6,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
 
@@ -339,7 +340,7 @@ const storage::TableRows* draw_table_chips(PanelContext& c, Column& page,
 void draw_disk(PanelContext& c, Column& page) {
   const Type& type = page.type();
   if (draw_why_missing(c, page, Part::kDisks)) return;
-  const sim::NodeView* node = usual_node(c.view, c.state.selected.node);
+  const sim::NodeView* node = presenting::usual_node(c.view, c.state.selected.node);
   if (node == nullptr) return;
   draw_disk_title(c, page, *node);
   // The disk would reveal the term, vote, log or keys that a lesson hides.

@@ -2,6 +2,7 @@
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/quick_offers.h"
 
 namespace ui {
 
@@ -29,7 +30,7 @@ void draw_keys(Column& page, const sim::NodeView& node, const std::string& from,
 
 void draw_store(PanelContext& c, Column& page) {
   if (draw_why_missing(c, page, Part::kStores)) return;
-  const sim::NodeView* node = usual_node(c.view, c.state.selected.node);
+  const sim::NodeView* node = presenting::usual_node(c.view, c.state.selected.node);
   if (node == nullptr || node->rows == nullptr) return;
   if (node->unknown.store) return draw_covered_note(page);
   const bool down = node->state == sim::NodeState::kDown;

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/teaching/lesson/playlist.h"
-
 namespace ui::drawing {
 namespace {
 
@@ -52,31 +50,6 @@ Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {
       const scene::Color used = i < fewest ? s.t().accent : s.t().danger;
       s.list().rect(bar, 2, {.fill = i < made ? used : s.t().divider});
     }
-  });
-}
-
-Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::uint64_t seconds) {
-  return piece::strip(28, [&playlist, current, seconds](Surface& s, const Box& box) {
-    const scene::Theme& t = s.t();
-    const float minute = box.w / static_cast<float>(std::max<std::uint64_t>(1, playlist.minutes()));
-    float x = box.x;
-    for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
-      const float w = minute * static_cast<float>(playlist.scenes[i].minutes);
-      const bool done = i < current, here = i == current;
-      const scene::Color ahead = here ? t.select : t.raised;
-      s.list().rect(
-          {x + 1, box.y + 5, std::max(2.0f, w - 2), 18}, 3,
-          {.fill = done ? t.control : ahead, .stroke = here ? t.accent : t.divider, .width = 1.2f});
-      if (w > 22)
-        s.list().text(x + w / 2, box.y + 18.5f, std::to_string(i + 1),
-                      {.size = 13,
-                       .color = done ? t.canvas : t.ink,
-                       .face = scene::Face::kMono,
-                       .anchor = scene::Anchor::kMiddle});
-      x += w;
-    }
-    const float now = box.x + std::min(box.w, minute * static_cast<float>(seconds) / 60);
-    s.list().line({now, box.y}, {now, box.bottom()}, {.stroke = t.accent, .width = 2.4f});
   });
 }
 

@@ -1,4 +1,4 @@
-// Small pictures for the panes of lessons, puzzles and lectures.
+// Small pictures for the panes of lessons and puzzles.
 #pragma once
 
 #include <cstdint>
@@ -8,18 +8,12 @@
 #include "app/pictures/scene/ring.h"
 #include "app/teaching/lesson/walkthrough.h"
 
-namespace lesson {
-struct Playlist;
-}
-
 namespace ui::drawing {
 
 // A bar for each step. A click on a step that the learner has reached calls `go_to`.
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
 // A bar for each move of the shortest solution, plus a red bar for each extra move the player made.
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
-// A box for each scene, sized by its duration, and a mark at the elapsed time `seconds`.
-Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::uint64_t seconds);
 
 Piece radio_button(bool chosen);
 // The symbol for the message that a puzzle move delivers, or a dot if `message` is null.

@@ -1,7 +1,5 @@
 #include <algorithm>
 
-#include "app/classroom/wall/wall.h"
-#include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/presenting/drawn_ring.h"
 #include "raft/node_name.h"
@@ -55,26 +53,6 @@ void draw_logs_picture(PanelContext& c, const scene::Box& box, const presenting:
   Pane s(c.gui, "###drawn_logs", box, c.gui.theme->canvas);
   const scene::Box room = scene::Box{0, 0, s.w(), s.h()}.inset(c.layout.narrow ? 8 : 24);
   presenting::draw_drawn_logs(s.pen(), logs, presenting::lay_picture(logs, room, kMostRow));
-}
-
-void draw_drawn_wall(PanelContext& c, const presenting::DrawnBoard& shown) {
-  const presenting::Board board = shown.board();
-  scene::Box logs{0, 0, c.layout.w, c.layout.h};
-  if (board.question.predict == nullptr) return draw_logs_picture(c, logs, shown.logs());
-  const bool beside = logs.w > logs.h;
-  (beside ? logs.w : logs.h) *= beside ? 0.58F : 0.4F;
-  draw_logs_picture(c, logs, shown.logs());
-  const scene::Box rest = beside ? scene::Box{logs.w, 0, c.layout.w - logs.w, logs.h}
-                                 : scene::Box{0, logs.h, logs.w, c.layout.h - logs.h};
-  Pane s(c.gui, "###drawn_question", rest, c.gui.theme->canvas, true);
-  const wall::Places places =
-      wall::draw_words(s.pen(), {8, 18, s.w() - 32, s.h() - 34},
-                       {.question = board.question, .host = c.classroom.host()});
-  for (std::size_t i = 0; i < places.answers.size(); ++i) {
-    if (s.touch("question.answer:" + std::to_string(i + 1), places.answers[i]).clicked)
-      c.out.emplace_back(AnswerProblem{i});
-  }
-  if (places.bottom > s.h()) s.content(places.bottom);
 }
 
 Piece voters(const drawn::Ballot& ballot, std::size_t candidate, std::size_t nodes) {

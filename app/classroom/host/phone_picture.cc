@@ -1,0 +1,72 @@
+#include "app/classroom/host/phone_picture.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/classroom/room/limits.h"
+#include "app/export/svg.h"
+#include "app/pictures/class_picture/description.h"
+
+namespace host {
+namespace {
+
+using class_picture::Form;
+
+// A partition would sort the nodes, so its links are drawn as cut one by one.
+void keep_nodes_in_place(class_picture::Content& content) {
+  class_picture::Island all;
+  for (const class_picture::Node& node : content.nodes) {
+    for (const raft::NodeId other : all.nodes) {
+      if (content.island_of(other) != content.island_of(node.id))
+        content.cuts.emplace_back(other, node.id);
+    }
+    all.nodes.push_back(node.id);
+  }
+  content.islands = {all};
+  content.counts.clear();
+  content.clients.clear();
+  content.numbers = false;
+  for (class_picture::Node& node : content.nodes) node.note = {};
+}
+
+}  // namespace
+
+room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide) {
+  constexpr float kWidth = 350, kRingHeight = 320, kLowRing = 220, kAboveRows = 50, kMostRows = 340;
+  class_picture::Content content = sight.content;
+  class_picture::Needs needs = sight.needs();
+  // Pictures come too seldom to follow a message in flight.
+  if (sight.fleeting || slide.game) content.messages.clear();
+  if (slide.game && content.nodes.size() <= class_picture::kMostOnRing) {
+    keep_nodes_in_place(content);
+    needs = {.form = Form::kRing};
+  }
+  const float row = slide.question ? 36 : 48, ring = slide.question ? kLowRing : kRingHeight;
+  const float rows = kAboveRows + row * static_cast<float>(content.nodes.size());
+  const scene::Box box{0, 0, kWidth, needs.form == Form::kRing ? ring : std::min(rows, kMostRows)};
+  room::Picture picture{.width = static_cast<std::uint64_t>(box.w),
+                        .height = static_cast<std::uint64_t>(box.h)};
+  for (const std::string& sentence : class_picture::description_of(content, needs.form))
+    picture.sentence += (picture.sentence.empty() ? "" : " ") + sentence;
+  const scene::RoughMeasure measure;  // a phone draws with its own fonts
+  for (const bool dark : {false, true}) {
+    scene::DisplayList list(measure);
+    const class_picture::Marks marks = class_picture::draw(
+        {list, dark ? scene::dark_theme() : scene::light_theme()}, class_picture::inset_frame(box),
+        {.content = content, .needs = needs, .words = {}, .paper = false});
+    std::string svg = exporter::svg_of(list, box.w, box.h);
+    if (svg.size() <= room::kMostPictureBytes)
+      (dark ? picture.dark : picture.light) = std::move(svg);
+    for (const class_picture::Mark& mark : marks) {
+      if (dark || mark.kind != class_picture::MarkKind::kNode) continue;
+      picture.places.push_back(
+          {mark.node.value, static_cast<std::uint64_t>(std::max(0.0F, mark.box.x + mark.box.w / 2)),
+           static_cast<std::uint64_t>(std::max(0.0F, mark.box.y + mark.box.h / 2))});
+    }
+  }
+  std::sort(picture.places.begin(), picture.places.end(),
+            [](const auto& one, const auto& other) { return one.node < other.node; });
+  return picture;
+}
+
+}  // namespace host

@@ -1,0 +1,13 @@
+// The stage of the class picture, for a phone. The phone's page has the words.
+#pragma once
+
+#include "app/classroom/room/slide.h"
+#include "app/presenting/sight.h"
+
+namespace host {
+
+// The picture gets less height if the slide has a question. In a game, up to five nodes stay where
+// a finger expects them.
+room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide);
+
+}  // namespace host

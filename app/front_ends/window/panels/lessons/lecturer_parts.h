@@ -1,0 +1,22 @@
+// The parts of the lecturer's screen that draw_lecturer_screen() puts below the pictures.
+#pragma once
+
+#include "app/front_ends/window/panels/panels.h"
+
+namespace presenting {
+class Lecture;
+}
+
+namespace ui {
+
+// `lecture` is null if the class sees something without a script.
+// Back, the main button, and the buttons that leave the script.
+void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Lecture* lecture);
+// The console, the speed of free play, or the class's votes.
+void draw_lecture_status(PanelContext& c, const scene::Box& box,
+                         const presenting::Lecture* lecture);
+// A card for each scene. The present one has a dot for each press.
+void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
+                         const presenting::Lecture& lecture);
+
+}  // namespace ui

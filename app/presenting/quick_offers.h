@@ -1,0 +1,34 @@
+// Write, Crash, Partition and Compact: the four actions that need no chosen node. Watch, the
+// lecturer's screen and a room's desk have a button for each.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/view.h"
+
+namespace presenting {
+
+struct QuickOffer {
+  const char* name = "";  // such as "write"
+  std::string label{};
+  std::string what{};                     // what it does, or why it is disabled
+  std::optional<sim::Command> command{};  // nullopt: disabled
+};
+
+// Returns the chosen node, else the leader, else the first node, or null if there is no node.
+const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
+
+// REQUIRES: the view has a node.
+std::array<QuickOffer, 4> quick_offers(const sim::ClusterView& view, raft::NodeId chosen);
+// The same in a lecture, where the class sees only cut links, and may have `names` for the nodes.
+std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,
+                                         const std::vector<std::string>& names);
+// What a lecturer's click on a node offers.
+std::vector<QuickOffer> node_offers(const sim::ClusterView& view, const sim::NodeView& node,
+                                    const std::vector<std::string>& names);
+
+}  // namespace presenting

@@ -1,0 +1,249 @@
+#include "app/presenting/scene_script.h"
+
+#include <algorithm>
+#include <iterator>
+#include <memory>
+#include <utility>
+
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/files/text_file.h"
+#include "app/support/words/server_names.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/verdict.h"
+#include "app/teaching/story/played.h"
+
+namespace presenting {
+namespace {
+
+// A long run has thousands of turning points. Only some of them get a press then.
+constexpr std::size_t kMostLandmarks = 200;
+
+void add_press(SceneScript& script, Press press) {
+  press.sight.words.progress.reset();
+  const Sight* before = script.presses.empty() ? nullptr : &script.presses.back().sight;
+  if (before == nullptr || before->content != press.sight.content ||
+      before->words != press.sight.words)
+    script.presses.push_back(std::move(press));
+}
+
+const lesson::Predict* predict_of(const SceneScript& script, const story::Scene& scene) {
+  if (!script.lesson || scene.kind == story::SceneKind::kStep) return nullptr;
+  for (const lesson::Predict* predict : lesson::parts_of<lesson::Predict>(script.lesson->steps)) {
+    if (predict->index == scene.question) return predict;
+  }
+  return nullptr;
+}
+
+Status add_deck(SceneScript& script, story::Outline outline, session::Session& session) {
+  RAFT_TRY_ASSIGN(Deck made,
+                  Deck::of(std::make_shared<story::Outline>(std::move(outline)), session));
+  const auto deck = std::make_shared<const Deck>(std::move(made));
+  for (std::size_t i = 0; i < deck->size(); ++i) {
+    const story::Scene& scene = deck->outline().scenes[i];
+    Sight sight{deck->scene().content(i), deck->words(i), deck, i};
+    const lesson::Predict* predict = predict_of(script, scene);
+    if (predict != nullptr && scene.kind == story::SceneKind::kAnswer) {
+      if (std::string remark = lesson::contradiction(*predict); !remark.empty())
+        sight.words.text.push_back({{std::move(remark), true}});
+    }
+    add_press(script, {session::AtPosition{scene.at}, std::move(sight)});
+  }
+  return ok();
+}
+
+void use_class_names(lesson::Lesson& read) {
+  const auto rename = [&read](lesson::Text& text) {
+    for (lesson::Span& span : text) {
+      // A command in the notes is meant to be typed.
+      if (!span.code) span.text = lesson::with_names(span.text, read.names);
+    }
+  };
+  for (lesson::Step& step : read.steps) {
+    for (lesson::Block& block : step.notes) rename(block.text);
+    for (lesson::Part& part : step.parts) {
+      if (auto* prose = std::get_if<lesson::Prose>(&part)) {
+        for (lesson::Block& block : prose->blocks) rename(block.text);
+      }
+      auto* predict = std::get_if<lesson::Predict>(&part);
+      if (predict == nullptr) continue;
+      rename(predict->question);
+      for (lesson::Choice& choice : predict->choices) {
+        rename(choice.text);
+        rename(choice.comment);
+      }
+    }
+  }
+}
+
+Result<OpenedScene> open_spoken(const lesson::Scene& scene) {
+  OpenedScene opened;
+  RAFT_TRY_ASSIGN(opened.run.session, session::Session::start({}));
+  session::Session& fresh = *opened.run.session;
+  RAFT_TRY(
+      add_deck(opened.script, {.scenes = {{.at = fresh.position(), .title = scene.title}}}, fresh));
+  return opened;
+}
+
+void thin_out(std::vector<session::Target>& landmarks) {
+  if (landmarks.size() <= kMostLandmarks) return;
+  std::vector<session::Target> kept;
+  for (std::size_t i = 0; i < kMostLandmarks; ++i)
+    kept.push_back(landmarks[i * (landmarks.size() - 1) / (kMostLandmarks - 1)]);
+  landmarks = std::move(kept);
+}
+
+Sight still_of(const Stage& stage, const session::Session* session) {
+  FreePlay::Setting setting;
+  add_marks(stage, session, setting);
+  return LiveSight().show(stage, setting);
+}
+
+Result<session::Session> read_run(const std::string& path) {
+  if (files::ending_of(path) != ".scenario") {
+    RAFT_TRY_ASSIGN(const session::LoadedRecording loaded, session::read_recording(path));
+    auto opened = session::Session::replay_what_agrees(loaded.recording);
+    if (!opened) return Error{opened.error().code, path + ": " + opened.error().message};
+    return std::move(opened->session);
+  }
+  session::RunOutcome outcome = session::run_scenario(path, {});
+  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  return *std::move(outcome.session);
+}
+
+Result<OpenedScene> open_recorded(const std::string& path, const session::Target& start) {
+  OpenedScene opened{{}, {.file = path}};
+  RAFT_TRY_ASSIGN(opened.run.session, read_run(path));
+  session::Session& run = *opened.run.session;
+  const bool by_bookmarks = landmark_of(run) == session::Landmark::kBookmark;
+  RAFT_TRY(run.seek(start));
+  std::vector<session::Target> landmarks = {session::AtPosition{run.position()}};
+  for (const session::Milestone& one : run.milestones()) {
+    const bool counts =
+        by_bookmarks ? one.kind == session::MilestoneKind::kBookmark : session::is_moment(one.kind);
+    if (counts && session::is_before(run.position(), one.at))
+      landmarks.emplace_back(session::AtPosition{one.at});
+  }
+  thin_out(landmarks);
+  for (const session::Target& target : landmarks) {
+    RAFT_TRY(run.seek(target));
+    check_answers(run);
+    Stage stage;
+    stage.show(run);
+    add_press(opened.script, {target, still_of(stage, &run)});
+  }
+  return opened;
+}
+
+Result<OpenedScene> open_traced(const std::string& path, const session::Target& start) {
+  OpenedScene opened{{}, {.file = path}};
+  RAFT_TRY_ASSIGN(opened.run.trace, explain::TraceRun::open(path));
+  explain::TraceRun& trace = *opened.run.trace;
+  const words::ServerNumbers numbers(trace.first_server());
+  // A trace knows only the milestones that it has passed.
+  const std::vector<session::Milestone> all = trace.milestones();
+  RAFT_TRY(trace.go_to(start));
+  std::vector<session::Target> landmarks = {start};
+  for (const session::Milestone& one : all) {
+    const sim::Instant after = std::min(trace.end(), {one.at.at.millis + 1});
+    if ((session::is_moment(one.kind) || one.kind == session::MilestoneKind::kElection) &&
+        after > trace.now())
+      landmarks.emplace_back(session::AtTick{after});
+  }
+  thin_out(landmarks);
+  for (const session::Target& target : landmarks) {
+    RAFT_TRY(trace.go_to(target));
+    Stage stage;
+    stage.show(trace);
+    add_press(opened.script, {target, still_of(stage, nullptr)});
+  }
+  return opened;
+}
+
+}  // namespace
+
+const story::Scene* Press::in_outline() const {
+  return sight.deck == nullptr ? nullptr : &sight.deck->outline().scenes[sight.press];
+}
+
+story::SceneKind Press::kind() const {
+  return in_outline() == nullptr ? story::SceneKind::kStep : in_outline()->kind;
+}
+
+ClassQuestion SceneScript::question_at(std::size_t press, bool revealed) const {
+  for (std::size_t i = press + 1; i-- > 0;) {
+    if (presses[i].kind() == story::SceneKind::kStep) continue;
+    const story::Scene& scene = *presses[i].in_outline();
+    const lesson::Predict* predict = predict_of(*this, scene);
+    if (scene.kind == story::SceneKind::kQuestion)
+      return i == press && !revealed ? ClassQuestion{} : ClassQuestion{predict, i == press};
+    if (scene.step != presses[press].in_outline()->step) break;
+    return {predict, false, i < press || revealed};
+  }
+  return {};
+}
+
+std::vector<lesson::Block> SceneScript::notes_at(std::size_t press) const {
+  if (!lesson) return {};
+  const lesson::Step& step = lesson->steps[presses[press].in_outline()->step];
+  std::vector<lesson::Block> blocks = step.notes;
+  if (!blocks.empty()) return blocks;
+  // The lecturer's screen has none of the panes that `raft window` speaks of.
+  for (const lesson::Prose* prose : lesson::parts_of<lesson::Prose>(step))
+    std::copy_if(prose->blocks.begin(), prose->blocks.end(), std::back_inserter(blocks),
+                 [](const lesson::Block& block) { return !block.at_desk; });
+  return blocks;
+}
+
+Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scene) {
+  const std::string file = lesson.file;
+  RAFT_TRY_ASSIGN(story::Played played, story::play(std::move(lesson)));
+  if (!played.is_whole()) return Error{Code::kInvalidArgument, played.checked.errors.back()};
+  // The run decides which options are right, also against the author's key.
+  for (const lesson::Predict* predict : lesson::parts_of<lesson::Predict>(played.lesson.steps)) {
+    const auto judged = played.judged.find(predict->index);
+    if (judged == played.judged.end()) continue;
+    RAFT_TRY(played.session.seek(session::AtPosition{judged->second}));
+    lesson::judge(played.lesson, *predict, played.session);
+  }
+  story::Outline outline =
+      story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted);
+  if (outline.scenes.empty())
+    return Error{
+        Code::kInvalidArgument,
+        words::tr("{1}: no step is left to show. Check step and omit in the playlist", file)};
+  OpenedScene opened{{.lesson = std::move(played.lesson)}, {std::move(played.session), {}, file}};
+  use_class_names(*opened.script.lesson);
+  RAFT_TRY(add_deck(opened.script, std::move(outline), *opened.run.session));
+  RAFT_TRY(opened.run.session->seek(session::AtEnd{}));
+  return opened;
+}
+
+Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number) {
+  const lesson::Scene& scene = playlist.scenes[number];
+  if (scene.file.empty()) return open_spoken(scene);
+  const std::string path = lesson::path_of(playlist, scene);
+  if (files::names_lesson(path)) {
+    lesson::Loaded loaded = lesson::load_lesson(path);
+    if (loaded.error) return *loaded.error;
+    if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
+    return open_lesson(*std::move(loaded.parsed.lesson), scene);
+  }
+  session::Target start = session::AtTick{};
+  if (!scene.at.empty()) {
+    RAFT_TRY_ASSIGN(start, session::parse_target(scene.at));
+  }
+  return files::ending_of(path) == ".jsonl" ? open_traced(path, start) : open_recorded(path, start);
+}
+
+session::Landmark landmark_of(const session::Session& session) {
+  const auto& marks = session.milestones();
+  const bool known = std::any_of(marks.begin(), marks.end(), [](const session::Milestone& one) {
+    return one.kind == session::MilestoneKind::kBookmark;
+  });
+  const auto kind = session::Landmark::kBookmark;
+  return known || session.next(kind) ? kind : session::Landmark::kMoment;
+}
+
+}  // namespace presenting

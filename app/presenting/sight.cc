@@ -1,0 +1,58 @@
+#include "app/presenting/sight.h"
+
+#include <utility>
+
+#include "app/explaining/explain/run_words.h"
+#include "app/explaining/explain/sentences.h"
+#include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/session/bookmark_name.h"
+#include "app/teaching/lesson/node_names.h"
+
+namespace presenting {
+
+class_picture::Needs Sight::needs() const {
+  if (deck != nullptr) return deck->scene().needs(press);
+  return {.form = form, .counts = form == class_picture::Form::kFreePlay ? 1U : 0U};
+}
+
+class_picture::Marks Sight::draw(const scene::Pen& pen, const class_picture::Frame& frame,
+                                 class_picture::Glide* glide) const {
+  if (deck != nullptr) return deck->draw(pen, frame, press, {&words, &content, glide});
+  return class_picture::draw(pen, frame,
+                             {content, needs(), words, class_picture::usual_bands(), glide});
+}
+
+Sight LiveSight::show(const Stage& stage, const FreePlay::Setting& setting) {
+  const sim::Position now = stage.view().position;
+  if (session::is_before(now, std::exchange(shown_, now))) play_.arrive();
+  play_.show(stage, setting);
+  Sight sight{
+      .content = play_.content(), .words = play_.words(), .fleeting = setting.ticks_per_second > 0};
+  // The latest event may be a command of a lesson's hidden block.
+  if (play_.event() <= setting.untold_until && !sight.words.alarmed && setting.untold_until > 0)
+    sight.words = {};
+  if (sight.words.headline.empty())
+    sight.words.headline =
+        lesson::with_names(explain::cluster_sentence(stage.view()), setting.names);
+  return sight;
+}
+
+void add_marks(const Stage& stage, const session::Session* session, FreePlay::Setting& setting) {
+  for (const session::Milestone& milestone : stage.milestones()) {
+    if (milestone.kind == session::MilestoneKind::kBookmark &&
+        !session::is_before(stage.view().position, milestone.at))
+      setting.title =
+          milestone.text == session::bookmark_name(milestone.at.at) ? "" : milestone.text;
+  }
+  if (session == nullptr) return;
+  const sim::Fact* notable = last_fact(stage, [](const sim::Fact& fact) {
+    return fact.kind != sim::FactKind::kDrop && explain::weight(fact) > 0;
+  });
+  for (const session::Mark& mark : session->marks()) {
+    if (mark.kind == session::MarkKind::kNote &&
+        (notable == nullptr || mark.at.events >= notable->event))
+      setting.caption = mark.text;
+  }
+}
+
+}  // namespace presenting

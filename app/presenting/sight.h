@@ -1,0 +1,45 @@
+// All that a class sees at one moment. The second window, a room's wall and its phones draw it, and
+// need no run for that.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+
+#include "app/presenting/for_class/deck.h"
+#include "app/presenting/for_class/free_play.h"
+
+namespace presenting {
+
+struct Sight {
+  class_picture::Content content{};
+  class_picture::Words words{};
+  // A press of a deck has that deck's layout, and any other sight has `form`.
+  std::shared_ptr<const Deck> deck{};
+  std::size_t press = 0;
+  class_picture::Form form = class_picture::Form::kFreePlay;
+  bool fleeting = false;  // time passes, so the messages are soon elsewhere
+  bool operator==(const Sight&) const = default;
+
+  class_picture::Needs needs() const;
+  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
+                            class_picture::Glide* glide = nullptr) const;
+};
+
+// The sight of a run without a script.
+class LiveSight {
+ public:
+  // Call before each picture. REQUIRES: the run has not moved since Stage::show().
+  Sight show(const Stage& stage, const FreePlay::Setting& setting);
+  const FreePlay& play() const { return play_; }
+
+ private:
+  FreePlay play_;
+  sim::Position shown_;
+};
+
+// Makes the last bookmark the title. The last `say` is the caption, until something notable
+// happens. `session` is null for a trace.
+void add_marks(const Stage& stage, const session::Session* session, FreePlay::Setting& setting);
+
+}  // namespace presenting

@@ -1,0 +1,206 @@
+// A lecture behaves like slides: each press changes the picture, and can be taken back exactly.
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "app/checking/drawn/starts.h"
+#include "app/export/svg.h"
+#include "app/presenting/drawn_board.h"
+#include "app/presenting/lecture.h"
+#include "app/presenting/quick_offers.h"
+#include "app/teaching/lesson/contents.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
+#include "tests/source_tree.h"
+
+namespace presenting {
+namespace {
+
+using Place = Lecture::Place;
+
+std::string svg_of(const Sight& sight) {
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  sight.draw({list, scene::projector_theme()}, class_picture::slide_frame({0, 0, 1280, 720}));
+  return exporter::svg_of(list, 1280, 720);
+}
+
+// The bar at the bottom edge moves with each press, but nobody sees that as a change.
+std::string without_progress(Sight sight) {
+  sight.words.progress.reset();
+  return svg_of(sight);
+}
+
+class Presses : public testing::Test {
+ protected:
+  void begin(const std::string& path) {
+    const Result<lesson::Playlist> playlist = lesson::load_playlist(path);
+    ASSERT_TRUE(playlist) << playlist.error().message;
+    Result<Lecture> begun = Lecture::begin(*playlist, venue);
+    ASSERT_TRUE(begun) << begun.error().message;
+    lecture = *std::move(begun);
+  }
+  void begin_at(Place place) {
+    begin(in_source_tree("tests/room/short.playlist"));
+    ASSERT_TRUE(lecture->go_to(place));
+  }
+  // Goes to the end and back. Returns the headlines.
+  std::vector<std::string> there_and_back() {
+    std::vector<std::string> pictures, headlines;
+    for (std::string before;;) {
+      const Sight sight = lecture->show({});
+      SCOPED_TRACE(sight.words.headline);
+      EXPECT_FALSE(lecture->improvises());
+      const std::string plain = without_progress(sight);
+      EXPECT_TRUE(std::exchange(before, plain) != plain) << "this press changes nothing";
+      pictures.push_back(svg_of(sight));
+      headlines.push_back(sight.words.headline);
+      const Sight* upcoming = lecture->upcoming().sight;
+      if (upcoming == nullptr) break;
+      const std::string promised = svg_of(*upcoming);
+      EXPECT_TRUE(lecture->next(true));
+      for (int frame = 0; lecture->moving() && frame < 100; ++frame) lecture->pass(0.15);
+      EXPECT_TRUE(svg_of(lecture->show({})) == promised) << "the next press shows something else";
+      if (HasFailure()) return headlines;
+    }
+    EXPECT_EQ(lecture->place().scene + 1, lecture->playlist().scenes.size());
+    for (pictures.pop_back(); !pictures.empty(); pictures.pop_back()) {
+      EXPECT_TRUE(lecture->back());
+      EXPECT_TRUE(svg_of(lecture->show({})) == pictures.back()) << headlines[pictures.size() - 1];
+    }
+    EXPECT_EQ(lecture->place(), Place{});
+    return headlines;
+  }
+  session::Session& run() { return *venue.session(); }
+  void act(std::size_t offer) {
+    const sim::Command command = *lecture_offers(run().view(), {})[offer].command;
+    ASSERT_TRUE(lecture->before_action());
+    ASSERT_TRUE(run().act(command));
+  }
+
+  OwnVenue venue;
+  std::optional<Lecture> lecture;
+};
+
+TEST_F(Presses, OfTheFourPlaylistsChangeThePictureAndCanBeTakenBack) {
+  for (const std::string name : lesson::kPlaylists) {
+    SCOPED_TRACE(name);
+    begin(in_source_tree("lessons/" + name + ".playlist"));
+    EXPECT_GT(there_and_back().size(), 2 * lecture->playlist().scenes.size());
+  }
+}
+
+TEST_F(Presses, OfARunAreItsLandmarksAndOfALessonOnlyTheChosenSteps) {
+  namespace fs = std::filesystem;
+  const std::string folder = testing::TempDir() + "presses-" + std::to_string(::getpid());
+  fs::create_directories(folder);
+  fs::copy_file(in_source_tree("tests/room/two-questions.md"), folder + "/a.md");
+  fs::copy_file(in_source_tree("assets/own-raft.jsonl"), folder + "/a.jsonl");
+  std::ofstream(folder + "/a.scenario") << "tick 5\nbookmark \"one\"\ntick 30\nbookmark \"two\"\n"
+                                           "crash n1\ntick 1\nbookmark \"three\"\ntick 1\n";
+  std::ofstream(folder + "/a.playlist")
+      << "1 a.scenario at bookmark:two\n1 a.md step 2 omit 3\n1 a.jsonl\n";
+  begin(folder + "/a.playlist");
+  std::vector<std::string> headlines = there_and_back();
+  ASSERT_GT(headlines.size(), 6U);
+  headlines.resize(5);
+  EXPECT_EQ(headlines, (std::vector<std::string>{"two", "three", "What happens first?",
+                                                 "What happens first?", "n3 leads"}));
+  fs::remove(folder + "/a.md");
+  EXPECT_FALSE(lecture->go_to({1, 0}));
+  EXPECT_EQ(lecture->show({}).words.headline, "two");
+  fs::remove_all(folder);
+}
+
+TEST_F(Presses, RevealAnAnswerOnlyWhenTheRunHasArrived) {
+  begin_at({1, 1});
+  EXPECT_TRUE(lecture->board().question.open);
+  EXPECT_EQ(lecture->upcoming().button, "Show the answer");
+  ASSERT_TRUE(lecture->next(true));
+  ASSERT_TRUE(lecture->moving());
+  for (; lecture->moving(); lecture->pass(0.1)) {
+    EXPECT_FALSE(lecture->show({}).words.options[1].right);
+    EXPECT_FALSE(lecture->board().question.open || lecture->board().question.decided);
+  }
+  EXPECT_TRUE(lecture->show({}).words.options[1].right && lecture->board().question.decided);
+  EXPECT_EQ(run().view().node({3})->role, sim::RoleName::kCandidate);
+  ASSERT_TRUE(lecture->back());
+  EXPECT_TRUE(lecture->board().question.revisited);
+  ASSERT_TRUE(lecture->step_from_start());
+  EXPECT_FALSE(lecture->board().question.revisited);
+}
+
+TEST_F(Presses, DuringAMotionAreNotLost) {
+  begin_at({1, 1});
+  for (int i = 0; i < 2; ++i) ASSERT_TRUE(lecture->next(true));
+  EXPECT_EQ(lecture->place(), (Place{1, 3}));
+  ASSERT_TRUE(lecture->back());
+  EXPECT_FALSE(lecture->moving());
+  EXPECT_TRUE(lecture->show({}) == lecture->script().presses[2].sight);
+}
+
+TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {
+  begin_at({1, 3});
+  const Sight left = lecture->show({});
+  const sim::Position script_end = run().tip();
+  ASSERT_TRUE(lecture->before_action());
+  run().tick(sim::ticks(3));
+  EXPECT_EQ(run().view().leader, raft::NodeId{3}) << "the held votes must arrive";
+  act(2);
+  EXPECT_EQ(lecture->show({}).content.islands.size(), 2U);
+  act(1);
+  EXPECT_EQ(lecture->show({}).words.headline, "n3 crashes");
+  EXPECT_EQ(lecture->since_leaving().size(), 2U);
+  ASSERT_TRUE(lecture->back());
+  EXPECT_EQ(run().view().node({3})->state, sim::NodeState::kUp);
+  EXPECT_EQ(lecture->show({}).content.islands.size(), 2U);
+  ASSERT_TRUE(lecture->before_action());
+  run().tick(sim::ticks(1));
+  EXPECT_EQ(run().view().node({3})->state, sim::NodeState::kUp) << "the crash was taken back";
+  EXPECT_EQ(lecture->upcoming().button, "Return to the script");
+  ASSERT_TRUE(lecture->next(true));
+  EXPECT_TRUE(lecture->show({}) == left);
+  EXPECT_EQ(run().tip(), script_end);
+  EXPECT_TRUE(run().recording().find_branch("free-play"));
+  act(0);
+  ASSERT_TRUE(lecture->back());
+  EXPECT_TRUE(lecture->show({}) == left);
+}
+
+TEST_F(Presses, OfAnOpenLessonShowItsOwnSessionAtTheSameMoments) {
+  const std::vector<std::string> paths = *lesson::lessons_in(in_source_tree("lessons"), false);
+  for (const std::string& path : paths) {
+    SCOPED_TRACE(path);
+    lesson::Walkthrough walk(*lesson::load_lesson(path).parsed.lesson);
+    ASSERT_TRUE(venue.take({*lesson::boot(walk.lesson())}));
+    ASSERT_TRUE(walk.begin(run()) && walk.go_on(run()));
+    Result<Lecture> alone = Lecture::begin(walk, venue);
+    ASSERT_TRUE(alone) << alone.error().message;
+    EXPECT_GE(alone->press().in_outline()->step, walk.step());
+    ASSERT_TRUE(alone->go_to({0, SIZE_MAX}));
+    Stage stage;
+    const Sight& last = alone->press().sight;
+    const class_picture::Content content = last.deck->scene().on_the_way(last.press, run(), stage);
+    for (std::size_t i = 0; i < content.nodes.size(); ++i)
+      EXPECT_TRUE(content.nodes[i] == last.content.nodes[i]) << i;
+    EXPECT_TRUE(walk.return_to(run()));
+  }
+}
+
+TEST(DrawnForAClass, HasEachEntryAndThePapersNames) {
+  const drawn::Drawing figure = drawn::figure("7");
+  const Sight sight = DrawnBoard(logs_of(figure, nullptr), paper_names("7")).sight();
+  ASSERT_EQ(sight.content.nodes.size(), figure.size());
+  EXPECT_EQ(sight.content.nodes.back().name, "(f)");
+  for (std::size_t place = 0; place < figure.size(); ++place) {
+    const class_picture::Log& log = *sight.content.nodes[place].log;
+    ASSERT_EQ(log.last, figure[place].log.size());
+    for (std::size_t index = 1; index <= log.last; ++index)
+      EXPECT_EQ(log.stretch_at(index)->term, figure[place].log[index - 1]);
+  }
+}
+
+}  // namespace
+}  // namespace presenting
