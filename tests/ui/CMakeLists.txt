@@ -56,7 +56,7 @@ raftarium_test(ui_test
   wire_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
-  LIBS ui_harness network)
+  LIBS ui_harness pages network)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].
 raftarium_tool(ui_shots shots.cc LIBS ui_harness)
