@@ -164,7 +164,7 @@ TEST_F(LessonFilm, SpeedChangesTheMotionAndNotTheReading) {
   for (std::size_t i = 0; i < slow.size(); ++i) {
     EXPECT_NEAR(static_cast<double>(slow[i].way.size()),
                 4 * static_cast<double>(usual[i].way.size()), 4);
-    EXPECT_TRUE(slow[i].way.size() > 0 || slow[i].frames == usual[i].frames) << i;
+    EXPECT_TRUE(!slow[i].way.empty() || slow[i].frames == usual[i].frames) << i;
   }
   EXPECT_GT(usual[1].way.size(), 0U);
 }

@@ -64,7 +64,7 @@ TEST(Welcome, TheCardsShowAnElectionAWriteAndTwoLeaders) {
 
 TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
   Welcomed h;
-  for (const int code : {'3', 'C', 'T', '/'}) h.key(code);
+  for (const int code : std::initializer_list<int>{'3', 'C', 'T', '/'}) h.key(code);
   EXPECT_TRUE(h.state().welcome_open && h.state().playing);
   EXPECT_TRUE(h.session().commands().empty());
   h.key(key::kEnter);

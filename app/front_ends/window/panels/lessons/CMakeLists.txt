@@ -1,13 +1,14 @@
 target_sources(ui PRIVATE
   asked_again.cc
+  drawings/lecturer.cc
+  drawings/lecturer_parts.cc
   drawings/lesson_focus.cc
   drawings/marks.cc
   drawings/slider_plot.cc
   drawings/spotlight.cc
+  drawings/welcome.cc
   drawings/welcome_pictures.cc
   guide_pane.cc
-  lecturer.cc
-  lecturer_parts.cc
   lesson.cc
   lesson_list.cc
   lesson_slider.cc
@@ -16,5 +17,4 @@ target_sources(ui PRIVATE
   puzzle_list.cc
   room_controls.cc
   tour.cc
-  welcome.cc
 )

@@ -9,7 +9,7 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/panels/class_view.h"
-#include "app/front_ends/window/panels/lessons/lecturer_parts.h"
+#include "app/front_ends/window/panels/lessons/drawings/lecturer_parts.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/widgets/rich_text.h"

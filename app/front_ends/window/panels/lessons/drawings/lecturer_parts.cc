@@ -1,4 +1,4 @@
-#include "app/front_ends/window/panels/lessons/lecturer_parts.h"
+#include "app/front_ends/window/panels/lessons/drawings/lecturer_parts.h"
 
 #include <algorithm>
 #include <cmath>
