@@ -395,6 +395,7 @@ class Pages(Visit):
 
     def test_the_front_door_is_small(self) -> None:
         self.visit(PUZZLE)
+        self.cdp("Network.clearBrowserCache")
         ASKED.clear()
         self.user.browser.call("navigate", {"url": SERVER + "/index.html"})
         self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
