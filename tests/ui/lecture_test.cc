@@ -10,6 +10,7 @@
 
 #include "app/front_ends/window/learning/hands.h"
 #include "app/teaching/lesson/library.h"
+#include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
