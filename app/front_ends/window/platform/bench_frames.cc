@@ -143,6 +143,14 @@ class Demo {
   BenchContext context_;
 };
 
+// Advances the run by one frame's time, as playing would, but outside the measurement.
+Status pass_frame(session::Session& session) {
+  constexpr sim::Duration kFrame{17};  // one tick per second at 60 frames per second
+  const auto stop = session.run(session.position().at + kFrame);
+  if (stop) return Error{Code::kInvalidArgument, "the run has stopped"};
+  return ok();
+}
+
 class Ours {
  public:
   explicit Ours(session::Session session) : session_(std::move(session)), app_(session_) {
@@ -159,13 +167,7 @@ class Ours {
     ++frames_;
     return ok();
   }
-  // Advances the run by one frame's time, as playing would, but outside the measurement.
-  Status pass() {
-    constexpr sim::Duration kFrame{17};  // one tick per second at 60 frames per second
-    const auto stop = session_.run(session_.position().at + kFrame);
-    if (stop) return Error{Code::kInvalidArgument, "the run has stopped"};
-    return ok();
-  }
+  Status pass() { return pass_frame(session_); }
   // Selects the newest message, so that the inspector computes a forecast for it.
   void choose_message() {
     const sim::ClusterView& view = session_.view();
@@ -186,20 +188,22 @@ class Ours {
   double in_flight_ = 0, frames_ = 0;
 };
 
+// Plays the lines, and runs on until the number of messages in flight is steady.
+Result<session::Session> session_after(std::initializer_list<const char*> lines) {
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
+  for (const char* line : lines) {
+    RAFT_TRY_ASSIGN(const scenario::Statement statement, scenario::parse_statement(line, "bench"));
+    RAFT_TRY(session.execute(statement));
+  }
+  session.tick(sim::ticks(40));
+  return session;
+}
+
 // Returns a session of five nodes with a leader and slow links, so that about 200 messages are in
 // flight.
 Result<session::Session> busy_session() {
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
-  const auto play = [&](const std::string& line) -> Status {
-    RAFT_TRY_ASSIGN(const scenario::Statement statement, scenario::parse_statement(line, "bench"));
-    return session.execute(statement);
-  };
-  RAFT_TRY(play("until leader any within 60"));
-  RAFT_TRY(play("clients 27 think=1..2"));
-  RAFT_TRY(play("link *->* delay=3..6"));
-  // Run until the number of messages in flight is steady.
-  session.tick(sim::ticks(40));
-  return session;
+  return session_after(
+      {"until leader any within 60", "clients 27 think=1..2", "link *->* delay=3..6"});
 }
 
 // Writes a trace in which each of five nodes gets a log of length `entries`, spread over `appends`
@@ -341,11 +345,41 @@ Status bench_software(const BenchEmit& emit) {
   return ok();
 }
 
+// A frame of demo mode while five nodes serve a client: as it is built, and without OpenGL.
+Status bench_class(const BenchEmit& emit) {
+  const ImVec2 kSize{1280, 720};
+  RAFT_TRY_ASSIGN(session::Session session,
+                  session_after({"until leader any within 60", "clients 1 think=1..2"}));
+  const BenchContext context;
+  ImGui::GetIO().DisplaySize = kSize;
+  App app(session);
+  app.state().shown.open(Show::kDemo);
+  Image image;
+  const auto pass = [&session] { return pass_frame(session); };
+  const auto frame = [&]() -> Status {
+    RAFT_TRY(app.prepare(kSize.x, kSize.y));
+    app.frame(0);
+    return ok();
+  };
+  Case building{frame, pass};
+  Case drawing{[&]() -> Status {
+                 RAFT_TRY(frame());
+                 rasterise(*ImGui::GetDrawData(), *ImGui::GetIO().Fonts, IM_COL32_BLACK, image);
+                 return ok();
+               },
+               pass};
+  RAFT_TRY(measure({&building, &drawing}));
+  emit("ui-frame-class", "cpu_ns", building.cpu_ns(), "raftarium");
+  emit("ui-frame-class-software", "cpu_ns", drawing.cpu_ns(), "raftarium");
+  return ok();
+}
+
 }  // namespace
 
 Status bench_frames(const BenchEmit& emit) {
   RAFT_TRY(bench_busy(emit));
   RAFT_TRY(bench_software(emit));
+  RAFT_TRY(bench_class(emit));
   return bench_logs(emit);
 }
 
