@@ -26,7 +26,7 @@ flaws::Drawn drawn(const Deck& deck, std::size_t press,
       frame, [&](const auto& pen, const auto& in) { return deck.draw(pen, in, press, {}); });
 }
 
-std::string flaws_of(story::Played& played, const story::Outline& outline, bool for_class) {
+std::string flaws_of(story::Played& played, const story::Outline& outline) {
   const Deck deck = deck_of(played, outline);
   std::string found;
   for (std::size_t press = 0; press < deck.size(); ++press) {
@@ -38,7 +38,7 @@ std::string flaws_of(story::Played& played, const story::Outline& outline, bool 
       const std::string own = flaws::of_layout(picture) +
                               flaws::of_words(picture, deck.words(press)) +
                               flaws::of_state(picture, played.session.view()) +
-                              (for_class && has_wall ? flaws::of_sizes(picture) : "");
+                              (has_wall ? flaws::of_sizes(picture) : "");
       if (!own.empty())
         found += "\"" + deck.words(press).headline + "\" at " + std::to_string(frame.box.w) +
                  ":\n" + own;
@@ -58,9 +58,7 @@ TEST_P(ClassPictureOfLessons, HasNoFlaw) {
   ASSERT_GT(paths.size(), 40U);
   for (const std::string& path : paths) {
     story::Played played = *story::play(lesson::load_lesson(path).parsed.lesson.value());
-    EXPECT_EQ(flaws_of(played, story::outline_of(played), false), "") << path << " as slides";
-    EXPECT_EQ(flaws_of(played, story::outline_for_class(played), true), "")
-        << path << " in a lecture";
+    EXPECT_EQ(flaws_of(played, story::outline_of(played)), "") << path;
   }
 }
 INSTANTIATE_TEST_SUITE_P(Chinese, ClassPictureOfLessons, testing::Bool());

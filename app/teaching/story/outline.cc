@@ -42,15 +42,15 @@ std::size_t line_of_turn(const lesson::Part& part) {
 
 class Outliner {
  public:
-  Outliner(const Played& played, bool for_class) : played_(played), for_class_(for_class) {}
+  explicit Outliner(const Played& played) : played_(played) {}
 
   Outline outline() && {
     const lesson::Lesson& lesson = played_.lesson;
     for (step_ = 0; step_ < lesson.steps.size(); ++step_) {
-      if (for_class_ && !step().wall.empty()) {
-        add_walls();
-      } else {
+      if (step().wall.empty()) {
         add_step();
+      } else {
+        add_walls();
       }
     }
     std::move(answers_.begin(), answers_.end(), std::back_inserter(scenes_));
@@ -60,10 +60,12 @@ class Outliner {
     });
     for (Scene& scene : scenes_)
       scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
-    // A mark that an entry cannot stay could answer a question several scenes ahead.
+    // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
+    // a wall text has chosen its picture.
     bool asks_later = false;
-    for (auto scene = scenes_.rbegin(); scene != scenes_.rend() && !for_class_; ++scene) {
-      if (asks_later) scene->covers.add({lesson::Coverable::kForecast, {}});
+    for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
+      if (asks_later && lesson.steps[scene->step].wall.empty())
+        scene->covers.add({lesson::Coverable::kForecast, {}});
       asks_later = asks_later || scene->kind == SceneKind::kQuestion;
     }
     return {lesson.title, lesson.goal, std::move(scenes_), played_.trimmed, lesson.names};
@@ -124,12 +126,6 @@ class Outliner {
       if (prose == nullptr) continue;
       add_prose(scene.text, prose->blocks);
       prose_end = part + 1;
-    }
-    // What is said to a class may tell the outcome, so it replaces only prose without a question.
-    const bool has_headings = std::any_of(step().wall.begin(), step().wall.end(), is_heading);
-    if (!step().wall.empty() && !has_headings && part == parts.size()) {
-      scene.text.clear();
-      add_prose(scene.text, step().wall);
     }
     if (part == parts.size() && step_ + 1 == played_.lesson.steps.size())
       std::erase_if(scene.text, is_for_readers);
@@ -221,7 +217,6 @@ class Outliner {
   }
 
   const Played& played_;
-  bool for_class_;
   std::size_t step_ = 0;
   lesson::Focus focus_;
   std::vector<Scene> scenes_;
@@ -230,11 +225,11 @@ class Outliner {
 
 }  // namespace
 
-Outline outline_of(const Played& played) { return Outliner(played, false).outline(); }
+Outline outline_of(const Played& played) { return Outliner(played).outline(); }
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted) {
-  Outline outline = Outliner(played, true).outline();
+  Outline outline = outline_of(played);
   std::erase_if(outline.scenes, [&](const Scene& scene) {
     return scene.step < first_step ||
            std::count(omitted.begin(), omitted.end(), scene.step + 1) > 0;

@@ -41,14 +41,13 @@ struct Outline {
   std::vector<std::string> names{};  // see lesson::Lesson::names
 };
 
-// A step's scene has the prose before its first question, and the moment at which that prose ends.
-// Later prose goes with the answer. Prose before and after a task gets a scene each. An answer
-// comes before the step that tells it. REQUIRES: played.is_whole().
+// A step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
+// prose before its first question, and the moment at which that prose ends. Later prose goes with
+// the answer. Prose before and after a task gets a scene each. An answer comes before the step that
+// tells it. REQUIRES: played.is_whole().
 Outline outline_of(const Played& played);
 
-// The same for a lecture, in which each scene is a press. A step with `raft wall` blocks says only
-// those (docs/lessons.md). `first_step` counts from 0, and the `omitted` steps from 1, as in a
-// playlist.
+// The part of it that a playlist shows. `first_step` counts from 0, and the `omitted` steps from 1.
 Outline outline_for_class(const Played& played, std::size_t first_step = 0,
                           const std::vector<std::size_t>& omitted = {});
 
