@@ -27,7 +27,10 @@ struct Options {
   const scene::Theme* theme = nullptr;     // null: the format's default
   std::uint64_t fps = 25;                  // frames per second, for films
   std::uint64_t millis_per_second = 1000;  // thousandths of a tick per second of playback
-  std::string name;                        // the title of a page whose run has none
+  // A story's film keeps exactly that speed. Otherwise it fits the words, and the speed is a
+  // factor.
+  bool even_speed = false;
+  std::string name;  // the title of a page whose run has none
   // The lesson that the run belongs to, or null. Slides need one. A film or a page follows it,
   // unless it shows only a part of the run.
   std::shared_ptr<const story::Outline> story;

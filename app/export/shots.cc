@@ -102,6 +102,23 @@ std::vector<sim::Position> way_of(const explain::Pace& pace, const std::deque<si
   return way;
 }
 
+// The same at an even speed. Trimmed time is skipped.
+std::vector<sim::Position> even_way(const story::Span& span, const Options& options) {
+  std::vector<sim::Position> way;
+  sim::Instant begin = span.from.at;
+  for (std::uint64_t frame = 0;; ++frame) {
+    sim::Instant at = begin + sim::Duration{frame * options.millis_per_second / options.fps};
+    for (const story::Span& trim : options.story->trimmed) {
+      if (at < trim.from.at || at > trim.to.at) continue;
+      const sim::Duration skipped{trim.to.at.millis - at.millis + 1};
+      begin = begin + skipped;
+      at = at + skipped;
+    }
+    if (at >= span.to.at) return way;
+    way.push_back({at, span.from.events});
+  }
+}
+
 double reading_seconds(const story::Scene& scene) {
   return static_cast<double>(story::reading_millis(scene)) / 1000;
 }
@@ -161,13 +178,15 @@ Result<std::vector<Shot>> shots_of(session::Session& session, const Options& opt
     const story::Span span = span_to(outline, i);
     RAFT_TRY_ASSIGN(const explain::Pace pace, pace_to(session, outline, i));
     const double reading = reading_seconds(scene);
+    const auto way_in = [&](double seconds) {
+      return options.even_speed ? even_way(span, options)
+                                : way_of(pace, session.facts(), seconds, options);
+    };
     if (scene.kind == story::SceneKind::kStep) {
-      add({i + 1, false, span, way_of(pace, session.facts(), reading - kLookSeconds, options)},
-          reading, kLookSeconds);
+      add({i + 1, false, span, way_in(reading - kLookSeconds)}, reading, kLookSeconds);
       continue;
     }
-    if (span.from != span.to)
-      add({i + 1, true, span, way_of(pace, session.facts(), 0, options)}, 0, kSettleSeconds);
+    if (span.from != span.to) add({i + 1, true, span, way_in(0)}, 0, kSettleSeconds);
     add({i + 1, false, {span.to, span.to}}, reading, 0);
   }
   return shots;

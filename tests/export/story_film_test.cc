@@ -169,6 +169,23 @@ TEST_F(LessonFilm, SpeedChangesTheMotionAndNotTheReading) {
   EXPECT_GT(usual[1].way.size(), 0U);
 }
 
+TEST_F(LessonFilm, AnEvenSpeedIsInTicksASecond) {
+  options.even_speed = true;
+  options.millis_per_second = 2000;
+  const std::vector<Seen> all = frames();
+  std::size_t steps = 0;
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    const Shot& shot = all[i].shot;
+    const story::Span& trim = played->trimmed.at(0);
+    EXPECT_FALSE(trim.surrounds(all[i].at)) << i;
+    const bool jumps = all[i - 1].at.at <= trim.from.at && all[i].at.at >= trim.to.at;
+    if (i == shot.first || shot.has_arrived(i) || jumps) continue;
+    ++steps;
+    EXPECT_EQ((all[i].at.at - all[i - 1].at.at).millis, 200U) << i;
+  }
+  EXPECT_GT(steps, 10U);
+}
+
 TEST_F(LessonFilm, ALongTextSlowsMessagesDownButNotQuietTime) {
   const auto moving = [this](const std::string& commands, std::size_t letters) {
     open("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft\n" + commands + "\n```\n" +

@@ -73,11 +73,19 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     const auto parsed = scenario::to_duration(*speed);  // a number with up to three decimals
     if (!parsed) return bad_value("--speed", "ticks a second, such as 2 or 0.5", *speed);
     options.millis_per_second = parsed->millis;
+    options.even_speed = true;
+  }
+  if (const auto pace = arguments.value("--pace")) {
+    if (options.even_speed) return usage_error("--speed and --pace were both given: choose one");
+    const auto parsed = scenario::to_duration(*pace);
+    if (!parsed || parsed->millis < 10 || parsed->millis > 1'000'000)
+      return bad_value("--pace", "a factor from 0.01 to 1000, such as 2 or 0.5", *pace);
+    options.millis_per_second = parsed->millis;
   }
   RAFT_TRY(or_usage_error(exporter::check(options)));
   if (!arguments.has("--short")) return options;
   if (!exporter::is_film(options.format)) return usage_error("--short needs --gif or --mp4");
-  for (const std::string option : {"--from", "--size", "--fps", "--speed"}) {
+  for (const std::string option : {"--from", "--size", "--fps", "--speed", "--pace"}) {
     if (arguments.has(option))
       return usage_error("--short chooses " + option + " itself: give one of them");
   }
@@ -90,8 +98,8 @@ Result<Exit> export_article(const Arguments& arguments) {
     if (arguments.has(option))
       return usage_error(option + " and --article were both given: export to one file at a time");
   }
-  for (const std::string option :
-       {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed", "--short"}) {
+  for (const std::string option : {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps",
+                                   "--speed", "--pace", "--short"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }

@@ -298,8 +298,9 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--theme", "T",
                "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
-    OptionSpec{"--speed", "X",
-               "ticks per second in a film or page; for a lesson, a factor (default 1)"},
+    OptionSpec{"--speed", "X", "ticks per second in a film, or in the page of a run (default 1)"},
+    OptionSpec{"--pace", "X",
+               "let a lesson's film or page move X times as fast as it usually does"},
 };
 
 constexpr std::array kCommands = {
