@@ -98,7 +98,7 @@ std::vector<std::string> paper_names(std::string_view figure) {
 DrawnBoard::DrawnBoard(const DrawnLogs& logs, const std::vector<std::string>& names)
     : sight_{.content = drawn_content(logs, names),
              .words = {.headline = words::tr("Drawn logs")},
-             .form = class_picture::Form::kRows},
+             .room = {.form = class_picture::Form::kRows}},
       names_(names) {
   const auto is_doomed = [](const auto& one) { return one.second == drawn::Fate::kDoomed; };
   if (std::any_of(logs.fates.begin(), logs.fates.end(), is_doomed))

@@ -11,23 +11,24 @@
 namespace presenting {
 
 class_picture::Needs Sight::needs() const {
-  if (deck != nullptr) return deck->scene().needs(press);
-  return {.form = form, .counts = form == class_picture::Form::kFreePlay ? 1U : 0U};
+  return deck == nullptr ? room : deck->scene().needs(press);
 }
 
 class_picture::Marks Sight::draw(const scene::Pen& pen, const class_picture::Frame& frame,
                                  class_picture::Glide* glide) const {
   if (deck != nullptr) return deck->draw(pen, frame, press, {&words, &content, glide});
   return class_picture::draw(pen, frame,
-                             {content, needs(), words, class_picture::usual_bands(), glide});
+                             {content, room, words, class_picture::usual_bands(), glide});
 }
 
 Sight LiveSight::show(const Stage& stage, const FreePlay::Setting& setting) {
   const sim::Position now = stage.view().position;
   if (session::is_before(now, std::exchange(shown_, now))) play_.arrive();
   play_.show(stage, setting);
-  Sight sight{
-      .content = play_.content(), .words = play_.words(), .fleeting = setting.ticks_per_second > 0};
+  Sight sight{.content = play_.content(),
+              .words = play_.words(),
+              .room = play_.needs(),
+              .fleeting = setting.ticks_per_second > 0};
   // The latest event may be a command of a lesson's hidden block.
   if (play_.event() <= setting.untold_until && !sight.words.alarmed && setting.untold_until > 0)
     sight.words = {};

@@ -14,10 +14,10 @@ namespace presenting {
 struct Sight {
   class_picture::Content content{};
   class_picture::Words words{};
-  // A press of a deck has that deck's layout, and any other sight has `form`.
+  // A press of a deck has that deck's layout, and any other sight keeps `room`.
   std::shared_ptr<const Deck> deck{};
   std::size_t press = 0;
-  class_picture::Form form = class_picture::Form::kFreePlay;
+  class_picture::Needs room{.form = class_picture::Form::kFreePlay, .counts = 1};
   bool fleeting = false;  // time passes, so the messages are soon elsewhere
   bool operator==(const Sight&) const = default;
 

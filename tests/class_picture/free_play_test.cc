@@ -133,6 +133,36 @@ TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
   EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{2, 2}));
 }
 
+TEST(FreePlay, DrawnLogsKeepAllTheirColumnsAndTheAnswersToAVote) {
+  Played run(
+      "nodes 3\nset election-tick 1000\nboot n1 term=7 log=1,1,1,4,4,5,5,6,6,6\n"
+      "boot n2 term=7 log=1,1,1,4,4,5,5,6,6,6,7,7\nboot n3 term=7 log=1,1,1,4\n"
+      "network perfect\nhold n3->n1\ncampaign n1\ntick 5\n");
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("–")));
+  EXPECT_THAT(run.picture().text(), HasSubstr("ends in 7, so newer"));
+  EXPECT_EQ(flaws::of_layout(run.picture()) + flaws::of_state(run.picture(), run.session.view()),
+            "");
+}
+
+TEST(FreePlay, NoIslandLiesOverACount) {
+  const Played run(
+      "nodes 3\nset election-tick 1000\nboot n1 term=1 log=1,1,1\npartition {n1}\n"
+      "campaign n1\ntick 1\n");
+  const flaws::Drawn picture = run.picture();
+  ASSERT_EQ(picture.all(MarkKind::kCount).size(), 1U);
+  for (const auto& node : picture.all(MarkKind::kNode))
+    EXPECT_GT(picture.all(MarkKind::kCount).front().box.y, node.box.bottom());
+}
+
+TEST(FreePlay, AProofShowsOnlyTerms) {
+  Played run(std::string(kLed) + "partition {n2}\nput x 1\ntick 9\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("x=1"));
+  run.show({.proves_drawing = true});
+  EXPECT_EQ(run.play.content().islands.size(), 1U);
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("x=1")));
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("applied")));
+}
+
 TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
   Played run(std::string(kLed) + "crash n1\ncampaign n2\nuntil leader n2\nput x 1\ntick 9\n");
   ASSERT_TRUE(run.session.seek(session::AtEvent{0}));

@@ -130,7 +130,9 @@ class Gridder {
     grid_.pitch = pitch;
     grid_.cell_height = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
     grid_.text_size = small ? kSmallestText + 2 : command_size();
-    grid_.r = std::min(stage_.narrow ? 32.0F : 42.0F, std::round(pitch * (small ? 0.46F : 0.435F)));
+    const float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
+    grid_.r =
+        std::min(stage_.narrow ? 32.0F : largest, std::round(pitch * (small ? 0.46F : 0.435F)));
     float y = box_.y + std::floor((room() - pitch * count_) / 2) + kIndexes + shore;
     const float spare = apart || captioned ? 0 : (pitch - grid_.cell_height) / 2 - 12;
     grid_.index_y = y - shore - kIndexes / 2 - 1 + std::max(0.0F, spare);

@@ -37,6 +37,7 @@ struct Needs {
   std::string client_command{};  // the longest; empty: no client comes
 
   bool speaks_of_clients = false;
+  bool operator==(const Needs&) const = default;
 
   void add(const Content& content);
   // Drawn logs have no commands, so their cells are narrow.

@@ -106,12 +106,13 @@ class Composer {
            36 * real(needs_.nodes.size());
   }
 
-  // In rows, notes and numbers take the side for as long as they are shown.
+  // In rows, notes, numbers and islands take the side for as long as they are shown.
   bool counts_stand() const {
     const Content& content = picture_.content;
     const bool has_notes = std::any_of(content.nodes.begin(), content.nodes.end(),
                                        [](const Node& node) { return !node.note.text.empty(); });
-    return at_side_ && (is_ring() || (!has_notes && !content.numbers));
+    const bool is_free = !has_notes && !content.numbers && content.islands.size() <= 1;
+    return at_side_ && (is_ring() || is_free);
   }
 
   void place_counts() {

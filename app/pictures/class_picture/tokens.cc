@@ -64,7 +64,8 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
     width_ = height_ = kDotSize;
     return;
   }
-  if (!sender.empty()) word_ = tr("{1}: {2}", sender, word_);
+  // "n1: entry 3 is lost" would read as if n1 had lost its entry.
+  if (!sender.empty()) word_ = tr("a message from {1} is lost", sender);
   const bool lost = message_.passage == Passage::kLost;
   if (lost) height_ = std::min(height_, 42.0F);
   width_ = ruler.width(word_, text_size()) + 30;

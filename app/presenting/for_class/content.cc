@@ -96,14 +96,15 @@ std::string value_of(const sim::NodeView& node, const std::optional<std::string>
                                           : *key + "=" + row->second.value);
 }
 
-Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
+Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject,
+             KnownCommands& known) {
   Node out{.id = node.id,
            .name = lesson::name_of_node(node.id, subject.names),
            .role = role_of(node),
            .health = health_of(node),
            .follows = node.state == sim::NodeState::kDown ? raft::kNoNode : node.leader,
            .timer = timer_of(stage, node, subject),
-           .log = log_of(stage.view(), node, subject)};
+           .log = log_of(stage.view(), node, subject, known)};
   if (!node.unknown.term) out.term = node.term;
   if (!node.unknown.commit) out.commit = node.commit.value;
   if (!node.unknown.applied) out.applied = node.applied.value;
@@ -215,8 +216,9 @@ Content content_of(const Stage& stage, const Subject& subject) {
   const sim::ClusterView& view = stage.view();
   Content content{.numbers = subject.numbers && subject.form != Form::kRing};
   content.nodes.reserve(view.nodes.size());
+  KnownCommands known;
   for (const sim::NodeView& node : view.nodes)
-    content.nodes.push_back(node_of(stage, node, subject));
+    content.nodes.push_back(node_of(stage, node, subject, known));
   add_network(view, content);
   add_highlights(subject, content);
   add_notes(view, subject, content);

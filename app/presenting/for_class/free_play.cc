@@ -58,6 +58,25 @@ std::string as_sentence(const std::string& text) {
   return text.empty() ? "" : words::tr("{1}.", text);
 }
 
+// A proof cuts the network anew for each message. That is only its means, and would shuffle the
+// rows. So it shows the terms, and the messages that arrive.
+void keep_to_logs(class_picture::Content& content) {
+  std::erase_if(content.messages, [&content](const class_picture::Message& message) {
+    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(message.from, message.to);
+    const bool is_cut = content.island_of(message.from) != content.island_of(message.to) ||
+                        std::count(content.cuts.begin(), content.cuts.end(), ends) > 0;
+    const bool answers = message.kind >= class_picture::MessageKind::kYes &&
+                         message.kind <= class_picture::MessageKind::kNo;
+    return message.passage == class_picture::Passage::kLost || (is_cut && !answers);
+  });
+  content.cuts.clear();
+  content.islands = {{}};
+  for (class_picture::Node& node : content.nodes) {
+    content.islands.front().nodes.push_back(node.id);
+    if (node.log) node.log->commands.clear();
+  }
+}
+
 }  // namespace
 
 void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
@@ -99,26 +118,44 @@ bool FreePlay::is_violation_news(const Stage& stage) {
   return violation_seen_ && now < *violation_seen_ + kViolationStays;
 }
 
+// Drawn logs are long, so they get rows, and the width that free play keeps for numbers. The room
+// for their lane only grows.
+void FreePlay::keep_room(bool of_drawn_logs) {
+  using class_picture::Form;
+  class_picture::Needs needs{.form = of_drawn_logs ? Form::kRows : Form::kFreePlay, .counts = 1};
+  if (of_drawn_logs) {
+    needs_.add(content_);
+    needs.last = needs_.last;
+    needs.messages = std::move(needs_.messages);
+  }
+  needs_ = std::move(needs);
+}
+
 void FreePlay::show(const Stage& stage, const Setting& setting) {
+  const bool drawn = setting.proves_drawing || has_drawn_logs(stage.view());
   choose_headline(stage, setting);
   const bool broken = is_violation_news(stage);
   shown_ = true;
   Subject subject{.names = setting.names,
-                  .numbers = true,
-                  .counts_oldest = true,
+                  .numbers = !drawn,
+                  .counts_oldest = !setting.proves_drawing,
                   .hides_mistakes = setting.hides_mistakes,
+                  .of_drawn_logs = drawn,
                   .ticks_per_second = setting.ticks_per_second};
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = broken && stage.alarm()->property == check::Property::kLinearizability;
   content_ = content_of(stage, subject);
+  if (setting.proves_drawing) keep_to_logs(content_);
+  keep_room(drawn);
   const class_picture::Highlight& cell = headline_.cell;
   const class_picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
 
   std::string headline = if_readable(broken ? violation_title(*stage.alarm()) : headline_.what);
-  std::string sentence = as_sentence(if_readable(broken ? stage.alarm()->text : headline_.why));
+  std::string sentence =
+      as_sentence(if_readable(broken ? rule_behind(*stage.alarm()) : headline_.why));
   if (!setting.title.empty() && !broken)
     sentence = as_sentence(std::exchange(headline, setting.title));
   if (!setting.caption.empty()) sentence = setting.caption;
@@ -129,10 +166,9 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
 class_picture::Marks FreePlay::draw(const scene::Pen& pen, const class_picture::Frame& frame,
                                     class_picture::Glide* glide,
                                     const class_picture::Words* words) const {
-  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay, .counts = 1};
   return class_picture::draw(
       pen, frame,
-      {content_, needs, words == nullptr ? words_ : *words, class_picture::usual_bands(), glide});
+      {content_, needs_, words == nullptr ? words_ : *words, class_picture::usual_bands(), glide});
 }
 
 }  // namespace presenting

@@ -23,6 +23,7 @@ class FreePlay {
     std::string title{}, caption{};
     // LiveSight gives no headline to the events up to this one, which a script has told or hidden.
     std::uint64_t untold_until = 0;
+    bool proves_drawing = false;  // the run makes drawn logs, so only their terms matter
   };
   // Call before each picture. REQUIRES: the run has not moved since Stage::show().
   void show(const Stage& stage, const Setting& setting);
@@ -31,6 +32,7 @@ class FreePlay {
 
   const class_picture::Content& content() const { return content_; }
   const class_picture::Words& words() const { return words_; }
+  const class_picture::Needs& needs() const { return needs_; }
   // The event that the headline tells.
   std::uint64_t event() const { return headline_.event; }
   // Returns true in the first picture of a violation. A front end then stops time.
@@ -48,6 +50,7 @@ class FreePlay {
   };
   void choose_headline(const Stage& stage, const Setting& setting);
   bool is_violation_news(const Stage& stage);
+  void keep_room(bool of_drawn_logs);
 
   Headline headline_;
   double headline_age_ = 0;      // in seconds
@@ -56,6 +59,7 @@ class FreePlay {
   std::optional<sim::Instant> violation_seen_;
   class_picture::Content content_;
   class_picture::Words words_;
+  class_picture::Needs needs_;
 };
 
 }  // namespace presenting

@@ -63,6 +63,11 @@ bool is_compaction(const raft::Entry& entry) {
   return command && command->op == kv::Op::kCompact;
 }
 
+// `boot` makes up a command for each drawn entry.
+bool is_drawn(const raft::Entry& entry, const std::string& label) {
+  return label == "k" + std::to_string(entry.index.value) + "=t" + std::to_string(entry.term.value);
+}
+
 // A snapshot holds the store as it was at its index. That is known only if no later entry is
 // applied that could have changed it.
 std::string snapshot_values_of(const sim::NodeView& node) {
@@ -99,9 +104,7 @@ std::string if_short(std::string text) {
 std::optional<std::string> command_of(const raft::Entry& entry) {
   if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
   std::string label = scene::entry_label(entry);
-  // `boot` makes up a command for each drawn entry.
-  if (label == "k" + std::to_string(entry.index.value) + "=t" + std::to_string(entry.term.value))
-    return std::nullopt;
+  if (is_drawn(entry, label)) return std::nullopt;
   if (is_compaction(entry)) return words::tr("compact");
   label = if_short(label);
   // A batch is named only by its first command.
@@ -114,8 +117,25 @@ raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index) {
   return node.log->entry({index});
 }
 
+bool has_drawn_logs(const sim::ClusterView& view) {
+  constexpr std::uint64_t kMostEntries = 24;
+  constexpr std::size_t kMostBytes = 64;
+  const auto is_long = [](const sim::NodeView& node) { return node.last.value > kMostEntries; };
+  // What was drawn comes before all that clients have written.
+  const auto begins_drawn = [](const sim::NodeView& node) {
+    for (std::uint64_t index = node.first.value; index <= node.last.value; ++index) {
+      const raft::EntryPtr entry = entry_of(node, index);
+      if (entry != nullptr && !entry->data.empty())
+        return entry->data.size() <= kMostBytes && is_drawn(*entry, scene::entry_label(*entry));
+    }
+    return false;
+  };
+  return std::none_of(view.nodes.begin(), view.nodes.end(), is_long) &&
+         std::any_of(view.nodes.begin(), view.nodes.end(), begins_drawn);
+}
+
 std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                         const Subject& subject) {
+                                         const Subject& subject, KnownCommands& known) {
   if (node.unknown.last) return std::nullopt;
   class_picture::Log log{.last = node.last.value};
   if (node.snapshot_index.value > 0) {
@@ -129,7 +149,12 @@ std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim
     const raft::EntryPtr entry = entry_of(node, index);
     // A trace may tell an entry's term, but not its command.
     if (entry == nullptr || (entry->data.empty() && node.unknown.disk)) return;
-    if (auto command = command_of(*entry)) log.commands[index] = *std::move(command);
+    auto& [read, command] = known[index];
+    if (read == nullptr || (read != entry && *read != *entry)) {
+      read = entry;
+      command = command_of(*entry);
+    }
+    if (command) log.commands[index] = *command;
   };
   for (std::uint64_t back = 0; back < std::min(log.last, kMostCommands); ++back)
     add_command(log.last - back);

@@ -229,8 +229,8 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);
   add_lost(stage, subject, content.messages);
-  if (subject.form == class_picture::Form::kRows) {
-    for (const class_picture::Count& count : content.counts)
+  for (const class_picture::Count& count : content.counts) {
+    if (subject.form == class_picture::Form::kRows || (subject.of_drawn_logs && count.index == 0))
       add_arrived(stage, count, content.messages);
   }
   if (!subject.only_named_links) return;

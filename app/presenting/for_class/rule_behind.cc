@@ -42,4 +42,9 @@ words::Phrase rule_behind(const sim::Fact& fact) {
   return {};
 }
 
+words::Phrase rule_behind(const check::Violation& violation) {
+  if (violation.property != check::Property::kLinearizability) return violation.text;
+  return words::phrase("Each answer must be one that a single store could have given");
+}
+
 }  // namespace presenting

@@ -47,6 +47,7 @@ void Audience::show_run(double seconds, const std::string* proof,
     presenting::add_marks(stage, run.session(), setting);
   } else {
     setting.names = names;
+    setting.proves_drawing = true;
     setting.title = *proof;
     setting.caption = presenting::latest_caption(*run.session());
   }
