@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/checking/drawn/reader.h"
+#include "app/checking/drawn/saved.h"
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/print_rules.h"
@@ -128,11 +129,12 @@ RecognisedFile recognise_file(const std::string& path) {
 
 FileKind kind_by_name(const std::string& path) {
   if (files::names_lesson(path)) return FileKind::kLesson;
-  constexpr std::array<std::pair<std::string_view, FileKind>, 5> kEndings = {
+  constexpr std::array<std::pair<std::string_view, FileKind>, 6> kEndings = {
       {{".raftrec", FileKind::kRecording},
        {".scenario", FileKind::kScenario},
        {".jsonl", FileKind::kTrace},
        {".playlist", FileKind::kPlaylist},
+       {drawn::kSavedEnding, FileKind::kDrawnLogs},
        {".txt", FileKind::kInteraction}}};
   const std::string ending = files::ending_of(path);
   for (const auto& [known, kind] : kEndings) {

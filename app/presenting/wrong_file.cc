@@ -32,7 +32,7 @@ constexpr std::array<KindWords, 17> kKindWords = {{
     {FileKind::kPrintedLog, tr_later("a printed log"), "", ""},
     {FileKind::kRules, tr_later("a file of rules for printed logs"), "view --rules", ""},
     {FileKind::kHistory, tr_later("a history of requests"), "check", ""},
-    {FileKind::kDrawnLogs, tr_later("a drawing of logs"), "logs", ""},
+    {FileKind::kDrawnLogs, tr_later("a drawing of logs"), "logs", ".raftlogs"},
     {FileKind::kDatabase, tr_later("a database"), "disk check", ""},
     {FileKind::kHandIn, tr_later("a file of handed-in answers"), "lesson report", ""},
     {FileKind::kRunData, tr_later("a run that was exported as data"), "", ""},
@@ -106,7 +106,7 @@ std::string other_file(const std::string& path, const std::string& error, const 
 FileTaker window_as_taker() {
   return {tr("the window"),
           {FileKind::kRecording, FileKind::kScenario, FileKind::kTrace, FileKind::kLesson,
-           FileKind::kPuzzle, FileKind::kPlaylist, FileKind::kInteraction},
+           FileKind::kPuzzle, FileKind::kPlaylist, FileKind::kDrawnLogs, FileKind::kInteraction},
           FileKind::kRecording};
 }
 
@@ -124,7 +124,10 @@ WrongFile wrong_file(const std::string& path, const FileTaker& taker) {
     if (meant || taker.otherwise == FileKind::kUnknown || !exists) return {};
     return {"", what_it_takes(taker)};
   }
-  if (file.boots && takes(taker, FileKind::kDrawnLogs)) return {};
+  const bool by_name = taker.otherwise != FileKind::kUnknown;
+  if (file.boots && takes(taker, FileKind::kDrawnLogs) &&
+      (!by_name || read_as(path, taker) == FileKind::kDrawnLogs))
+    return {};
   // A link is read only from a file, whatever its name.
   if (file.kind == FileKind::kLink && takes(taker, file.kind) && !files::stream_head(path).empty())
     return {tr("{1}: is {2}; save it in a file", path, tr(words_for(file.kind).name))};

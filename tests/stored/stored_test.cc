@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <filesystem>
 
 #include "app/front_ends/window/state/settings.h"
@@ -59,7 +60,7 @@ TEST_F(Stored, AJournalIsOfferedAndPlaysByItsRules) {
   EXPECT_EQ(found[0].problem, "");
   EXPECT_EQ(found[0].branches, 2u);
   EXPECT_EQ(found[0].commands, 4u);
-  EXPECT_NE(session::worth_offering(found), nullptr);
+  EXPECT_TRUE(std::any_of(found.begin(), found.end(), session::is_worth_offering));
 
   const auto loaded = session::read_recording(path);
   ASSERT_TRUE(loaded) << loaded.error().message;

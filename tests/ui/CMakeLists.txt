@@ -66,11 +66,15 @@ set_target_properties(ui_shots PROPERTIES EXCLUDE_FROM_ALL ${RAFTARIUM_SANITIZE}
 # What lies between features. scripts/night runs the seeded tests for longer.
 raftarium_test(ui_together_test
   PRECOMPILED tests/ui/harness.h
+  keeping_test.cc
   mistaken_input_test.cc
+  random_keeping_test.cc
   random_test.cc
+  restartable.cc
   same_marks_test.cc
   same_moment.cc
   settling_test.cc
   shown_test.cc
   ways_test.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/tab_state.cc
   LIBS ui_harness pages network)

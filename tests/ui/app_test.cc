@@ -410,15 +410,16 @@ TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
   };
   const std::string history =
       R"({"client":1,"op":"put","key":"x","value":"1","call":1,"return":2,"ok":true})";
-  EXPECT_EQ(
-      error_for("h.jsonl", history),
-      ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
-      "lesson, a puzzle, a playlist or an interaction test of etcd; raftarium check reads it");
+  EXPECT_EQ(error_for("h.jsonl", history),
+            ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
+            "lesson, a puzzle, a playlist, a drawing of logs or an interaction test of etcd; "
+            "raftarium check reads it");
   EXPECT_EQ(error_for("run.txt", "nodes 3\ntick 5\n"),
             ": is a scenario; give it a name that ends in .scenario");
+  EXPECT_EQ(error_for("logs.txt", "n1: 1 1 2\nn2: 1 1\n"),
+            ": is a drawing of logs; give it a name that ends in .raftlogs");
   const words::LanguageScope chinese(words::Language::kChinese);
-  EXPECT_TRUE(
-      error_for("logs.txt", "n1: 1 1 2\nn2: 1 1\n").starts_with(" 是画出的日志，但窗口只接受"));
+  EXPECT_TRUE(error_for("p.txt", "GIF89a").starts_with(" 是图片，但窗口只接受"));
 }
 
 TEST(Window, ThemesScalesAndSizesAllDraw) {

@@ -24,7 +24,18 @@ TEST(DialogFits, NewRun) { expect_dialog_fits(Dialog::kNew); }
 TEST(DialogFits, Open) { expect_dialog_fits(Dialog::kOpen); }
 TEST(DialogFits, Save) { expect_dialog_fits(Dialog::kSave); }
 TEST(DialogFits, Overwrite) { expect_dialog_fits(Dialog::kOverwrite); }
-TEST(DialogFits, Unsaved) { expect_dialog_fits(Dialog::kUnsaved); }
+TEST(DialogFits, Unsaved) {
+  expect_dialog_fits(Dialog::kUnsaved, [](Harness& h) {
+    h.state().dialog.unsaved_question =
+        tr("Save the story “{1}”?", shown_name(std::string(99, 'm')));
+  });
+}
+TEST(DialogFits, Recover) {
+  expect_dialog_fits(Dialog::kRecover, [](Harness& h) {
+    h.state().dialog.spares = {{Writing::kRun, "a", "run.raftrec"},
+                               {Writing::kStory, "b", shown_name(std::string(99, 'm'))}};
+  });
+}
 TEST(DialogFits, Export) { expect_dialog_fits(Dialog::kExport); }
 TEST(DialogFits, Keys) { expect_dialog_fits(Dialog::kKeys); }
 TEST(DialogFits, Palette) { expect_dialog_fits(Dialog::kPalette); }

@@ -127,7 +127,7 @@ TEST(Keyboard, AKeyBehindAClickIsAboutWhatItChose) {
   const auto place = h.app().gui().widgets.find("node:n2");
   ASSERT_TRUE(place);
   Keyboard keyboard;
-  keyboard.add_click();
+  keyboard.add_click(true);
   press(keyboard, 'C', 'c');
   ImGuiIO& io = ImGui::GetIO();
   imgui::add_pointer({(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2});

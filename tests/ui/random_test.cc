@@ -30,6 +30,7 @@ class RandomUser {
     for (std::uint64_t i = 0; i < actions; ++i) {
       act();
       h_.frame(2);
+      if (h_.state().dialog.open == Dialog::kUnsaved) wanted_.reset();
       if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
       settle(h_);
       for (const auto check :

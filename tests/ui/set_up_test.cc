@@ -153,7 +153,7 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   click_all(h, {"mode:Draw logs", "start:moment"});
   EXPECT_EQ(drawn_now(h)[0].commit.value, 2U);
   for (const Action action :
-       {Action::kPlayPause, Action::kSave, Action::kHeal, Action::kToStart, Action::kBookmark})
+       {Action::kPlayPause, Action::kExport, Action::kHeal, Action::kToStart, Action::kBookmark})
     EXPECT_NE(h.app().why_off(action), "");
   click_all(h, {"start:8c", "proof:elect:n4"});
   EXPECT_EQ(h.state().file, "");

@@ -65,6 +65,7 @@ class PairWalker {
     const Shown before = shown();
     if (before.has(way.show)) return;  // as the notes are in a lecture
     const Belongings had = belongings();
+    story_may_go_ = false;
     const std::string refusal = go(way);
     if (!refusal.empty()) {
       EXPECT_TRUE(shown() == before) << "refused, but something has changed: " << refusal;
@@ -75,6 +76,7 @@ class PairWalker {
     if (asked) {
       EXPECT_EQ(belongings(), had) << "it has asked too late";
       discard();
+      if (way.show == Show::kTrial) go(way);
     }
     EXPECT_TRUE(shown().has(way.show)) << "neither shown nor refused";
     EXPECT_EQ(misfit_of_shown(h_), "");
@@ -105,6 +107,7 @@ class PairWalker {
   const Shown& shown() { return h_.state().shown; }
   bool asks() { return h_.state().dialog.open == Dialog::kUnsaved; }
   void discard() {
+    story_may_go_ = h_.state().dialog.unsaved_question.starts_with("Save the story");
     h_.app().leaving().answer(false);
     h_.frame(2);
   }
@@ -143,17 +146,10 @@ class PairWalker {
     h_.frame(2);
   }
 
-  // Story edits an open lesson. It then offers the story that was not saved.
-  bool is_offered_again(const std::string& story) {
-    const std::vector<std::string>& spares = h_.app().story().file().left_behind();
-    const auto text = files::read_file(spares.empty() ? "" : spares.front(), 1 << 20);
-    return text && *text == story && (shown().has(Show::kTrial) || draws_widget("story.recover"));
-  }
-
   void expect_nothing_lost(const Shown& before, const Belongings& had, bool asked) {
     const Belongings has = belongings();
     EXPECT_EQ(has.drawing, had.drawing);
-    EXPECT_TRUE(has.story == had.story || is_offered_again(had.story));
+    EXPECT_TRUE(has.story == had.story || story_may_go_);
     // A game plays on a branch of its own.
     const bool game = before.has(Show::kGame) || shown().has(Show::kGame);
     if (had.unsaved && !asked) {
@@ -182,7 +178,7 @@ class PairWalker {
     if (!why.empty()) return h_.state().notice;
     h_.frame(2);
     if (way.show == Show::kProof) app.setting_up().show_proof("Proof", "nodes 3\ntick 3\n");
-    if (way.show == Show::kTrial) app.story().try_as_learner();
+    if (way.show == Show::kTrial && !asks()) app.story().try_as_learner();
     h_.frame(2);
     return "";
   }
@@ -199,6 +195,7 @@ class PairWalker {
   }
 
   Harness h_{two_futures(), 1600, 900};
+  bool story_may_go_ = false;  // the user has discarded it
 };
 
 class FromEachShow : public testing::TestWithParam<WayTo> {};

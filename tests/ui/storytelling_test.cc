@@ -243,22 +243,6 @@ TEST_F(StoryMode, SavingKeepsTheBytesAndAsksIfTheFileHasChanged) {
   EXPECT_EQ(bytes_of("mine.md"), bytes);
 }
 
-TEST_F(StoryMode, AnUnsavedStoryIsOfferedAtTheNextStart) {
-  h.app().story().file().keep_in(folder);
-  play_lost_write();
-  press({"mode:Story", "story.step_title"});
-  h.replace("Kept");
-  press({"story.step:2"});
-  StoryFile next_start;
-  next_start.keep_in(folder);
-  ASSERT_EQ(next_start.left_behind().size(), 1U);
-  EXPECT_EQ(*next_start.read(next_start.left_behind().front()), document().text());
-  press({"story.draft"});
-  EXPECT_NE(document().title_of(0), "Kept");
-  press({"story.recover"});
-  EXPECT_EQ(document().title_of(0), "Kept");
-}
-
 TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   h.app().story().file().keep_in(folder);
   play_lost_write();

@@ -122,40 +122,6 @@ TEST_F(Unsaved, AnotherFileANewRunAndADroppedFileAsk) {
   EXPECT_FALSE(h.app().files().unsaved());
 }
 
-class FakeWork final : public Work {
- public:
-  explicit FakeWork(const char* question) : question_(question) {}
-  bool would_be_lost() const override { return !saved; }
-  const char* question() const override { return question_; }
-  Result<bool> save_or_ask_where() override { return saved = true; }
-
-  bool saved = false;
-
- private:
-  const char* question_;
-};
-
-TEST_F(Unsaved, QuittingAsksAboutEachPieceOfWorkInTurn) {
-  FakeWork first("Save the first?"), clean("Save the clean one?"), last("Save the last?");
-  clean.saved = true;
-  for (FakeWork* one : {&first, &clean, &last}) h.app().leaving().guard(*one);
-  work();
-  h.key('Q', true);
-  for (const char* question : {"Save this run?", "Save the first?"}) {
-    ASSERT_TRUE(asks() && h.draws(question)) << question;
-    h.key('D');
-  }
-  ASSERT_TRUE(asks() && h.draws("Save the last?"));
-  h.key(key::kEscape);
-  EXPECT_TRUE(!h.state().quit && h.app().files().unsaved()) << "Esc takes back all answers";
-  h.key('Q', true);
-  for (const int answer : {static_cast<int>('D'), key::kEnter, static_cast<int>('D')}) {
-    ASSERT_TRUE(asks());
-    h.key(answer);
-  }
-  EXPECT_TRUE(h.state().quit && first.saved && !last.saved);
-}
-
 // As many commands as before are not the same ones.
 TEST_F(Unsaved, WorkIsNotCountedByItsAmount) {
   work();
@@ -186,10 +152,6 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   }
   auto own = session::Journal::create(session::journal_folder(), now);
   h.app().files().keep(own->get());
-  const auto found = session::left_behind(session::journal_folder());
-  const session::LeftBehind* offered = session::worth_offering(found);
-  ASSERT_NE(offered, nullptr);
-  h.app().files().offer(*offered);
   // To save what one does now must not go over the session that waits.
   ASSERT_TRUE(h.session().act(sim::Crash{{5}}));
   h.key('S', true);
@@ -198,9 +160,10 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   EXPECT_NE(h.state().dialog.path, left);
   h.key(key::kEscape);
   ASSERT_TRUE(h.app().files().save(folder_ + "now.raftrec"));
-  h.key('O', true);
+  h.app().perform(Action::kRecover);
   h.frame(3);
-  EXPECT_EQ(h.state().dialog.path, left);
+  ASSERT_EQ(h.state().dialog.spares.size(), 1U);
+  EXPECT_EQ(h.state().dialog.spares[0].path, left);
   h.key(key::kEnter);
   h.frame(3);
   EXPECT_EQ(h.session().view().config.seed, 7u) << h.state().dialog.error;

@@ -10,6 +10,7 @@ raftarium_library(drawn
   open_terms.cc
   past.cc
   reader.cc
+  saved.cc
   starts.cc
   text/indexes.cc
   text/json_logs.cc

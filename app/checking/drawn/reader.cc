@@ -35,6 +35,16 @@ Drawing drawing_of_script(const scenario::Script& script) {
   return drawing;
 }
 
+Drawing with_open_terms(Drawing drawing, const std::vector<std::string_view>& lines) {
+  for (const std::string_view line : lines) {
+    if (!line.starts_with(kOpenTermsLine)) continue;
+    for (std::size_t place = 0; place < drawing.size(); ++place)
+      drawing[place].term_open = line.find(raft::node_name(id_of(place))) != std::string_view::npos;
+    return with_lowest_terms(std::move(drawing));
+  }
+  return drawing;
+}
+
 // Between logs without names, a blank line may be meant as an empty log.
 void remark_on_blank_lines(const Rows& rows, const std::vector<std::string_view>& lines,
                            Remarks& remarks) {
@@ -77,7 +87,7 @@ Result<Drawing> read_drawing(std::string_view text, std::string_view file,
   const Result<scenario::Script> script = scenario::parse_script(text, file);
   if (any_in(lines, is_boot_line)) {
     if (!script) return script.error();
-    return drawing_of_script(*script);
+    return with_open_terms(drawing_of_script(*script), lines);
   }
   if (script && !script->statements.empty())
     return error_at(start,

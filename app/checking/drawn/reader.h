@@ -13,6 +13,8 @@ namespace drawn {
 inline constexpr std::uint64_t kMostTextBytes = 1U << 20;
 // `raftarium logs` prints this line between the logs and its answers, so reading can stop there.
 inline constexpr std::string_view kFirstQuestion = "Can these logs occur?";
+// In a scenario, this comment names the nodes whose terms nobody gave.
+inline constexpr std::string_view kOpenTermsLine = "# open terms:";
 
 // Adds to `remarks` what the user should know: skipped lines, and names that have changed.
 // Errors: kInvalidArgument, as "FILE:LINE:COLUMN: what is wrong".

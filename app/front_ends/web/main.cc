@@ -17,6 +17,8 @@
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
 #include "app/front_ends/web/learning_store.h"
+#include "app/front_ends/web/tab_state.h"
+#include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -124,17 +126,15 @@ bool show_waiting(const ui::Waiting& waiting) {
   return !std::exchange(window->gave_up, false);
 }
 
-// The program's files are gone after a reload, so the browser keeps the last unsaved story.
-void keep_stories() {
-  static constexpr const char* kStory = "story";
-  const std::string folder = "/tmp/stories";
+// The program's files are gone when the tab closes, so the browser keeps the last spare copy.
+void keep_spares(ui::TextWork& work, const char* name, const std::string& ending) {
+  const std::string folder = std::string("/tmp/") + name;
   std::error_code ignored;
   std::filesystem::create_directories(folder, ignored);
-  ui::StoryFile& file = window->app.story().file();
-  if (const std::string text = kept(kStory); !text.empty())
-    (void)files::write_file(folder + "/unsaved-0.md", text);
-  file.keep_in(folder);
-  file.on_spare = [](const std::string& text) { keep(kStory, text); };
+  if (const std::string text = kept(name); !text.empty())
+    (void)files::write_file(folder + "/unsaved-0" + ending, text);
+  work.keep_in(folder);
+  work.on_spare = [name](const std::string& text) { keep(name, text); };
 }
 
 Status begin_window() {
@@ -153,7 +153,8 @@ Status begin_window() {
   window->app.look().adopt(window->kept);
   if (own::starts_programs()) window->app.set_display(show_waiting);
   window->app.learning().memory().keep_in(std::make_unique<LearningStore>());
-  keep_stories();
+  keep_spares(window->app.story().file(), "story", ".md");
+  keep_spares(window->app.drawing(), "drawing", std::string(drawn::kSavedEnding));
   return ok();
 }
 
@@ -236,7 +237,8 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
 
 // Plays the first election for a visitor whose link holds no run.
 EMSCRIPTEN_KEEPALIVE void web_first_start(bool bare) {
-  window->app.begin_first_start(bare && window->app.story().file().left_behind().empty());
+  window->app.begin_first_start(bare);
+  if (!bare) ui::mention_spares(window->app.leaving(), window->app.state());
   if (window->app.state().reduced_motion) window->app.state().playing = false;
 }
 
@@ -287,10 +289,8 @@ EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
 // `buttons` is MouseEvent.buttons. After a touch ends, the position is far off the canvas.
 EMSCRIPTEN_KEEPALIVE void web_pointer(float x, float y, int buttons) {
   window->pointer.move({x, y});
-  bool changed = false;
   for (const int button : {0, 1, 2})
-    changed |= window->pointer.press(button, (buttons & (1 << button)) != 0);
-  if (changed) window->keyboard.add_click();
+    window->pointer.press(button, (buttons & (1 << button)) != 0, window->keyboard);
   window->frame.heard();
 }
 
@@ -317,7 +317,7 @@ EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
 
 // Opens a file that the user has chosen or dropped. The page has copied it to `path`.
 EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
-  window->app.open_by_hand(path);
+  window->keyboard.after_input([file = std::string(path)] { window->app.open_by_hand(file); });
   window->frame.heard();
 }
 
@@ -381,6 +381,16 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_room(const char* address) {
 }
 
 EMSCRIPTEN_KEEPALIVE const char* web_kept() { return web::answer(web::kept_run()); }
+
+// The page keeps this text, and passes it to web_restore_tab() after a reload.
+EMSCRIPTEN_KEEPALIVE const char* web_tab_state() {
+  return web::answer(web::tab_state(window->app));
+}
+
+EMSCRIPTEN_KEEPALIVE void web_restore_tab(const char* state) {
+  web::restore_tab(window->app, state);
+  window->frame.heard();
+}
 
 // After this call, the page is notified whenever another run replaces the current one.
 EMSCRIPTEN_KEEPALIVE void web_watch() {

@@ -17,15 +17,19 @@ raftarium_library(ui
   actions/choosing.cc
   actions/commands.cc
   actions/completion.cc
+  actions/drawing_file.cc
   actions/exporting.cc
   actions/lecture_slides.cc
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc
+  actions/recovering.cc
   actions/requests.cc
   actions/searching.cc
   actions/setting_up.cc
   actions/stepping.cc
+  actions/story_file.cc
+  actions/story_replacing.cc
   actions/story_requests.cc
   actions/storytelling.cc
   learning/audience.cc
@@ -86,11 +90,13 @@ raftarium_library(ui
   state/shown.cc
   state/soft_lines.cc
   state/played_preview.cc
-  state/story_file.cc
+  state/spare_note.cc
   state/story_view.cc
+  state/text_work.cc
   state/traced_run.cc
   state/ui_state.cc
   state/violations.cc
+  state/work.cc
   widgets/clipboard.cc
   widgets/code_boxes.cc
   widgets/column.cc

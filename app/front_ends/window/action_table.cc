@@ -9,6 +9,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/state/outside.h"
@@ -74,7 +75,7 @@ void ask_for_branch(App& app) { open_dialog(app, Dialog::kBranches); }
 void quit(App& app) {
   app.files().come_back();
   app.leaving().leave_all([&app]() -> Status {
-    app.files().forgive();  // the user has saved or discarded the run
+    for (Work* work : app.leaving().guarded()) work->give_up();
     app.state().quit = true;
     return ok();
   });
@@ -82,14 +83,14 @@ void quit(App& app) {
 
 // Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
-  if (app.state().shown.has(Show::kStory)) return void(app.story().edit(&story::Document::undo));
+  if (app.state().shown.has(Show::kStory)) return app.story().undo();
   if (app.state().shown.sets_up()) return app.setting_up().draft().undo();
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();
 }
 
 void redo(App& app) {
-  if (app.state().shown.has(Show::kStory)) return void(app.story().edit(&story::Document::redo));
+  if (app.state().shown.has(Show::kStory)) return app.story().redo();
   if (app.state().shown.sets_up()) return app.setting_up().draft().redo();
   app.playback().redo();
 }
@@ -291,13 +292,13 @@ std::string why_no_problem(App& app) {
 }
 
 bool can_undo(App& app) {
-  if (app.state().shown.has(Show::kStory)) return app.story().document()->can_undo();
+  if (app.state().shown.has(Show::kStory)) return app.story().can_undo();
   return app.state().shown.sets_up() ? app.setting_up().draft().can_undo()
                                      : app.session().can_undo();
 }
 
 bool can_redo(App& app) {
-  if (app.state().shown.has(Show::kStory)) return app.story().document()->can_redo();
+  if (app.state().shown.has(Show::kStory)) return app.story().can_redo();
   return app.state().shown.sets_up() ? app.setting_up().draft().can_redo()
                                      : app.session().can_redo();
 }
@@ -352,12 +353,14 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_for_file}, kAfterLine},
     {Action::kExamples, Menu::kFile, "file.examples", "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kExamples); }}},
-    {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
-     OnWindow{.act = save, .needs = Needs::kSaving, .use = Use::kSaving}},
-    {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
-     OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving, .use = Use::kRun}},
+    {Action::kRecover, Menu::kFile, "file.recover", "Recover…", "", 0, false, "Open work that was not saved when Raftarium ended", "",
+     OnWindow{.act = [](App& app) { offer_spares(app.leaving(), app.state()); }}},
+    {Action::kSave, Menu::kFile, "file.save", "Save", "Ctrl+S", 'S', true, "Save the run, story or drawing that you see", "",
+     OnWindow{.act = [](App& app) { app.shown_work().save_again(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
+    {Action::kSaveAs, Menu::kFile, "file.save_as", "Save as…", "", 0, false, "Save it under another name", "",
+     OnWindow{.act = [](App& app) { app.shown_work().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
     {Action::kExport, Menu::kFile, "file.export", "Share…", "Ctrl+E", 'E', true, "Write a lesson, a web page, slides, a film, a picture or data", "Raftarium writes a file. It uploads nothing.",
-     OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving, .use = Use::kSaving}},
+     OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving, .use = Use::kSharing}},
     {Action::kShortFilm, Menu::kFile, "file.short_film", "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",

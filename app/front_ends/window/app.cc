@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
@@ -108,13 +109,21 @@ Status App::prepare(float width, float height) {
 bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
-  return plays || story_.plays() || exporting_.plays() || unshown_ || playback_.busy() ||
-         stepping_.busy() || guide_.busy() || classroom_.busy() || slides_.busy() ||
-         lecture_.moving() || audience_.moving() || console_fades || state_.alarm > 0 ||
-         state_.console.focus || state_.dialog.fresh || look_.waits();
+  return plays || story_.plays() || story_.keeps_soon() || exporting_.plays() || unshown_ ||
+         playback_.busy() || stepping_.busy() || guide_.busy() || classroom_.busy() ||
+         slides_.busy() || lecture_.moving() || audience_.moving() || console_fades ||
+         state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits();
+}
+
+Work& App::shown_work() {
+  if (state_.shown.has(Show::kStory) || state_.shown.has(Show::kTrial)) return story_.file();
+  if (state_.shown.has(Show::kSetUp)) return drawing();
+  return files_;
 }
 
 std::string App::title() {
+  if (const Work& work = shown_work(); &work != &files_ && !work.path().empty())
+    return scene::printable(split_path(work.path()).rest) + " · Raftarium";
   const std::string file = state_.file.empty() ? state_.opened : split_path(state_.file).rest;
   std::string text = file.empty() ? "" : scene::printable(file) + " · ";
   if (playback_.run().session() != nullptr) text += tr("seed {1}", view().config.seed) + " · ";
@@ -124,7 +133,11 @@ std::string App::title() {
 void App::begin_first_start(bool bare) {
   explain::play_first_election(session_);
   state_.playing = true;
-  if (bare && !look_.settings().welcomed) welcome_.open();
+  if (bare && find_spares(leaving_, state_)) {
+    show_dialog(state_, Dialog::kRecover);
+  } else if (bare && !look_.settings().welcomed) {
+    welcome_.open();
+  }
   state_.pane_open = false;
   state_.lower_page = Page::kEvents;  // this page lists the run's key moments
 }
@@ -152,6 +165,13 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
   if (ending == ".scenario") return files_.open_scenario(path, at, core);
   if (ending == ".jsonl") return files_.open_trace(path, at);
   if (ending == ".txt") return files_.open_interaction(path, at);
+  if (ending == drawn::kSavedEnding) {
+    if (std::string why = state_.shown.why_not(Show::kSetUp); !why.empty())
+      return Error{Code::kInvalidArgument, std::move(why)};
+    RAFT_TRY(drawing().open(path));
+    drawing().show();
+    return ok();
+  }
   if (files::names_lesson(path))
     return Puzzling::takes(path) ? puzzling_.open(path) : guide_.open(path);
   if (ending == ".playlist") return lecture_.open(path);
@@ -169,8 +189,9 @@ void App::open_by_hand(const std::string& path) {
   // A story does not replace the run.
   if (state_.shown.has(Show::kStory) && files::names_lesson(path) && !files::is_stream(path) &&
       !Puzzling::takes(path))
-    return close_dialog_if(state_, naming_wrong_kind(path, story_.open(path)));
-  files_.leave([this, path]() -> Status {
+    return story_.file().leave([this, path] { return naming_wrong_kind(path, story_.open(path)); });
+  const bool draws = files::ending_of(path) == drawn::kSavedEnding;
+  leaving_.work_of(draws ? Writing::kDrawing : Writing::kRun)->leave([this, path]() -> Status {
     // Reading from a pipe would freeze the window until the writer closes it.
     if (files::is_stream(path)) {
       return Error{Code::kIo, path + ": is a pipe; open it with raftarium FILE"};
@@ -246,6 +267,7 @@ void App::frame(double seconds) {
   io.DisplaySize = gui_.display;
   carry_out();
   files_.pulse();  // a command may have advanced time
+  drawing().follow();
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {

@@ -70,15 +70,15 @@ class App {
   std::string line_of(Action action);
 
   // Skips to just before the first election, and starts playing so that the user can watch it.
-  // `bare` means that the user has asked for nothing, and has no work to recover. Then the welcome
-  // screen opens, until the user has once chosen Play.
+  // `bare` means that the user has asked for nothing. Then it offers the work that was not saved.
+  // If there is none, the welcome screen opens, until the user has once chosen Play.
   void begin_first_start(bool bare = true);
-  // Opens a recording, scenario, trace or lesson, depending on the file's extension. `core` is the
+  // Opens a recording, scenario, trace, lesson or drawing, by the file's extension. `core` is the
   // command line of a program that the user allows the nodes to run. A recording uses that program
   // to continue past its end. On an error nothing changes.
   Status open_file(const std::string& path, const session::Target& at = session::AtEnd{},
                    const std::string& core = {});
-  // Like open_file(), but first asks the user whether to save the current run.
+  // Like open_file(), but first asks the user whether to save the work that the file replaces.
   void open_by_hand(const std::string& path);
 
   // Opens Practice, with other problems each time.
@@ -100,6 +100,9 @@ class App {
   Stepping& stepping() { return stepping_; }
   SettingUp& setting_up() { return setting_up_; }
   Storytelling& story() { return story_; }
+  DrawingFile& drawing() { return setting_up_.file(); }
+  // The run, the story or the drawing: the one that Ctrl+S saves.
+  Work& shown_work();
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
   Leaving& leaving() { return leaving_; }

@@ -1,6 +1,7 @@
 // Passes each request from a panel to the part of the window that handles it.
 #include <filesystem>
 
+#include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/violations.h"
@@ -68,8 +69,7 @@ struct Handler {
   }
   void operator()(const OpenFile& ask) {
     // Lesson lists send OpenFile too, but only the Open dialog sets the last used folder.
-    if (app.state().dialog.open == Dialog::kOpen && ask.path != app.files().offered() &&
-        std::filesystem::exists(ask.path, ignored))
+    if (app.state().dialog.open == Dialog::kOpen && std::filesystem::exists(ask.path, ignored))
       remember_folder_of(app.state(), ask.path);
     app.open_by_hand(ask.path);
   }
@@ -80,13 +80,19 @@ struct Handler {
     DialogState& dialog = app.state().dialog;
     dialog.path = ask.path;
     const bool exists = std::filesystem::exists(ask.path, ignored);
-    if (exists && !ask.may_overwrite) {
+    // The desktop's dialog has only asked because the file exists.
+    const std::string objection =
+        exists && dialog.open != Dialog::kOverwrite ? objection_to(ask.path) : "";
+    if (exists && (!ask.may_overwrite || !objection.empty())) {
       dialog.open = Dialog::kOverwrite;
+      dialog.error = objection;
       return;
     }
     switch (dialog.writing) {
       case Writing::kRun:
-        return app.files().save_from_dialog(ask.path);
+      case Writing::kDrawing:
+      case Writing::kStory:
+        return app.leaving().work_of(dialog.writing)->save_from_dialog(ask.path);
       case Writing::kExport:
         dialog.open = Dialog::kExport;
         app.state().exporting.path = ask.path;
@@ -103,8 +109,6 @@ struct Handler {
       case Writing::kSlides:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.slides().begin(ask.path));
-      case Writing::kStory:
-        return finish_saving(ask.path, app.story().save_as(ask.path));
       case Writing::kDatabase:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.files().save_database(dialog.database, ask.path));
@@ -130,6 +134,8 @@ struct Handler {
     copy_link_with(app, ask.sentence);
   }
   void operator()(const LeaveWork& ask) { app.leaving().answer(ask.save); }
+  void operator()(const RecoverSpare& ask) { recover_spare(ask.spare, app.leaving(), app.state()); }
+  void operator()(const DeleteSpare& ask) { delete_spare(ask.spare, app.leaving(), app.state()); }
   void operator()(const StartExport&) { report(app.exporting().begin()); }
   void operator()(const PlayPreview&) { app.exporting().play_or_stop(); }
   void operator()(const CopyPicture&) { report(app.exporting().begin_copy()); }
@@ -205,6 +211,13 @@ struct Handler {
   void operator()(const GiveHome& ask) { app.classroom().give_home(ask.minutes); }
 
  private:
+  std::string objection_to(const std::string& path) {
+    const UiState& state = app.state();
+    const bool shares_story = state.dialog.writing == Writing::kExport && state.exporting.lesson &&
+                              state.shown.has(Show::kStory);
+    Work* work = app.leaving().work_of(shares_story ? Writing::kStory : state.dialog.writing);
+    return work == nullptr ? "" : work->objection_to(path);
+  }
   void finish_saving(const std::string& path, const Status& saved) {
     app.state().dialog.open = Dialog::kSave;
     close_dialog_if(app.state(), saved);

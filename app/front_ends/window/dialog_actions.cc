@@ -8,7 +8,6 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
-#include "app/support/files/text_file.h"
 
 namespace ui {
 
@@ -36,22 +35,7 @@ void ask_for_run(App& app) {
 void ask_for_file(App& app) {
   if (pick_file()) return;
   app.leaving().stay();
-  const std::string& left = app.files().offered();
-  ask_which_file(app.state(), left);
-  // Show the recovered session in our own dialog, because its folder is hard to find.
-  if (!left.empty()) app.state().dialog.on_desktop = false;
-}
-
-void ask_where_to_save(App& app) {
-  const std::string& file = app.state().file;
-  app.leaving().stay();
-  const bool recording = files::ending_of(file) == ".raftrec";
-  ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
-}
-
-void save(App& app) {
-  if (app.state().shown.has(Show::kStory)) return app.story().save();
-  if (!app.files().save_again()) ask_where_to_save(app);
+  ask_which_file(app.state(), "");
 }
 
 void ask_what_to_export(App& app) {

@@ -13,8 +13,6 @@ void open_dialog(App& app, Dialog dialog);
 void open_dialog(App& app, Dialog dialog, std::string path);
 void ask_for_run(App& app);
 void ask_for_file(App& app);
-void ask_where_to_save(App& app);
-void save(App& app);
 void ask_what_to_export(App& app);
 void make_short_film(App& app);
 void ask_for_exercises(App& app);

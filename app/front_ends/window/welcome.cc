@@ -198,11 +198,12 @@ WelcomePage Welcome::page() {
 }
 
 bool stays_on_welcome(Action action) {
-  constexpr std::array kStay = {
-      Action::kWelcome, Action::kEscape,   Action::kOpen,        Action::kQuit,
-      Action::kPalette, Action::kSettings, Action::kExercises,   Action::kLessonGoOn,
-      Action::kLarger,  Action::kSmaller,  Action::kNaturalSize, Action::kEnglish,
-      Action::kChinese, Action::kDark,     Action::kLight,       Action::kProjector};
+  constexpr std::array kStay = {Action::kWelcome,  Action::kEscape,    Action::kOpen,
+                                Action::kQuit,     Action::kRecover,   Action::kPalette,
+                                Action::kSettings, Action::kExercises, Action::kLessonGoOn,
+                                Action::kLarger,   Action::kSmaller,   Action::kNaturalSize,
+                                Action::kEnglish,  Action::kChinese,   Action::kDark,
+                                Action::kLight,    Action::kProjector};
   return std::find(kStay.begin(), kStay.end(), action) != kStay.end();
 }
 

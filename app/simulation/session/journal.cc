@@ -153,11 +153,8 @@ void Journal::remove() {
   file_.close();
 }
 
-const LeftBehind* worth_offering(const std::vector<LeftBehind>& sessions) {
-  const auto found = std::find_if(sessions.begin(), sessions.end(), [](const LeftBehind& session) {
-    return session.problem.empty() && session.commands + session.marks > 0;
-  });
-  return found == sessions.end() ? nullptr : &*found;
+bool is_worth_offering(const LeftBehind& session) {
+  return session.problem.empty() && session.commands + session.marks > 0;
 }
 
 std::vector<LeftBehind> left_behind(const std::string& folder) {

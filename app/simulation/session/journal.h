@@ -72,8 +72,8 @@ struct LeftBehind {
   std::string problem;  // why it cannot be read; empty if it can
 };
 
-// Returns the newest session in which the user did something, or null.
-const LeftBehind* worth_offering(const std::vector<LeftBehind>& sessions);
+// True if the session can be read, and the user did something in it.
+bool is_worth_offering(const LeftBehind& session);
 
 // Lists the sessions whose program is not running, newest first. Deletes empty files.
 std::vector<LeftBehind> left_behind(const std::string& folder);

@@ -29,6 +29,7 @@ class Document {
   Document(std::string text, std::string file, session::DiskImages images = {});
 
   const std::string& text() const { return source_.text(); }
+  const std::string& file() const { return file_; }
   const session::DiskImages& images() const { return images_; }
   const std::string& title() const { return source_.title(); }
   std::size_t steps() const { return source_.steps().size(); }

@@ -124,9 +124,17 @@ const openOwn = () => {
   return run !== '' && openKept(run) === '';
 };
 
+/** The mode, the drawing and the story. They begin with their place, so that only a reload brings them back. */
+const keepTab = () => tab.set('shown', place + ' ' + ask('tab_state'));
+
+const restoreTab = () => {
+  const shown = tab.get('shown');
+  if (shown.startsWith(place + ' ') && !terminal?.reopens) call('restore_tab', shown.slice(place.length + 1));
+};
+
 const watchRuns = () => {
   call('watch');
   addEventListener('popstate', () => whenIdle(goTo));
-  addEventListener('pagehide', () => whenIdle(() => keep(nowKept())));
+  addEventListener('pagehide', () => whenIdle(() => { keep(nowKept()); keepTab(); }));
   setInterval(() => whenIdle(() => { if (call('work') !== work) keep(nowKept()); }), 3000);
 };

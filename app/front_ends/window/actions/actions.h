@@ -30,6 +30,7 @@ enum class Action : std::uint8_t {
   kNewRun,
   kOpen,
   kExamples,
+  kRecover,
   kSave,
   kSaveAs,
   kExport,

@@ -21,7 +21,8 @@ os::FileQuestion question_of(const DialogState& dialog) {
     question.endings = {dialog.ending.substr(1)};
   } else {
     question.kind = tr("Runs, traces and lessons");
-    question.endings = {"raftrec", "scenario", "jsonl", "md", "raftlesson", "playlist", "txt"};
+    question.endings = {"raftrec",    "scenario", "jsonl",    "md",
+                        "raftlesson", "playlist", "raftlogs", "txt"};
   }
   return question;
 }

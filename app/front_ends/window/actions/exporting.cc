@@ -179,7 +179,7 @@ Status Exporting::begin_copy() {
 }
 
 Status Exporting::write_lesson(const std::string& path) {
-  RAFT_TRY(state_.shown.has(Show::kStory) ? storytelling_.save_as(path)
+  RAFT_TRY(state_.shown.has(Show::kStory) ? storytelling_.file().save(path)
                                           : story::save(path, story()->text(), story()->images()));
   if (!state_.shown.has(Show::kStory)) hand_over(path);
   remember_folder_of(state_, path);
@@ -234,7 +234,10 @@ Status Exporting::begin() {
     return Error{Code::kInvalidArgument, "this would overwrite the recording"};
   if (state.overwrite != state.path && std::filesystem::exists(path, error)) {
     state.overwrite = state.path;
-    return Error{Code::kInvalidArgument, state.path + " already exists. Replace it?"};
+    const bool own = state.lesson && state_.shown.has(Show::kStory);
+    const std::string why = own ? storytelling_.file().objection_to(state.path) : "";
+    return Error{Code::kInvalidArgument, (why.empty() ? "" : why + " ") +
+                                             tr("{1} already exists. Replace it?", state.path)};
   }
   return state.lesson ? write_lesson(path.generic_string())
                       : start(run(), chosen, path.generic_string());

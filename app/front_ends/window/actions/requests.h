@@ -93,6 +93,12 @@ struct SaveFile {
 struct LeaveWork {
   bool save = false;
 };
+struct RecoverSpare {
+  Spare spare;
+};
+struct DeleteSpare {
+  Spare spare;
+};
 struct CopyLink {
   std::string sentence;
 };
@@ -163,15 +169,14 @@ struct GiveHome {
   std::uint64_t minutes = 0;
 };
 
-using AnyRequest =
-    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
-                 NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FromWelcome,
-                 SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork,
-                 StartExport, BrowseFor, OpenExported, PlayPreview, CopyPicture, SetMenuEntry,
-                 StartSearch, StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
-                 OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
-                 Practise, AnswerProblem, CloseProblem, ChangeMark, InStory>;
+using AnyRequest = std::variant<
+    Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch, NameBranch,
+    DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop, CheckHistory, Unfinished,
+    why::Question, CloseQuestion, ShowWayOn, FromWelcome, SlidesOfLecture, CopyLink, StartRun,
+    OpenFile, OpenExample, SaveFile, LeaveWork, RecoverSpare, DeleteSpare, StartExport, BrowseFor,
+    OpenExported, PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, AnswerLesson,
+    GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs,
+    SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem, ChangeMark, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

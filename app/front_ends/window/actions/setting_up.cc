@@ -27,7 +27,12 @@ std::string ending_of(ExerciseFormat format) {
 
 SettingUp::SettingUp(session::Session& session, UiState& state, Playback& playback, Files& files,
                      progress::Memory& memory)
-    : session_(session), state_(state), playback_(playback), files_(files), memory_(memory) {}
+    : session_(session),
+      state_(state),
+      playback_(playback),
+      files_(files),
+      memory_(memory),
+      file_(state, files.leaving(), *this) {}
 
 void SettingUp::open_mode() {
   files_.come_back();
@@ -39,13 +44,24 @@ void SettingUp::open_mode() {
 
 void SettingUp::enter() {
   if (!may_show(state_, Show::kSetUp)) return;
-  if (proof_title() == nullptr) {
-    practice_.reset();
-    // A scenario with `boot` lines brings its drawing along.
-    const sim::ClusterConfig& config = playback_.run().view().config;
-    if (std::exchange(booted_run_, playback_.runs()) != playback_.runs() && !config.boots.empty())
-      draft_.replace(drawn::drawing_of(config), "run");
-  }
+  const bool from_proof = proof_title() != nullptr;
+  if (!from_proof) practice_.reset();
+  open_mode();
+  if (std::exchange(booted_run_, playback_.runs()) == playback_.runs() || from_proof) return;
+  // A scenario with `boot` lines brings its drawing along.
+  const sim::ClusterConfig& config = playback_.run().view().config;
+  if (config.boots.empty()) return;
+  const drawn::Drawing booted = drawn::drawing_of(config);
+  if (booted == drawn::all_terms_given(drawn::all_up(draft_.drawing()))) return;
+  file_.leave([this, booted]() -> Status {
+    draft_.replace(booted, "run");
+    file_.begin_without_file();
+    return ok();
+  });
+}
+
+void SettingUp::show_drawing() {
+  practice_.reset();
   open_mode();
   booted_run_ = playback_.runs();
 }
@@ -54,6 +70,7 @@ void SettingUp::follow() {
   // The problem stays while its deciding run is shown.
   if (!state_.shown.is_open(Show::kPractice) && proof_title() == nullptr) practice_.reset();
   if (state_.shown.sets_up()) state_.playing = false;
+  file_.follow();
 }
 
 bool SettingUp::take_keys() {

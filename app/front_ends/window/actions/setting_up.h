@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/actions/drawing_file.h"
 #include "app/front_ends/window/state/draft.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/presenting/drawn_board.h"
@@ -43,6 +44,9 @@ class SettingUp {
 
   // --- The editor
   Draft& draft() { return draft_; }
+  DrawingFile& file() { return file_; }
+  // Goes to the editor, and keeps its drawing even if the run has one of its own.
+  void show_drawing();
   // `origin` is "moment", "empty", "random" or the name of a figure.
   void start_from(const std::string& origin);
   // On an error the drawing stays.
@@ -91,6 +95,7 @@ class SettingUp {
   Files& files_;
   progress::Memory& memory_;
   Draft draft_;
+  DrawingFile file_;
   std::uint64_t booted_run_ = UINT64_MAX;  // the run whose `boot` lines the editor has seen
   std::uint64_t random_seed_ = 0;
   std::string proof_title_, proof_scenario_;

@@ -27,12 +27,11 @@ struct StoryHandler {
       case Button::kTryAsLearner:
         return telling.try_as_learner();
       case Button::kSave:
-        return telling.save();
+        return telling.file().save_again();
       case Button::kDraftAgain:
         return telling.draft_again();
     }
   }
-  void operator()(const OpenSpare& ask) { telling.open_spare(ask.path); }
 
   void operator()(const ChooseStep& ask) { telling.choose(ask.step); }
   void operator()(const JoinWithNext& ask) {

@@ -26,9 +26,6 @@ enum class Button : std::uint8_t {
   kSave,
   kDraftAgain,
 };
-struct OpenSpare {
-  std::string path;
-};
 
 // --- Steps
 struct ChooseStep {
@@ -81,11 +78,10 @@ struct Untrim {
 }  // namespace in_story
 
 struct InStory {
-  std::variant<in_story::Button, in_story::OpenSpare, in_story::ChooseStep, in_story::JoinWithNext,
-               in_story::RemoveStep, in_story::ToggleFocus, in_story::RewordQuestion,
-               in_story::RemoveQuestion, in_story::MakeTask, in_story::RemoveTask, in_story::GoTo,
-               in_story::DragHandle, in_story::MoveStepEnd, in_story::MoveTrimEdge,
-               in_story::Untrim>
+  std::variant<in_story::Button, in_story::ChooseStep, in_story::JoinWithNext, in_story::RemoveStep,
+               in_story::ToggleFocus, in_story::RewordQuestion, in_story::RemoveQuestion,
+               in_story::MakeTask, in_story::RemoveTask, in_story::GoTo, in_story::DragHandle,
+               in_story::MoveStepEnd, in_story::MoveTrimEdge, in_story::Untrim>
       what;
 };
 

@@ -1,18 +1,14 @@
 #include "app/front_ends/window/actions/storytelling.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <utility>
 
 #include "app/front_ends/window/learning/guide.h"
-#include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/files.h"
-#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/soft_lines.h"
 #include "app/front_ends/window/widgets/keys.h"
-#include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/draft.h"
 
@@ -43,7 +39,12 @@ Result<std::unique_ptr<story::Document>> draft_of(const session::Session& sessio
 
 Storytelling::Storytelling(session::Session& session, UiState& state, Playback& playback,
                            Files& files, Guide& guide)
-    : session_(session), state_(state), playback_(playback), files_(files), guide_(guide) {}
+    : session_(session),
+      state_(state),
+      playback_(playback),
+      files_(files),
+      guide_(guide),
+      file_(state, files.leaving(), *this) {}
 
 bool Storytelling::run_has_changed() const {
   return origin_ != Origin{playback_.runs(), session_.work(), session_.tip()};
@@ -56,17 +57,25 @@ void Storytelling::enter() {
   state_.notice.clear();
   const LessonRun* lesson = playback_.own_run().lesson.get();
   if (lesson != nullptr) {
-    if (const Status done = open(lesson->path()); !done) return show_error(state_, done);
-  } else if (std::exchange(recorded_run_, std::nullopt) == playback_.runs()) {
+    return file_.leave([this, path = lesson->path()]() -> Status {
+      RAFT_TRY(open(path));
+      show();
+      return ok();
+    });
+  }
+  if (std::exchange(recorded_run_, std::nullopt) == playback_.runs()) {
     edit([&](story::Document& story) {
       if (std::string why = why_no_story_of(session_); !why.empty())
         return Status(Error{Code::kInvalidArgument, why});
       return story.record_again(std::min(recorded_step_, story.steps() - 1), session_.recording());
     });
   } else if (document_ == nullptr || (!tried && !file_.is_unsaved() && run_has_changed())) {
-    draft_again();
+    show_error(state_, draft_run());
   }
-  if (document_ == nullptr) return;
+  if (document_ != nullptr) show();
+}
+
+void Storytelling::show() {
   guide_.close();
   playback_.stand();
   origin_ = {playback_.runs(), session_.work(), session_.tip()};
@@ -74,28 +83,6 @@ void Storytelling::enter() {
   put_run_away(state_);
   follow(0);
 }
-
-void Storytelling::draft_again() {
-  commit();
-  const bool trace = playback_.run().session() == nullptr;
-  auto drafted = trace ? Error{Code::kInvalidArgument, tr("A trace cannot become a story")}
-                       : draft_of(session_, state_.file.empty() ? state_.opened : state_.file);
-  if (!drafted) {
-    state_.notice = drafted.error().message;
-    return;
-  }
-  file_.begin((*drafted)->text());
-  take(*std::move(drafted));
-}
-
-Status Storytelling::open(const std::string& path) {
-  commit();
-  RAFT_TRY_ASSIGN(std::string text, file_.read(path));
-  take(std::make_unique<story::Document>(std::move(text), path));
-  return ok();
-}
-
-void Storytelling::open_spare(const std::string& path) { show_error(state_, open(path)); }
 
 void Storytelling::take(std::unique_ptr<story::Document> document) {
   document_ = std::move(document);
@@ -122,7 +109,7 @@ void Storytelling::show_step(std::size_t step) {
     shown_ = {document_->title(), document_->title_of(step), with_gaps(document_->text_of(step)),
               with_gaps(document_->notes_of(step))};
   }
-  typed = shown_;
+  kept_ = typed = shown_;
   story::Played* played = document_->played();
   if (played == nullptr) return;
   if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
@@ -179,19 +166,28 @@ void Storytelling::play_or_pause() {
   view_.play_to(span.to);
 }
 
-void Storytelling::commit() {
-  if (document_ == nullptr) return;
+bool Storytelling::has_typed() const {
   const Typed now{typed.title, typed.step_title, unwrapped(typed.text), unwrapped(typed.notes)};
   const Typed old{shown_.title, shown_.step_title, unwrapped(shown_.text), unwrapped(shown_.notes)};
-  if (now == old) return;
-  typed = shown_;
-  edit([&](story::Document& story) -> Status {
-    if (now.title != old.title) RAFT_TRY(story.set_title(now.title));
-    if (step_ >= story.steps()) return ok();
-    if (now.step_title != old.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
-    if (now.text != old.text) RAFT_TRY(story.set_text_of(step_, now.text));
-    return now.notes != old.notes ? story.set_notes_of(step_, now.notes) : ok();
-  });
+  return document_ != nullptr && now != old;
+}
+
+// The titles come last, because an empty one is refused.
+Status Storytelling::write_typed(const Typed& now, story::Document& story) const {
+  if (step_ < story.steps()) {
+    if (const std::string text = unwrapped(now.text); text != unwrapped(shown_.text))
+      RAFT_TRY(story.set_text_of(step_, text));
+    if (const std::string notes = unwrapped(now.notes); notes != unwrapped(shown_.notes))
+      RAFT_TRY(story.set_notes_of(step_, notes));
+    if (now.step_title != shown_.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
+  }
+  return now.title != shown_.title ? story.set_title(now.title) : ok();
+}
+
+void Storytelling::commit() {
+  if (!has_typed()) return;
+  const Typed now = std::exchange(typed, shown_);
+  edit([&](story::Document& story) { return write_typed(now, story); });
 }
 
 bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
@@ -199,8 +195,7 @@ bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
   const Status done = change(*document_);
   state_.notice = done ? "" : done.error().message;
   refresh();
-  if (const Status kept = file_.keep(document_->text(), document_->images()); !kept)
-    state_.notice = kept.error().message;
+  file_.catch_up();
   return done.has_value();
 }
 
@@ -237,6 +232,7 @@ void Storytelling::toggle_focus(const std::string& item) {
 void Storytelling::follow(double seconds) {
   const bool shown = state_.shown.has(Show::kStory);
   if (!shown || !ImGui::GetIO().WantTextInput) commit();
+  keep_typed(seconds);
   if (!shown) {
     view_.pause();
     return;
@@ -284,47 +280,9 @@ void Storytelling::record_again() {
 
 void Storytelling::try_as_learner() {
   commit();
-  const Result<std::string> path = file_.to_play(document_->text(), document_->images());
+  const Result<std::string> path = file_.to_play();
   const Status tried = path ? guide_.try_out(*path) : path.error();
   if (!tried) state_.notice = tried.error().message;
-}
-
-void Storytelling::save() {
-  commit();
-  const std::string path = file_.path();
-  if (path.empty()) return ask_where_to_write(state_, Writing::kStory, file_name());
-  if (file_.has_changed_on_disk()) {
-    show_dialog(state_, Dialog::kOverwrite);
-    state_.dialog.writing = Writing::kStory;
-    state_.dialog.path = path;
-    state_.dialog.error = tr("Another program has changed the file since you opened it.");
-    return;
-  }
-  const Status saved = save_as(path);
-  state_.notice = saved ? tr("saved {1}", path) : saved.error().message;
-}
-
-std::string Storytelling::file_name() const {
-  if (!file_.path().empty()) return split_path(file_.path()).rest;
-  constexpr std::size_t kMostBytes = 60;
-  std::string name;
-  for (const char c : characters::beginning(document_->title(), kMostBytes)) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte >= 0x80 || std::isalnum(byte) != 0) {
-      name += static_cast<char>(byte >= 0x80 ? byte : std::tolower(byte));
-    } else if (!name.empty() && name.back() != '-') {
-      name += '-';
-    }
-  }
-  if (name.ends_with('-')) name.pop_back();
-  return (name.empty() ? "lesson" : name) + ".md";
-}
-
-Status Storytelling::save_as(const std::string& path) {
-  commit();
-  RAFT_TRY(file_.write(path, document_->text(), document_->images()));
-  hand_over(path);
-  return ok();
 }
 
 }  // namespace ui

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/front_ends/window/state/story_file.h"
+#include "app/front_ends/window/actions/story_file.h"
 #include "app/front_ends/window/state/story_view.h"
 #include "app/teaching/story/document.h"
 
@@ -34,10 +34,18 @@ class Storytelling {
 
   // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
   void enter();
+  // Shows the story as it is. REQUIRES: there is a document.
+  void show();
+  // Asks about an unsaved story first.
   void draft_again();
+  // These two replace the story without a question.
   Status open(const std::string& path);
-  // Opens a story that was never saved. An error appears as a notice.
-  void open_spare(const std::string& path);
+  void begin(std::unique_ptr<story::Document> document);
+  // After the edits of a draft, they take back the drafting itself.
+  void undo();
+  void redo();
+  bool can_undo() const;
+  bool can_redo() const;
   // Call it each frame. `seconds` have passed.
   void follow(double seconds);
   // Returns true if it has used a key of this frame.
@@ -90,14 +98,28 @@ class Storytelling {
   // The user's run waits meanwhile.
   void try_as_learner();
 
-  // Saves to the story's file. Asks for a path if there is none, and asks before it overwrites
-  // another program's changes.
-  void save();
-  Status save_as(const std::string& path);
+  // Returns a copy of the document with the words that still stand in a field, or null if there
+  // are none.
+  std::unique_ptr<story::Document> with_typed() const;
+  // True while typed words wait to be written to the spare copy.
+  bool keeps_soon() const { return typed != kept_; }
   // The name of the story's file, or else one that is made of its title.
   std::string file_name() const;
 
  private:
+  // A story that a draft has replaced, or a draft that undo() has taken back.
+  struct Replaced {
+    std::unique_ptr<story::Document> document;
+    TextWork::Origin origin;
+    std::string follows{};  // redo() returns to it from this text
+  };
+
+  Status draft_run();
+  void exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to);
+  bool can_redo_draft() const;
+  bool has_typed() const;
+  Status write_typed(const Typed& now, story::Document& story) const;
+  void keep_typed(double seconds);
   void take(std::unique_ptr<story::Document> document);
   // Brings the fields, the offers and the view in line with the document.
   void refresh();
@@ -112,6 +134,9 @@ class Storytelling {
   std::unique_ptr<story::Document> document_;
   StoryView view_;
   StoryFile file_;
+  std::vector<Replaced> earlier_, later_;
+  Typed kept_;  // `typed` as the spare copy has it
+  double unkept_seconds_ = 0;
   std::size_t step_ = 0, seen_step_ = 0;
   Typed shown_;  // `typed` as the document has it
   std::vector<story::Proposal> proposals_;

@@ -33,8 +33,7 @@ Status Frame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double sec
   follow_atlas();
   renderer_.begin_frame();
   ImGui::GetIO().DisplaySize = size;
-  pointer.give();
-  keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, give);
+  give_input(keyboard, pointer, app_.state());
   app_.frame(seconds);
   RAFT_TRY(app_.complete_frame(size.x, size.y, [this] { follow_atlas(); }));
   settling_.drawn(*ImGui::GetDrawData());

@@ -10,6 +10,7 @@
 #include <thread>
 #include <utility>
 
+#include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -97,8 +98,12 @@ void listen_for_keys(GLFWwindow* window) {
 // A dropped file is opened like one from the dialog.
 void on_drop(GLFWwindow* window, int count, const char** paths) {
   if (count < 1 || listener_of(window).waiting) return;
-  ++listener_of(window).heard;
-  listener_of(window).app.open_by_hand(std::filesystem::path(paths[0]).generic_string());
+  Listener& listener = listener_of(window);
+  ++listener.heard;
+  listener.keyboard.after_input(
+      [&app = listener.app, path = std::filesystem::path(paths[0]).generic_string()] {
+        app.open_by_hand(path);
+      });
 }
 
 // Saves the settings on exit, and whenever they have changed and nothing is being dragged.
@@ -214,7 +219,7 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     // Treat the close button like any other way to quit, so that it asks about unsaved changes.
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
       glfwSetWindowShouldClose(window, GLFW_FALSE);
-      app.perform(Action::kQuit);
+      keyboard.after_input([&app] { app.perform(Action::kQuit); });
       frame.heard();
       continue;
     }
@@ -326,7 +331,7 @@ void listen(GLFWwindow* window) {
     Listener& listener = listener_of(at);
     ++listener.heard;
     if (listener.waiting && action == GLFW_PRESS) return;
-    if (listener.pointer.press(button, action == GLFW_PRESS)) listener.keyboard.add_click();
+    listener.pointer.press(button, action == GLFW_PRESS, listener.keyboard);
   });
   glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
     ++listener_of(at).heard;
@@ -395,11 +400,14 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     const auto now = std::chrono::steady_clock::now().time_since_epoch();
     return std::chrono::duration<double>(now).count();
   };
-  const std::vector<session::LeftBehind> left = session::left_behind(session::journal_folder());
   auto journal = session::Journal::create(session::journal_folder(), seconds);
   const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
-  if (journal) app.files().keep(journal->get());
-  if (journal) app.story().file().keep_in(session::journal_folder() + "/../stories");
+  if (journal) {
+    app.files().keep(journal->get());
+    app.story().file().keep_in(os::state_folder() + "/raftarium/stories");
+    app.drawing().keep_in(os::state_folder() + "/raftarium/drawings");
+  }
+  const bool bare = !file && options.core.empty() && options.room.empty();
   if (file) {
     app.state().pane_open = false;  // a click on a node opens it
     // Open the file first, so that an error is reported before any window appears.
@@ -411,20 +419,15 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     const Status begun = app.cores().start(options.core, usual.seed, usual.nodes);
     if (!begun) return fail(begun.error().message);
   } else {
-    const bool recovers =
-        session::worth_offering(left) != nullptr || !app.story().file().left_behind().empty();
-    app.begin_first_start(options.room.empty() && !recovers);
+    app.begin_first_start(bare);
   }
   if (!options.room.empty()) {
     const Status opened = app.classroom().open(options.room);
     if (!opened) return fail("--room: " + opened.error().message);
   }
   if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();
-  if (!journal) {
-    app.state().notice = journal.error().message;
-  } else if (const auto* earlier = session::worth_offering(left); earlier != nullptr && !file) {
-    app.files().offer(*earlier);
-  }
+  if (!journal) app.state().notice = journal.error().message;
+  if (!bare && app.state().notice.empty()) mention_spares(app.leaving(), app.state());
   return show(app, kept.settings);
 }
 

@@ -18,6 +18,7 @@ int modifiers_after(const Keyboard::Event& event) {
 }  // namespace
 
 void give(const Keyboard::Event& event) {
+  if (event.click) return;
   if (event.character) return ImGui::GetIO().AddInputCharacter(event.value);
   imgui::add_modifiers(modifiers_after(event));
   imgui::add_key(event.code, event.down);
@@ -28,18 +29,30 @@ void Pointer::leave() {
   if (std::find(down_.begin(), down_.end(), true) == down_.end()) at_ = {-FLT_MAX, -FLT_MAX};
 }
 
-bool Pointer::press(int button, bool down) {
+void Pointer::press(int button, bool down, Keyboard& keyboard) {
   const auto which = static_cast<std::size_t>(button);
-  if (which >= down_.size()) return false;
-  pressed_[which] = pressed_[which] || down;
-  return std::exchange(down_[which], down) != down;
+  if (which >= down_.size() || std::exchange(down_[which], down) == down) return;
+  clicks_.push_back({button, down, at_, std::exchange(wheel_, {})});
+  keyboard.add_click(down);
 }
 
-void Pointer::give() {
-  imgui::add_pointer(at_);
-  imgui::add_wheel(std::exchange(wheel_, {}));
-  for (std::size_t i = 0; i < down_.size(); ++i)
-    imgui::add_button(static_cast<int>(i), std::exchange(pressed_[i], false) || down_[i]);
+void Pointer::give(bool click) {
+  // While a click waits, the pointer stays at its place.
+  const bool waits = !clicks_.empty();
+  imgui::add_pointer(waits ? clicks_.front().at : at_);
+  imgui::add_wheel(std::exchange(waits ? clicks_.front().wheel : wheel_, {}));
+  if (!click || !waits) return;
+  imgui::add_button(clicks_.front().button, clicks_.front().down);
+  clicks_.pop_front();
+}
+
+void give_input(Keyboard& keyboard, Pointer& pointer, const UiState& state) {
+  bool click = false;
+  keyboard.feed(state, ImGui::GetIO().WantTextInput, [&click](const Keyboard::Event& event) {
+    click = click || event.click;
+    give(event);
+  });
+  pointer.give(click);
 }
 
 }  // namespace ui

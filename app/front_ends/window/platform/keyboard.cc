@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 #include <string_view>
+#include <utility>
 
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
@@ -76,6 +77,12 @@ void Keyboard::add(Event event) {
   events_.push_back(event);
 }
 
+void Keyboard::after_input(std::function<void()> next) {
+  if (events_.empty()) return next();
+  events_.push_back({.call = true});
+  calls_.push_back(std::move(next));
+}
+
 void Keyboard::name_last(unsigned int sign) {
   if (events_.empty() || !events_.back().down || sign > kLastPrinting) return;
   Event& pressed = events_.back();
@@ -101,13 +108,19 @@ void Keyboard::feed(const UiState& state, bool typing,
   if (waits) return let_go(take);
   std::set<int> touched;
   std::optional<int> pressed_with;  // the modifiers of the key that went down in this frame
+  bool typed = false;
   while (!events_.empty()) {
     Event event = events_.front();
-    if (event.click) {
+    // ImGui would handle a click before the keys of the same frame.
+    if ((event.click || event.call) && typed) return;
+    if (event.click) return pass_click(take);
+    if (event.call) {
       events_.pop_front();
-      rest_ = 1;
-      return;
+      const std::function<void()> next = std::move(calls_.front());
+      calls_.pop_front();
+      return next();
     }
+    typed = typed || !event.is_release();
     if (event.character) {
       events_.pop_front();
       event.value = for_field(event.value);
@@ -143,12 +156,19 @@ void Keyboard::feed(const UiState& state, bool typing,
   }
 }
 
-// Passes key releases to `take` at once. Otherwise ImGui would see the key as held and repeat it.
+// Passes releases to `take` at once. Otherwise ImGui would see the key as held and repeat it.
 void Keyboard::let_go(const std::function<void(const Event&)>& take) {
   while (!events_.empty() && events_.front().is_release()) {
     take(events_.front());
     events_.pop_front();
   }
+  if (!events_.empty() && events_.front().click && events_.front().action == 0) pass_click(take);
+}
+
+void Keyboard::pass_click(const std::function<void(const Event&)>& take) {
+  take(events_.front());
+  events_.pop_front();
+  rest_ = std::max(rest_, 1);
 }
 
 void Keyboard::drop_character() {

@@ -38,17 +38,21 @@ class Keyboard {
     int action = 0, mods = 0;    // as the window system reports them
     unsigned int value = 0;      // the code point, if the event is a character
     bool click = false;          // the event is a mouse button
+    bool call = false;           // the event stands for a function of after_input()
 
-    bool is_release() const { return !character && !click && !down; }
+    bool is_release() const { return !character && !click && !call && !down; }
     bool repeated() const { return action == 2; }  // GLFW_REPEAT
   };
   void add(Event event);
   // Corrects the code of the last pressed key from the character that it produced (a German `/` is
   // Shift+7). This is for window systems that report the character only after the key.
   void name_last(unsigned int sign);
-  // Records a mouse press or release. Later keys wait for two frames, because they may act on the
-  // thing that the click selects.
-  void add_click() { events_.push_back({.click = true}); }
+  // Records a mouse press or release, which waits for the keys before it. Later keys wait for two
+  // frames, because they may act on the thing that the click selects.
+  void add_click(bool pressed) { events_.push_back({.action = pressed ? 1 : 0, .click = true}); }
+  // Calls `next` once all input so far has had its frames: at once, or from feed(). This is for a
+  // dropped file and for the window's close button.
+  void after_input(std::function<void()> next);
   bool waiting() const { return !events_.empty(); }
   // Returns true if a text field is about to get the focus, or a queued key will open one. The keys
   // that follow are then text.
@@ -61,8 +65,10 @@ class Keyboard {
  private:
   void let_go(const std::function<void(const Event&)>& take);
   void drop_character();
+  void pass_click(const std::function<void(const Event&)>& take);
 
   std::deque<Event> events_;
+  std::deque<std::function<void()>> calls_;
   std::map<int, int> held_;  // each held key's code, by scancode; its release gets the same code
   bool skip_ = false;        // skip the next character, which a shortcut produced
   int shortcut_ = 0;         // scancode of the last shortcut; holding it must not type text

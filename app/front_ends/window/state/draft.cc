@@ -49,6 +49,14 @@ void Draft::replace(drawn::Drawing drawing, std::string origin) {
   show(std::move(drawing));
 }
 
+void Draft::begin(drawn::Drawing drawing, std::map<std::string, std::string> options) {
+  replace(std::move(drawing), "text");
+  options_ = std::move(options);
+  past_.clear();
+  undone_.clear();
+  choosing = false;
+}
+
 void Draft::switch_down(std::size_t place) {
   drawn::Drawing next = drawing();
   next[place].down = !next[place].down;

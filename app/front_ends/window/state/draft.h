@@ -26,6 +26,8 @@ class Draft {
   const drawn::Answers& answers() const { return now_.answers; }
   // What the drawing was started from, such as "8c". It is empty once it has been edited.
   const std::string& origin() const { return origin_; }
+  // Forgets all that was drawn before. REQUIRES: set_option() takes each of the options.
+  void begin(drawn::Drawing drawing, std::map<std::string, std::string> options);
   // Each of these can be undone.
   void replace(drawn::Drawing drawing, std::string origin = "");
   void edit(const drawn::Edit& edit) { replace(drawn::edited(drawing(), edit)); }
@@ -41,6 +43,8 @@ class Draft {
   // Raft's options, for all nodes. On an error nothing changes.
   Status set_option(const std::string& key, const std::string& value);
   std::string option(const std::string& key) const;
+  // Only those that were set.
+  const std::map<std::string, std::string>& options() const { return options_; }
   // The scenario that starts a run from here.
   std::string scenario() const;
 

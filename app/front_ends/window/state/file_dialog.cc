@@ -30,6 +30,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kSlides) return tr("Save the slides");
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");
   if (dialog.writing == Writing::kExercises) return tr("Make exercises");
+  if (dialog.writing == Writing::kDrawing) return tr("Save the drawing");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 

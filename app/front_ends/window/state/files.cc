@@ -6,7 +6,6 @@
 
 #include "app/checking/explore/interaction_trace.h"
 #include "app/front_ends/window/state/built_in_texts.h"
-#include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
@@ -22,18 +21,6 @@ namespace ui {
 
 using words::tr;
 
-namespace {
-
-// Returns the notice for a saved file. The file name comes before the folder, because a long notice
-// is cut off at its end.
-std::string saved_words(const std::string& path) {
-  if (kInBrowser) return tr("saved {1}", path);
-  const TypedPath place = split_path(absolute_path(path));
-  return tr("saved {1} in {2}", place.rest, place.folder);
-}
-
-}  // namespace
-
 struct Files::Aside {
   bool unsaved;
   session::Session session;
@@ -44,9 +31,7 @@ struct Files::Aside {
 };
 
 Files::Files(session::Session& session, UiState& state, Playback& playback, Leaving& leaving)
-    : session_(session), state_(state), playback_(playback), leaving_(leaving) {
-  leaving_.guard(*this);
-}
+    : Work(state, leaving, Writing::kRun), session_(session), state_(state), playback_(playback) {}
 
 Files::~Files() = default;
 
@@ -169,15 +154,17 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   // of it could not be replayed.
   const bool left_behind = std::filesystem::path(path).parent_path() == session::journal_folder();
   const bool whole = opened->note.empty();
-  if (left_behind && whole && journal_ != nullptr && journal_->problem().empty()) {
-    std::error_code ignored;
-    std::filesystem::remove(path, ignored);
+  if (left_behind) {
+    const SpareNote note = inherit(path);
+    if (whole && journal_ != nullptr && journal_->problem().empty()) remove_spare(path);
+    saved_work_.reset();
+    state_.opened = note.name;
+    state_.file = whole && note.writable ? note.source : "";
+    return ok();
   }
-  if (left_behind) saved_work_.reset();
-  if (path == offered_) offered_.clear();
-  // Ctrl+S must not write to a journal or a link, or overwrite a recording that was only partly
-  // replayed.
-  state_.file = left_behind || !whole || session::is_link(path) ? "" : path;
+  // Ctrl+S must not write to a link, or overwrite a recording that was only partly replayed.
+  state_.file = !whole || session::is_link(path) ? "" : path;
+  if (!state_.file.empty()) remember(path);
   return ok();
 }
 
@@ -220,6 +207,7 @@ Status Files::save(const std::string& path) {
   }
   RAFT_TRY(session_.save(path));
   hand_over(path);
+  remember(path);
   forgive();
   state_.file = path;
   return ok();
@@ -233,13 +221,6 @@ Status Files::save_database(raft::NodeId node, const std::string& path) {
   return ok();
 }
 
-bool Files::save_again() {
-  if (files::ending_of(state_.file) != ".raftrec") return false;
-  const Status saved = save(state_.file);
-  state_.notice = saved ? saved_words(state_.file) : saved.error().message;
-  return true;
-}
-
 bool Files::unsaved() const {
   if (aside_ != nullptr) return aside_->unsaved;
   return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
@@ -249,30 +230,29 @@ void Files::forgive() { saved_work_ = session_.work(); }
 
 void Files::leave(std::function<Status()> next) {
   come_back();
-  leaving_.leave({this}, std::move(next));
+  Work::leave(std::move(next));
 }
 
 bool Files::would_be_lost() const { return unsaved() && !(restorable_ && restorable_()); }
 
-const char* Files::question() const { return words::tr_later("Save this run?"); }
-
-Result<bool> Files::save_or_ask_where() {
-  if (files::ending_of(state_.file) != ".raftrec") {
-    ask_where_to_write(state_, Writing::kRun, "run.raftrec");
-    return false;
-  }
-  RAFT_TRY(save(state_.file));
-  return true;
+std::string Files::name() const {
+  if (!state_.file.empty()) return split_path(state_.file).rest;
+  return state_.opened.empty() ? tr("seed {1}", session_.cluster().config().seed) : state_.opened;
 }
 
-void Files::save_from_dialog(const std::string& path) {
-  DialogState& dialog = state_.dialog;
-  dialog.open = Dialog::kSave;
-  close_dialog_if(state_, save(path));
-  if (dialog.open != Dialog::kNone) return;
-  remember_folder_of(state_, path);
-  state_.notice = saved_words(path);
-  leaving_.go_on();
+std::string Files::path() const {
+  return files::ending_of(state_.file) == ".raftrec" ? state_.file : "";
+}
+
+void Files::give_up() {
+  forgive();
+  drop_note();
+}
+
+void Files::describe_journal() {
+  if (aside_ != nullptr || state_.quit) return;
+  const std::tuple now{name(), path(), unsaved()};
+  if (std::exchange(described_, now) != now) describe(journal_->path(), path(), unsaved());
 }
 
 void Files::keep(session::Journal* journal) {
@@ -282,6 +262,7 @@ void Files::keep(session::Journal* journal) {
 
 void Files::pulse() {
   if (journal_ == nullptr) return;
+  describe_journal();
   const auto now = std::chrono::steady_clock::now();
   const bool due = now - pulsed_ >= std::chrono::seconds(1);
   // Write the position to the journal before the window shows it. After an error, such as a full
@@ -297,10 +278,18 @@ void Files::pulse() {
   if (!journal_->problem().empty()) state_.notice = journal_->problem();
 }
 
-void Files::offer(const session::LeftBehind& session) {
-  offered_ = session.path;
-  state_.notice =
-      tr("an earlier session was not saved: Ctrl+O opens it ({1} commands)", session.commands);
+std::vector<Spare> Files::spares() const {
+  std::vector<Spare> found;
+  if (journal_ == nullptr) return found;
+  for (const session::LeftBehind& left : session::left_behind(session::journal_folder())) {
+    const SpareNote note = note_of(left.path);
+    if (note.unsaved && session::is_worth_offering(left))
+      found.push_back({kind(), left.path, note.name.empty() ? left.title : note.name});
+  }
+  remove_stray_notes(session::journal_folder());
+  return found;
 }
+
+Status Files::recover(const std::string& spare) { return open_recording(spare, session::AtEnd{}); }
 
 }  // namespace ui

@@ -8,20 +8,21 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
+#include <vector>
 
 #include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/leaving.h"
+#include "app/front_ends/window/state/work.h"
 #include "app/simulation/session/session.h"
 
 namespace session {
 class Journal;
-struct LeftBehind;
 }  // namespace session
 
 namespace ui {
 
 class Playback;
-struct UiState;
 
 class Files final : public Work {
  public:
@@ -57,10 +58,8 @@ class Files final : public Work {
   // the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);
   // Saves a recording, or a lesson if `path` ends in .md.
-  Status save(const std::string& path);
+  Status save(const std::string& path) override;
   Status save_database(raft::NodeId node, const std::string& path);
-  // Saves to the run's current file. Returns false if the run has no recording file yet.
-  bool save_again();
 
   // Shows another run for a while. The user's run waits with its file and its journal, and is back
   // before anything replaces it.
@@ -74,25 +73,22 @@ class Files final : public Work {
   // Marks the run as saved without writing it.
   void forgive();
 
-  // Calls `next`, which replaces the current run. If there are unsaved changes, first asks the user
-  // whether to save them. Errors appear in the dialog or below the stage.
-  void leave(std::function<Status()> next);
-  // Saves, and closes the dialog on success.
-  void save_from_dialog(const std::string& path);
+  std::string name() const override;
+  std::string path() const override;
+  bool would_be_lost() const override;
+  void give_up() override;
+  void leave(std::function<Status()> next) override;
+  // A run's spare copy is its journal.
+  std::vector<Spare> spares() const override;
+  Status recover(const std::string& spare) override;
 
   // Records this session and all later ones in `journal`, which the caller owns.
   void keep(session::Journal* journal);
   void pulse();  // call once per frame; updates the journal
-  // Offers to recover an unsaved session from an earlier start. Ctrl+O then proposes its file.
-  void offer(const session::LeftBehind& session);
-  // The file of the offered session, or an empty string.
-  const std::string& offered() const { return offered_; }
 
  private:
-  bool would_be_lost() const override;
-  const char* question() const override;
-  Result<bool> save_or_ask_where() override;
-
+  std::string first_file_name() const override { return "run.raftrec"; }
+  void describe_journal();
   void settle();
   Status begin_scenario(std::string_view text, const std::string& name, const session::Target& at,
                         const std::string& core);
@@ -100,14 +96,13 @@ class Files final : public Work {
   session::Session& session_;
   UiState& state_;
   Playback& playback_;
-  Leaving& leaving_;
   std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
   std::function<void()> leaves_;
   std::function<bool()> restorable_;
   struct Aside;
   std::unique_ptr<Aside> aside_;
-  std::string offered_;
   session::Journal* journal_ = nullptr;
+  std::optional<std::tuple<std::string, std::string, bool>> described_;  // name, file, unsaved
   std::chrono::steady_clock::time_point pulsed_;
   sim::Position kept_;  // the last position written to the journal
 };

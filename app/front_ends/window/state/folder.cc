@@ -5,6 +5,7 @@
 #include <fstream>
 #include <optional>
 
+#include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
 #include "os/system.h"
@@ -39,6 +40,7 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::str
   if (ending == ".scenario") return FileKind::kScenario;
   if (ending == ".jsonl") return FileKind::kTrace;
   if (ending == ".txt" && drives_cores(entry.path())) return FileKind::kInteraction;
+  if (ending == drawn::kSavedEnding) return FileKind::kDrawing;
   if (ending == ".playlist") return FileKind::kPlaylist;
   if (ending == ".raftlesson") return FileKind::kLesson;
   if (ending == ".md" && head_of(entry.path()).starts_with("---")) return FileKind::kLesson;

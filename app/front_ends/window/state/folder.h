@@ -15,6 +15,7 @@ enum class FileKind : std::uint8_t {
   kLesson,
   kPlaylist,
   kInteraction,
+  kDrawing,
   kOther  // any other file with the same extension as the file being saved
 };
 

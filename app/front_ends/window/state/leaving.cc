@@ -3,12 +3,39 @@
 #include <utility>
 
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/state/work.h"
+#include "app/support/characters/unicode.h"
 
 namespace ui {
+namespace {
+
+std::string question_about(const Work& work) {
+  const std::string name = shown_name(work.name());
+  if (work.kind() == Writing::kStory) return words::tr("Save the story “{1}”?", name);
+  if (work.kind() == Writing::kDrawing) return words::tr("Save the drawing “{1}”?", name);
+  return words::tr("Save the run “{1}”?", name);
+}
+
+}  // namespace
+
+std::string shown_name(const std::string& name) {
+  constexpr std::size_t kMostBytes = 60;
+  if (name.empty()) return words::tr("Untitled");
+  return std::string(characters::beginning(name, kMostBytes)) +
+         (name.size() > kMostBytes ? "…" : "");
+}
+
+Work* Leaving::work_of(Writing kind) const {
+  for (Work* work : guarded_) {
+    if (work->kind() == kind) return work;
+  }
+  return nullptr;
+}
 
 void Leaving::leave(std::vector<Work*> given_up, std::function<Status()> next) {
   undecided_ = std::move(given_up);
   next_ = std::move(next);
+  for (Work* work : undecided_) work->catch_up();
   go_on();
 }
 
@@ -19,14 +46,14 @@ void Leaving::go_on() {
   if (undecided_.empty()) return close_dialog_if(state_, std::exchange(next_, nullptr)());
   state_.playing = false;
   state_.tour.reset();
-  state_.dialog.unsaved_question = undecided_.front()->question();
+  state_.dialog.unsaved_question = question_about(*undecided_.front());
   show_dialog(state_, Dialog::kUnsaved);
 }
 
 void Leaving::answer(bool save) {
   if (!next_) return;
   if (save) {
-    const Result<bool> saved = undecided_.front()->save_or_ask_where();
+    const Result<bool> saved = undecided_.front()->save_or_ask();
     if (!saved) return close_dialog_if(state_, saved.error());
     if (!*saved) return;
   } else {

@@ -2,27 +2,21 @@
 // and then goes on with what the user wanted.
 #pragma once
 
+#include <cstdint>
 #include <functional>
+#include <string>
 #include <vector>
 
 #include "raft/result.h"
 
 namespace ui {
 
+class Work;
+enum class Writing : std::uint8_t;
 struct UiState;
 
-// Something that the user has made, and can lose.
-class Work {
- public:
-  virtual ~Work() = default;
-
-  virtual bool would_be_lost() const = 0;
-  // The title of the dialog, such as "Save this run?". Pass it to tr().
-  virtual const char* question() const = 0;
-  // Saves to the work's own file, and returns true. Without such a file it opens the Save dialog
-  // and returns false; call Leaving::go_on() when that dialog has saved.
-  virtual Result<bool> save_or_ask_where() = 0;
-};
+// Returns a work's name as dialogs show it: short, and never empty.
+std::string shown_name(const std::string& name);
 
 class Leaving {
  public:
@@ -31,6 +25,9 @@ class Leaving {
 
   // leave_all() will ask about this work. It must outlive this object's use.
   void guard(Work& work) { guarded_.push_back(&work); }
+  const std::vector<Work*>& guarded() const { return guarded_; }
+  // Returns null if the Save dialog writes something else, such as an export.
+  Work* work_of(Writing kind) const;
 
   // Calls `next`, which drops `given_up`, once the user has saved or discarded each of them. Errors
   // appear in the dialog or below the stage.

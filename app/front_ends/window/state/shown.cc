@@ -82,9 +82,9 @@ constexpr const char* kFindItYourself =
 // The first row that applies gives the reason.
 // clang-format off
 constexpr auto kRefusals = std::to_array<Refusal>({
-    {.in = kDrawnLogs, .shows = {Show::kComparison, Show::kGame}, .uses = {Use::kRun, Use::kCaption, Use::kSaving, Use::kOtherRun}, .why = kNoRunYet},
+    {.in = kDrawnLogs, .shows = {Show::kComparison, Show::kGame}, .uses = {Use::kRun, Use::kCaption, Use::kSharing, Use::kOtherRun}, .why = kNoRunYet},
     {.in = {Show::kSetUp}, .uses = {Use::kPageDown}, .why = kNoRunYet},
-    {.in = {Show::kPractice}, .uses = {Use::kUndo, Use::kOptions}, .why = kNoRunYet},
+    {.in = {Show::kPractice}, .uses = {Use::kUndo, Use::kOptions, Use::kSaving}, .why = kNoRunYet},
     {.in = {Show::kStory}, .shows = {Show::kComparison}, .uses = {Use::kRun, Use::kPageDown, Use::kOptions, Use::kCaption, Use::kOtherRun},
      .why = tr_later("Story does not change the run. Go back to Watch for that")},
     {.in = {Show::kStory}, .shows = {Show::kGame}, .why = tr_later("Go back to Watch first")},

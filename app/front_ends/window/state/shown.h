@@ -42,7 +42,8 @@ enum class Use : std::uint8_t {
   kUndo,                 // in the run, the drawing or the story
   kOptions,              // Raft's options, of the run or of the drawing
   kCaption,              // adds one to the run
-  kSaving,               // saves or shares the run or the story
+  kSaving,               // saves the run, the drawing or the story
+  kSharing,              // shares the run or the story
   kOtherRun,             // makes a new run from this one, by a search or with an own core
   kQuestion,             // asks why
   kQuestionAfterLesson,  // the same, when the open lesson is finished

@@ -41,6 +41,7 @@ enum class Dialog : std::uint8_t {
   kSave,
   kOverwrite,
   kUnsaved,
+  kRecover,
   kExport,
   kKeys,
   kPalette,
@@ -203,7 +204,14 @@ enum class Writing : std::uint8_t {
   kDatabase,
   kExercises,
   kSlides,
+  kDrawing,
   kStory
+};
+
+// The copy of a run, a story or a drawing that was not saved when its program ended.
+struct Spare {
+  Writing kind = Writing::kRun;
+  std::string path, name;
 };
 
 struct DialogState {
@@ -219,7 +227,8 @@ struct DialogState {
   std::string overwrite;  // the existing file that the user was warned about
   bool sure = false;      // the user has clicked Forget once; a second click confirms
   std::string error;
-  const char* unsaved_question = words::tr_later("Save this run?");  // see Work::question()
+  std::string unsaved_question;
+  std::vector<Spare> spares;
   // --- The file dialog.
   bool on_desktop = false;  // the desktop's file dialog is open instead of ours
   Writing writing = Writing::kRun;

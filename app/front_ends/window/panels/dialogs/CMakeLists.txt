@@ -13,6 +13,7 @@ target_sources(ui PRIVATE
   options.cc
   own_dialog.cc
   palette.cc
+  recover.cc
   room.cc
   search.cc
   settings.cc

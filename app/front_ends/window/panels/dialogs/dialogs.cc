@@ -17,6 +17,7 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kSave, nullptr, DialogWidth::kUsual, draw_file_dialog},
     {Dialog::kOverwrite, tr_later("Overwrite the file?"), DialogWidth::kNarrow, draw_overwrite},
     {Dialog::kUnsaved, nullptr, DialogWidth::kNarrow, draw_unsaved},
+    {Dialog::kRecover, tr_later("Recover your work"), DialogWidth::kUsual, draw_recover},
     {Dialog::kExport, tr_later("Share"), DialogWidth::kCode, draw_export},
     {Dialog::kKeys, tr_later("Keys"), DialogWidth::kSheet, draw_keys},
     {Dialog::kPalette, "", DialogWidth::kWide, draw_palette},
@@ -42,7 +43,7 @@ constexpr DialogInfo kDialogs[] = {
 
 std::string title_of(const DialogInfo& row, const DialogState& dialog) {
   if (row.title != nullptr) return tr(row.title);
-  return row.dialog == Dialog::kUnsaved ? tr(dialog.unsaved_question) : choosing_title(dialog);
+  return row.dialog == Dialog::kUnsaved ? dialog.unsaved_question : choosing_title(dialog);
 }
 
 }  // namespace

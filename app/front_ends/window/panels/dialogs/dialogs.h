@@ -9,6 +9,7 @@ void draw_new_run(PanelContext& c, DialogBox& box);
 void draw_file_dialog(PanelContext& c, DialogBox& box);
 void draw_overwrite(PanelContext& c, DialogBox& box);
 void draw_unsaved(PanelContext& c, DialogBox& box);
+void draw_recover(PanelContext& c, DialogBox& box);
 void draw_export(PanelContext& c, DialogBox& box);
 void draw_keys(PanelContext& c, DialogBox& box);
 void draw_palette(PanelContext& c, DialogBox& box);

@@ -33,6 +33,8 @@ const char* kind_name(FileKind kind) {
       return tr_later("cores");
     case FileKind::kPlaylist:
       return tr_later("playlist");
+    case FileKind::kDrawing:
+      return tr_later("drawing");
     case FileKind::kOther:
       return tr_later("file");
   }
@@ -155,7 +157,7 @@ Piece examples_button(const PanelContext& c) {
 // The text above the field. A long folder path is shortened from the left.
 std::string hint_of(const DialogState& dialog, const Column& box) {
   if (dialog.open == Dialog::kOpen)
-    return tr("Recording (.raftrec), scenario (.scenario), trace (.jsonl), lesson (.md), playlist");
+    return tr("Recording, scenario, trace, lesson, playlist or drawing");
   if (kInBrowser) return tr("File to write");
   const std::string folder = absolute_path(split_path(meant_path(dialog.path)).folder);
   std::string words = tr("In the folder {1}", folder);
@@ -199,7 +201,7 @@ void draw_overwrite(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   box.line({piece::text(split_path(dialog.path).rest, box.type().code)});
   box.paragraph(tr("already exists. Replace it?"), box.type().soft);
-  if (dialog.writing == Writing::kStory) box.error();
+  box.error();
   box.foot({.yes = tr("Overwrite"),
             .on_yes = c.sends(SaveFile{dialog.path, true}),
             .dangerous = true,

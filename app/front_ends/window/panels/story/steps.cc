@@ -117,11 +117,6 @@ void add_steps(PanelContext& c, Column& page) {
                   c.sends(InStory{in_story::Button::kSave})),
        story_link(page, "draft", tr("Draft again"), {tr("Begin a new story from the run of Watch")},
                   c.sends(InStory{in_story::Button::kDraftAgain}))});
-  if (!story.file().left_behind().empty()) {
-    page.line(
-        {story_link(page, "recover", tr("Open an earlier story that was not saved"), {},
-                    c.sends(InStory{in_story::OpenSpare{story.file().left_behind().front()}}))});
-  }
   add_problems(document, std::nullopt, page);
   for (std::size_t step = 0; step < document.steps(); ++step) {
     page.gap(step == story.step() ? Gap::kMedium : Gap::kTight);

@@ -1,0 +1,84 @@
+#include "app/front_ends/web/tab_state.h"
+
+#include <array>
+#include <sstream>
+#include <string_view>
+
+#include "app/front_ends/window/app.h"
+
+namespace web {
+namespace {
+
+struct KeptMode {
+  std::string_view name;
+  ui::Show show;
+  ui::Action action;
+};
+constexpr std::array<KeptMode, 5> kKeptModes = {{
+    {"watch", ui::Show::kWatch, ui::Action::kWatchMode},
+    {"step", ui::Show::kStep, ui::Action::kStepMode},
+    {"draw", ui::Show::kSetUp, ui::Action::kSetUpMode},
+    {"practice", ui::Show::kPractice, ui::Action::kPractice},
+    {"story", ui::Show::kStory, ui::Action::kStoryMode},
+}};
+
+// A proof and a trial are not kept, so the reload returns to where they began.
+ui::Show mode_to_keep(const ui::Shown& shown) {
+  if (shown.has(ui::Show::kProof)) return ui::Show::kSetUp;
+  return shown.has(ui::Show::kTrial) ? ui::Show::kStory : shown.mode();
+}
+
+// Writes "UNSAVED BYTES SOURCE" on a line, and then the text.
+std::string kept_work(const ui::TextWork& work, const std::string& text) {
+  return (work.is_unsaved() ? "1 " : "0 ") + std::to_string(text.size()) + " " +
+         work.origin().source + "\n" + text;
+}
+
+// Returns true if the work is back.
+bool restore_work(ui::TextWork& work, std::istream& in) {
+  constexpr std::size_t kMostBytes = 1U << 20;
+  bool unsaved = false;
+  std::size_t bytes = 0;
+  std::string source;
+  in >> unsaved >> bytes;
+  if (!std::getline(in.ignore(), source) || bytes == 0 || bytes > kMostBytes) return false;
+  std::string text(bytes, ' ');
+  return in.read(text.data(), static_cast<std::streamsize>(bytes)) &&
+         work.restore(text, source, unsaved);
+}
+
+}  // namespace
+
+std::string tab_state(ui::App& app) {
+  ui::TextWork &drawing = app.drawing(), &story = app.story().file();
+  drawing.catch_up();
+  story.catch_up();
+  std::string state;
+  for (const KeptMode& mode : kKeptModes) {
+    if (mode.show == mode_to_keep(app.state().shown)) state = mode.name;
+  }
+  // The run brings back a draft that nobody has touched, and a run's `boot` lines their drawing.
+  const bool drafted = !story.is_unsaved() && story.origin().source.empty();
+  const bool blank = !drawing.is_unsaved() && drawing.origin().source.empty() &&
+                     app.setting_up().draft().origin() == "empty" &&
+                     !app.setting_up().draft().can_undo();
+  return state + "\n" + kept_work(drawing, blank ? "" : drawing.text()) +
+         kept_work(story, drafted ? "" : story.text());
+}
+
+void restore_tab(ui::App& app, const std::string& state) {
+  std::istringstream in(state);
+  std::string name;
+  std::getline(in, name);
+  const bool drawn = restore_work(app.drawing(), in);
+  const bool told = restore_work(app.story().file(), in);
+  for (const KeptMode& mode : kKeptModes) {
+    if (mode.name != name || app.state().shown.has(mode.show) || !app.why_off(mode.action).empty())
+      continue;
+    if (drawn && mode.show == ui::Show::kSetUp) return app.drawing().show();
+    if (told && mode.show == ui::Show::kStory) return app.story().show();
+    app.perform(mode.action);
+  }
+}
+
+}  // namespace web

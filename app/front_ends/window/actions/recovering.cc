@@ -1,0 +1,55 @@
+#include "app/front_ends/window/actions/recovering.h"
+
+#include <string>
+#include <utility>
+
+#include "app/front_ends/window/state/leaving.h"
+#include "app/front_ends/window/state/work.h"
+
+namespace ui {
+
+bool find_spares(Leaving& leaving, UiState& state) {
+  state.dialog.spares.clear();
+  for (const Work* work : leaving.guarded()) {
+    for (Spare& spare : work->spares()) {
+      spare.name = shown_name(spare.name);
+      state.dialog.spares.push_back(std::move(spare));
+    }
+  }
+  return !state.dialog.spares.empty();
+}
+
+void offer_spares(Leaving& leaving, UiState& state) {
+  leaving.stay();
+  find_spares(leaving, state);
+  state.dialog.overwrite.clear();
+  show_dialog(state, Dialog::kRecover);
+}
+
+void mention_spares(Leaving& leaving, UiState& state) {
+  if (!find_spares(leaving, state)) return;
+  std::string names;
+  for (const Spare& spare : state.dialog.spares)
+    names = names.empty() ? spare.name : words::tr("{1}, {2}", names, spare.name);
+  state.notice = words::tr("File > Recover opens work that was not saved: {1}", names);
+}
+
+void recover_spare(const Spare& spare, Leaving& leaving, UiState& state) {
+  Work& work = *leaving.work_of(spare.kind);
+  if (spare.kind != Writing::kRun) {
+    state.dialog.error =
+        state.shown.why_not(spare.kind == Writing::kStory ? Show::kStory : Show::kSetUp);
+    if (!state.dialog.error.empty()) return;
+  }
+  const bool asks = work.would_be_lost();
+  work.leave([&work, path = spare.path] { return work.recover(path); });
+  if (!asks && state.dialog.open == Dialog::kNone && find_spares(leaving, state))
+    show_dialog(state, Dialog::kRecover);
+}
+
+void delete_spare(const Spare& spare, Leaving& leaving, UiState& state) {
+  leaving.work_of(spare.kind)->delete_spare(spare.path);
+  if (!find_spares(leaving, state)) state.dialog.open = Dialog::kNone;
+}
+
+}  // namespace ui
