@@ -199,7 +199,7 @@ TEST_F(Keeping, OpeningALessonAsksAboutTheStory) {
   ASSERT_TRUE(asks("Save the story “mine”?"));
   keys(key::kEnter);
   keys(key::kEnter);
-  EXPECT_NE(bytes_of("mine.md").find("title: mine"), std::string::npos);
+  EXPECT_NE(bytes_of("mine.md").find("title: \"mine\""), std::string::npos);
   EXPECT_TRUE(w.state().shown.has(Show::kStory) && document().title() != "mine");
 }
 

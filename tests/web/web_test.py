@@ -427,6 +427,38 @@ class Manners(unittest.TestCase):
         user.click("button.view.story")
         user.wait("'story.remove_question:1' in raftarium.places()")
 
+    def test_a_reload_keeps_the_mode_the_drawing_and_typed_words(self) -> None:
+        user = self.open_link_to("assets/examples/old-leader.scenario")
+        self.addCleanup(user.get, "(['story', 'drawing'].forEach((name) => localStorage.removeItem('raftarium.' + name)), true)")
+        digest = user.state()["digest"]
+
+        def reload_and_find(widget: str) -> None:
+            user.browser.call("refresh", {})
+            user.ready()
+            user.wait("arguments[0] in raftarium.places()", widget)
+            assert user.state()["digest"] == digest
+
+        user.click("mode:Step")
+        reload_and_find("quick.session.next_stop")
+        user.click("mode:Draw logs")
+        user.type("112")
+        drawn = "(document.getElementById('nodes').textContent)"
+        user.wait("localStorage.getItem('raftarium.drawing')?.includes('log=1,1,2')")
+        user.wait(drawn + ".includes('n1 has 1, 1, 2')")
+        logs = user.get(drawn)
+        # Only the tab can bring the drawing back now.
+        user.get("(localStorage.removeItem('raftarium.drawing'), true)")
+        reload_and_find("button.set_up.play")
+        user.wait(drawn + " === arguments[0]", logs)
+        user.click("mode:Story")
+        user.click("story.step_title")
+        user.press("Control+a")
+        user.type("zebra")
+        reload_and_find("story.try")
+        user.wait("document.getElementById('now').textContent.includes('zebra')")
+        user.click("mode:Watch")
+        reload_and_find("console")
+
     def test_a_key_with_cmd_works_each_time(self) -> None:
         user = self.paused()
         for node in ("n1", "n2"):

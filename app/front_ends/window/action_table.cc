@@ -691,7 +691,7 @@ const ActionInfo& info(Action action) {
 void copy_link_with(App& app, const std::string& sentence) {
   // The dialog covers the notice, so it repeats the reason.
   const auto offer_a_file = [&app](const std::string& why) {
-    ask_where_to_save(app);
+    app.files().save_under_another_name();
     app.state().notice = app.state().dialog.error = why;
   };
   if (const Status may = session::check_for_link(app.session().recording()); !may)

@@ -109,7 +109,7 @@ Status App::prepare(float width, float height) {
 bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
-  return plays || story_.plays() || story_.keeps_soon() || exporting_.plays() || unshown_ ||
+  return plays || story_.plays() || story_.has_typed() || exporting_.plays() || unshown_ ||
          playback_.busy() || stepping_.busy() || guide_.busy() || classroom_.busy() ||
          slides_.busy() || lecture_.moving() || audience_.moving() || console_fades ||
          state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits();
@@ -267,7 +267,7 @@ void App::frame(double seconds) {
   io.DisplaySize = gui_.display;
   carry_out();
   files_.pulse();  // a command may have advanced time
-  drawing().follow();
+  drawing().catch_up();
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {

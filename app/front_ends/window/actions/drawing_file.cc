@@ -28,12 +28,12 @@ DrawingFile::DrawingFile(UiState& state, Leaving& leaving, SettingUp& setting_up
   begin_without_file();
 }
 
-void DrawingFile::follow() {
+void DrawingFile::catch_up() {
   const Draft& draft = setting_up_.draft();
   if (draft.drawing() == seen_.drawing && draft.options() == seen_.options) return;
   seen_ = {draft.drawing(), draft.options()};
   if (is_ready_made(draft) && !is_unsaved() && path().empty()) return begin_without_file();
-  catch_up();
+  keep();
 }
 
 std::string DrawingFile::name() const { return split_path(origin().source).rest; }

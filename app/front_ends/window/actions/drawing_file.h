@@ -16,11 +16,10 @@ class DrawingFile final : public TextWork {
   // The references must outlive this object.
   DrawingFile(UiState& state, Leaving& leaving, SettingUp& setting_up);
 
-  // Call it each frame. It notices edits.
-  void follow();
-
   std::string name() const override;
   std::string text() const override;
+  // Call it each frame. It notices edits.
+  void catch_up() override;
   void show() override;
 
  private:
@@ -29,7 +28,7 @@ class DrawingFile final : public TextWork {
   Status write(const std::string& path, const std::string& bytes) const override;
 
   SettingUp& setting_up_;
-  drawn::Saved seen_;  // by the last follow()
+  drawn::Saved seen_;  // by the last catch_up()
 };
 
 }  // namespace ui

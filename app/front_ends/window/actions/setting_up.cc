@@ -70,7 +70,7 @@ void SettingUp::follow() {
   // The problem stays while its deciding run is shown.
   if (!state_.shown.is_open(Show::kPractice) && proof_title() == nullptr) practice_.reset();
   if (state_.shown.sets_up()) state_.playing = false;
-  file_.follow();
+  file_.catch_up();
 }
 
 bool SettingUp::take_keys() {

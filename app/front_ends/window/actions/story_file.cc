@@ -15,22 +15,20 @@ StoryFile::StoryFile(UiState& state, Leaving& leaving, Storytelling& telling)
     : TextWork(state, leaving, Writing::kStory, ".md"), telling_(telling) {}
 
 std::string StoryFile::name() const {
-  if (telling_.document() == nullptr) return "";
-  return telling_.typed.title.empty() ? telling_.document()->title() : telling_.typed.title;
+  return telling_.document() == nullptr ? "" : telling_.document()->title();
 }
 
 std::string StoryFile::text() const {
-  if (telling_.document() == nullptr) return "";
-  const std::unique_ptr<story::Document> copy = telling_.with_typed();
-  return copy == nullptr ? telling_.document()->text() : copy->text();
+  return telling_.document() == nullptr ? "" : telling_.document()->text();
 }
+
+void StoryFile::catch_up() { telling_.commit(); }
 
 void StoryFile::show() { telling_.show(); }
 
 std::string StoryFile::objection_to(const std::string& path) {
   if (std::string why = Work::objection_to(path); !why.empty()) return why;
-  const std::unique_ptr<story::Document> copy = telling_.with_typed();
-  if (!(copy == nullptr ? telling_.document() : copy.get())->has_errors()) return "";
+  if (!telling_.document()->has_errors()) return "";
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return "";
   const Result<std::string> old = files::read_text_file(path, lesson::kMaxLessonBytes);

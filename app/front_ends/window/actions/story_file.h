@@ -18,6 +18,7 @@ class StoryFile final : public TextWork {
   std::string name() const override;
   std::string first_file_name() const override;
   std::string text() const override;
+  void catch_up() override;
   void show() override;
   // It also objects to replacing a good lesson with one that has errors.
   std::string objection_to(const std::string& path) override;

@@ -8,7 +8,6 @@
 namespace ui {
 
 void Storytelling::draft_again() {
-  commit();
   file_.leave([this] { return draft_run(); });
 }
 
@@ -66,23 +65,13 @@ void Storytelling::redo() {
   edit(&story::Document::redo);
 }
 
-std::unique_ptr<story::Document> Storytelling::with_typed() const {
-  if (!has_typed()) return nullptr;
-  auto copy =
-      std::make_unique<story::Document>(document_->text(), document_->file(), document_->images());
-  (void)write_typed(typed, *copy);  // commit() reports the error
-  return copy;
-}
-
-// Each copy plays the run again, so not every key gets one.
+// Each commit plays the run again, so not every key gets one.
 void Storytelling::keep_typed(double seconds) {
   constexpr double kDelay = 0.5;
-  if (!keeps_soon()) return;
-  unkept_seconds_ += seconds;
+  unkept_seconds_ = has_typed() ? unkept_seconds_ + seconds : 0;
   if (unkept_seconds_ < kDelay) return;
   unkept_seconds_ = 0;
-  kept_ = typed;
-  file_.catch_up();
+  commit();
 }
 
 std::string Storytelling::file_name() const {

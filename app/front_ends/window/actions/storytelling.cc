@@ -109,7 +109,7 @@ void Storytelling::show_step(std::size_t step) {
     shown_ = {document_->title(), document_->title_of(step), with_gaps(document_->text_of(step)),
               with_gaps(document_->notes_of(step))};
   }
-  kept_ = typed = shown_;
+  typed = shown_;
   story::Played* played = document_->played();
   if (played == nullptr) return;
   if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
@@ -172,22 +172,22 @@ bool Storytelling::has_typed() const {
   return document_ != nullptr && now != old;
 }
 
-// The titles come last, because an empty one is refused.
-Status Storytelling::write_typed(const Typed& now, story::Document& story) const {
-  if (step_ < story.steps()) {
-    if (const std::string text = unwrapped(now.text); text != unwrapped(shown_.text))
-      RAFT_TRY(story.set_text_of(step_, text));
-    if (const std::string notes = unwrapped(now.notes); notes != unwrapped(shown_.notes))
-      RAFT_TRY(story.set_notes_of(step_, notes));
-    if (now.step_title != shown_.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
-  }
-  return now.title != shown_.title ? story.set_title(now.title) : ok();
-}
-
 void Storytelling::commit() {
   if (!has_typed()) return;
-  const Typed now = std::exchange(typed, shown_);
-  edit([&](story::Document& story) { return write_typed(now, story); });
+  const Typed now = typed, old = std::exchange(shown_, typed);
+  // The titles come last, because an empty one is refused.
+  edit([&](story::Document& story) -> Status {
+    if (step_ < story.steps()) {
+      if (unwrapped(now.text) != unwrapped(old.text))
+        RAFT_TRY(story.set_text_of(step_, unwrapped(now.text)));
+      if (unwrapped(now.notes) != unwrapped(old.notes))
+        RAFT_TRY(story.set_notes_of(step_, unwrapped(now.notes)));
+      if (now.step_title != old.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
+    }
+    return now.title != old.title ? story.set_title(now.title) : ok();
+  });
+  // The user may still be in the field.
+  if (ImGui::GetIO().WantTextInput) shown_ = typed = now;
 }
 
 bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
@@ -195,7 +195,7 @@ bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
   const Status done = change(*document_);
   state_.notice = done ? "" : done.error().message;
   refresh();
-  file_.catch_up();
+  file_.keep();
   return done.has_value();
 }
 

@@ -98,11 +98,8 @@ class Storytelling {
   // The user's run waits meanwhile.
   void try_as_learner();
 
-  // Returns a copy of the document with the words that still stand in a field, or null if there
-  // are none.
-  std::unique_ptr<story::Document> with_typed() const;
-  // True while typed words wait to be written to the spare copy.
-  bool keeps_soon() const { return typed != kept_; }
+  // True while typed words wait for commit(), which also brings them into the spare copy.
+  bool has_typed() const;
   // The name of the story's file, or else one that is made of its title.
   std::string file_name() const;
 
@@ -117,8 +114,6 @@ class Storytelling {
   Status draft_run();
   void exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to);
   bool can_redo_draft() const;
-  bool has_typed() const;
-  Status write_typed(const Typed& now, story::Document& story) const;
   void keep_typed(double seconds);
   void take(std::unique_ptr<story::Document> document);
   // Brings the fields, the offers and the view in line with the document.
@@ -135,7 +130,6 @@ class Storytelling {
   StoryView view_;
   StoryFile file_;
   std::vector<Replaced> earlier_, later_;
-  Typed kept_;  // `typed` as the spare copy has it
   double unkept_seconds_ = 0;
   std::size_t step_ = 0, seen_step_ = 0;
   Typed shown_;  // `typed` as the document has it

@@ -40,7 +40,7 @@ TextWork::TextWork(UiState& state, Leaving& leaving, Writing kind, std::string e
 
 void TextWork::begin(Origin origin) {
   origin_ = std::move(origin);
-  catch_up();
+  keep();
 }
 
 Status TextWork::open(const std::string& path) {
@@ -79,7 +79,7 @@ Status TextWork::restore(const std::string& text, const std::string& source, boo
   return ok();
 }
 
-void TextWork::catch_up() {
+void TextWork::keep() {
   if (state().quit) return;
   std::string now = text();
   unsaved_ = now != origin_.saved;
@@ -116,6 +116,7 @@ void TextWork::give_up() {
 }
 
 Status TextWork::save(const std::string& path) {
+  catch_up();
   std::string now = text();
   std::string bytes = now == origin_.saved ? origin_.bytes : now;
   RAFT_TRY(write(path, bytes));

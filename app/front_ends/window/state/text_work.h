@@ -28,7 +28,7 @@ class TextWork : public Work {
   // If set, it gets each new text of the spare copy, and an empty one when the copy is dropped.
   std::function<void(const std::string&)> on_spare;
 
-  // All that the user sees, also what still stands in a field. Empty if there is nothing yet.
+  // Empty if there is nothing yet.
   virtual std::string text() const = 0;
   // Switches to the mode that edits it.
   virtual void show() = 0;
@@ -41,12 +41,12 @@ class TextWork : public Work {
   void begin(Origin origin);
   void begin_without_file() { begin({.saved = text(), .bytes = text()}); }
   const Origin& origin() const { return origin_; }
-  // As of the last catch_up(), which must follow each edit.
+  // Call it after each edit. It writes or drops the spare copy.
+  void keep();
   bool is_unsaved() const { return unsaved_; }
 
   // Empty also for a file that comes with the program.
   std::string path() const override { return origin_.writable ? origin_.source : ""; }
-  void catch_up() override;
   bool would_be_lost() const override { return unsaved_; }
   void give_up() override;
   // A text that was not edited gets the very bytes that were read.

@@ -64,6 +64,7 @@ void Work::ask_where() {
 }
 
 Result<bool> Work::save_or_ask() {
+  catch_up();
   const std::string file = path();
   const std::string objection = file.empty() ? "" : objection_to(file);
   if (!file.empty() && objection.empty()) {
@@ -87,6 +88,7 @@ void Work::save_again() {
 
 void Work::save_under_another_name() {
   leaving_.stay();
+  catch_up();
   ask_where();
 }
 
