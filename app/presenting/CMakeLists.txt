@@ -14,7 +14,6 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
-  for_class/rule_behind.cc
   for_class/subject.cc
   for_class/violation_content.cc
   lecture.cc

@@ -66,17 +66,17 @@ TEST(Document, ATeachersTextStaysText) {
   const session::Session run = run_of(kLostWrite);
   Document story = drafted(run);
   const std::string text = std::string(kNastyText) + "\n## no step\n```raft\n---\n- no item";
-  Proposal question = story.proposals_after(4)->at(0);
+  Proposal question = story.proposals_after(5)->at(0);
   question.question = question.options[0].text = kNastyText;
   question.options[1].comment = "holds: leader n1";
   const std::string before = story.text();
   ASSERT_TRUE(story.set_title_of(1, kNastyText));
   EXPECT_EQ(changed_lines(before, story.text()).size(), 1U);
   ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) &&
-              story.set_notes_of(1, text) && story.ask(4, question));
+              story.set_notes_of(1, text) && story.ask(5, question));
   ASSERT_EQ(faults_of(story, run), "");
   const lesson::Lesson& lesson = story.played()->lesson;
-  EXPECT_EQ(lesson.steps.size(), 6U);
+  EXPECT_EQ(lesson.steps.size(), 8U);
   EXPECT_EQ(lesson.title, kNastyText);
   EXPECT_EQ(lesson.steps[1].title, kNastyText);
   EXPECT_EQ(story.text_of(1), text);
@@ -96,7 +96,8 @@ TEST(Document, AnEndThatMovesBeforeTheAnswerMarksTheQuestionsStep) {
   ASSERT_TRUE(story.move_end(4, story.played()->session.position()));
   ASSERT_TRUE(story.has_errors());
   EXPECT_EQ(story.problems().front().step, 3U);
-  EXPECT_NE(story.title_of(4), "Two leaders") << "a drafted title follows its step";
+  EXPECT_FALSE(story.title_of(4).starts_with("Now there are two leaders"))
+      << "a drafted title follows its step";
 }
 
 TEST(Document, AWayIntoStepThatTheRunLacksMarksItsStep) {
@@ -132,7 +133,8 @@ TEST(Document, RecordingAgainKeepsTheEarlierSteps) {
   again->tick(sim::ticks(2));
   ASSERT_TRUE(story.record_again(2, again->recording()));
   EXPECT_EQ(faults_of(story, *again), "");
-  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 wins term 1", "Mine", "n2 crashes"}));
+  EXPECT_EQ(titles_of(story),
+            (std::vector<std::string>{"n1 becomes leader of term 1", "Mine", "n2 crashes"}));
 }
 
 TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {

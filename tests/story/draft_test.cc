@@ -11,26 +11,54 @@ TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
   const session::Session run = run_of(kLostWrite);
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
-  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 wins term 1", "“put x=1” succeeds",
-                                                        "The network is cut", "“put x=2” waits",
-                                                        "Two leaders", "The cluster loses “x=2”"}));
+  EXPECT_EQ(story.title(), "Raft: a leader that is cut off");
+  EXPECT_EQ(story.played()->lesson.goal, "What happens when the network cuts off the leader?");
+  EXPECT_EQ(
+      titles_of(story),
+      (std::vector<std::string>{
+          "n1 becomes leader of term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
+          "“put x=2” waits", "Now there are two leaders: n1 and n3",
+          "n1 steps down, because n3 has a higher term", "The cluster loses “x=2”",
+          "In the end, all 5 nodes have the same log"}));
   EXPECT_EQ(story.text_of(3),
-            "The client c1 has sent “put x=2”, and still waits for the answer. “x=2” is on 2 of 5 "
-            "disks, and is not committed. It needs 3.");
+            "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
+            "voters, and a commit needs 3.");
+  EXPECT_TRUE(story.focus_of(3).starts_with("log 3"));
   EXPECT_FALSE(story.played()->trimmed.empty());
 }
 
-TEST(Draft, ACaptionBeforeACommandGoesWithItsEffect) {
+TEST(Draft, ACaptionStaysBeforeItsCommand) {
   const session::Session run = run_of(
-      "campaign n1\nuntil leader n1\nbookmark \"a leader\"\ntick 5\nsay \"The leader is cut off\"\n"
+      "campaign n1\nuntil leader n1\nbookmark \"a leader\"\ntick 5\nsay \"Now cut it off\"\n"
       "partition {n1} {n2 n3 n4 n5}\ntick 2\nheal\ntick 5\n");
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
-  ASSERT_EQ(story.steps(), 3U);
   EXPECT_EQ(story.title_of(0), "A leader");
-  EXPECT_EQ(story.text_of(1), "The leader is cut off");
+  EXPECT_TRUE(story.text_of(0).starts_with(
+      "n1 becomes leader of term 1. n1 is told to start an election."));
+  EXPECT_EQ(story.title_of(1), "Now cut it off");
+  EXPECT_EQ(story.title_of(2), "The network cuts off the leader n1");
   Played& played = *story.played();
-  EXPECT_EQ(moment_at(played.session, played.span_of(1).to)->view.partition.size(), 2U);
+  EXPECT_TRUE(moment_at(played.session, played.span_of(1).to)->view.partition.empty());
+  EXPECT_EQ(moment_at(played.session, played.span_of(2).to)->view.partition.size(), 2U);
+}
+
+TEST(Draft, ItsMinutesFollowItsWords) {
+  const Document story = drafted(run_of(kLostWrite));
+  std::size_t words = 0;
+  for (std::size_t step = 0; step < story.steps(); ++step) {
+    const std::string read = story.title_of(step) + " " + story.text_of(step) + " ";
+    words += static_cast<std::size_t>(std::count(read.begin(), read.end(), ' '));
+  }
+  EXPECT_EQ(story.played()->lesson.minutes, (words / 3 + 10 * story.steps() + 59) / 60);
+}
+
+TEST(Draft, AQuestionTakesTheHintOutOfItsStep) {
+  Document story = drafted(run_of(kLostWrite));
+  ASSERT_TRUE(story.text_of(2).ends_with("so it cannot commit new entries."));
+  ASSERT_TRUE(story.ask(2, story.proposals_after(2)->at(0)));
+  EXPECT_EQ(story.text_of(2), "The leader n1 reaches 2 of 5 voters, counting itself.");
+  EXPECT_TRUE(story.problems().empty());
 }
 
 TEST(Draft, AsksWhatTheRunDecidesAndHidesTheForecast) {
@@ -39,12 +67,13 @@ TEST(Draft, AsksWhatTheRunDecidesAndHidesTheForecast) {
   ASSERT_EQ(faults_of(story, run), "");
   const Outline outline = outline_of(*story.played());
   ASSERT_EQ(outline.scenes.size(), story.steps() + 6);
-  const Scene& question = outline.scenes[outline.scenes.size() - 3];
-  EXPECT_EQ(question.title, "The network heals. What happens to “x=2” in the next step?");
+  const Scene& question = outline.scenes[outline.scenes.size() - 4];
+  EXPECT_EQ(question.title, "What happens to “x=2”?");
   EXPECT_TRUE(question.covers.hides(lesson::Coverable::kForecast));
-  const Scene& answer = outline.scenes[outline.scenes.size() - 2];
+  const Scene& answer = outline.scenes[outline.scenes.size() - 3];
   EXPECT_EQ(answer.kind, SceneKind::kAnswer);
   EXPECT_TRUE(answer.options[1].right);
+  EXPECT_EQ(answer.focus.source, outline.scenes[outline.scenes.size() - 2].focus.source);
   EXPECT_EQ(outline.scenes.back().kind, SceneKind::kStep);
   // In the window, too, no earlier step marks the entry that will be lost.
   const lesson::Lesson& lesson = story.played()->lesson;
@@ -56,19 +85,20 @@ TEST(Draft, TellsCommandsInWordsAndWhatTheClusterWaitsFor) {
   Document story =
       drafted(run_of("campaign n1\ntick 9\ndisk n2 full\nclock n3 1/2\ncrash n1\ntick "
                      "9\ncrash n2\ncrash n3\ntick 1"));
-  ASSERT_EQ(story.steps(), 3U) << story.text();
-  EXPECT_EQ(story.text_of(1),
-            "The disk of n2 is full from now on. The clock of n3 runs at 50 % of normal speed. The "
-            "leader n1 crashes. Nothing can commit until a node wins an election.");
-  EXPECT_EQ(story.text_of(2),
-            "n2 crashes. n3 crashes. An election needs 3 votes, and only 2 of 5 nodes can vote.");
+  ASSERT_EQ(story.steps(), 6U) << story.text();
+  EXPECT_EQ(story.text_of(1), "The disk of n2 is full from now on.");
+  EXPECT_EQ(story.text_of(2), "The clock of n3 runs at 50 % of normal speed.");
+  EXPECT_EQ(story.title_of(4), "n2 and n3 crash");
+  EXPECT_EQ(story.text_of(4),
+            "2 of 5 nodes are running, and none of them leads. No majority can talk, so no node "
+            "can win an election.");
+  EXPECT_EQ(story.title_of(5), "In the end, the cluster has no leader");
 }
 
-TEST(Draft, CountsNoRequestTwice) {
+TEST(Draft, WritesThatMakeOnePointShareAStep) {
   const Document story = drafted(run_of("campaign n1\ntick 9\nput x 1\ntick 1\nput x 2\ntick 5"));
-  EXPECT_EQ(story.text_of(1),
-            "c1's request “put x=1” succeeds. c2's request “put x=2” succeeds. All running nodes "
-            "have committed up to index 3.");
+  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 becomes leader of term 1",
+                                                        "“put x=1” and “put x=2” succeed"}));
 }
 
 TEST(Trims, TakeNoTimeWhenALessonPlays) {
@@ -110,8 +140,8 @@ TEST(Draft, KeepsOddRunsAndOddWords) {
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title(), kNastyText);
-  EXPECT_EQ(story.title_of(0).substr(1), (kNastyText + std::string("!")).substr(1));
-  EXPECT_EQ(story.text_of(0), "1. not a list\n# not a heading\n```raft");
+  EXPECT_EQ(story.title_of(1).substr(1), (kNastyText + std::string("!")).substr(1));
+  EXPECT_EQ(story.text_of(1), "1. not a list\n# not a heading\n```raft");
 }
 
 TEST(Marks, ChangeWithoutABranchAndCanBeUndone) {

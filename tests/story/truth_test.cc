@@ -1,4 +1,6 @@
 // Drafts that once said something false. tests/claims/story checks all their other sentences.
+#include <set>
+
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"
@@ -32,12 +34,11 @@ TEST(DraftTruth, ARetriedWriteIsNotLost) {
   const session::Session run = run_of_file("retried-write.scenario");
   Document story = drafted(run, 3);
   ASSERT_EQ(faults_of(story, run), "");
-  EXPECT_EQ(titles_of(story).back(), "n4 drops its copy of “x=5”");
-  EXPECT_NE(story.text_of(story.steps() - 1)
-                .find("n4 drops its copy of “x=5”. The second try is committed, as entry 9."),
-            std::string::npos);
-  EXPECT_EQ(answer_of(asked(story, "What happens to “x=5” in the next step?")).text,
-            "n4 drops its copy, and the second try is committed");
+  EXPECT_EQ(story.title_of(story.steps() - 2), "n4 drops its copy of “x=5”");
+  EXPECT_TRUE(
+      story.text_of(story.steps() - 2).ends_with("The second try is committed, as entry 9."));
+  EXPECT_EQ(answer_of(asked(story, "What happens to entry 8 of term 4 (“x=5”)?")).text,
+            "It is removed");
 }
 
 TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
@@ -45,37 +46,79 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
   const std::vector<std::string> titles = titles_of(story);
-  EXPECT_EQ(titles.at(titles.size() - 2), "“get balance” returns a stale value");
-  EXPECT_EQ(titles.back(), "n1 and n2 drop their copies of “balance=0”");
-  const Option answer = answer_of(asked(story, "for “get balance” in the next step?"));
-  EXPECT_EQ(answer.text, "It reads balance=100");
-  EXPECT_TRUE(answer.comment.starts_with(
-      "c1 reads balance=100. The read is stale: “put balance=0” had succeeded before it began."));
+  EXPECT_EQ(titles.at(6), "“get balance” returns a stale value");
+  EXPECT_EQ(story.text_of(6),
+            "n1 answers from its own store, without asking a majority. But “put balance=0” had "
+            "succeeded before the read began.");
+  EXPECT_EQ(titles.back(), "This run has violated “Linearizability”");
+  EXPECT_EQ(answer_of(asked(story, "as a local read. What does the client get?")).text,
+            "It reads balance=100");
 }
 
 TEST(DraftTruth, AVoteIsExplainedWithTheLogsAtTheVote) {
-  const Document story = drafted(run_of_file("with-marks.scenario"), 3);
-  EXPECT_EQ(
-      answer_of(asked(story, "n3 asks n2 for its vote in term 5. What does n2 answer?")).comment,
-      "At the vote, the log of n3 ends with entry 7 of term 4, and that of n2 with entry 7 of "
-      "term 4. So n3 is not behind, and n2 grants its vote.");
+  const Document story = drafted(run_of_file("outdated-candidate.scenario"), 3);
+  EXPECT_EQ(answer_of(asked(story, "Does n4 vote for n5 in term 2?")).comment,
+            "The log of n5 ends with entry 1 of term 1, so it is behind that of n4, which ends "
+            "with entry 4 of term 1.");
 }
 
 TEST(DraftTruth, AHandoverHasOneWinner) {
-  const Document story = drafted(run_of_file("new-member.scenario"), 3);
-  EXPECT_EQ(answer_of(asked(story, "hand over to n4. Who leads after the next step?")).text, "n4");
+  const Document story = drafted(run_of_file("new-member.scenario"), 99);
+  EXPECT_EQ(answer_of(asked(story, "hand over to n4. Who leads next?")).text, "n4");
+}
+
+TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {
+  std::vector<std::string> titles = titles_of(drafted(run_of_file("with-marks.scenario")));
+  const auto caption =
+      std::find(titles.begin(), titles.end(), "Entry 3 now exists only inside the snapshot.");
+  ASSERT_NE(caption, titles.end());
+  EXPECT_EQ(*(caption - 1), "The log is compacted up to entry 3");
+  EXPECT_EQ(*(caption + 1), "n5 restarts");
+  titles.erase(caption);
+  EXPECT_EQ(titles, titles_of(drafted(run_of_file("retried-write.scenario"))));
+}
+
+TEST(DraftTruth, ARunWithASnapshotAsksAboutItFirstAndNothingTwice) {
+  const session::Session run = run_of_file("snapshot.scenario");
+  EXPECT_EQ(answer_of(asked(drafted(run, 1), "How does n3 catch up?")).text, "It gets a snapshot");
+  const Document story = drafted(run, 99);
+  std::set<std::string> questions;
+  for (const lesson::Predict* one : lesson::parts_of<lesson::Predict>(story.played()->lesson.steps))
+    EXPECT_TRUE(questions.insert(lesson::plain(one->question)).second)
+        << lesson::plain(one->question);
+  EXPECT_GE(questions.size(), 3U);
+}
+
+TEST(DraftTruth, ANewMembersRunTellsBothCrashesAndGivesNothingAway) {
+  const session::Session run = run_of_file("new-member.scenario");
+  const Document plain = drafted(run), story = drafted(run, 99);
+  EXPECT_EQ(story.title_of(3), "n2 and n3 crash");
+  ASSERT_EQ(story.question(3, 0).question, "“put a=2” reaches n1. What does the client get?");
+  ASSERT_EQ(story.question(4, 0).question, "Why has n1 not committed “a=2”?");
+  EXPECT_TRUE(plain.text_of(3).ends_with("It has no majority, so it cannot commit new entries."));
+  EXPECT_EQ(story.text_of(3), "The leader n1 reaches 2 of 4 voters, counting itself.");
+  EXPECT_TRUE(plain.text_of(4).ends_with("and a commit needs 3."));
+  EXPECT_EQ(story.text_of(4), "n1 has appended it as entry 4, but has not committed it.");
+}
+
+TEST(DraftTruth, ANodeThatReturnsDeposesTheLeaderOnlyWithoutPreVote) {
+  const Document story = drafted(run_of_file("pre-vote.scenario"), 99);
+  EXPECT_EQ(answer_of(asked(story, "n1 and n4 can talk again. What does n1 do?")).text,
+            "It steps down");
+  EXPECT_EQ(answer_of(asked(story, "n4 and n5 can talk again. What does n4 do?")).text,
+            "It stays leader");
 }
 
 TEST(DraftTruth, AQuestionAboutAPropertyNeedsItsViolationInTheNextStep) {
   const session::Session run = run_of_file("two-winners.scenario");
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
-  ASSERT_EQ(story.title_of(1), "“One vote a term” is violated") << story.text();
-  EXPECT_TRUE(answer_of(story.question(0, 0)).text.starts_with("“One vote a term”: "));
+  ASSERT_EQ(story.title_of(3), "“One vote a term” is violated") << story.text();
+  EXPECT_EQ(answer_of(story.question(2, 0)).text, "A node votes twice in a term");
   ASSERT_TRUE(story.played()->session.seek(session::AtTick{{100}}));
   ASSERT_TRUE(story.split(story.played()->session.position()));
   ASSERT_TRUE(story.has_errors());
-  EXPECT_EQ(story.problems().front().step, 0U);
+  EXPECT_EQ(story.problems().front().step, 2U);
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   play_lost_write();
   const auto digest = h.session().cluster().digest();
   press({"mode:Story"});
-  ASSERT_EQ(document().steps(), 5U) << document().text();
+  ASSERT_EQ(document().steps(), 7U) << document().text();
   press({"story.step:3", "story.add_question", "story.step:4", "story.step_title"});
   h.replace("两个 | leaders");
   press({"story.add_question", "story.step:5", "story.task:1"});
@@ -85,10 +85,12 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   press({"button.file.export"});
   const bool films = std::system("command -v ffmpeg >/dev/null") == 0;
   for (const char* family : {"Lesson", "Web page", "Slides", "Picture"}) share(family);
-  EXPECT_TRUE(bytes_of("a-run.pdf").starts_with("%PDF"));
-  EXPECT_TRUE(bytes_of("a-run.png").starts_with("\x89PNG"));
-  EXPECT_NE(bytes_of("a-run.html").find("<title>A run</title>"), std::string::npos);
-  const lesson::Loaded saved = lesson::load_lesson(folder + "/a-run.md");
+  EXPECT_TRUE(bytes_of("raft-a-leader-that-is-cut-off.pdf").starts_with("%PDF"));
+  EXPECT_TRUE(bytes_of("raft-a-leader-that-is-cut-off.png").starts_with("\x89PNG"));
+  EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.html")
+                .find("<title>Raft: a leader that is cut off</title>"),
+            std::string::npos);
+  const lesson::Loaded saved = lesson::load_lesson(folder + "/raft-a-leader-that-is-cut-off.md");
   ASSERT_TRUE(saved.parsed.lesson);
   EXPECT_EQ(lesson::check_run(*saved.parsed.lesson).errors, std::vector<std::string>{});
   EXPECT_EQ(lesson::parts_of<lesson::Predict>(saved.parsed.lesson->steps).size(), 2U);
@@ -98,8 +100,10 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   if (!is_thorough()) return;  // encoding the film takes longer than a hundred other tests
   if (!films) GTEST_SKIP() << "no ffmpeg, so the film is not checked";
   share("Film");
-  EXPECT_NE(bytes_of("a-run.vtt").find("两个 | leaders"), std::string::npos);
-  EXPECT_NE(bytes_of("a-run.mp4").find("两个 | leaders"), std::string::npos) << "a chapter";
+  EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.vtt").find("两个 | leaders"),
+            std::string::npos);
+  EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.mp4").find("两个 | leaders"), std::string::npos)
+      << "a chapter";
   EXPECT_EQ(clicks, 24U);
 }
 
@@ -114,9 +118,9 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.click_at({centre("story.span:1").x, centre("tape").y});
   h.frame(2);
   h.key('M');
-  EXPECT_EQ(document().steps(), 6U) << h.state().notice;
+  EXPECT_EQ(document().steps(), 8U) << h.state().notice;
   press({"node:n3", "story.trim", "story.span:2", "story.trim"});
-  EXPECT_EQ(document().focus_of(0), "node n3");
+  EXPECT_EQ(document().focus_of(0), "show only, node n3");
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
   for (int i = 0; i < 4; ++i) h.key('Z', true);
   EXPECT_EQ(document().text(), first);
@@ -193,20 +197,20 @@ TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
   EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass);
   press({"share:Web page", "export.steps:As it ran"});
   share("Web page");
-  EXPECT_NE(bytes_of("a-run.html").find("id=\"ring\""), std::string::npos);
+  EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.html").find("id=\"ring\""), std::string::npos);
 }
 
 TEST_F(StoryMode, TheStageShowsTypedWordsAndAClickOnAnEntryPointsAtIt) {
   play_lost_write();
-  press({"mode:Story", "story.step:3", "entry:n2:2"});
-  EXPECT_EQ(document().focus_of(2), "log 2");
+  press({"mode:Story", "story.step:4", "entry:n2:2"});
+  EXPECT_EQ(document().focus_of(3), "show only, log 2");
   press({"entry:n1:2"});
-  EXPECT_EQ(document().focus_of(2), "");
+  EXPECT_EQ(document().focus_of(3), "show only");
   press({"story.step_title"});
   h.replace("Just typed");
   h.frame(2);
   EXPECT_TRUE(h.draws("Just typed"));
-  EXPECT_NE(document().title_of(2), "Just typed");
+  EXPECT_NE(document().title_of(3), "Just typed");
 }
 
 TEST_F(StoryMode, TypedTextWrapsAndKeepsItsParagraphs) {

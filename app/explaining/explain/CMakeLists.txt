@@ -16,6 +16,7 @@ raftarium_library(explain
   plain_words.cc
   printed_log.cc
   row_note.cc
+  rule_behind.cc
   run_figures.cc
   run_words.cc
   sentences.cc

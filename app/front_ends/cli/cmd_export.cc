@@ -150,7 +150,7 @@ Opened open_for_export(const std::string& file, const std::optional<std::string>
   Opened opened = open_recording(file, session::AtEnd{});
   if (!opened.session || options.format != exporter::Format::kSlides) return opened;
   const session::Recording recording = opened.session->recording();
-  const auto text = story::draft(recording, {.title = options.name});
+  const auto text = story::draft(recording, {});
   if (!text) return {std::nullopt, fail(Exit::kFile, file + ": " + text.error().message)};
   return play_story(lesson::parse_lesson(*text, file), recording.disk_images, options);
 }

@@ -1,5 +1,4 @@
 // raftarium replay: plays a recording again and compares its digests.
-#include <filesystem>
 
 #include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
@@ -76,7 +75,6 @@ Status write_draft(const session::Recording& recording, const std::string& path,
                    std::uint64_t questions) {
   const story::DraftOptions options{
       .questions = static_cast<std::size_t>(std::min<std::uint64_t>(questions, UINT32_MAX)),
-      .title = std::filesystem::path(path).stem().string(),
       .file = path};
   RAFT_TRY_ASSIGN(const std::string text, story::draft(recording, options));
   std::uint64_t asked = 0;

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/rule_behind.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/for_class/content_parts.h"
-#include "app/presenting/for_class/rule_behind.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -104,7 +104,7 @@ void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
     const words::Narration told = headline_of(*best, stage.view().requests, setting.secrets);
     const bool plain =
         !in_hidden_block(best->event, setting.secrets) && !has_mistakes(stage.view());
-    headline_ = {best->event, told.what, plain ? rule_behind(*best) : words::Phrase(),
+    headline_ = {best->event, told.what, plain ? explain::rule_behind(*best) : words::Phrase(),
                  cell_of(*best)};
   }
 }
@@ -155,7 +155,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
 
   std::string headline = if_readable(broken ? violation_title(*stage.alarm()) : headline_.what);
   std::string sentence =
-      as_sentence(if_readable(broken ? rule_behind(*stage.alarm()) : headline_.why));
+      as_sentence(if_readable(broken ? explain::rule_behind(*stage.alarm()) : headline_.why));
   if (!setting.title.empty() && !broken)
     sentence = as_sentence(std::exchange(headline, setting.title));
   if (!setting.caption.empty()) sentence = setting.caption;

@@ -1,8 +1,11 @@
 raftarium_library(story COLD
   ask_elections.cc
+  ask_requests.cc
+  ask_returns.cc
   ask_violations.cc
   ask_writes.cc
   asker.cc
+  bursts.cc
   chronicle.cc
   command_words.cc
   cutting.cc
@@ -10,16 +13,22 @@ raftarium_library(story COLD
   document_questions.cc
   document_run.cc
   draft.cc
+  election_words.cc
   entry_lives.cc
+  lost_elections.cc
+  log_words.cc
+  machine_words.cc
   moment.cc
   outline.cc
   passage.cc
   played.cc
   questions.cc
+  request_words.cc
   source.cc
   standing.cc
   tasks.cc
   telling.cc
+  theme.cc
   violation_words.cc
   way_in.cc
   wording.cc

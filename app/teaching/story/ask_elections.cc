@@ -1,4 +1,4 @@
-// The questions about who leads, and about a vote.
+// The questions about who leads, about a vote, and about a candidate that cannot win.
 #include <algorithm>
 
 #include "app/teaching/story/asker.h"
@@ -21,22 +21,13 @@ std::string one_leads(const Nodes& nodes) {
   return nodes.size() == 1 ? text : "(" + text + ")";
 }
 
-bool can_talk(const Moment& moment, raft::NodeId one, raft::NodeId other) {
-  const auto cuts = [&](const sim::LinkView& link) {
-    return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
-  };
-  return moment.view.node(one)->state == sim::NodeState::kUp &&
-         moment.view.node(other)->state == sim::NodeState::kUp &&
-         std::none_of(moment.view.links.begin(), moment.view.links.end(), cuts);
-}
-
 // True if the logs of a majority allow a vote for the node. With `in_reach`, only the nodes that it
 // can talk to count.
 bool log_can_win(const Moment& moment, const sim::NodeView& node, bool in_reach) {
   raft::Votes votes;
   for (const auto& [voter, last] : moment.last_entries) {
     votes.emplace_back(voter, last <= moment.last_entries.at(node.id) &&
-                                  (!in_reach || can_talk(moment, node.id, voter)));
+                                  (!in_reach || moment.can_talk(node.id, voter)));
   }
   return raft::vote_result(node.config, votes) == raft::VoteResult::kWon;
 }
@@ -58,7 +49,7 @@ Rivals rivals_of(const Passage& passage, const Headline& win, const Moment& eve)
     if (node.id == win.fact.node) rivals.equals.push_back(node.id);
     const sim::NodeView* shown = passage.before.view.node(node.id);
     if (node.id == win.fact.node || node.id == passage.before.view.leader || shown == nullptr ||
-        !raft::is_voter(node.config, node.id) || !can_talk(eve, node.id, win.fact.node))
+        !raft::is_voter(node.config, node.id) || !eve.can_talk(node.id, win.fact.node))
       continue;
     if (log_can_win(eve, node, true)) {
       (win.ordered ? rivals.slower : rivals.equals).push_back(node.id);
@@ -74,25 +65,40 @@ void ask_about_two_leaders(Asker& asker, const sim::NodeView& old, const Headlin
                            const Nodes& equals) {
   const Passage& passage = asker.passage();
   const std::string stays = one_leads({old.id}), other = one_leads(equals);
-  const Phrase wins = phrase("{1} wins the election of term {2}.", win.fact.node, win.fact.term);
-  const Phrase unaware =
-      passage.played.chronicle.has_heard(old.id, win.fact.term, passage.span.to) ||
-              old.term == win.fact.term
-          ? phrase("{1} still acts as leader of term {2}.", old.id, old.term)
-          : phrase("{1} has not heard of the new term, so it still acts as leader.", old.id);
-  asker.add(Topic::kLeader, 9, phrase("Who acts as leader after the next step?"),
-            {{phrase("Only {1}", old.id), wins, stays + " and not " + other},
-             {phrase("Only {1}", one_of(equals)), unaware, "not " + stays + " and " + other},
-             {phrase("{1}, and also {2}", old.id, one_of(equals)), then(wins, unaware),
+  if (passage.played.chronicle.has_heard(old.id, win.fact.term, passage.span.to) ||
+      old.term >= win.fact.term || old.options.check_quorum)
+    return;
+  asker.add(Topic::kLeader, 9, phrase("Who acts as leader a little later?"),
+            {{phrase("Only {1}", old.id),
+              phrase("The others do not wait for the old leader: a majority can elect a new one."),
+              stays + " and not " + other},
+             {phrase("Only {1}", one_of(equals)),
+              phrase("{1} has not heard of the new term, so it still acts as leader.", old.id),
+              "not " + stays + " and " + other},
+             {phrase("{1}, and also {2}", old.id, one_of(equals)),
+              phrase("Raft allows two leaders at once, as long as their terms differ."),
               stays + " and " + other}});
+}
+
+Phrase nobody_words(const Moment& now) {
+  const auto stopped = [](const sim::NodeView& node) { return node.state != sim::NodeState::kUp; };
+  return std::any_of(now.view.nodes.begin(), now.view.nodes.end(), stopped)
+             ? phrase("Nobody, until all nodes run")
+             : phrase("No node");
 }
 
 void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline& win,
                           const Rivals& rivals) {
   const Phrase wins = phrase("{1} wins the election of term {2}.", win.fact.node, win.fact.term);
-  std::vector<Choice> choices = {{one_of(rivals.equals), wins, one_leads(rivals.equals)},
-                                 {phrase("No node"), wins, "no leader"}};
-  int worth = 2;
+  std::vector<Choice> choices = {
+      {one_of(rivals.equals),
+       rivals.equals.size() == 1
+           ? wins
+           : then(phrase("Each of them could win, and their random timers decide."), wins),
+       one_leads(rivals.equals)},
+      {nobody_words(asker.passage().before),
+       phrase("An election needs only a majority, not all nodes."), "no leader"}};
+  int worth = win.ordered ? 1 : 3;
   if (!rivals.slower.empty()) {
     choices.push_back({one_of(rivals.slower),
                        phrase("{1} is told to start an election, and does not wait for its timer.",
@@ -100,39 +106,35 @@ void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline
                        one_leads(rivals.slower)});
   }
   if (!rivals.outdated.empty()) {
-    choices.push_back({one_of(rivals.outdated),
-                       phrase("Too many nodes have a log that is more up to date, and a node "
-                              "votes for no log that is behind its own."),
-                       one_leads(rivals.outdated)});
+    choices.push_back(
+        {one_of(rivals.outdated),
+         phrase("A node votes for no log that is behind its own, so such a log gets no majority."),
+         one_leads(rivals.outdated)});
     worth = 8;
   }
   if (old != nullptr) {
-    choices.push_back({phrase("Still {1}", old->id),
-                       old->state == sim::NodeState::kUp
-                           ? phrase("{1} no longer acts as leader.", old->id)
-                           : phrase("{1} is not running.", old->id),
-                       one_leads({old->id})});
-    worth = std::max(worth, 5);
+    choices.push_back(
+        {phrase("Still {1}", old->id),
+         old->state == sim::NodeState::kUp
+             ? phrase("A leader does not keep its role when a newer term begins.")
+             : phrase("A node that is not running sends no heartbeats, so the others replace it."),
+         one_leads({old->id})});
   }
   asker.shuffle(choices);
-  asker.add(Topic::kLeader, worth, phrase("Who leads after the next step?"), std::move(choices));
+  asker.add(Topic::kLeader, worth, phrase("Who leads next?"), std::move(choices));
 }
 
-// Returns 0 unless the answer follows from the logs, also as the picture of the question shows
-// them. It must still be visible afterwards.
+// Returns 0 unless it is a refusal that follows from the logs, also as the picture of the question
+// shows them. It must still be visible afterwards.
 int worth_of_vote(const Passage& passage, const sim::Fact& vote) {
   const auto& logs = passage.before.last_entries;
   const raft::Event& core = vote.core;
   if (!logs.contains(vote.node) || !logs.contains(core.peer) || vote.node == core.peer) return 0;
-  const bool granted = core.kind == raft::EventKind::kVoteGranted;
-  const bool behind =
-      std::pair(core.term, core.index) < std::pair(core.other_term, core.other_index);
-  const bool by_logs = granted ? !behind : core.reason == raft::Reason::kLogOlder;
   const sim::NodeView& voter = *passage.after.view.node(vote.node);
-  if (!by_logs || behind != (logs.at(core.peer) < logs.at(vote.node)) || voter.term != vote.term ||
-      granted != (voter.vote == core.peer))
-    return 0;
-  return behind ? 7 : 2;
+  const bool shown = core.reason == raft::Reason::kLogOlder &&
+                     logs.at(core.peer) < logs.at(vote.node) && voter.term == vote.term &&
+                     voter.vote != core.peer;
+  return shown ? 9 : 0;
 }
 
 }  // namespace
@@ -166,26 +168,59 @@ void ask_about_a_vote(Asker& asker) {
   const Passage& passage = asker.passage();
   const sim::Fact* best = nullptr;
   int worth = 0;
-  for (const sim::Fact* vote : passage.played.chronicle.votes(passage.span)) {
-    if (worth_of_vote(passage, *vote) <= worth) continue;
-    best = vote;
-    worth = worth_of_vote(passage, *vote);
+  for (const sim::Fact& vote : passage.played.chronicle.ballots(passage.span)) {
+    if (vote.kind != sim::FactKind::kVote || vote.core.pre_vote ||
+        worth_of_vote(passage, vote) <= worth)
+      continue;
+    best = &vote;
+    worth = worth_of_vote(passage, vote);
   }
   if (best == nullptr) return;
   const raft::Event& vote = best->core;
-  const Phrase reason = then(
-      phrase("At the vote, the log of {1} ends with entry {2} of term {3}, and that of {4} with "
-             "entry {5} of term {6}.",
-             vote.peer, vote.index, vote.term, best->node, vote.other_index, vote.other_term),
-      vote.kind == raft::EventKind::kVoteGranted
-          ? phrase("So {1} is not behind, and {2} grants its vote.", vote.peer, best->node)
-          : phrase("A node votes for no log that is behind its own."));
   const std::string votes = "vote " + node_name(best->node) + " = " + node_name(vote.peer);
-  asker.add(Topic::kVote, worth,
-            phrase("{1} asks {2} for its vote in term {3}. What does {2} answer?", vote.peer,
-                   best->node, best->term),
-            {{phrase("It grants its vote"), reason, votes},
-             {phrase("It refuses"), reason, "not " + votes}});
+  asker.add(
+      Topic::kVote, worth,
+      phrase("Does {2} vote for {1} in term {3}?", vote.peer, best->node, best->term),
+      {{phrase("It grants its vote"),
+        phrase("A new term is not enough: the voter also compares the logs."), votes},
+       {phrase("It refuses"),
+        phrase("The log of {1} ends with entry {2} of term {3}, so it is behind that of {4}, which "
+               "ends with entry {5} of term {6}.",
+               vote.peer, vote.index, vote.term, best->node, vote.other_index, vote.other_term),
+        "not " + votes}});
+}
+
+void ask_about_a_candidate(Asker& asker) {
+  const Passage& passage = asker.passage();
+  const std::span<const Headline> all = passage.headlines();
+  if (all.size() != 1 || all.front().news != News::kNoWinner ||
+      all.front().fact.core.reason != raft::Reason::kElectionTimeout)
+    return;
+  const sim::NodeView* node = passage.before.view.node(all.front().fact.node);
+  if (node == nullptr || node->state != sim::NodeState::kUp ||
+      passage.before.reach_of(*node).majority)
+    return;
+  const bool trial = all.front().fact.role == raft::Role::kPreCandidate;
+  if (trial != (passage.after.view.node(node->id)->term == node->term)) return;
+  const std::string leads = one_leads({node->id});
+  const std::string rises =
+      "term " + node_name(node->id) + " > " + std::to_string(node->term.value);
+  std::vector<Choice> choices = {
+      {phrase("It becomes leader"),
+       phrase("A majority counts all voters, also those that a node cannot reach."), leads},
+      {phrase("Only its term rises"),
+       trial ? phrase("With pre-vote, a node raises its term only if a majority would vote for it.")
+             : phrase("A candidate raises its term first, before it knows whether it can win."),
+       "not " + leads + " and " + rises},
+      {phrase("Its term stays the same"),
+       trial ? phrase("It first asks whether it could win, and no majority answers.")
+             : phrase("A node cannot know that it is hopeless, so it starts an election anyway."),
+       "not " + leads + " and not " + rises}};
+  asker.shuffle(choices);
+  asker.add(Topic::kCandidate, trial ? 9 : 7,
+            trial ? phrase("Pre-vote is on, and the timer of {1} runs out. What happens?", node->id)
+                  : phrase("The timer of {1} runs out. What happens?", node->id),
+            std::move(choices));
 }
 
 }  // namespace story

@@ -9,23 +9,23 @@
 namespace story {
 
 Asker::Asker(const Passage& passage) : passage_(passage) {
-  constexpr std::size_t kMostForeseen = 2, kMostTold = 8;
-  std::vector<const Headline*> commands;
   for (const Headline& one : passage.headlines()) {
-    if (one.commanded) commands.push_back(&one);
+    if (one.commanded) commands_.push_back(&one);
   }
-  foreseeable_ = commands.size() <= kMostForeseen;
-  all_told_ = commands.size() <= kMostTold;
-  if (!all_told_) return;
-  for (const Headline* one : commands) lead_in_ = then(lead_in_, deed_words(passage, *one));
 }
 
-bool Asker::add(Topic topic, int worth, const words::Phrase& question,
-                std::vector<Choice> choices) {
+bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
+                const Headline* told) {
+  constexpr std::size_t kMostForeseen = 2, kMostTold = 8;
   // The answer may hang on a command that the learner has not been told.
-  if (!all_told_ && topic != Topic::kViolation) return false;
-  return add({topic, foreseeable_ || topic == Topic::kViolation ? worth : 0,
-              then(lead_in_, question), std::move(choices)});
+  const bool all_told = commands_.size() <= kMostTold;
+  if (!all_told && topic != Topic::kViolation) return false;
+  words::Phrase lead_in;
+  for (const Headline* one : commands_) {
+    if (all_told && one != told) lead_in = then(lead_in, deed_words(passage_, *one));
+  }
+  const bool foreseeable = commands_.size() <= kMostForeseen || topic == Topic::kViolation;
+  return add({topic, foreseeable ? worth : 0, then(lead_in, question), std::move(choices)});
 }
 
 bool Asker::add(Question question) {

@@ -17,7 +17,9 @@ class Asker {
   // Asks after a lead-in that tells the passage's commands. The run marks the options that have a
   // condition. Returns false, and drops the question, unless exactly one option is right.
   // REQUIRES: the session is at the end of the passage.
-  bool add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices);
+  // `told` is a command that the question tells itself.
+  bool add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
+           const Headline* told = nullptr);
   // The same without a lead-in. REQUIRES: the session is where the question is decided.
   bool add(Question question);
   // Moves the right option to a place that depends on the passage.
@@ -26,17 +28,16 @@ class Asker {
 
  private:
   const Passage& passage_;
-  words::Phrase lead_in_;
-  bool foreseeable_ = true;  // the passage has so few commands that a learner can follow them
-  bool all_told_ = true;     // the lead-in tells all commands
+  std::vector<const Headline*> commands_;
   std::vector<Question> found_;
 };
 
-// Asks why a leader's oldest open entry is not committed. REQUIRES: the session is at the start.
+// Asks why a leader's newest write is not committed. REQUIRES: the session is at the start.
 void ask_about_the_present(Asker& asker);
 void ask_about_entries(Asker& asker);
 void ask_about_a_client(Asker& asker);
-void ask_about_a_lagging_node(Asker& asker);
+void ask_about_a_return(Asker& asker);
+void ask_about_a_candidate(Asker& asker);
 // Moves the session, and moves it back. Errors: those of Session::seek().
 Status ask_who_leads(Asker& asker);
 void ask_about_a_vote(Asker& asker);

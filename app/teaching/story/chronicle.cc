@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "app/simulation/checks/history_watch.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/story/bursts.h"
+#include "app/teaching/story/lost_elections.h"
 
 namespace story {
 namespace {
 
-// A burst ends after this much quiet. Clients of a workload never rest, so it also ends this long
-// after its last headline.
-constexpr sim::Duration kQuiet{2500}, kLongest{6000};
 constexpr sim::Duration kLull{4000}, kMargin{1000};
 
 sim::Position position_of(const sim::Fact& fact) { return {fact.at, fact.event}; }
@@ -18,16 +18,6 @@ sim::Position position_of(const sim::Fact& fact) { return {fact.at, fact.event};
 template <class... Kinds>
 bool is_one_of(const sim::Command& command) {
   return (std::holds_alternative<Kinds>(command) || ...);
-}
-
-bool is_within_burst(const Burst& burst, const Headline& last, sim::Instant at) {
-  return at - burst.span.to.at <= kQuiet && at - last.at.at <= kLongest;
-}
-
-bool joins_burst(const Burst& burst, const Headline& last, const Headline& headline) {
-  if (!is_within_burst(burst, last, headline.at.at)) return false;
-  if (!headline.commanded || (last.commanded && last.at.at == headline.at.at)) return true;
-  return headline.news == News::kRequest && burst.news == News::kRequest;
 }
 
 }  // namespace
@@ -44,7 +34,7 @@ void Chronicle::add(News news, const sim::Fact& fact) {
     headlines_.pop_back();
   }
   headlines_.push_back(std::move(headline));
-  stir(fact, false);
+  stir(fact);
 }
 
 void Chronicle::on_begin(const scenario::Statement& statement, const sim::Position& at) {
@@ -59,25 +49,32 @@ void Chronicle::on_begin(const scenario::Statement& statement, const sim::Positi
   if (is_one_of<sim::Crash, sim::Restart, sim::Pause, sim::Resume>(*command))
     machine_command_ = fact.event;
   if (is_one_of<sim::Request>(*command)) return add(News::kRequest, fact);
-  if (is_one_of<sim::Heal, sim::Mend>(*command)) return add(News::kHeal, fact);
+  if (is_one_of<sim::Heal, sim::Mend>(*command)) {
+    last_heal_ = fact.event;
+    return add(News::kHeal, fact);
+  }
   add(is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(*command) ? News::kCut : News::kSetting,
       fact);
 }
 
-void Chronicle::stir(const sim::Fact& fact, bool effect) {
+void Chronicle::stir(const sim::Fact& fact) {
   const sim::Position at = position_of(fact);
   if (stirs_.empty() || stirs_.back() != at) stirs_.push_back(at);
-  if (effect && (effects_.empty() || effects_.back() != at)) effects_.push_back(at);
 }
 
 void Chronicle::note_election(const sim::Fact& fact) {
-  const bool vote = fact.has_core && !fact.core.pre_vote &&
-                    (fact.core.kind == raft::EventKind::kVoteGranted ||
-                     fact.core.kind == raft::EventKind::kVoteRefused);
-  if (vote) votes_.push_back(fact);
+  if (fact.kind == sim::FactKind::kVote || fact.kind == sim::FactKind::kRole)
+    ballots_.push_back(fact);
   if (fact.kind == sim::FactKind::kRole) {
     if (fact.core.reason == raft::Reason::kAskedToCampaign) ordered_.insert(fact.node);
     if (fact.core.reason == raft::Reason::kElectionTimeout) ordered_.erase(fact.node);
+    stir(fact);
+    if (fact.role == raft::Role::kLeader) {
+      add(News::kLeader, fact);
+      leaders_.insert(fact.node);
+    } else if (leaders_.erase(fact.node) > 0) {
+      add(News::kStepDown, fact);
+    }
   }
   // The term of a pre-vote has not begun.
   if (fact.kind != sim::FactKind::kReceive || fact.content == nullptr ||
@@ -88,42 +85,77 @@ void Chronicle::note_election(const sim::Fact& fact) {
     terms[fact.content->term] = fact.event;
 }
 
-void Chronicle::on_fact(const sim::Fact& fact) {
+void Chronicle::note_machine(const sim::Fact& fact) {
   using enum sim::FactKind;
-  if (fact.event == 0) return;
-  const bool of_user = fact.client < sim::kFirstWorkloadClient;
-  const auto* note = std::get_if<kv::Note>(&fact.detail);
-  lives_.on_fact(fact);
-  note_election(fact);
   if (fact.kind == kHalt) halted_.insert(fact.node);
   // A restart first ends the node's process. That is no news if the node has stopped already.
   if (fact.kind == kCrash && halted_.erase(fact.node) > 0) return;
   if (fact.kind == kRestart) halted_.erase(fact.node);
-  if (fact.kind == kRole && fact.role == raft::Role::kLeader) {
-    add(News::kLeader, fact);
-    leaders_.insert(fact.node);
-  } else if (fact.kind == kRole) {
-    stir(fact, leaders_.erase(fact.node) > 0);
-  } else if (fact.kind == kCrash || fact.kind == kHalt) {
-    // An entry that the node was just replacing stays on its disk.
-    if (!headlines_.empty() && headlines_.back().news == News::kOverwrite &&
-        headlines_.back().at.events == fact.event && headlines_.back().fact.node == fact.node)
-      headlines_.pop_back();
-    add(fact.kind == kCrash ? News::kCrash : News::kOther, fact);
-    leaders_.erase(fact.node);
-  } else if (fact.kind == kRestart || fact.kind == kTruncate) {
-    add(fact.kind == kRestart ? News::kRestart : News::kOverwrite, fact);
-  } else if (fact.kind == kPause || fact.kind == kResume ||
-             (note != nullptr && note->kind == kv::NoteKind::kPlacedSnapshot)) {
-    add(News::kOther, fact);
-  } else if (of_user && std::holds_alternative<sim::Ending>(fact.detail)) {
-    add(News::kAnswer, fact);
-  } else if (of_user && std::holds_alternative<sim::TriesAgain>(fact.detail)) {
-    add(News::kRetry, fact);
-  } else if (fact.kind == kAppend || fact.kind == kCommit || fact.kind == kApply ||
-             (fact.kind == kDurable && !fact.entries.empty())) {
-    stir(fact, true);
+  if (fact.kind == kStart || fact.kind == kRestart || fact.kind == kResume)
+    returns_[fact.node] = fact.event;
+  if (fact.kind == kRestart || fact.kind == kResume) add(News::kRestart, fact);
+  if (fact.kind == kPause) add(News::kCrash, fact);
+  if (fact.kind != kCrash && fact.kind != kHalt) return;
+  // An entry that the node was just replacing or appending is not on its disk.
+  while (!headlines_.empty() && headlines_.back().at.events == fact.event &&
+         headlines_.back().fact.node == fact.node &&
+         (headlines_.back().news == News::kOverwrite || headlines_.back().news == News::kCaughtUp))
+    headlines_.pop_back();
+  add(News::kCrash, fact);
+  leaders_.erase(fact.node);
+}
+
+void Chronicle::note_log(const sim::Fact& fact) {
+  using enum sim::FactKind;
+  const bool leads = fact.role == raft::Role::kLeader;
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  if (fact.kind == kTruncate) add(News::kOverwrite, fact);
+  if (note != nullptr && note->kind == kv::NoteKind::kPlacedSnapshot) add(News::kSnapshot, fact);
+  if (note != nullptr && note->kind == kv::NoteKind::kCompacted && note->entry > compacted_) {
+    compacted_ = note->entry;
+    add(News::kCompacted, fact);
   }
+  if (fact.kind == kConfig && leaders_.contains(fact.node) && fact.commit > changed_) {
+    changed_ = fact.commit;
+    add(News::kMembers, fact);
+  }
+  if (fact.kind == kAppend && !leads && !fact.entries.empty() && fact.entries.front() != nullptr &&
+      lives_.of(*fact.entries.front()).first_append < std::max(last_heal_, returns_[fact.node]))
+    add(News::kCaughtUp, fact);
+  if (const Life* old = fact.kind == kCommit && leads ? lives_.inherited(fact) : nullptr) {
+    add(News::kInherited, fact);
+    headlines_.back().fact.entries = {old->entry};
+  }
+  if (fact.kind == kAppend || fact.kind == kCommit || fact.kind == kApply ||
+      (fact.kind == kDurable && !fact.entries.empty())) {
+    stir(fact);
+    effects_.push_back({position_of(fact), fact.kind == kCommit && leads
+                                               ? Effect::Kind::kLeaderCommits
+                                               : Effect::Kind::kOther});
+  }
+}
+
+void Chronicle::note_client(const sim::Fact& fact) {
+  if (fact.client >= sim::kFirstWorkloadClient) return;
+  if (std::holds_alternative<sim::Ending>(fact.detail)) add(News::kAnswer, fact);
+  if (const auto* again = std::get_if<sim::TriesAgain>(&fact.detail)) {
+    retries_.emplace(again->request, fact.event);
+    stir(fact);
+    effects_.push_back({position_of(fact), Effect::Kind::kRetry});
+  }
+}
+
+void Chronicle::on_fact(const sim::Fact& fact) {
+  if (fact.event == 0) return;
+  if (beats_.empty() || fact.at - beats_.back().at >= sim::ticks(1))
+    beats_.push_back(position_of(fact));
+  lives_.on_fact(fact);
+  if (words::is_refusal(fact) && !headlines_.empty() && headlines_.back().at.events == fact.event)
+    headlines_.back().refuser = fact.node;
+  note_election(fact);
+  note_machine(fact);
+  note_log(fact);
+  note_client(fact);
 }
 
 // A broken cluster violates a property again and again, so only the first time is news. But each
@@ -156,35 +188,18 @@ void Chronicle::add_violations(session::Session& session) {
   }
 }
 
-void Chronicle::find_bursts() {
-  const Headline* last = nullptr;
-  auto effect = effects_.begin();
-  const auto follow_effects = [&](std::uint64_t before) {
-    for (; effect != effects_.end() && effect->events < before; ++effect) {
-      if (last != nullptr && is_within_burst(bursts_.back(), *last, effect->at))
-        bursts_.back().span.to = *effect;
-    }
-  };
-  for (const Headline& headline : headlines_) {
-    follow_effects(headline.at.events);
-    if (last == nullptr || !joins_burst(bursts_.back(), *last, headline))
-      bursts_.push_back({{{headline.at.at, headline.at.events - 1}, headline.at}, headline.news});
-    bursts_.back().span.to = headline.at;
-    bursts_.back().news = std::max(bursts_.back().news, headline.news);
-    last = &headline;
-  }
-  follow_effects(UINT64_MAX);
-}
-
 void Chronicle::finish(session::Session& session) {
   const std::size_t known = headlines_.size();
   add_violations(session);
   for (const Headline& violation : std::span(headlines_).subspan(known))
     stirs_.push_back(violation.at);
   std::sort(stirs_.begin(), stirs_.end(), is_before);
+  end_ = session.position();
+  for (Headline& lost : lost_elections(ballots_, std::span(headlines_).first(known), end_))
+    headlines_.push_back(std::move(lost));
   std::stable_sort(headlines_.begin(), headlines_.end(),
                    [](const Headline& a, const Headline& b) { return a.at.events < b.at.events; });
-  find_bursts();
+  bursts_ = bursts_of({headlines_, effects_, beats_, session.view().requests});
 }
 
 std::span<const Headline> Chronicle::headlines(const Span& span) const {
@@ -196,12 +211,18 @@ std::span<const Headline> Chronicle::headlines(const Span& span) const {
           static_cast<std::size_t>(after(span.to) - after(span.from))};
 }
 
-std::vector<const sim::Fact*> Chronicle::votes(const Span& span) const {
-  std::vector<const sim::Fact*> found;
-  for (const sim::Fact& vote : votes_) {
-    if (span.has(position_of(vote))) found.push_back(&vote);
-  }
-  return found;
+std::span<const sim::Fact> Chronicle::ballots(const Span& span) const {
+  const auto after = [this](const sim::Position& at) {
+    return std::partition_point(ballots_.begin(), ballots_.end(),
+                                [&](const sim::Fact& one) { return one.event <= at.events; });
+  };
+  return {ballots_.data() + (after(span.from) - ballots_.begin()),
+          static_cast<std::size_t>(after(span.to) - after(span.from))};
+}
+
+bool Chronicle::has_retried(std::uint64_t request, const sim::Position& by) const {
+  const auto found = retries_.find(request);
+  return found != retries_.end() && found->second <= by.events;
 }
 
 const Headline* Chronicle::first_violation() const {

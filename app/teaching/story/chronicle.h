@@ -17,14 +17,19 @@ namespace story {
 // In the order of their weight.
 enum class News : std::uint8_t {
   kSetting,  // any other command
-  kRetry,
-  kAnswer,  // to a user's request
   kRequest,
-  kOther,  // a pause, a halt, an installed snapshot
-  kRestart,
   kHeal,
+  kRestart,  // or a node resumes
   kCut,
-  kCrash,
+  kCrash,   // or a node pauses or halts
+  kAnswer,  // to a user's request
+  kCaughtUp,
+  kCompacted,
+  kMembers,
+  kNoWinner,  // an election that the candidate does not win
+  kStepDown,
+  kInherited,  // a leader commits a write of an older term
+  kSnapshot,
   kLeader,
   kOverwrite,
   kViolation,
@@ -33,19 +38,30 @@ enum class News : std::uint8_t {
 struct Headline {
   News news = News::kSetting;
   sim::Position at{};  // after its event
-  sim::Fact fact{};    // for a violation, `text` is the report of the check
+  // For a violation, `text` is the report of the check. For kNoWinner it is the candidate's change
+  // of role, and for kInherited `entries` has the write.
+  sim::Fact fact{};
   bool commanded = false;
   bool was_leader = false;
   bool ordered = false;       // kLeader: a command or a handover began its election, and no timer
+  raft::NodeId refuser{};     // kSetting: the node that has refused the command
   std::uint64_t request = 0;  // the request that is answered; 0: none
   check::Property property{};
   std::uint64_t newer = 0;  // kViolation: the request that shows the answer to be stale; 0: none
 };
 
-// One cause and its effects. It ends with the last effect that a picture shows.
+// One point of the story: a cause and its effect. It ends when a picture shows the effect.
 struct Burst {
   Span span{};
   News news = News::kSetting;  // its weightiest
+  sim::Position point{};       // its last headline
+};
+
+// A change of a log or of a commit index.
+struct Effect {
+  enum class Kind : std::uint8_t { kOther, kLeaderCommits, kRetry };
+  sim::Position at{};
+  Kind kind = Kind::kOther;
 };
 
 class Chronicle : public session::Listener {
@@ -59,8 +75,11 @@ class Chronicle : public session::Listener {
   void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
 
   std::span<const Headline> headlines(const Span& span) const;
-  // Granted and refused votes, without pre-votes.
-  std::vector<const sim::Fact*> votes(const Span& span) const;
+  // Changes of role, and granted and refused votes and pre-votes.
+  std::span<const sim::Fact> ballots(const Span& span) const;
+  // True if the client has sent the request again after a timeout.
+  bool has_retried(std::uint64_t request, const sim::Position& by) const;
+  const sim::Position& end() const { return end_; }
   const std::vector<Burst>& bursts() const { return bursts_; }
   const EntryLives& lives() const { return lives_; }
   // Null if the run violates nothing.
@@ -74,16 +93,24 @@ class Chronicle : public session::Listener {
 
  private:
   void add(News news, const sim::Fact& fact);
-  void stir(const sim::Fact& fact, bool effect);
+  void stir(const sim::Fact& fact);
+  void note_machine(const sim::Fact& fact);
+  void note_log(const sim::Fact& fact);
+  void note_client(const sim::Fact& fact);
   void note_election(const sim::Fact& fact);
   void add_violations(session::Session& session);
-  void find_bursts();
 
   std::vector<Headline> headlines_;
-  std::vector<sim::Fact> votes_;
+  std::vector<sim::Fact> ballots_;
   std::vector<Burst> bursts_;
   std::vector<sim::Position> stirs_;
-  std::vector<sim::Position> effects_;  // the stirs that keep a burst going
+  std::vector<Effect> effects_;
+  std::vector<sim::Position> beats_;                // an event of each tick
+  std::map<std::uint64_t, std::uint64_t> retries_;  // by request: the event of its first retry
+  std::map<raft::NodeId, std::uint64_t> returns_;   // the event of each node's last start
+  std::uint64_t last_heal_ = 0;
+  raft::Index compacted_{}, changed_{};  // the newest compaction and change of members
+  sim::Position end_{};
   std::set<raft::NodeId> leaders_, halted_, ordered_;
   std::map<raft::NodeId, std::map<raft::Term, std::uint64_t>> heard_;  // the event of each new term
   std::uint64_t machine_command_ = 0;  // the event of the last crash, restart, pause or resume

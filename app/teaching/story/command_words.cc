@@ -4,6 +4,7 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/unicode.h"
+#include "app/teaching/story/wording.h"
 
 namespace story {
 namespace {
@@ -169,12 +170,32 @@ struct CommandTeller {
   }
   CommandWords operator()(const sim::SetMistake& c) const {
     const std::string name(raft::mistake_name(c.mistake));
-    return {c.on ? phrase("A mistake is built in") : phrase("A mistake is taken out"),
-            c.node != raft::kNoNode ? Phrase()
-            : c.on                  ? phrase("From now on, all nodes make the mistake {1}.", name)
-                                    : phrase("No node makes the mistake {1} any more.", name)};
+    const Phrase rule = Phrase::of_key(std::string(raft::mistake_rule(c.mistake)));
+    if (c.node != raft::kNoNode) {
+      if (!c.on) return {};
+      return {phrase("{1} breaks a rule of Raft", c.node),
+              phrase("From now on, {1} makes the mistake {2}.", c.node, name),
+              phrase("With this mistake, {1}.", rule)};
+    }
+    if (!c.on)
+      return {phrase("A mistake is taken out"),
+              phrase("No node makes the mistake {1} any more.", name)};
+    return {phrase("We break a rule of Raft on purpose"),
+            phrase("From now on, all nodes make the mistake {1}.", name),
+            phrase("With this mistake, {1}.", rule)};
   }
   CommandWords operator()(const sim::SetOption& c) const {
+    const bool on_everywhere = c.node == raft::kNoNode && c.value == "on";
+    if (c.key == "pre-vote" && on_everywhere) {
+      return {phrase("Pre-vote is switched on"),
+              {},
+              phrase("Before a node starts an election, it now asks the others if it could win.")};
+    }
+    if (c.key == "check-quorum" && on_everywhere) {
+      return {phrase("Check-quorum is switched on"),
+              {},
+              phrase("A leader now checks regularly whether a majority still answers it.")};
+    }
     if (c.key == "sync-latency" && c.node != raft::kNoNode) {
       return {
           phrase("The disk of {1} changes its speed", c.node),
@@ -203,6 +224,7 @@ CommandWords command_words(const std::string& line) {
   if (command != nullptr)
     told = std::visit(CommandTeller{}, static_cast<const sim::AnyCommand&>(*command));
   if (told.title.empty()) told.title = Phrase::as_is(shortened(line));
+  if (told.sentence.empty() && !told.meaning.empty()) told.sentence = as_sentence(told.title);
   if (told.sentence.empty()) told.sentence = phrase("The command “{1}” runs.", shortened(line));
   return told;
 }

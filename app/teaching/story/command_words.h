@@ -9,6 +9,7 @@ namespace story {
 
 struct CommandWords {
   words::Phrase title{}, sentence{};
+  words::Phrase meaning{};  // explains a mistake or an option
 };
 
 // `line` is a command as scenario::print() writes it. A command may have no effect, so the sentence

@@ -66,7 +66,17 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
        !proposal.decided_by.empty() && piece != source.pieces.rend() && !piece->plays(); ++piece) {
     if (piece->asks()) line = source_.removal(*piece).line;
   }
-  return change({{line, line, question_lines(proposal)}});
+  std::vector<Change> changes = {{line, line, question_lines(proposal)}};
+  // The last sentence of a drafted text may give the answer away.
+  if (played() != nullptr) {
+    RAFT_TRY_ASSIGN(const Told told, tell(*played_, played_->span_of(step)));
+    const bool spoils = told.hint != Hint::kWhyItWaits || !proposal.decided_by.empty();
+    if (spoils && drafted(step).text) {
+      for (Change& one : text_changes(step, told.discreet.text()))
+        changes.push_back(std::move(one));
+    }
+  }
+  return change(std::move(changes));
 }
 
 Proposal Document::question(std::size_t step, std::size_t question) const {

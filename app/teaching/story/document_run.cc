@@ -43,7 +43,7 @@ Document::Drafted Document::drafted(std::size_t step) {
   const Result<Told> told = tell(*played_, played_->span_of(step));
   if (!told) return {};
   const std::string title = told->title.text(), text = told->text.text();
-  return {title == title_of(step), text == text_of(step)};
+  return {title == title_of(step), text == text_of(step) || told->discreet.text() == text_of(step)};
 }
 
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
@@ -142,6 +142,9 @@ Status Document::join_with_next(std::size_t step) {
   const Span both{played_->span_of(step).from, played_->span_of(step + 1).to};
   // A drafted text tells how things stand at the end, which is no longer true of the first.
   if (first.text) append(changes, text_changes(step, ""));
+  if (const Piece* focus = find_block(step, "focus");
+      focus != nullptr && find_block(step + 1, "focus") != nullptr)
+    changes.push_back(source_.removal(*focus));
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
   if (second.text) append(changes, text_changes(step + 1, told.text.text()));
   if (first.title)

@@ -3,23 +3,24 @@
 #include <algorithm>
 #include <filesystem>
 #include <numeric>
+#include <set>
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/bookmark_name.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
+#include "app/support/characters/line_breaks.h"
 #include "app/support/files/whole_file.h"
-#include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/cutting.h"
 #include "app/teaching/story/questions.h"
 #include "app/teaching/story/telling.h"
+#include "app/teaching/story/theme.h"
+#include "app/teaching/story/wording.h"
 #include "raft/node_name.h"
 
 namespace story {
 namespace {
-
-using words::tr;
 
 std::string images_folder(const std::string& file) {
   return (file.empty() ? "lesson" : std::filesystem::path(file).stem().string()) + "-disks";
@@ -65,35 +66,30 @@ class Drafter {
              (after_ != sim::Position{} && !is_before(after_, mark.at));
     });
     if (after_ != sim::Position{}) steps_.push_back({after_});
-    for (std::size_t i = 0; i < marks.size(); ++i)
-      add_mark(marks[i], i + 1 < marks.size() ? marks[i + 1].at : end_);
-    add_bursts(marks.size());
+    add_bursts();
     add_climax();
-    const bool quiet = !steps_.empty() && steps_.back().end != after_ &&
-                       !played_.chronicle.stirs({steps_.back().end, end_});
-    if (quiet) steps_.back().end = end_;
-    if (steps_.empty() || steps_.back().end != end_)
-      steps_.push_back({.end = end_, .shown_from = cut_short_ ? end_ : sim::Position{}});
+    for (const session::Mark& mark : marks) add_mark(mark);
+    add_ending();
   }
 
   Status fill(std::size_t questions) {
     std::vector<std::vector<Question>> offers(steps_.size());
+    std::vector<Told> told(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) {
-      RAFT_TRY_ASSIGN(const Told told, tell(played_, span_of(i)));
-      if (steps_[i].title.empty()) steps_[i].title = told.title;
-      if (steps_[i].text.empty()) steps_[i].text = told.text;
+      RAFT_TRY_ASSIGN(told[i], tell(played_, shown_span(i)));
       if (questions == 0) continue;
-      RAFT_TRY_ASSIGN(offers[i], questions_of(played_, i + 1 < steps_.size() ? span_of(i + 1)
-                                                                             : Span{end_, end_}));
+      const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_};
+      RAFT_TRY_ASSIGN(offers[i], questions_of(played_, next));
     }
     while (questions-- > 0 && take_best(offers)) {
     }
+    for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told[i]);
     return ok();
   }
 
   std::vector<DraftStep> steps() && { return std::move(steps_); }
 
-  Result<std::string> write(const Source& source) {
+  Result<std::string> write(const Source& source, const Theme& theme) {
     std::vector<Insertion> insertions;
     Change head{source.steps().front().heading.line,
                 source.steps().front().heading.end,
@@ -118,8 +114,11 @@ class Drafter {
     RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(played_, source, insertions));
     changes.insert(changes.end(), early_.begin(), early_.end());
     changes.insert(changes.end(), {std::move(head), std::move(foot)});
-    const std::size_t minutes = source.line_of_key("minutes");
-    changes.push_back({minutes, minutes + 1, {"minutes: " + std::to_string(minutes_needed())}});
+    changes.push_back(
+        {source.line_of_key("title"),
+         source.line_of_key("minutes") + 1,
+         {"title: " + as_value(theme.title.text()), "goal: " + as_value(theme.question.text()),
+          "minutes: " + std::to_string(minutes_needed())}});
     return source.with(std::move(changes));
   }
 
@@ -134,37 +133,102 @@ class Drafter {
     return step != steps_.end() && step->end == at ? *step : *steps_.insert(step, {at});
   }
 
-  void add_mark(const session::Mark& mark, const sim::Position& next) {
-    if (mark.kind == session::MarkKind::kBookmark) {
-      DraftStep& step = step_ending(mark.at);
-      if (session::is_named(mark)) step.title = words::Phrase::as_is(mark.text).capitalised();
-      return;
-    }
-    // A caption just before a command announces it, so it goes with the command's effect.
-    sim::Position end = mark.at;
-    const auto coming = played_.chronicle.headlines({mark.at, next});
-    if (!coming.empty() && coming.front().commanded && coming.front().at.at == mark.at.at) {
-      for (const Burst& burst : played_.chronicle.bursts()) {
-        if (burst.span.has(coming.front().at)) end = burst.span.to;
-      }
-    }
-    words::Phrase& text = step_ending(is_before(next, end) ? next : end).text;
-    text = words::Phrase::as_is(text.text() + mark.text + "\n");
+  Span shown_span(std::size_t step) const {
+    const Span span = span_of(step);
+    return span.has(steps_[step].shown_from) ? Span{steps_[step].shown_from, span.to} : span;
   }
 
-  void add_bursts(std::size_t marks) {
+  static bool is_marked(const DraftStep& step) {
+    return !step.title.empty() || !step.caption.empty();
+  }
+
+  void add_mark(const session::Mark& mark) {
+    const bool named = mark.kind == session::MarkKind::kBookmark && session::is_named(mark);
+    const bool speaks = named || mark.kind != session::MarkKind::kBookmark;
+    // A step does not need two ends between which nothing new happens.
+    for (const Burst& burst : played_.chronicle.bursts()) {
+      const bool cuts_short = !is_before(mark.at, burst.point) && is_before(mark.at, burst.span.to);
+      const bool only_waits = !speaks && !is_before(mark.at, burst.span.to) &&
+                              played_.chronicle.headlines({burst.span.to, mark.at}).empty() &&
+                              !played_.chronicle.stirs({burst.span.to, mark.at});
+      if (!cuts_short && !only_waits) continue;
+      for (DraftStep& step : steps_) {
+        if (step.end == burst.span.to && !is_marked(step) && step.shown_from != step.end &&
+            step.end != after_ && !kept_.contains(step.end.events))
+          step.end = mark.at;
+      }
+    }
+    std::stable_sort(steps_.begin(), steps_.end(),
+                     [](auto& a, auto& b) { return is_before(a.end, b.end); });
+    DraftStep& step = step_ending(mark.at);
+    kept_.insert(mark.at.events);
+    if (is_outside(mark.at)) step.shown_from = mark.at;
+    if (named) step.title = words::Phrase::as_is(mark.text).capitalised();
+    if (mark.kind != session::MarkKind::kBookmark) step.caption += mark.text + "\n";
+  }
+
+  // A story of some length ends with how things stand.
+  void add_ending() {
+    constexpr std::size_t kShortStory = 2;
+    const bool rests = !steps_.empty() && steps_.back().end != after_ && !cut_short_ &&
+                       !played_.chronicle.stirs({steps_.back().end, end_});
+    if (rests && steps_.back().end == end_ && is_marked(steps_.back())) return;
+    if (rests && steps_.size() <= kShortStory && !is_marked(steps_.back())) {
+      steps_.back().end = end_;
+    } else if (steps_.empty() || after_ != end_) {
+      steps_.push_back({.end = end_, .shown_from = is_outside(end_) ? end_ : sim::Position{}});
+    }
+  }
+
+  // True if a long run is trimmed there.
+  bool is_outside(const sim::Position& at) const {
+    return cut_short_ && (is_before(at, shown_.from) || is_before(shown_.to, at));
+  }
+
+  // True if a question at or after the step could be answered from its hint.
+  bool hint_spoils(std::size_t step, Hint hint) const {
+    const auto changes_things = [](const Headline& one) {
+      return one.news >= News::kHeal && one.news <= News::kCrash;
+    };
+    for (std::size_t later = step; later < steps_.size(); ++later) {
+      const std::span<const Headline> news = played_.chronicle.headlines(span_of(later));
+      if (later > step && std::any_of(news.begin(), news.end(), changes_things)) break;
+      for (const Question& question : steps_[later].questions) {
+        if (gives_away(hint, question.topic)) return true;
+      }
+    }
+    return false;
+  }
+
+  void write_words(std::size_t index, const Told& told) {
+    constexpr std::size_t kLongestHeadline = 64;
+    DraftStep& step = steps_[index];
+    step.focus = told.focus;
+    step.text = hint_spoils(index, told.hint) ? told.discreet : told.text;
+    const std::string caption(lesson::trimmed(step.caption));
+    const bool is_headline = characters::columns_of(caption) <= kLongestHeadline &&
+                             caption.find('\n') == std::string::npos;
+    if (told.quiet && !caption.empty()) step.text = {};
+    if (step.title.empty() && told.quiet && !caption.empty() && is_headline) {
+      step.title = words::Phrase::as_is(caption);
+      step.caption.clear();
+    } else if (step.title.empty()) {
+      step.title = told.title;
+    } else if (!told.quiet) {
+      step.text = then(as_sentence(told.title), step.text);
+    }
+    if (shown_span(index) != span_of(index))
+      step.text = then(words::phrase("The story skips a part of the run."), step.text);
+  }
+
+  void add_bursts() {
     std::vector<Burst> bursts = played_.chronicle.bursts();
-    std::erase_if(bursts, [this](const Burst& burst) {
-      return burst.news == News::kSetting || !is_before(after_, burst.span.to);
-    });
-    // Where there is too much to tell, a request alone is not worth a step.
-    const auto is_light = [](const Burst& burst) { return burst.news <= News::kRequest; };
-    const auto light = std::count_if(bursts.begin(), bursts.end(), is_light);
-    if (bursts.size() - static_cast<std::size_t>(light) >= kMostDraftSteps)
-      std::erase_if(bursts, is_light);
-    // A few marks say little about a long run.
-    constexpr std::size_t kBurstsForMark = 8;
-    if (marks > 0 && bursts.size() < kBurstsForMark * marks) return;
+    std::erase_if(bursts, [this](const Burst& burst) { return !is_before(after_, burst.span.to); });
+    // Where there is too much to tell, a setting is told in the next step.
+    const auto is_setting = [](const Burst& burst) { return burst.news == News::kSetting; };
+    const auto settings = std::count_if(bursts.begin(), bursts.end(), is_setting);
+    if (bursts.size() - static_cast<std::size_t>(settings) >= kMostDraftSteps)
+      std::erase_if(bursts, is_setting);
     // The stretch has the first violation, and a step before it for the question.
     const auto climax = std::find_if(bursts.begin(), bursts.end(), [](const Burst& burst) {
       return burst.news == News::kViolation;
@@ -186,12 +250,7 @@ class Drafter {
       DraftStep& step = step_ending(bursts[i].span.to);
       if (i == first && first > 0) step.shown_from = bursts[i].span.from;
     }
-    for (DraftStep& step : steps_) {
-      const bool outside =
-          cut_short_ && (is_before(step.end, bursts[first].span.to) ||
-                         is_before(bursts[first + kMostDraftSteps - 2].span.to, step.end));
-      if (outside) step.shown_from = step.end;
-    }
+    if (cut_short_) shown_ = {bursts[first].span.from, bursts[first + kMostDraftSteps - 2].span.to};
   }
 
   // Gives the first violation a step of its own, and makes sure that a step comes before it.
@@ -208,12 +267,20 @@ class Drafter {
       });
     };
     if (!has_end_in(violation->at, climax->span.to)) step_ending(climax->span.to);
-    const auto cause = std::find_if(std::make_reverse_iterator(climax), bursts.rend(),
-                                    [](const Burst& burst) { return burst.news > News::kRequest; });
-    const bool opens = cause == bursts.rend();
-    const sim::Position eve{violation->at.at, violation->at.events - 1};
-    if (!has_end_in(opens ? sim::Position{} : cause->span.to, eve))
-      step_ending(opens ? climax->span.from : cause->span.to);
+    if (!has_end_in({}, climax->span.from)) step_ending(climax->span.from);
+  }
+
+  // Two questions are the same if their words are, or the reason of their right option.
+  static bool is_same_question(const Question& one, const Question& other) {
+    const auto reason = [](const Question& question) {
+      const auto right = std::find_if(question.choices.begin(), question.choices.end(),
+                                      [](const Choice& choice) { return choice.right; });
+      // The last sentence has the rule.
+      const words::Phrase& words = right->reason;
+      return words.key() == "{1} {2}" ? words.arguments().back().key() : words.key();
+    };
+    return one.text == other.text || (one.topic == other.topic && one.topic != Topic::kViolation &&
+                                      reason(one) == reason(other));
   }
 
   // Prefers topics and steps that have no question yet.
@@ -240,7 +307,9 @@ class Drafter {
     // A question about the present goes first, because its block would decide the open ones.
     std::vector<Question>& asked = steps_[step].questions;
     asked.insert(best->decided_by.empty() ? asked.end() : asked.begin(), *best);
-    offers[step].erase(offers[step].begin() + (best - offers[step].data()));
+    const Question taken = *best;
+    for (std::vector<Question>& others : offers)
+      std::erase_if(others, [&](const Question& other) { return is_same_question(taken, other); });
     return true;
   }
 
@@ -257,7 +326,8 @@ class Drafter {
   }
 
   static Lines ending_of(const DraftStep& step) {
-    Lines lines = paragraph_lines(step.text.text());
+    Lines lines = paragraph_lines(step.text.text() + "\n" + step.caption);
+    if (!step.focus.empty()) lines.insert(lines.begin(), {"", "```focus", step.focus, "```"});
     for (const Question& question : step.questions) {
       for (std::string& line : question_lines(proposal_of(question)))
         lines.push_back(std::move(line));
@@ -265,11 +335,20 @@ class Drafter {
     return lines;
   }
 
+  // As for any lesson: 180 words a minute, each question with one comment, and 10 seconds a step.
   std::size_t minutes_needed() const {
-    constexpr std::size_t kSecondsForStep = 20, kSecondsForQuestion = 25;
-    std::size_t seconds = 0;
-    for (const DraftStep& step : steps_)
-      seconds += kSecondsForStep + kSecondsForQuestion * step.questions.size();
+    constexpr std::size_t kColumnsForSecond = 15, kSecondsForStep = 10;
+    std::string read;
+    for (const DraftStep& step : steps_) {
+      read += step.title.text() + step.text.text() + step.caption;
+      for (const Question& question : step.questions) {
+        read += question.text.text();
+        for (const Choice& one : question.choices)
+          read += one.text.text() + (one.right ? one.reason.text() : "");
+      }
+    }
+    const std::size_t seconds =
+        characters::columns_of(read) / kColumnsForSecond + kSecondsForStep * steps_.size();
     return std::min<std::size_t>((seconds + 59) / 60, 600);
   }
 
@@ -277,7 +356,9 @@ class Drafter {
   sim::Position after_, end_;
   std::vector<DraftStep> steps_;
   std::vector<Change> early_;
-  bool cut_short_ = false;  // the steps cover only a stretch of the run
+  bool cut_short_ = false;        // the steps cover only a stretch of the run
+  Span shown_{};                  // that stretch
+  std::set<std::uint64_t> kept_;  // the events of the marks
 };
 
 }  // namespace
@@ -298,11 +379,9 @@ Status save(const std::string& path, const std::string& text, const session::Dis
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options) {
   const std::string folder = images_folder(options.file);
   RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
-  std::string title = options.title;
-  if (!lesson::trimmed(recording.title).empty()) title = recording.title;
-  const Source source("---\ntitle: " + as_value(title.empty() ? tr("A run") : title) +
-                      "\ngoal: " + as_value(tr("Follow a run of a Raft cluster, step by step.")) +
-                      "\nminutes: 5\nneeds: []\n---\n" + as_one_step(scenario));
+  // The front matter is filled in at the end.
+  const Source source("---\ntitle: T\ngoal: G\nminutes: 1\nneeds: []\n---\n" +
+                      as_one_step(scenario));
   if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
   lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
   if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
@@ -313,10 +392,13 @@ Result<Draft> draft_with_steps(const session::Recording& recording, const DraftO
   // A lesson plays with the built-in core. If that changes the run, the marks have no place in it.
   const bool same = played.session.position() == line.end();
   drafter.plan(same ? line.marks() : std::vector<session::Mark>{});
+  RAFT_TRY_ASSIGN(Theme theme, theme_of(played));
+  if (!lesson::trimmed(recording.title).empty())
+    theme.title = words::Phrase::as_is(recording.title);
   RAFT_TRY(drafter.fill(options.questions));
-  RAFT_TRY_ASSIGN(std::string text, drafter.write(source));
+  RAFT_TRY_ASSIGN(std::string text, drafter.write(source, theme));
   if (text.size() > lesson::kMaxLessonBytes) return too_long(text.size());
-  return Draft{std::move(drafter).steps(), std::move(text)};
+  return Draft{theme.title, theme.question, std::move(drafter).steps(), std::move(text)};
 }
 
 Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {

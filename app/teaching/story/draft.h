@@ -11,11 +11,10 @@
 namespace story {
 
 // A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
-inline constexpr std::size_t kMostDraftSteps = 20;
+inline constexpr std::size_t kMostDraftSteps = 40;
 
 struct DraftOptions {
   std::size_t questions = 0;  // fewer if the run offers no more
-  std::string title{};        // for a recording without one
   std::string file{};         // the lesson's path, which names the folder of its databases
   sim::Position after{};      // if set, the first step ends here
 };
@@ -23,18 +22,21 @@ struct DraftOptions {
 struct DraftStep {
   sim::Position end{};
   words::Phrase title{}, text{};
+  std::string caption{};  // the teacher's words, which follow the text
+  std::string focus{};
   std::vector<Question> questions{};  // they are asked at the end, about the next step
   sim::Position shown_from{};         // what comes before is trimmed
 };
 
 struct Draft {
+  words::Phrase title{}, subtitle{};
   std::vector<DraftStep> steps{};
   std::string markdown{};  // the lesson that has these steps
 };
 
-// Drafts the active branch as a lesson with the same run, in the current language. Steps end at
-// bookmarks and captions, or else where the effect of each command or election is visible. The
-// first violation always has a step of its own. Errors: those of session::scenario_text();
+// Drafts the active branch as a lesson with the same run, in the current language. Each step
+// makes one point, and ends where that is visible. Bookmarks and captions add steps. The first
+// violation always has a step of its own. Errors: those of session::scenario_text();
 // kInvalidArgument if the run is too long for a lesson.
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
 // Returns only the Markdown.

@@ -26,7 +26,7 @@ void EntryLives::begin(const sim::ClusterView& view) {
   for (const sim::NodeView& node : view.nodes) {
     for (raft::Index i = node.first; node.log != nullptr && i <= node.last; ++i.value)
       append(node.id, node.log->entry(i), 0);
-    commit(node.id, node.commit, 0, false);
+    commit(node.id, node.commit, 0, false, node.term);
   }
 }
 
@@ -36,18 +36,21 @@ void EntryLives::append(raft::NodeId node, const raft::EntryPtr& entry, std::uin
   Life& life = place->second;
   if (is_new) life = life_of(entry, event);
   if (is_new && !life.label.empty()) by_label_[life.label].push_back(place->first);
+  if (is_new && life.client != 0) by_sender_[{life.client, life.sequence}].push_back(place->first);
   life.last_append = event;
   auto& log = uncommitted_[node];
   log.erase(log.lower_bound(entry->index), log.end());
   log[entry->index] = entry->term;
 }
 
-void EntryLives::commit(raft::NodeId node, raft::Index through, std::uint64_t event, bool leads) {
+void EntryLives::commit(raft::NodeId node, raft::Index through, std::uint64_t event, bool leads,
+                        raft::Term term) {
   auto& log = uncommitted_[node];
   for (auto one = log.begin(); one != log.end() && one->first <= through; one = log.erase(one)) {
     Life& life = lives_.at({one->first, one->second});
     if (life.commit) continue;
     life.commit = event;
+    life.commit_term = term;
     life.by_leader = leads;
   }
 }
@@ -59,9 +62,9 @@ void EntryLives::on_fact(const sim::Fact& fact) {
   if (starts || fact.kind == kAppend) {
     for (const raft::EntryPtr& entry : fact.entries) append(fact.node, entry, fact.event);
   }
-  if (starts) commit(fact.node, fact.commit, fact.event, false);
+  if (starts) commit(fact.node, fact.commit, fact.event, false, fact.term);
   if (fact.kind == kCommit)
-    commit(fact.node, fact.core.index, fact.event, fact.role == raft::Role::kLeader);
+    commit(fact.node, fact.core.index, fact.event, fact.role == raft::Role::kLeader, fact.term);
 }
 
 const Life& EntryLives::of(const raft::Entry& entry) const {
@@ -80,6 +83,29 @@ std::vector<const Life*> EntryLives::tries(const raft::Entry& entry, std::uint64
       all.push_back(&life);
   }
   return all;
+}
+
+std::vector<const Life*> EntryLives::of_request(const sim::Requests& all,
+                                                const sim::RequestView& request,
+                                                std::uint64_t by) const {
+  // A client numbers its requests from 1.
+  std::uint64_t sequence = 0;
+  for (std::size_t i = 0; i < request.id; ++i)
+    sequence += all[i].client == request.client ? 1U : 0U;
+  const auto found = by_sender_.find({request.client, sequence});
+  if (found == by_sender_.end() || lives_.at(found->second.front()).first_append > by) return {};
+  return tries(*lives_.at(found->second.front()).entry, by);
+}
+
+const Life* EntryLives::inherited(const sim::Fact& commit) const {
+  const Life* last = nullptr;
+  for (auto one = lives_.lower_bound({{commit.core.other_index.value + 1}, {}});
+       one != lives_.end() && one->first.first <= commit.core.index; ++one) {
+    const Life& life = one->second;
+    if (life.commit == commit.event && life.entry->term < commit.term && !life.label.empty())
+      last = &life;
+  }
+  return last;
 }
 
 bool EntryLives::shares_label(const raft::Entry& entry, std::uint64_t by) const {

@@ -20,6 +20,7 @@ struct Life {
   std::uint64_t client = 0, sequence = 0;  // 0 unless a client has sent the write
   std::uint64_t first_append = 0, last_append = 0;
   std::optional<std::uint64_t> commit{};  // it stays set if a violation replaces the entry
+  raft::Term commit_term{};               // of the node that was the first to commit it
   bool by_leader = false;                 // a leader was the first to commit it
 
   bool is_committed(std::uint64_t by) const { return commit && *commit <= by; }
@@ -38,15 +39,23 @@ class EntryLives {
   std::vector<const Life*> tries(const raft::Entry& entry, std::uint64_t by) const;
   // True if another entry has the same label by then: another try, or another such request.
   bool shares_label(const raft::Entry& entry, std::uint64_t by) const;
+  // Returns the entries of a client's write by then, in the order of their first append.
+  std::vector<const Life*> of_request(const sim::Requests& all, const sim::RequestView& request,
+                                      std::uint64_t by) const;
+  // Returns the last write of an older term that this commit of a leader was the first to commit.
+  const Life* inherited(const sim::Fact& commit) const;
 
  private:
   using Id = std::pair<raft::Index, raft::Term>;
 
   void append(raft::NodeId node, const raft::EntryPtr& entry, std::uint64_t event);
-  void commit(raft::NodeId node, raft::Index through, std::uint64_t event, bool leads);
+  void commit(raft::NodeId node, raft::Index through, std::uint64_t event, bool leads,
+              raft::Term term);
 
   std::map<Id, Life> lives_;
   std::map<std::string, std::vector<Id>> by_label_;
+  std::map<std::pair<std::uint64_t, std::uint64_t>, std::vector<Id>>
+      by_sender_;  // client, sequence
   std::map<raft::NodeId, std::map<raft::Index, raft::Term>> uncommitted_;
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "raft/quorum.h"
+
 namespace story {
 
 std::string OpenEntry::id() const {
@@ -28,6 +30,31 @@ std::vector<const sim::NodeView*> Moment::leaders() const {
   std::stable_sort(found.begin(), found.end(),
                    [](const auto* a, const auto* b) { return a->term < b->term; });
   return found;
+}
+
+bool Moment::can_talk(raft::NodeId one, raft::NodeId other) const {
+  const auto cuts = [&](const sim::LinkView& link) {
+    return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
+  };
+  const auto runs = [this](raft::NodeId id) {
+    return view.node(id) != nullptr && view.node(id)->state == sim::NodeState::kUp;
+  };
+  return runs(one) && runs(other) && std::none_of(view.links.begin(), view.links.end(), cuts);
+}
+
+Reach Moment::reach_of(const sim::NodeView& node) const {
+  raft::Votes votes;
+  for (const raft::NodeId voter : raft::voter_ids(node.config)) {
+    if (can_talk(node.id, voter)) votes.emplace_back(voter, true);
+  }
+  return {votes.size(), node.config.outgoing.empty() ? node.config.voters.size() : 0,
+          !votes.empty() && raft::vote_result(node.config, votes) == raft::VoteResult::kWon};
+}
+
+bool Moment::can_elect() const {
+  return std::any_of(view.nodes.begin(), view.nodes.end(), [this](const sim::NodeView& node) {
+    return raft::is_voter(node.config, node.id) && reach_of(node).majority;
+  });
 }
 
 Result<Moment> moment_at(session::Session& session, const sim::Position& at) {

@@ -18,6 +18,12 @@ struct OpenEntry {
   std::string id() const;
 };
 
+// The voters that a node can talk to in both directions, itself included.
+struct Reach {
+  std::size_t count = 0, of = 0;  // `of` is 0 in a joint configuration
+  bool majority = false;
+};
+
 struct Moment {
   sim::ClusterView view{};  // its nodes have no logs and no rows
   std::vector<OpenEntry> open{};
@@ -29,6 +35,11 @@ struct Moment {
   bool is_committed(const raft::Entry& entry) const;
   // The nodes that act as leaders, the one with the highest term last.
   std::vector<const sim::NodeView*> leaders() const;
+  // True if both nodes run, and no link between them is cut.
+  bool can_talk(raft::NodeId one, raft::NodeId other) const;
+  Reach reach_of(const sim::NodeView& node) const;
+  // True if some voter reaches a majority.
+  bool can_elect() const;
 };
 
 // Moves the session there. Errors: those of Session::seek().

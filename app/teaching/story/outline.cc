@@ -132,6 +132,8 @@ class Outliner {
     // Prose that only sets a task is shown with the task's result.
     if (prose_end == 0 || (has_task && !has_played)) prose_end = part;
     focus_ = scene.focus;
+    // An answer from an earlier step is shown with this step's picture.
+    for (Scene& answer : answers_) answer.focus = focus_;
     add_scene(std::move(scene), prose_end);
     for (; part < parts.size(); ++part) add_part(part);
   }

@@ -1,8 +1,23 @@
 #include "app/teaching/story/passage.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace story {
+
+std::vector<const Headline*> Passage::all(News news) const {
+  std::vector<const Headline*> found;
+  for (const Headline& one : headlines()) {
+    if (one.news == news) found.push_back(&one);
+  }
+  return found;
+}
+
+bool Passage::has_had(News news) const {
+  const std::span<const Headline> earlier = played.chronicle.headlines({{}, span.from});
+  return std::any_of(earlier.begin(), earlier.end(),
+                     [news](const Headline& one) { return one.news == news; });
+}
 
 const sim::RequestView* Passage::request_of(const Headline& headline) const {
   const sim::Requests& all = after.view.requests;

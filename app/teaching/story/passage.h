@@ -3,6 +3,7 @@
 #pragma once
 
 #include <span>
+#include <vector>
 
 #include "app/teaching/story/moment.h"
 #include "app/teaching/story/played.h"
@@ -16,6 +17,9 @@ struct Passage {
 
   std::span<const Headline> headlines() const { return played.chronicle.headlines(span); }
   const EntryLives& lives() const { return played.chronicle.lives(); }
+  std::vector<const Headline*> all(News news) const;
+  // True if the run has such news before the passage. A rule is not explained again then.
+  bool has_had(News news) const;
   // Returns the request that the headline is about, as it stands at the end. Null if there is none.
   const sim::RequestView* request_of(const Headline& headline) const;
 };

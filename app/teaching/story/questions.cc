@@ -14,18 +14,24 @@ Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
   ask_about_the_present(asker);
   RAFT_TRY(played.session.seek(session::AtPosition{span.to}));
   ask_about_a_violation(asker);
+  ask_about_a_client(asker);
+  ask_about_a_return(asker);
+  ask_about_entries(asker);
   // If no time passes, the screen already shows the answer.
   if (span.to.at - span.from.at >= sim::ticks(1)) {
     RAFT_TRY(ask_who_leads(asker));
-    ask_about_entries(asker);
     ask_about_a_vote(asker);
-    ask_about_a_client(asker);
-    ask_about_a_lagging_node(asker);
+    ask_about_a_candidate(asker);
   }
   std::vector<Question> found = std::move(asker).questions();
   std::stable_sort(found.begin(), found.end(),
                    [](const Question& a, const Question& b) { return a.worth > b.worth; });
   return found;
+}
+
+bool gives_away(Hint hint, Topic topic) {
+  if (hint == Hint::kElections) return topic == Topic::kLeader || topic == Topic::kCandidate;
+  return topic == Topic::kNotCommitted || (hint == Hint::kCommits && topic == Topic::kClient);
 }
 
 Proposal proposal_of(const Question& question) {

@@ -7,7 +7,7 @@
 
 #include "app/support/words/phrase.h"
 #include "app/teaching/story/outline.h"
-#include "app/teaching/story/played.h"
+#include "app/teaching/story/telling.h"
 
 namespace story {
 
@@ -17,7 +17,10 @@ enum class Topic : std::uint8_t {
   kVote,
   kClient,
   kNotCommitted,
-  kLagging,
+  kCandidate,
+  kRestart,
+  kReturn,
+  kSnapshot,
   kViolation
 };
 
@@ -39,6 +42,9 @@ struct Question {
 // Returns the questions to ask at `span.from` that the run has decided at `span.to`, best first.
 // Moves the session. Errors: those of Session::seek().
 Result<std::vector<Question>> questions_of(Played& played, const Span& span);
+
+// True if a step's hint helps with a question on this topic.
+bool gives_away(Hint hint, Topic topic);
 
 // A question in the current language, whose words a teacher may change.
 struct Proposal {

@@ -1,9 +1,8 @@
-#include "app/teaching/story/standing.h"
-
+// Tells how the cluster stands at the end of a step.
 #include <algorithm>
 
+#include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
-#include "app/teaching/story/write_words.h"
 #include "raft/quorum.h"
 
 namespace story {
@@ -12,144 +11,146 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-raft::Votes votes_of_running(const Moment& moment) {
-  raft::Votes votes;
-  for (const sim::NodeView& node : moment.view.nodes) {
-    if (node.state == sim::NodeState::kUp) votes.emplace_back(node.id, true);
-  }
-  return votes;
-}
+// The members that are not up to date, by the reason.
+struct Stragglers {
+  std::vector<raft::NodeId> level{}, stopped{}, cut_off{}, behind{};
+};
 
-// Each node counts by its own members, which may be out of date.
-bool majority_runs(const Moment& moment) {
-  const raft::Votes votes = votes_of_running(moment);
-  return std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), [&](const auto& node) {
-    return node.state == sim::NodeState::kUp && raft::is_voter(node.config, node.id) &&
-           raft::vote_result(node.config, votes) == raft::VoteResult::kWon;
-  });
-}
-
-Phrase leaderless_words(const Passage& passage) {
-  const Moment &before = passage.before, &now = passage.after;
-  const std::size_t running = votes_of_running(now).size();
-  if (running < now.majority && !majority_runs(now)) {
-    Phrase text = phrase("An election needs {1} votes, and only {2} of {3} nodes can vote.",
-                         now.majority, running, now.view.nodes.size());
-    // A halt is easy to miss, since no command has caused it.
-    for (const sim::NodeView& node : now.view.nodes) {
-      if (node.state == sim::NodeState::kHalted)
-        text = then(text, phrase("{1} has halted.", node.id));
+Stragglers stragglers_of(const Moment& now, const sim::NodeView& leader) {
+  Stragglers all;
+  for (const sim::NodeView& node : now.view.nodes) {
+    if (!raft::is_member(leader.config, node.id)) continue;
+    if (node.state != sim::NodeState::kUp) {
+      all.stopped.push_back(node.id);
+    } else if (!now.can_talk(leader.id, node.id)) {
+      all.cut_off.push_back(node.id);
+    } else {
+      const bool same = now.last_entries.at(node.id) == now.last_entries.at(leader.id);
+      (same ? all.level : all.behind).push_back(node.id);
     }
-    return text;
   }
-  const std::span<const Headline> all = passage.headlines();
-  const bool had_one = !before.leaders().empty() ||
-                       std::any_of(all.begin(), all.end(),
-                                   [](const Headline& one) { return one.news == News::kLeader; });
-  if (had_one) return phrase("Nothing can commit until a node wins an election.");
-  return majority_runs(now) && !majority_runs(before)
-             ? phrase("A majority runs again, but it has no leader yet.")
-             : phrase("No node leads yet.");
+  return all;
 }
 
-Phrase leaders_words(const Passage& passage, AlreadyTold told) {
-  const std::vector<const sim::NodeView*> leaders = passage.after.leaders();
-  if (leaders.empty()) return leaderless_words(passage);
-  const sim::NodeView &oldest = *leaders.front(), &newest = *leaders.back();
-  if (oldest.term != newest.term) {
-    return passage.played.chronicle.has_heard(oldest.id, newest.term, passage.span.to)
-               ? phrase("{1} still acts as leader of term {2}.", oldest.id, oldest.term)
-               : phrase("{1} has not heard of term {2}, and still acts as leader of term {3}.",
-                        oldest.id, newest.term, oldest.term);
-  }
-  if (leaders.size() > 1)
-    return phrase("Both {1} and {2} lead term {3}.", oldest.id, newest.id, newest.term);
-  const bool known = passage.before.view.leader == newest.id && told.anything;
-  return told.leader || known ? Phrase() : phrase("{1} leads term {2}.", newest.id, newest.term);
-}
-
-// Tells what the entry waits for, where that is certain.
-Phrase need_words(const Moment& now, const OpenEntry& open) {
-  const raft::Entry& entry = *open.entry;
-  // No number of disks helps an entry that is older than the newest committed one, and not before
-  // it.
-  const bool doomed =
-      now.committed.at(entry.index).value != 0 || entry.term < now.committed.newest();
-  if (now.majority == 0 || doomed) return {};
-  if (open.disks < now.majority) return phrase("It needs {1}.", now.majority);
-  const std::vector<const sim::NodeView*> leaders = now.leaders();
-  if (leaders.empty()) return phrase("Only a leader can commit it.");
-  const sim::NodeView& leader = *leaders.back();
-  if (std::count(open.holders.begin(), open.holders.end(), leader.id) == 0 ||
-      !leader.mistakes.empty())
-    return {};
-  if (entry.term < leader.term)
-    return phrase("It is from an older term, so it commits only with an entry of term {1}.",
-                  leader.term);
-  // A new leader may also wait for the lease of the old one.
-  std::size_t confirmed = leader.durable >= entry.index ? 1 : 0;
-  for (const sim::ProgressView& peer : leader.progress)
-    confirmed += peer.progress.match >= entry.index ? 1U : 0U;
-  return confirmed < now.majority
-             ? phrase("The leader commits it when a majority has confirmed it.")
-             : Phrase();
-}
-
-Phrase outsiders_words(const Moment& now, const OpenEntry& open) {
+Phrase straggler_words(const Stragglers& all, raft::NodeId leader) {
   Phrase text;
-  const raft::ConfState* members = now.view.members();
-  for (const raft::NodeId id : open.holders) {
-    const bool stored = now.view.node(id)->durable >= open.entry->index;
-    if (stored && members != nullptr && !members->voters.empty() && !raft::is_voter(*members, id))
-      text = then(text, phrase("{1} is not a voter, so its copy does not count.", id));
-  }
+  if (all.stopped.size() == 1) text = phrase("{1} is not running.", all.stopped.front());
+  if (all.stopped.size() > 1) text = phrase("{1} are not running.", all_of(all.stopped));
+  if (!all.cut_off.empty())
+    text = then(text, phrase("{1} cannot reach {2}.", leader, one_of(all.cut_off)));
+  if (!all.behind.empty())
+    text = then(text, phrase("Its newest entry has not reached {1} yet.", one_of(all.behind)));
   return text;
 }
 
-// Without these sentences, a lost write would seem to come back by itself.
-Phrase tries_words(const Passage& passage, const raft::Entry& entry) {
-  const Life& first = *passage.lives().tries(entry, passage.span.to.events).front();
-  if (&first == &passage.lives().of(entry) || committed_try(passage, entry) != nullptr)
-    return other_try_words(passage, entry);
-  return phrase("This write has reached a leader again: it was already entry {1} of term {2}.",
-                first.entry->index, first.entry->term);
+const sim::NodeView* running_leader(const Moment& now) {
+  const sim::NodeView* leader = now.view.node(now.view.leader);
+  return leader != nullptr && leader->state == sim::NodeState::kUp ? leader : nullptr;
 }
 
-Phrase open_words(const Passage& passage, AlreadyTold told) {
-  const Moment &before = passage.before, &now = passage.after;
-  const OpenEntry &first = now.open.front(), *old = before.find(*first.entry);
-  // The step before has said the same.
-  if (old != nullptr && old->disks == first.disks && told.anything &&
-      before.view.leader == now.view.leader)
-    return {};
-  const Phrase state = phrase("{1} is on {2} of {3} disks, and is not committed.",
-                              entry_name(passage, *first.entry, passage.span.to.events),
-                              first.disks, now.view.nodes.size());
-  return then(then(then(state.capitalised(), need_words(now, first)), outsiders_words(now, first)),
-              tries_words(passage, *first.entry));
+Point broken_promise_point(const Passage& passage, const Headline& violation) {
+  const check::PropertyWords& row = check::words_of(violation.property);
+  Point point{phrase("This run has violated “{1}”", Phrase::of_key(std::string(row.title))),
+              phrase("The promise was: {1}", Phrase::of_key(std::string(row.sentence)))};
+  const sim::RequestView* read = passage.request_of(violation);
+  if (read != nullptr && read->request.read == sim::ReadMode::kLocal)
+    point.text =
+        phrase("A local read is fast, but may be stale. A safe read first asks a majority.");
+  point.focus = plain_focus();
+  return point;
 }
 
-bool commits_agree(const Moment& moment) {
-  return std::all_of(moment.view.nodes.begin(), moment.view.nodes.end(), [&](const auto& node) {
-    return node.state != sim::NodeState::kUp || node.commit == moment.view.commit;
-  });
-}
-
-Phrase logs_words(const Passage& passage, AlreadyTold told) {
-  const Moment &before = passage.before, &now = passage.after;
-  if (!now.open.empty()) return open_words(passage, told);
-  const bool news = now.view.commit != before.view.commit || !commits_agree(before);
-  // After a violation, the nodes may have committed different entries.
-  const Headline* violation = passage.played.chronicle.first_violation();
-  if (violation != nullptr && violation->at.events <= passage.span.to.events) return {};
-  if (!commits_agree(now) || !news || now.view.commit.value == 0) return {};
-  return phrase("All running nodes have committed up to index {1}.", now.view.commit);
+// Tells the last request that still waits, or else that the successful writes are safe.
+Phrase clients_words(const Moment& now) {
+  const auto errs = [](const sim::NodeView& node) { return !node.mistakes.empty(); };
+  if (std::any_of(now.view.nodes.begin(), now.view.nodes.end(), errs))
+    return phrase("Despite the mistake, this run has violated no property.");
+  bool written = false;
+  for (std::size_t i = now.view.requests.size(); i-- > 0;) {
+    const sim::RequestView& request = now.view.requests[i];
+    if (request.client >= sim::kFirstWorkloadClient) continue;
+    if (request.outcome == sim::Outcome::kPending) return outcome_words(request);
+    written = written || (request.outcome == sim::Outcome::kOk &&
+                          request.request.operation == sim::Operation::kPut);
+  }
+  return written ? phrase("No write that a client saw succeed has been lost.") : Phrase();
 }
 
 }  // namespace
 
-Phrase standing_words(const Passage& passage, AlreadyTold told) {
-  return then(leaders_words(passage, told), logs_words(passage, told));
+Point standing_point(const Passage& passage) {
+  const Moment& now = passage.after;
+  Point point{.focus = plain_focus()};
+  if (const sim::NodeView* leader = running_leader(now)) {
+    const Reach reach = now.reach_of(*leader);
+    const bool counts = reach.of > 0 && raft::is_voter(leader->config, leader->id);
+    point.text = !counts ? phrase("{1} leads term {2}.", leader->id, leader->term)
+                         : phrase("The leader {1} reaches {2} of {3} voters, counting itself.",
+                                  leader->id, reach.count, reach.of);
+    point.hint = reach.majority ? phrase("It has a majority, so it can still commit.")
+                                : phrase("It has no majority, so it cannot commit new entries.");
+    return point;
+  }
+  // The newest leader may be paused.
+  for (const sim::NodeView* old : now.leaders()) {
+    if (old->state == sim::NodeState::kUp)
+      point.text = phrase("{1} still acts as leader of term {2}.", old->id, old->term);
+  }
+  if (!point.text.empty()) return point;
+  const auto& nodes = now.view.nodes;
+  const auto running = std::count_if(nodes.begin(), nodes.end(), [](const sim::NodeView& node) {
+    return node.state == sim::NodeState::kUp;
+  });
+  point.text =
+      phrase("{1} of {2} nodes are running, and none of them leads.", running, nodes.size());
+  if (running == 1)
+    point.text = phrase("Only 1 of {1} nodes is running, and it does not lead.", nodes.size());
+  if (running == 0) point.text = phrase("No node is running.");
+  point.foretells = Hint::kElections;
+  point.hint = now.can_elect() ? phrase("A majority can talk, so it can elect a leader.")
+                               : phrase("No majority can talk, so no node can win an election.");
+  return point;
+}
+
+Point quiet_point(const Passage& passage) {
+  const Moment& now = passage.after;
+  const sim::NodeView* leader = running_leader(now);
+  if (leader == nullptr) {
+    Point point = standing_point(passage);
+    point.title = phrase("The cluster has no leader");
+    point.focus = "show timer";
+    return point;
+  }
+  const Phrase others = straggler_words(stragglers_of(now, *leader), leader->id);
+  return {phrase("{1} leads term {2}", leader->id, leader->term),
+          others.empty() ? phrase("The leader {1} and its followers have the same log.", leader->id)
+                         : then(phrase("{1} leads term {2}.", leader->id, leader->term), others),
+          {},
+          plain_focus()};
+}
+
+Point ending_point(const Passage& passage) {
+  const Moment& now = passage.after;
+  if (const Headline* violation = passage.played.chronicle.first_violation())
+    return broken_promise_point(passage, *violation);
+  const sim::NodeView* leader = running_leader(now);
+  if (leader == nullptr || !now.reach_of(*leader).majority) {
+    Point point = standing_point(passage);
+    point.title = leader == nullptr
+                      ? phrase("In the end, the cluster has no leader")
+                      : phrase("In the end, {1} leads without a majority", leader->id);
+    return point;
+  }
+  const Stragglers all = stragglers_of(now, *leader);
+  Phrase title = phrase("In the end, {1} leads term {2}", leader->id, leader->term);
+  if (all.level.size() > 1) title = phrase("In the end, {1} have the same log", all_of(all.level));
+  if (all.level.size() > 2 && all.level.size() == now.view.nodes.size())
+    title = phrase("In the end, all {1} nodes have the same log", all.level.size());
+  const Phrase leads = phrase("{1} leads term {2}.", leader->id, leader->term);
+  return {title,
+          then(then(leads, straggler_words(all, leader->id)), clients_words(now)),
+          {},
+          plain_focus()};
 }
 
 }  // namespace story

@@ -1,21 +1,29 @@
 // The title and the text of a drafted step. Every sentence comes from the run.
 #pragma once
 
+#include <cstdint>
+#include <string>
+
 #include "app/support/words/phrase.h"
 #include "app/teaching/story/passage.h"
 
 namespace story {
 
+// What the last sentence of a text lets a reader foresee.
+enum class Hint : std::uint8_t { kCommits, kElections, kWhyItWaits };
+
 struct Told {
   words::Phrase title{}, text{};
+  words::Phrase discreet{};  // the text without what may answer a question
+  Hint hint = Hint::kCommits;
+  std::string focus{};  // as in a `focus` block
+  bool quiet = false;   // nothing new happens, so the title only says how things stand
 };
-// Tells what happens in the span, and how things stand at its end. The title names something that
-// the last picture still shows. Moves the session. Errors: those of Session::seek().
+// Tells the weightiest point of the span that the last picture still shows, why it happens, and all
+// commands. Moves the session. Errors: those of Session::seek().
 Result<Told> tell(Played& played, const Span& span);
 
-// Tells a headline without its outcome: "The leader n3 crashes."
-words::Phrase deed_words(const Passage& passage, const Headline& headline);
-// Tells how a request has ended, or that it has not.
-words::Phrase outcome_words(const sim::RequestView& request);
+// Tells a command without its outcome: "The leader n3 crashes."
+words::Phrase deed_words(const Passage& passage, const Headline& command);
 
 }  // namespace story

@@ -1,6 +1,8 @@
-#include "app/teaching/story/violation_words.h"
+// Tells a violation, which is the climax of a draft.
+#include <set>
 
-#include "app/teaching/story/telling.h"
+#include "app/teaching/story/command_words.h"
+#include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
 
 namespace story {
@@ -9,15 +11,20 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-Phrase property_title(const Headline& violation) {
-  return Phrase::of_key(std::string(check::words_of(violation.property).title));
-}
-
 Phrase staleness_words(const sim::RequestView& newer) {
   if (!sim::is_read(newer.request.operation))
-    return phrase("The read is stale: “{1}” had succeeded before it began.", request_name(newer));
-  return phrase("The read is stale: {1} had read a newer value before it began.",
-                client_name(newer.client));
+    return phrase("But “{1}” had succeeded before the read began.", request_name(newer));
+  return phrase("But an earlier read had already returned a newer value.");
+}
+
+// Empty unless just one mistake is on.
+Phrase broken_rule_words(const sim::ClusterView& view) {
+  std::set<raft::Mistake> on;
+  for (const sim::NodeView& node : view.nodes) {
+    for (const raft::Mistake mistake : node.mistakes.list()) on.insert(mistake);
+  }
+  if (on.size() != 1) return {};
+  return phrase("The mistake: {1}.", Phrase::of_key(std::string(raft::mistake_rule(*on.begin()))));
 }
 
 }  // namespace
@@ -27,28 +34,34 @@ bool is_stale_read(const Passage& passage, const Headline& violation) {
          passage.request_of(violation)->request.operation == sim::Operation::kGet;
 }
 
-Phrase violation_title(const Passage& passage, const Headline& violation) {
-  if (!is_stale_read(passage, violation))
-    return phrase("“{1}” is violated", property_title(violation));
-  return phrase("“{1}” returns a stale value", request_name(*passage.request_of(violation)));
-}
-
-Phrase violation_words(const Passage& passage, const Headline& violation) {
+Point violation_point(const Passage& passage, const Headline& violation) {
+  const Phrase property = Phrase::of_key(std::string(check::words_of(violation.property).title));
+  Point point{.title = phrase("“{1}” is violated", property), .focus = plain_focus()};
   const sim::RequestView* request = passage.request_of(violation);
-  if (request == nullptr)
-    return phrase("“{1}” is violated: {2}.", property_title(violation), violation.fact.text);
-  Phrase text = outcome_words(*request);
-  if (is_stale_read(passage, violation)) {
-    const auto newer = static_cast<std::size_t>(violation.newer - 1);
-    text = then(text, staleness_words(passage.after.view.requests[newer]));
-  } else {
-    text = then(text, phrase("No order of the requests explains this answer."));
+  if (request == nullptr) {
+    point.text = as_sentence(Phrase::as_is(violation.fact.text));
+    if (!passage.has_had(News::kViolation))
+      point.text = then(point.text, broken_rule_words(passage.after.view));
+    return point;
   }
-  if (request->request.read == sim::ReadMode::kLocal) {
-    text = then(text, phrase("{1} has answered from its own store, without asking a majority.",
-                             request->answered));
+  point.focus = plain_focus(request->answered) + ", panel clients, panel store";
+  for (const Headline* one : passage.all(News::kRequest)) {
+    if (passage.request_of(*one) == request) point.tells.push_back(one);
   }
-  return then(text, phrase("This violates linearizability."));
+  if (!is_stale_read(passage, violation)) {
+    point.text =
+        then(outcome_words(*request), phrase("No order of the requests explains this answer."));
+    return point;
+  }
+  point.title = phrase("“{1}” returns a stale value", request_name(*request));
+  const raft::NodeId reader = local_reader(passage, *request);
+  const auto newer = static_cast<std::size_t>(violation.newer - 1);
+  point.text =
+      then(reader == raft::kNoNode
+               ? outcome_words(*request)
+               : phrase("{1} answers from its own store, without asking a majority.", reader),
+           staleness_words(passage.after.view.requests[newer]));
+  return point;
 }
 
 }  // namespace story

@@ -1,5 +1,7 @@
 #include "app/teaching/story/wording.h"
 
+#include "app/explaining/explain/rule_behind.h"
+#include "app/explaining/why/answer.h"
 #include "app/support/words/lists.h"
 #include "app/teaching/story/command_words.h"
 
@@ -33,7 +35,9 @@ Phrase then(const Phrase& first, const Phrase& second) {
   return phrase("{1} {2}", first, second);
 }
 
-std::string client_name(std::uint64_t client) { return "c" + std::to_string(client); }
+Phrase as_sentence(const Phrase& clause) { return clause.empty() ? clause : why::sentence(clause); }
+
+Phrase rule_words(const sim::Fact& fact) { return as_sentence(explain::rule_behind(fact)); }
 
 std::string request_name(const sim::RequestView& request) {
   return shortened(sim::describe(request.request));

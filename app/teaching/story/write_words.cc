@@ -36,16 +36,6 @@ Phrase drop_words(const Passage& passage, const OpenEntry& removed) {
              : phrase("{1} drop their copies of “{2}”", all_of(removed.holders), label);
 }
 
-}  // namespace
-
-Phrase entry_name(const Passage& passage, const raft::Entry& entry, std::uint64_t by) {
-  const std::string& label = passage.lives().of(entry).label;
-  if (label.empty()) return phrase("entry {1} of term {2}", entry.index, entry.term);
-  return passage.lives().shares_label(entry, by)
-             ? phrase("entry {1} of term {2} (“{3}”)", entry.index, entry.term, label)
-             : phrase("“{1}”", label);
-}
-
 const Life* committed_try(const Passage& passage, const raft::Entry& entry) {
   const std::uint64_t end = passage.span.to.events;
   for (const Life* other : passage.lives().tries(entry, end)) {
@@ -67,37 +57,35 @@ Phrase other_try_words(const Passage& passage, const raft::Entry& entry) {
   }
   for (const Life* other : passage.lives().tries(entry, passage.span.to.events)) {
     if (other == &passage.lives().of(entry) || !passage.after.find(*other->entry)) continue;
-    return phrase("Another try of this write is in a log, as entry {1} of term {2}.",
-                  other->entry->index, other->entry->term);
+    return phrase("Another try is in a log, as entry {1} of term {2}.", other->entry->index,
+                  other->entry->term);
   }
   return {};
+}
+
+}  // namespace
+
+Phrase entry_name(const Passage& passage, const raft::Entry& entry, std::uint64_t by) {
+  const std::string& label = passage.lives().of(entry).label;
+  if (label.empty()) return phrase("entry {1} of term {2}", entry.index, entry.term);
+  return passage.lives().shares_label(entry, by)
+             ? phrase("entry {1} of term {2} (“{3}”)", entry.index, entry.term, label)
+             : phrase("“{1}”", label);
 }
 
 Phrase survival_words(const Passage& passage, const raft::Entry& entry) {
   if (Phrase other = other_try_words(passage, entry); !other.empty()) return other;
   return client_can_try_again(passage, passage.lives().of(entry))
-             ? phrase("The write is not lost yet: its client still waits, and can try again.")
+             ? phrase("Its client still waits, and can try again.")
              : Phrase();
-}
-
-Phrase removal_words(const Passage& passage, const OpenEntry& removed) {
-  const raft::Entry& entry = *removed.entry;
-  if (!has_copies(passage, entry)) {
-    return phrase("The leader's log has another entry at index {1}, so {2} is removed from {3}.",
-                  entry.index, entry_name(passage, entry, passage.span.to.events),
-                  all_of(removed.holders));
-  }
-  return then(phrase("The leader's log has another entry at index {1}, so {2}.", entry.index,
-                     drop_words(passage, removed)),
-              survival_words(passage, entry));
 }
 
 Phrase removal_title(const Passage& passage, const OpenEntry& removed) {
   const raft::Entry& entry = *removed.entry;
-  if (has_copies(passage, entry)) return drop_words(passage, removed);
   // A message on its way may bring the entry back.
   const bool returns = passage.lives().of(entry).last_append > passage.span.to.events;
-  if (returns || passage.after.find(entry) != nullptr) return {};
+  if (returns || passage.after.find(entry) != nullptr || has_copies(passage, entry))
+    return drop_words(passage, removed);
   return phrase("The cluster loses {1}", entry_name(passage, entry, kEver));
 }
 

@@ -68,10 +68,7 @@ lesson::Focus focus_for(std::uint64_t seed, const sim::ClusterView& view) {
 }
 
 TEST(ClassClaims, EachTemplateHasAClaim) {
-  std::set<std::string> templates = templates_in({"app/presenting/for_class"});
-  // These state rules of Raft, and nothing about a run.
-  for (const std::string& rule : templates_in({"app/presenting/for_class/rule_behind.cc"}))
-    templates.erase(rule);
+  const std::set<std::string> templates = templates_in({"app/presenting/for_class"});
   EXPECT_EQ(class_book().unclaimed(templates), "");
   EXPECT_EQ(class_book().outdated(templates), "");
 }

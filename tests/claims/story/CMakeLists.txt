@@ -3,10 +3,13 @@ raftarium_test_library(story_claims
   command_claims.cc
   election_claims.cc
   known_run.cc
+  log_claims.cc
   picture_claims.cc
+  question_claims.cc
   rare_runs.cc
   reading.cc
   request_claims.cc
+  standing_claims.cc
   step_claims.cc
   write_claims.cc
   LIBS claims scene)

@@ -164,7 +164,8 @@ void add_setting_commands(StoryBook& book) {
       book, {"{1} clients keep sending requests."},
       [](const Said& said, const auto& given) { return given.clients == said.number(1); });
   for (const bool on : {true, false}) {
-    command<sim::SetMistake>(book, {on ? "A mistake is built in" : "A mistake is taken out"},
+    command<sim::SetMistake>(book,
+                             {on ? "We break a rule of Raft on purpose" : "A mistake is taken out"},
                              [on](const Said&, const auto& given) { return given.on == on; });
     command<sim::SetMistake>(book,
                              {on ? "From now on, all nodes make the mistake {1}."
@@ -174,6 +175,40 @@ void add_setting_commands(StoryBook& book) {
                                       raft::mistake_name(given.mistake) == said.text(1);
                              });
   }
+  command<sim::SetMistake>(
+      book, {"{1} breaks a rule of Raft"},
+      [](const Said& said, const auto& given) { return given.on && kAtNode(said, given); });
+  command<sim::SetMistake>(book, {"From now on, {1} makes the mistake {2}."},
+                           [](const Said& said, const auto& given) {
+                             return given.on && kAtNode(said, given) &&
+                                    raft::mistake_name(given.mistake) == said.text(2);
+                           });
+  const auto switches_on = [](std::string_view key) {
+    return [key](const Said&, const sim::SetOption& given) {
+      return given.key == key && given.value == "on" && given.node == raft::kNoNode;
+    };
+  };
+  command<sim::SetOption>(
+      book,
+      {"Pre-vote is switched on",
+       "Before a node starts an election, it now asks the others if it could win."},
+      switches_on("pre-vote"));
+  command<sim::SetOption>(book,
+                          {"Check-quorum is switched on",
+                           "A leader now checks regularly whether a majority still answers it."},
+                          switches_on("check-quorum"));
+  // A node that refuses says so in the event of the command.
+  const auto refuses = [](const Said& said, const Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kNote && fact.node == said.node(1) &&
+             std::ranges::any_of(r.run->given(),
+                                 [&](const auto& given) { return given.event == fact.event; });
+    });
+  };
+  book.claim("{1} refuses.", refuses);
+  book.claim("{1} refuses, because only a leader can do that.", [=](const Said& said, Reading& r) {
+    return refuses(said, r) && !r.node(said.node(1)).leads();
+  });
   const auto sets = [](const Said& said, const sim::SetOption& given, NodeId node) {
     return given.node == node && given.key == said.text(1) && shows(said.text(2), given.value);
   };

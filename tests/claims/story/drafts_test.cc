@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <set>
 
 #include "app/support/files/whole_file.h"
 #include "app/teaching/story/document.h"
@@ -26,6 +27,9 @@ StoryBook story_book() {
   add_request_claims(book);
   add_write_claims(book);
   add_election_claims(book);
+  add_log_claims(book);
+  add_standing_claims(book);
+  add_question_claims(book);
   return book;
 }
 
@@ -43,6 +47,23 @@ void check_words(StoryBook& book, const words::Phrase& words, const Reading& rea
     book.refute("no template: " + text);
 }
 
+// The words of a step are true, and tell each of its commands.
+void check_step(StoryBook& book, const story::DraftStep& step, Reading reading,
+                const std::vector<session::Mark>& marks) {
+  Memory memory{.now = step.end.events};
+  reading.memory = &memory;
+  for (const bool is_title : {true, false}) {
+    reading.is_title = is_title;
+    check_words(book, is_title ? step.title : step.text, reading, marks);
+  }
+  for (const KnownRun::Given& given : reading.run->given()) {
+    if (reading.has(given.event) && !memory.told.contains(given.event) &&
+        !std::holds_alternative<sim::SetTimer>(given.command))
+      book.refute("not told: " + given.line + "\n  in: " + step.title.english() + " | " +
+                  step.text.english());
+  }
+}
+
 void check_question(StoryBook& book, const story::Question& question, Reading reading) {
   Memory asked{.now = reading.to.events};
   reading.memory = &asked;
@@ -53,9 +74,12 @@ void check_question(StoryBook& book, const story::Question& question, Reading re
     return reading.has(given.event) &&
            (given.line.starts_with("crash") || given.line.starts_with("disk"));
   };
-  if (predicts && asked.commands == 0 && std::ranges::any_of(reading.run->given(), decides))
+  if (predicts && asked.told.empty() && std::ranges::any_of(reading.run->given(), decides))
     book.refute("the question hides the step's commands: " + question.text.english());
+  std::set<std::string> reasons;
   for (const story::Choice& choice : question.choices) {
+    if (!reasons.insert(choice.reason.english()).second)
+      book.refute("two options share: " + choice.reason.english());
     Memory chosen = asked;
     reading.memory = &chosen;
     reading.marked = choice.right;
@@ -72,7 +96,7 @@ void check_climax(StoryBook& book, const KnownRun& run, const story::Draft& draf
     return one.end.events >= run.violations().front().event;
   });
   const std::string_view title = step->title.key();
-  if (title != "“{1}” is violated" && title != "“{1}” returns a stale value")
+  if (!title.empty() && title != "“{1}” is violated" && title != "“{1}” returns a stale value")
     book.refute("the first violation is titled: " + step->title.english());
   if (step->shown_from.events >= run.violations().front().event)
     book.refute("the first violation is trimmed");
@@ -104,7 +128,7 @@ void check_markdown(StoryBook& book, const story::Draft& draft) {
   }
   for (const story::DraftStep& step : draft.steps) {
     checked += step.title.english() + "\n" + step.text.english();
-    if (!checked.ends_with('\n') || step.text.empty()) checked += "\n";
+    checked += (step.text.empty() && !step.caption.empty() ? "" : "\n") + step.caption;
     for (const story::Question& question : step.questions) {
       checked += question.text.english() + "\n";
       for (const story::Choice& one : question.choices)
@@ -127,15 +151,19 @@ std::string false_claims(StoryBook& book, const Run& run) {
   const auto collect = [&](const std::string& where) {
     for (const std::string& claim : book.take_false_claims()) found += where + ": " + claim + "\n";
   };
+  Memory whole{.now = known.end()};
+  for (const words::Phrase& words : {draft->title, draft->subtitle})
+    book.check(words, {&known, {}, steps.back().end, &whole, false, {}});
+  std::set<std::string> asked;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const sim::Position end = steps[i].end;
-    for (const bool is_title : {true, false}) {
-      Memory memory{.now = end.events};
-      check_words(book, is_title ? steps[i].title : steps[i].text,
-                  {&known, i == 0 ? sim::Position{} : steps[i - 1].end, end, &memory, is_title, {}},
-                  run.recording.main.marks);
-    }
+    const sim::Position start = i == 0 ? sim::Position{} : steps[i - 1].end;
+    check_step(book, steps[i],
+               {&known, std::max(start, steps[i].shown_from, story::is_before), end, {}, false, {}},
+               run.recording.main.marks);
     for (const story::Question& question : steps[i].questions) {
+      if (!asked.insert(question.text.english()).second)
+        book.refute("asked twice: " + question.text.english());
       check_question(book, question,
                      {&known, end, i + 1 < steps.size() ? steps[i + 1].end : end, {}, false, {}});
     }
@@ -153,7 +181,8 @@ TEST(StoryClaims, EachTemplateHasAClaim) {
   // A draft quotes only some templates of these files. One without a claim fails when it is met.
   EXPECT_EQ(
       book.outdated(templates_in({"app/teaching/story", "app/explaining/explain/plain_words.cc",
-                                  "app/explaining/why", "app/simulation/fact_words/narrate.cc"})),
+                                  "app/explaining/explain/rule_behind.cc", "app/explaining/why",
+                                  "app/simulation/fact_words/narrate.cc"})),
       "");
 }
 

@@ -44,15 +44,6 @@ bool log_can_win(const Reading& r, NodeId id, Event at) {
   });
 }
 
-bool majority_runs(const Reading& r, Event at) {
-  const std::vector<NodeId> up = r.run->running(at);
-  return std::ranges::any_of(up, [&](NodeId id) {
-    const raft::ConfState& members = r.run->node(id, at).members;
-    return votes_in(members, id) &&
-           is_majority(members, [&](NodeId voter) { return lists(up, voter); });
-  });
-}
-
 bool has_heard_of(const Reading& r, NodeId id, std::uint64_t term) {
   return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
     return fact.kind == FactKind::kReceive && fact.node == id && fact.content != nullptr &&
@@ -73,14 +64,46 @@ bool one_leads(const Reading& r, const std::vector<NodeId>& nodes) {
 }
 
 void add_leader_claims(StoryBook& book) {
-  book.claim("{1} wins term {2}", [](const Said& said, Reading& r) {
-    return wins(r, said.node(1), said.number(2)) && leads_term(r, said.node(1), said.number(2));
+  book.claim("{1} becomes leader of term {2}", [](const Said& said, Reading& r) {
+    return wins(r, r.names(said.node(1)), said.number(2)) &&
+           leads_term(r, said.node(1), said.number(2));
+  });
+  book.claim(
+      "{1} wins with {2} of {3} votes, which is a majority.", [](const Said& said, Reading& r) {
+        const Fact* win =
+            r.fact([&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
+        return win != nullptr && win->core.votes.granted == said.number(2) &&
+               2 * said.number(2) > said.number(3) &&
+               r.node(win->node).members.voters.size() == said.number(3);
+      });
+  for (const bool ordered : {false, true}) {
+    book.claim(ordered ? "{1} does not wait for its timer."
+                       : "Its election timer ran out, so it asked for votes.",
+               [ordered](const Said&, Reading& r) {
+                 const Fact* win = r.fact(
+                     [&](const Fact& fact) { return is_win(fact) && fact.node == r.memory->node; });
+                 return win != nullptr && was_ordered(r, *win) == ordered;
+               });
+  }
+  book.claim("Its first entry is empty.", [](const Said&, Reading& r) {
+    const raft::EntryPtr first = r.node(r.memory->node).entry(1);
+    return first != nullptr && first->data.empty();
   });
   book.claim("{1} wins the election of term {2}.",
              [](const Said& said, Reading& r) { return wins(r, said.node(1), said.number(2)); });
-  book.claim("Two leaders",
-             [](const Said&, Reading& r) { return r.run->leaders(r.now()).size() == 2; });
-  for (const char* key : {"{1} leads term {2}.", "{1} still acts as leader of term {2}."}) {
+  book.claim("Now there are two leaders: {1} and {2}", [](const Said& said, Reading& r) {
+    r.names(said.node(2));
+    return r.run->leaders(r.now()).size() == 2 && said.node(1) != said.node(2) &&
+           r.node(said.node(1)).leads() && r.node(said.node(2)).leads();
+  });
+  book.claim("{1} is paused, so it still takes itself for the leader of term {2}.",
+             [](const Said& said, Reading& r) {
+               return leads_term(r, said.node(1), said.number(2)) &&
+                      r.node(said.node(1)).state == sim::NodeState::kPaused;
+             });
+  for (const char* key :
+       {"{1} leads term {2}", "{1} leads term {2}.", "In the end, {1} leads term {2}",
+        "{1} still acts as leader of term {2}."}) {
     book.claim(key, [](const Said& said, Reading& r) {
       return leads_term(r, said.node(1), said.number(2));
     });
@@ -89,7 +112,7 @@ void add_leader_claims(StoryBook& book) {
     return said.node(1) != said.node(2) && leads_term(r, said.node(1), said.number(3)) &&
            leads_term(r, said.node(2), said.number(3));
   });
-  book.claim("{1} has not heard of term {2}, and still acts as leader of term {3}.",
+  book.claim("{1} has not heard of term {2}, so it still acts as leader of term {3}.",
              [](const Said& said, Reading& r) {
                return leads_term(r, said.node(1), said.number(3)) &&
                       r.node(r.run->leader(r.now())).term == said.number(2) &&
@@ -103,28 +126,124 @@ void add_leader_claims(StoryBook& book) {
              });
 }
 
-void add_leaderless_claims(StoryBook& book) {
-  book.claim("An election needs {1} votes, and only {2} of {3} nodes can vote.",
-             [](const Said& said, Reading& r) {
-               return !majority_runs(r, r.now()) && said.number(1) == said.number(3) / 2 + 1 &&
-                      r.run->running(r.now()).size() == said.number(2) &&
-                      r.run->nodes(r.now()).size() == said.number(3);
-             });
-  const auto had_none = [](const Reading& r) {
-    return r.run->leaders(r.from.events).empty() && r.fact(is_win) == nullptr;
-  };
-  book.claim("A majority runs again, but it has no leader yet.", [=](const Said&, Reading& r) {
-    return had_none(r) && !majority_runs(r, r.from.events) && majority_runs(r, r.now());
+// Returns the step's last fact by which the leader has become a follower for this reason, or null.
+const Fact* step_down(const Reading& r, NodeId id, std::optional<raft::Reason> reason) {
+  return r.fact([&](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.node == id && !is_win(fact) &&
+           r.run->node(id, fact.event - 1).leads() && (!reason || fact.core.reason == reason);
   });
-  book.claim("No node leads yet.", [=](const Said&, Reading& r) { return had_none(r); });
-  book.claim("Nothing can commit until a node wins an election.",
+}
+
+void add_step_down_claims(StoryBook& book) {
+  using enum raft::Reason;
+  const auto because = [&](std::string_view key, std::optional<raft::Reason> reason) {
+    book.claim(key, [reason](const Said& said, Reading& r) {
+      return step_down(r, r.names(said.node(1)), reason) != nullptr &&
+             !r.node(said.node(1)).leads();
+    });
+  };
+  because("{1} steps down", std::nullopt);
+  because("{1} steps down, because it has lost its majority", kQuorumLost);
+  because(
+      "No majority has answered {1} for an election timeout. With check-quorum, such a leader "
+      "gives up.",
+      kQuorumLost);
+  because("{1} is no longer a voter, and steps down", kRemovedFromConfig);
+  book.claim("It has led until this change was committed. Now the voters need a new leader.",
+             [](const Said&, Reading& r) {
+               return !votes_in(r.node(r.memory->node).members, r.memory->node);
+             });
+  book.claim("{1} steps down, because {2} has a higher term", [](const Said& said, Reading& r) {
+    const Fact* down = step_down(r, said.node(1), kHigherTermSeen);
+    return down != nullptr && down->core.peer == said.node(2) &&
+           down->term.value > r.run->node(down->node, down->event - 1).term;
+  });
+  book.claim("{1} learns of term {2} from {3}.", [](const Said& said, Reading& r) {
+    const Fact* down = step_down(r, said.node(1), kHigherTermSeen);
+    return down != nullptr && down->term.value == said.number(2) && down->core.peer == said.node(3);
+  });
+  book.claim("Now no node leads.",
              [](const Said&, Reading& r) { return r.run->leaders(r.now()).empty(); });
+  book.states_nothing({"a newer term beats an older one"});
+}
+
+bool runs_as(const Reading& r, NodeId id, raft::Role role) {
+  const Fact* start = r.run->last(0, r.now(), [&](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.node == id && fact.role == role;
+  });
+  return start != nullptr && start->term.value == r.node(id).term && !r.node(id).leads();
+}
+
+bool refuse(const Reading& r, const std::vector<NodeId>& voters, NodeId candidate,
+            raft::Reason reason) {
+  return std::ranges::all_of(voters, [&](NodeId voter) {
+    return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
+      return fact.kind == FactKind::kVote && fact.node == voter && fact.core.peer == candidate &&
+             fact.core.reason == reason &&
+             (fact.core.pre_vote || fact.term.value == r.node(candidate).term);
+    });
+  });
+}
+
+void add_no_winner_claims(StoryBook& book) {
+  using enum raft::Role;
+  book.claim("{1} cannot win, and keeps its term", [](const Said& said, Reading& r) {
+    return runs_as(r, r.names(said.node(1)), kPreCandidate) &&
+           !r.reaches_majority(said.node(1), r.now());
+  });
+  book.claim("{1} cannot win, but its term rises to {2}", [](const Said& said, Reading& r) {
+    return runs_as(r, r.names(said.node(1)), kCandidate) &&
+           r.node(said.node(1)).term == said.number(2) &&
+           !r.reaches_majority(said.node(1), r.now());
+  });
+  book.claim("It reaches only {1} of {2} voters, counting itself.",
+             [](const Said& said, Reading& r) {
+               return r.reaches(r.memory->node, said.number(1), said.number(2));
+             });
+  for (const char* key :
+       {"{1} is refused, because its log is behind", "{1} asks for votes, but has no majority"}) {
+    book.claim(key, [](const Said& said, Reading& r) {
+      return runs_as(r, r.names(said.node(1)), kCandidate) ||
+             runs_as(r, said.node(1), kPreCandidate);
+    });
+  }
+  book.claim("It gets no vote from {1}.", [](const Said& said, Reading& r) {
+    return refuse(r, said.nodes(1), r.memory->node, raft::Reason::kLogOlder);
+  });
+  book.claim("The votes of term {1} are split", [](const Said& said, Reading& r) {
+    std::set<NodeId> candidates;
+    for (const Fact& fact : r.run->facts()) {
+      if (fact.kind != FactKind::kRole || fact.term.value != said.number(1)) continue;
+      if (fact.role == kCandidate) candidates.insert(fact.node);
+      if (fact.role == kLeader && fact.event <= r.now()) return false;
+    }
+    return candidates.size() > 1;
+  });
+  book.claim("{1} gets no vote from {2}, because a node has only one vote in each term.",
+             [](const Said& said, Reading& r) {
+               return refuse(r, said.nodes(2), said.node(1), raft::Reason::kAlreadyVoted);
+             });
+  book.states_nothing(
+      {"With pre-vote, a node raises its term only if a majority would vote for it.",
+       "Each time that its timer runs out, it starts an election in a new term.",
+       "A node votes for no log that is behind its own.",
+       "A candidate needs the votes of a majority."});
 }
 
 void add_who_leads_claims(StoryBook& book) {
-  book.claim("Who leads after the next step?",
+  book.claim("Who leads next?",
              [](const Said&, Reading& r) { return r.run->leaders(r.now()).size() <= 1; });
-  book.states_nothing({"Who acts as leader after the next step?"});
+  book.states_nothing({"Who acts as leader a little later?",
+                       "An election needs only a majority, not all nodes.",
+                       "The others do not wait for the old leader: a majority can elect a new one.",
+                       "Raft allows two leaders at once, as long as their terms differ.",
+                       "A leader does not keep its role when a newer term begins.",
+                       "A node that is not running sends no heartbeats, so the others replace it.",
+                       "a candidate leads once a majority has voted for it"});
+  book.claim("Each of them could win, and their random timers decide.",
+             [](const Said&, Reading& r) {
+               return r.memory->option.size() > 1 && one_leads(r, r.memory->option);
+             });
   // Outside an option, these are just names.
   for (const char* key : {"{1}", "{1} or {2}"}) {
     book.claim(key, [](const Said& said, Reading& r) {
@@ -135,8 +254,9 @@ void add_who_leads_claims(StoryBook& book) {
       return r.is_marked(has_leader) && (!has_leader || one_leads(r, nodes));
     });
   }
-  book.claim("No node",
-             [](const Said&, Reading& r) { return r.is_marked(r.run->leaders(r.now()).empty()); });
+  for (const char* key : {"No node", "Nobody, until all nodes run"})
+    book.claim(
+        key, [](const Said&, Reading& r) { return r.is_marked(r.run->leaders(r.now()).empty()); });
   book.claim("Still {1}", [](const Said& said, Reading& r) {
     return r.run->node(said.node(1), r.from.events).leads() &&
            r.is_marked(r.node(said.node(1)).leads());
@@ -150,19 +270,16 @@ void add_who_leads_claims(StoryBook& book) {
   });
   book.claim("{1} no longer acts as leader.",
              [](const Said& said, Reading& r) { return !r.node(said.node(1)).leads(); });
-  book.claim("{1} is not running.",
-             [](const Said& said, Reading& r) { return !r.node(said.node(1)).runs(); });
   book.claim("{1} is told to start an election, and does not wait for its timer.",
              [](const Said& said, Reading& r) {
                return last_win(r).node == said.node(1) && was_ordered(r, last_win(r));
              });
-  book.claim(
-      "Too many nodes have a log that is more up to date, and a node votes for no log that is "
-      "behind its own.",
-      [](const Said&, Reading& r) {
-        return std::ranges::none_of(
-            r.memory->option, [&](NodeId id) { return log_can_win(r, id, last_win(r).event - 1); });
-      });
+  book.claim("A node votes for no log that is behind its own, so such a log gets no majority.",
+             [](const Said&, Reading& r) {
+               return std::ranges::none_of(r.memory->option, [&](NodeId id) {
+                 return log_can_win(r, id, last_win(r).event - 1);
+               });
+             });
 }
 
 // A node that resumes handles many messages in one event, so an append may come just before.
@@ -185,8 +302,7 @@ std::pair<EntryName, EntryName> logs_at(const Reading& r, const Fact& vote) {
 }
 
 void add_vote_claims(StoryBook& book) {
-  book.claim("{1} asks {2} for its vote in term {3}. What does {2} answer?", [](const Said& said,
-                                                                                Reading& r) {
+  book.claim("Does {2} vote for {1} in term {3}?", [](const Said& said, Reading& r) {
     r.memory->vote = r.run->first(r.from.events + 1, r.now(), [&](const Fact& fact) {
       return fact.kind == FactKind::kVote && !fact.core.pre_vote &&
              fact.core.reason != raft::Reason::kTermOlder && fact.core.peer == said.node(1) &&
@@ -203,30 +319,24 @@ void add_vote_claims(StoryBook& book) {
       return r.is_marked(vote_of(r).core.granted == grants);
     });
   }
+  book.states_nothing({"A new term is not enough: the voter also compares the logs."});
   book.claim(
-      "At the vote, the log of {1} ends with entry {2} of term {3}, and that of {4} with entry {5} "
-      "of term {6}.",
+      "The log of {1} ends with entry {2} of term {3}, so it is behind that of {4}, which ends "
+      "with entry {5} of term {6}.",
       [=](const Said& said, Reading& r) {
         const auto [asks, own] = logs_at(r, vote_of(r));
         return vote_of(r).core.peer == said.node(1) && vote_of(r).node == said.node(4) &&
                asks == EntryName{said.number(2), said.number(3)} &&
-               own == EntryName{said.number(5), said.number(6)};
+               own == EntryName{said.number(5), said.number(6)} && is_behind(asks, own);
       });
-  book.claim("So {1} is not behind, and {2} grants its vote.", [=](const Said&, Reading& r) {
-    const auto [asks, own] = logs_at(r, vote_of(r));
-    return !is_behind(asks, own) && vote_of(r).core.granted;
-  });
-  book.claim("A node votes for no log that is behind its own.", [=](const Said&, Reading& r) {
-    const auto [asks, own] = logs_at(r, vote_of(r));
-    return is_behind(asks, own) && vote_of(r).core.reason == raft::Reason::kLogOlder;
-  });
 }
 
 }  // namespace
 
 void add_election_claims(StoryBook& book) {
   add_leader_claims(book);
-  add_leaderless_claims(book);
+  add_step_down_claims(book);
+  add_no_winner_claims(book);
   add_who_leads_claims(book);
   add_vote_claims(book);
 }

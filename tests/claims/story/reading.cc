@@ -11,23 +11,42 @@ const Fact* Reading::fact(const std::function<bool(const Fact&)>& fits) const {
 bool Reading::deed(const std::function<bool(const Fact&)>& fits) const {
   const Fact* found = fact(fits);
   if (found == nullptr) return false;
-  const auto is_cause = [&](const KnownRun::Given& given) {
-    const auto is = [&]<class... Kinds>(const Kinds&...) {
-      return (std::holds_alternative<Kinds>(given.command) || ...);
-    };
-    return given.event == found->event &&
-           is(sim::Crash{}, sim::Restart{}, sim::Pause{}, sim::Resume{});
-  };
-  tells(is_cause);
-  memory->node = found->node;
+  tells([&](const KnownRun::Given& given) {
+    return run->first(given.event, given.event, fits) != nullptr;
+  });
+  names(found->node);
   return true;
 }
 
 bool Reading::tells(const std::function<bool(const KnownRun::Given&)>& fits) const {
-  const bool found = std::ranges::any_of(
-      run->given(), [&](const KnownRun::Given& given) { return has(given.event) && fits(given); });
-  memory->commands += found ? 1 : 0;
+  bool found = false;
+  for (const KnownRun::Given& given : run->given()) {
+    if (!has(given.event) || !fits(given)) continue;
+    memory->told.insert(given.event);
+    found = true;
+  }
   return found;
+}
+
+std::size_t Reading::reach(NodeId id, Event at) const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(run->node(id, at).members.voters,
+                            [&](NodeId voter) { return run->can_talk(id, voter, at); }));
+}
+
+bool Reading::reaches_majority(NodeId id, Event at) const {
+  return is_majority(run->node(id, at).members,
+                     [&](NodeId voter) { return run->can_talk(id, voter, at); });
+}
+
+bool Reading::reaches(NodeId id, std::uint64_t count, std::uint64_t of) const {
+  const raft::ConfState& members = node(id).members;
+  return members.outgoing.empty() && members.voters.size() == of && reach(id, now()) == count;
+}
+
+const sim::RequestView& Reading::request() const {
+  if (memory->request == nullptr) throw std::invalid_argument("no request has been named");
+  return *memory->request;
 }
 
 bool shows(const std::string& shown, const std::string& text) {

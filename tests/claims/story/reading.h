@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,7 @@ struct Memory {
   const sim::RequestView* request = nullptr;
   const Fact* vote = nullptr;
   std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to
-  std::size_t commands = 0;      // how many commands of the step have been told
+  std::set<Event> told{};        // the commands of the step that have been told
 };
 
 struct Reading {
@@ -30,6 +31,18 @@ struct Reading {
 
   Event now() const { return memory->now; }
   bool has(Event event) const { return from.events < event && event <= to.events; }
+  // "It" stays with the first node that a step names.
+  NodeId names(NodeId id) const {
+    if (memory->node == raft::kNoNode) memory->node = id;
+    return id;
+  }
+  NodeId leader() const { return run->leader(now()); }
+  // Counts the node's voters that it can talk to.
+  std::size_t reach(NodeId id, Event at) const;
+  bool reaches_majority(NodeId id, Event at) const;
+  // True if the node reaches just `count` voters, and has `of`.
+  bool reaches(NodeId id, std::uint64_t count, std::uint64_t of) const;
+  const sim::RequestView& request() const;
   const NodeState& node(NodeId id) const { return run->node(id, now()); }
   // Returns the step's last fact that fits, or null.
   const Fact* fact(const std::function<bool(const Fact&)>& fits) const;
@@ -55,6 +68,9 @@ void add_command_claims(StoryBook& book);
 void add_request_claims(StoryBook& book);
 void add_write_claims(StoryBook& book);
 void add_election_claims(StoryBook& book);
+void add_log_claims(StoryBook& book);
+void add_standing_claims(StoryBook& book);
+void add_question_claims(StoryBook& book);
 
 // True if `shown` is the text, or its beginning and an ellipsis.
 bool shows(const std::string& shown, const std::string& text);

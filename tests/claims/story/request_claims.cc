@@ -10,22 +10,23 @@ using sim::Outcome;
 using sim::RequestView;
 using Fits = std::function<bool(const Reading&, const RequestView&)>;
 
-// Finds the last request that is open at some time of the step, and that fits.
+// Finds the last request that is open at some time of the step, and that fits. The first one that
+// a step names is its "it".
 bool recall(const Reading& r, const std::function<bool(const RequestView&)>& fits) {
   const std::vector<RequestView>& all = r.run->requests();
+  bool found = false;
   for (auto one = all.rbegin(); one != all.rend(); ++one) {
     if (one->call_event > r.to.events || r.run->ending(*one) <= r.from.events || !fits(*one))
       continue;
-    r.memory->request = &*one;
-    r.memory->commands += r.has(one->call_event) ? 1 : 0;
-    return true;
+    if (r.memory->request == nullptr) r.memory->request = &*one;
+    r.memory->told.insert(one->call_event);
+    found = true;
   }
-  return false;
+  return found;
 }
 
-bool is_named(const RequestView& request, const Said& said, std::size_t client, std::size_t name) {
-  return (client == 0 || request.client == said.endpoint(client).client) &&
-         shows(said.text(name), sim::describe(request.request));
+bool is_named(const RequestView& request, const Said& said, std::size_t name) {
+  return shows(said.text(name), sim::describe(request.request));
 }
 
 bool ends(const Reading& r, const RequestView& request, Outcome outcome) {
@@ -101,126 +102,192 @@ bool is_stale(const Reading& r, const RequestView& read,
 }
 
 void add_outcome_claims(StoryBook& book) {
-  const auto outcome = [&](std::string_view title, std::string_view sentence, const Fits& fits) {
-    book.claim(title, [fits](const Said& said, Reading& r) {
-      return recall(r, [&](auto& one) { return is_named(one, said, 0, 1) && fits(r, one); });
-    });
-    book.claim(sentence, [fits](const Said& said, Reading& r) {
-      return recall(r, [&](auto& one) { return is_named(one, said, 1, 2) && fits(r, one); });
+  const auto outcome = [&](std::string_view key, std::size_t requests, const Fits& fits) {
+    book.claim(key, [=](const Said& said, Reading& r) {
+      bool all = true;
+      for (std::size_t place = 1; place <= requests; ++place)
+        all =
+            all && recall(r, [&](auto& one) { return is_named(one, said, place) && fits(r, one); });
+      return all;
     });
   };
-  outcome("“{1}” succeeds", "{1}'s request “{2}” succeeds.", succeeds);
-  outcome("“{1}” changes nothing", "{1}'s request “{2}” finds another value, and changes nothing.",
-          has_failed);
-  outcome("“{1}” is refused", "{1}'s request “{2}” is refused.", is_refused);
-  outcome("“{1}” waits", "The client {1} has sent “{2}”, and still waits for the answer.", waits);
-  outcome("“{1}” gets no answer", "{1} gives up on “{2}”, and cannot know whether it took effect.",
-          is_given_up);
+  outcome("“{1}” succeeds", 1, succeeds);
+  outcome("“{1}” and “{2}” succeed", 2, succeeds);
+  outcome("“{1}”, “{2}” and “{3}” succeed", 3, succeeds);
+  outcome("“{1}” changes nothing", 1, has_failed);
+  outcome("“{1}” is refused", 1, is_refused);
+  outcome("“{1}” waits", 1, waits);
+  outcome("“{1}” gets no answer", 1, is_given_up);
+  outcome("“{1}” finds no value", 1,
+          [](const Reading& r, const RequestView& one) { return is_done(r, one) && !one.output; });
+  book.claim("“{1}” returns {2}", [](const Said& said, Reading& r) {
+    return recall(r, [&](const RequestView& one) {
+      return is_named(one, said, 1) && is_done(r, one) && one.output &&
+             shows(said.text(2), *one.output);
+    });
+  });
   for (const bool absent : {false, true}) {
-    book.claim(absent ? "{1} reads that {2} has no value." : "{1} reads {2}.",
+    book.claim(absent ? "It finds no value for {1}" : "It reads {1}",
                [absent](const Said& said, Reading& r) {
-                 return recall(r, [&](const RequestView& one) {
-                   return one.client == said.endpoint(1).client &&
-                          reads(r, one, said.text(2), absent);
-                 });
-               });
-    book.claim(absent ? "It reads that {1} has no value" : "It reads {1}",
-               [absent](const Said& said, Reading& r) {
-                 return r.is_marked(reads(r, *r.memory->request, said.text(1), absent));
+                 return r.is_marked(reads(r, r.request(), said.text(1), absent));
                });
   }
-}
-
-void add_stale_claims(StoryBook& book) {
-  book.claim("“{1}” returns a stale value", [](const Said& said, Reading& r) {
-    return recall(r, [&](const RequestView& one) {
-      return is_named(one, said, 0, 1) && is_stale(r, one, [](const auto&) { return true; });
-    });
-  });
-  book.claim("The read is stale: “{1}” had succeeded before it began.",
-             [](const Said& said, Reading& r) {
-               return is_stale(r, *r.memory->request,
-                               [&](const auto& newer) { return is_named(newer, said, 0, 1); });
-             });
-  book.claim("The read is stale: {1} had read a newer value before it began.", [](const Said& said,
-                                                                                  Reading& r) {
-    return is_stale(r, *r.memory->request, [&](const RequestView& newer) {
-      return newer.client == said.endpoint(1).client && sim::is_read(newer.request.operation);
-    });
-  });
-  book.claim("{1} has answered from its own store, without asking a majority.",
-             [](const Said& said, Reading& r) {
-               return r.memory->request->answered == said.node(1) &&
-                      r.memory->request->request.read == sim::ReadMode::kLocal;
-             });
-}
-
-void add_sending_claims(StoryBook& book) {
   for (const bool via : {false, true}) {
-    book.claim(via ? "{1} sends “{2}” to {3}." : "{1} sends “{2}”.",
+    book.claim(via ? "A client sends “{1}” to {2}." : "A client sends “{1}”.",
                [via](const Said& said, Reading& r) {
                  return recall(r, [&](const RequestView& one) {
-                   return is_named(one, said, 1, 2) && r.has(one.call_event) &&
-                          one.request.via == (via ? said.node(3) : raft::kNoNode);
+                   return is_named(one, said, 1) && r.has(one.call_event) &&
+                          one.request.via == (via ? said.node(2) : raft::kNoNode);
                  });
                });
   }
-  book.claim("It asks for a local read.", [](const Said&, Reading& r) {
-    return r.memory->request->request.read == sim::ReadMode::kLocal;
+}
+
+// True if the node had a read confirmed by a majority while the request was open.
+bool is_confirmed(const Reading& r, const RequestView& read) {
+  return nullptr != r.run->last(read.call_event, read.return_event, [&](const Fact& fact) {
+    return fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed &&
+           fact.node == read.answered;
   });
-  const auto retries = [](const Said& said, Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      const auto* again = std::get_if<sim::TriesAgain>(&fact.detail);
-      return again != nullptr && fact.from == said.endpoint(1) &&
-             (r.is_title || (again->request == said.number(2) && fact.to.node == said.node(3)));
+}
+
+bool reads_locally(const Reading& r, const RequestView& read) {
+  return read.request.read == sim::ReadMode::kLocal ||
+         std::ranges::any_of(r.run->given(), [&](const KnownRun::Given& given) {
+           return given.event < read.return_event &&
+                  given.line.starts_with("mistake local-read on");
+         });
+}
+
+void add_read_claims(StoryBook& book) {
+  book.claim("“{1}” returns a stale value", [](const Said& said, Reading& r) {
+    return recall(r, [&](const RequestView& one) {
+      return is_named(one, said, 1) && is_stale(r, one, [](const auto&) { return true; });
+    });
+  });
+  book.claim("But “{1}” had succeeded before the read began.", [](const Said& said, Reading& r) {
+    return is_stale(r, r.request(), [&](const auto& newer) { return is_named(newer, said, 1); });
+  });
+  book.claim("But an earlier read had already returned a newer value.",
+             [](const Said&, Reading& r) {
+               return is_stale(r, r.request(), [](const RequestView& newer) {
+                 return sim::is_read(newer.request.operation);
+               });
+             });
+  const auto answer = [&](std::string_view key, const Fits& fits) {
+    book.claim(key, [fits](const Said& said, Reading& r) {
+      return r.request().answered == said.node(1) && fits(r, r.request());
     });
   };
-  book.claim("{1} tries again", retries);
-  book.claim("{1} sends its request r{2} again, to {3}", retries);
+  const auto stale = [](const Reading& r, const RequestView& read) {
+    return is_stale(r, read, [](const auto&) { return true; });
+  };
+  answer("{1} answers from its own store, without asking a majority.", reads_locally);
+  answer("{1} asks no other node, so it cannot know that its value is old.", reads_locally);
+  answer("{1} answers with a value that is out of date.", stale);
+  answer("That is the newest value, but {1} has not applied it.", stale);
+  answer("{1} answers it.", is_done);
+  answer(
+      "{1} answers only after a majority has confirmed that it still leads. So the value cannot be "
+      "stale.",
+      [=](const Reading& r, const RequestView& read) {
+        return is_confirmed(r, read) && !stale(r, read);
+      });
+  answer("{1} refuses it, because it does not lead.", [](const Reading& r, const RequestView& one) {
+    return is_refused(r, one) && one.reason == "not-leader";
+  });
+  book.claim("{1} may answer only when a majority confirms that it still leads.",
+             [](const Said& said, Reading& r) {
+               r.memory->node = said.node(1);
+               return r.node(said.node(1)).leads() && sim::is_read(r.request().request.operation) &&
+                      r.request().request.read != sim::ReadMode::kLocal;
+             });
+}
+
+// Returns the node that has last been sent a request by this client.
+NodeId asked_node(const Reading& r, const RequestView& request) {
+  const Fact* sent = r.run->last(request.call_event, r.now(), [&](const Fact& fact) {
+    return fact.kind == FactKind::kSend && fact.from.client == request.client;
+  });
+  return sent == nullptr ? raft::kNoNode : sent->to.node;
+}
+
+void add_waiting_claims(StoryBook& book) {
+  const auto reason = [&](std::string_view key, const Fits& fits) {
+    book.claim(key, [fits](const Said&, Reading& r) { return fits(r, r.request()); });
+  };
+  reason("The client is still waiting.", waits);
+  reason("The client gives up, and cannot know whether the request took effect.", is_given_up);
+  reason("After a timeout, it tries another node.",
+         [](const Reading& r, auto& one) { return r.run->may_retry(one, r.now()); });
+  reason("No node leads, and only a leader can answer it.",
+         [](const Reading& r, const RequestView& one) {
+           return r.run->leaders(r.now()).empty() && one.request.read != sim::ReadMode::kLocal;
+         });
+  reason("The request is refused, and has no effect.", [](const Reading& r, auto& one) {
+    return is_refused(r, one) && (sim::is_read(one.request.operation) ||
+                                  !r.run->any_committed(r.run->entries_of(one), r.run->end()));
+  });
+  book.claim("The client has asked {1}, which is not running.", [](const Said& said, Reading& r) {
+    return asked_node(r, r.request()) == said.node(1) && !r.node(said.node(1)).runs();
+  });
+  book.claim("The client times out, and tries again until it finds the leader {1}.",
+             [](const Said& said, Reading& r) {
+               return r.request().answered == said.node(1) &&
+                      r.run->last(0, r.now(), [&](const Fact& fact) {
+                        const auto* again = std::get_if<sim::TriesAgain>(&fact.detail);
+                        return again != nullptr && again->request == r.request().id;
+                      });
+             });
 }
 
 void add_answer_claims(StoryBook& book) {
-  book.states_nothing({"A leader answers a write only when it is committed and applied."});
-  book.claim("What does {1} get for “{2}” in the next step?", [](const Said& said, Reading& r) {
-    const auto fits = [&](const RequestView& one) { return is_named(one, said, 1, 2); };
-    if (!recall(r, fits)) return false;
-    const RequestView* meant = r.memory->request;
-    return !recall(r, [&](const RequestView& other) { return fits(other) && &other != meant; });
-  });
+  for (const bool local : {false, true}) {
+    book.claim(local ? "“{1}” reaches {2} as a local read. What does the client get?"
+                     : "“{1}” reaches {2}. What does the client get?",
+               [local](const Said& said, Reading& r) {
+                 r.memory->request = nullptr;
+                 r.memory->node = said.node(2);
+                 return recall(r, [&](const RequestView& one) {
+                   const bool there =
+                       one.answered == said.node(2) || asked_node(r, one) == said.node(2);
+                   return is_named(one, said, 1) && there &&
+                          (one.request.read == sim::ReadMode::kLocal) == local;
+                 });
+               });
+  }
   const auto option = [&](std::string_view key, const Fits& fits) {
-    book.claim(
-        key, [fits](const Said&, Reading& r) { return r.is_marked(fits(r, *r.memory->request)); });
+    book.claim(key, [fits](const Said&, Reading& r) { return r.is_marked(fits(r, r.request())); });
   };
-  option("The answer that it is done", is_done);
+  option("“Done”", is_done);
+  option("The stored value", is_done);
+  option("A refusal", is_refused);
+  option("No answer, or a refusal", [](auto& r, auto& one) { return !ends(r, one, Outcome::kOk); });
+  option("No answer yet", waits);
   // A short step is no reason that a learner could see.
-  book.claim("Nothing: it still waits", [](const Said&, Reading& r) {
-    const RequestView& request = *r.memory->request;
-    return r.is_marked(waits(r, request)) &&
-           (!waits(r, request) || request.called + sim::ticks(5) <= r.to.at);
-  });
-  option("A refusal, or it gives up",
-         [](auto& r, auto& one) { return is_refused(r, one) || is_given_up(r, one); });
-  option("No value: it is refused, or still waits",
-         [](auto& r, auto& one) { return !ends(r, one, Outcome::kOk); });
-  const auto reason = [&](std::string_view key, const Fits& fits) {
-    book.claim(key, [fits](const Said&, Reading& r) { return fits(r, *r.memory->request); });
-  };
-  reason("No answer has ended the request.", waits);
-  reason("It gives up, and cannot know whether the write took effect.", is_given_up);
-  reason("The request is refused, and has no effect.", [](const Reading& r, auto& one) {
-    return is_refused(r, one) && !r.run->any_committed(r.run->entries_of(one), r.run->end());
-  });
-  book.claim("{1} answers that it is done.", [](const Said& said, Reading& r) {
-    return is_done(r, *r.memory->request) && r.memory->request->answered == said.node(1);
-  });
+  for (const char* key :
+       {"The leader needs a majority before it answers, and it cannot reach one.",
+        "The leader does not know that it has lost its majority, so it takes the request."}) {
+    book.claim(key, [](const Said&, Reading& r) {
+      return !r.reaches_majority(r.memory->node, r.from.events);
+    });
+  }
+  book.claim("The leader can reach a majority, which confirms that it still leads.",
+             [](const Said&, Reading& r) { return is_confirmed(r, r.request()); });
+  book.states_nothing({"Its own store may be out of date, so a leader first asks a majority.",
+                       "An entry in the leader's log is not enough: a majority must store it.",
+                       "A majority is enough, so the leader need not wait for all nodes.",
+                       "A leader does not refuse a request just because some nodes are away.",
+                       "A leader does not wait for all nodes, but only for a majority.",
+                       "Only a safe read waits until a majority has confirmed the leader."});
 }
 
 }  // namespace
 
 void add_request_claims(StoryBook& book) {
   add_outcome_claims(book);
-  add_stale_claims(book);
-  add_sending_claims(book);
+  add_read_claims(book);
+  add_waiting_claims(book);
   add_answer_claims(book);
 }
 

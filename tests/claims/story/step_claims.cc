@@ -1,17 +1,19 @@
 // The claims about what happens to nodes and links in a step, and about violations.
 #include <algorithm>
+#include <map>
 
 #include "tests/claims/story/reading.h"
 
 namespace claims {
 namespace {
 
-// The claim that the node did this. In a title, the node must still be in that state.
-StoryBook::Claim did(FactKind kind, sim::NodeState state, bool names_node) {
+// The claim that the nodes did this. In a title, they must still be in that state.
+StoryBook::Claim did(FactKind kind, sim::NodeState state) {
   return [=](const Said& said, Reading& r) {
-    const NodeId id = names_node ? said.node(1) : r.memory->node;
-    return r.deed([&](const Fact& fact) { return fact.kind == kind && fact.node == id; }) &&
-           (!r.is_title || r.node(id).state == state);
+    return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
+      return r.deed([&](const Fact& fact) { return fact.kind == kind && fact.node == id; }) &&
+             (!r.is_title || r.node(id).state == state);
+    });
   };
 }
 
@@ -24,18 +26,17 @@ bool led_until(const Reading& r, const Fact& crash) {
                          : r.run->node(crash.node, crash.event - 1).leads();
 }
 
-bool replaces_an_entry(const Reading& r, NodeId id) {
-  return nullptr != r.fact([&](const Fact& fact) {
-    if (fact.kind != FactKind::kTruncate || fact.node != id) return false;
-    const std::uint64_t old = r.run->term_at(id, fact.core.index.value, fact.event - 1);
-    const std::uint64_t now = r.run->term_at(id, fact.core.index.value, fact.event);
-    return now != 0 && now != old;
-  });
-}
-
 void add_node_claims(StoryBook& book) {
   using enum sim::NodeState;
-  book.claim("{1} crashes", did(FactKind::kCrash, kDown, true));
+  book.claim("{1} crashes", did(FactKind::kCrash, kDown));
+  book.claim("{1} crash", did(FactKind::kCrash, kDown));
+  book.claim("The leader {1} crashes", [](const Said& said, Reading& r) {
+    return did(FactKind::kCrash, kDown)(said, r) && r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kCrash && fact.node == said.node(1) && led_until(r, fact);
+    });
+  });
+  book.claim("Its heartbeats stop.",
+             [](const Said&, Reading& r) { return !r.node(r.memory->node).runs(); });
   for (const bool as_leader : {false, true}) {
     book.claim(as_leader ? "The leader {1} crashes." : "{1} crashes.",
                [as_leader](const Said& said, Reading& r) {
@@ -53,47 +54,41 @@ void add_node_claims(StoryBook& book) {
                         std::holds_alternative<sim::DiskLost>(fact.detail);
                });
              });
-  book.claim("{1} has halted.",
-             [](const Said& said, Reading& r) { return r.node(said.node(1)).state == kHalted; });
-  book.claim("{1} starts again", did(FactKind::kRestart, kUp, true));
-  book.claim("is paused", did(FactKind::kPause, kPaused, false));
-  book.claim("runs again", did(FactKind::kResume, kUp, false));
-  book.claim("halts", did(FactKind::kHalt, kHalted, false));
+  for (const char* key : {"{1} restarts", "{1} restart"})
+    book.claim(key, did(FactKind::kRestart, kUp));
+  book.claim("{1} is paused", did(FactKind::kPause, kPaused));
+  book.claim("{1} runs again", did(FactKind::kResume, kUp));
+  book.claim("{1} halts", did(FactKind::kHalt, kHalted));
+  book.states_nothing({"It keeps its memory, but does nothing.",
+                       "It goes on with all that it had in memory.",
+                       "a node always starts as a follower"});
   for (const bool empty : {false, true}) {
-    book.claim(empty ? "restarts with an empty disk" : "restarts from its disk",
+    book.claim(empty ? "It starts as a follower in term 0."
+                     : "It reads its term and its log from its disk, and starts as a follower.",
                [empty](const Said&, Reading& r) {
-                 const Fact* start = r.fact([&](const Fact& fact) {
+                 return nullptr != r.fact([&](const Fact& fact) {
                    return fact.kind == FactKind::kRestart && fact.node == r.memory->node &&
-                          (fact.term.value == 0 && fact.last.value == 0) == empty;
+                          (fact.term.value == 0) == empty && fact.role == raft::Role::kFollower;
                  });
-                 return start != nullptr &&
-                        r.tells([&](const auto& given) { return given.event == start->event; });
                });
   }
-  book.claim("removes its log from {1} on", [](const Said& said, Reading& r) {
-    return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kTruncate && fact.node == r.memory->node &&
-             fact.core.index.value == said.number(1);
-    });
-  });
-  book.claim("{1} replaces entries",
-             [](const Said& said, Reading& r) { return replaces_an_entry(r, said.node(1)); });
-  const auto installs = [](const Said& said, Reading& r) {
-    return r.run->last(0, r.now(), [&](const Fact& fact) {
-      return fact.kind == FactKind::kSnapshot && fact.node == said.node(1);
-    }) && r.fact([&](const Fact& fact) {
-      const auto* note = std::get_if<kv::Note>(&fact.detail);
-      return note && note->kind == kv::NoteKind::kPlacedSnapshot && fact.node == said.node(1);
-    });
-  };
-  book.claim("{1} installs a snapshot", installs);
-  book.claim("{1} installs a snapshot, which replaces its log and its data.", installs);
-  book.claim("Its log ends at index {1}, and the log of the leader {2} at index {3}.",
+  book.claim("Its log ends at entry {1}, and that of the leader {2} at entry {3}.",
              [](const Said& said, Reading& r) {
-               return r.node(r.memory->node).last == said.number(1) &&
-                      r.run->leader(r.now()) == said.node(2) &&
+               return r.node(r.memory->node).last == said.number(1) && r.leader() == said.node(2) &&
                       r.node(said.node(2)).last == said.number(3);
              });
+}
+
+// True if just the links between these nodes and all others are cut at the end.
+bool is_island(const Reading& r, const std::vector<NodeId>& nodes) {
+  for (const NodeId one : nodes) {
+    for (const NodeId other : r.run->nodes(r.now())) {
+      if (!lists(nodes, other) &&
+          !(r.run->is_cut(one, other, r.now()) && r.run->is_cut(other, one, r.now())))
+        return false;
+    }
+  }
+  return r.gives<sim::Partition>([](const auto&) { return true; });
 }
 
 // True if a partition of the step cuts each link between the groups. An empty second group stands
@@ -155,8 +150,10 @@ void add_link_claims(StoryBook& book) {
              [any](const Said&, Reading& r) { return r.gives<sim::Mend>(any); });
   book.claim("The link {1} is cut", changes_link<sim::Cut>);
   book.claim("The link {1} is restored", changes_link<sim::Mend>);
-  book.claim("The network cuts off {1} from {2}.", [](const Said& said, Reading& r) {
-    return cuts_off(r, said.nodes(1), said.nodes(2));
+  book.claim("The network cuts off {1}",
+             [](const Said& said, Reading& r) { return is_island(r, said.nodes(1)); });
+  book.claim("The network cuts off the leader {1}", [](const Said& said, Reading& r) {
+    return is_island(r, said.nodes(1)) && r.node(said.node(1)).leads();
   });
   book.claim("The network cuts off {1} from the others",
              [](const Said& said, Reading& r) { return cuts_off(r, said.nodes(1), {}); });
@@ -194,51 +191,84 @@ bool violates(const Reading& r, const std::string& title) {
          });
 }
 
+// True if a mistake with this name or rule has been switched on. Empty words stand for any.
+bool had_mistake(const Reading& r, const std::string& words) {
+  return std::ranges::any_of(r.run->given(), [&](const KnownRun::Given& given) {
+    const auto* set = std::get_if<sim::SetMistake>(&given.command);
+    return set != nullptr && set->on && given.event <= r.now() &&
+           (words.empty() || raft::mistake_rule(set->mistake) == words ||
+            raft::mistake_name(set->mistake) == words);
+  });
+}
+
 void add_violation_claims(StoryBook& book) {
-  book.claim("“{1}” is violated",
-             [](const Said& said, Reading& r) { return violates(r, said.text(1)); });
-  book.claim("“{1}” is violated: {2}.", [](const Said& said, Reading& r) {
-    const check::Violation* violation = violation_of(r, said.text(1));
-    return violation != nullptr && violation->text.english() == said.text(2);
+  book.claim("“{1}” is violated", [](const Said& said, Reading& r) {
+    const bool truth = violates(r, said.text(1));
+    return r.marked ? r.is_marked(truth) : truth;
   });
-  for (const char* key :
-       {"This violates linearizability.", "No order of the requests explains this answer."}) {
-    book.claim(key, [](const Said&, Reading& r) {
-      return violates(r, "Linearizability") && r.memory->request != nullptr &&
-             r.memory->request->outcome == sim::Outcome::kOk;
+  book.claim("No order of the requests explains this answer.", [](const Said&, Reading& r) {
+    return violates(r, "Linearizability") && r.request().outcome == sim::Outcome::kOk;
+  });
+  book.claim("This run has violated “{1}”", [](const Said& said, Reading& r) {
+    return std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+      return check::words_of(one.property).title == said.text(1);
     });
+  });
+  const auto was_broken = [](const Said& said, const Reading& r) {
+    return std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+      return one.event <= r.now() && check::words_of(one.property).sentence == said.text(1);
+    });
+  };
+  book.claim("The promise was: {1}", was_broken);
+  book.claim("This promise is broken: {1}", was_broken);
+  book.claim("This promise still holds: {1}",
+             [=](const Said& said, Reading& r) { return !was_broken(said, r); });
+  for (const auto& [key, title] : std::map<std::string_view, std::string>{
+           {"A term gets two leaders", "Election safety"},
+           {"A leader lacks a committed entry", "Leader completeness"},
+           {"Nodes apply different entries", "State machine safety"},
+           {"A node votes twice in a term", "One vote a term"}}) {
+    book.claim(key,
+               [name = title](const Said&, Reading& r) { return r.is_marked(violates(r, name)); });
   }
-  book.states_nothing({"Which property is violated in the next step?"});
-  book.claim("“{1}”: {2}", [](const Said& said, Reading& r) {
-    const auto is_row = [&](const check::PropertyWords& row) {
-      return row.title == said.text(1) && row.sentence == said.text(2);
-    };
-    return std::ranges::any_of(check::kPropertyTable, is_row) &&
-           r.is_marked(violates(r, said.text(1)));
-  });
-  book.claim("None: all properties hold", [](const Said&, Reading& r) {
-    const auto& all = r.run->violations();
-    return r.is_marked(all.empty() || all.front().event > r.now());
-  });
+  const auto is_clean = [](const Reading& r) {
+    return r.run->violations().empty() || r.run->violations().front().event > r.now();
+  };
+  book.claim("Nothing goes wrong",
+             [=](const Said&, Reading& r) { return r.is_marked(is_clean(r)); });
+  book.claim("Despite the mistake, this run has violated no property.",
+             [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
+  book.claim("The mistake: {1}.",
+             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
+  book.claim("With this mistake, {1}.",
+             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
+  book.claim("What happens if {1}?",
+             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
+  book.claim("the mistake {1}",
+             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
+  // The last one is only read from older files.
+  book.states_nothing({"What goes wrong next?",
+                       "Raft keeps its promises only if all its rules and assumptions hold.",
+                       "A local read is fast, but may be stale. A safe read first asks a majority.",
+                       "“{1}”: {2}"});
 }
 
 }  // namespace
 
 void add_step_claims(StoryBook& book) {
-  book.states_nothing({"{1}.", "{1} and {2}", "The cluster"});
+  book.states_nothing({"{1} and {2}", "The story skips a part of the run."});
+  // A sentence without a template must be the report of a violation.
+  book.claim("{1}.", [](const Said& said, Reading& r) {
+    return !said.clause(1).key().empty() ||
+           r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); }) ||
+           std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+             return r.has(one.event) && one.text.english() == said.text(1);
+           });
+  });
   // This joins two sentences, or a node and what it does.
   book.claim("{1} {2}", [](const Said& said, Reading& r) {
-    if (said.clause(1).key() == "{1}") r.memory->node = said.node(1);
+    if (said.clause(1).key() == "{1}") r.names(said.node(1));
     return true;
-  });
-  book.claim("Time passes", [](const Said&, Reading& r) { return r.from.at < r.to.at; });
-  book.claim("{1} more commands run in this step.", [](const Said& said, Reading& r) {
-    const auto& all = r.run->given();
-    const auto counts = [&](const KnownRun::Given& given) {
-      return r.has(given.event) && !std::holds_alternative<sim::SetTimer>(given.command);
-    };
-    return std::cmp_equal(std::count_if(all.begin(), all.end(), counts),
-                          r.memory->commands + said.number(1));
   });
   add_node_claims(book);
   add_link_claims(book);

@@ -43,21 +43,20 @@ bool is_lost(const Reading& r, const Entries& entries) {
          r.run->first(r.now() + 1, r.run->end(), brings_back) == nullptr;
 }
 
-// True if in this step each node has put a leader's entry in the place of this one.
+// True if in this step each node has cut this entry from its log.
 bool is_replaced_at(const Reading& r, EntryName entry, const std::vector<NodeId>& nodes) {
   return std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) {
     return !r.run->holds(id, entry, r.now()) && r.fact([&](const Fact& fact) {
       return fact.kind == FactKind::kTruncate && fact.node == id &&
-             r.run->holds(id, entry, fact.event - 1) && !r.run->holds(id, entry, fact.event) &&
-             r.run->term_at(id, entry.index, fact.event) != 0;
+             r.run->holds(id, entry, fact.event - 1) && !r.run->holds(id, entry, fact.event);
     });
   });
 }
 
-// Makes the dropped copy the "it". `index` 0 stands for any.
-bool drops_copy(const Said& said, const Reading& r, std::uint64_t index) {
+// Makes the dropped copy the "it".
+bool drops_copy(const Said& said, const Reading& r) {
   for (const EntryName one : r.run->labelled(said.text(2), r.now())) {
-    if ((index != 0 && one.index != index) || !is_replaced_at(r, one, said.nodes(1))) continue;
+    if (!is_replaced_at(r, one, said.nodes(1))) continue;
     r.memory->it = {one};
     return true;
   }
@@ -65,39 +64,6 @@ bool drops_copy(const Said& said, const Reading& r, std::uint64_t index) {
 }
 
 Entries tries_of_it(const Reading& r) { return r.run->tries(r.memory->it.at(0), r.now()); }
-
-// The nodes count by the members of the leader, or without one, by those of a running node.
-bool is_a_majority(const Reading& r, std::uint64_t count) {
-  const NodeId leader = r.run->leader(r.now());
-  const std::vector<NodeId> all =
-      leader == raft::kNoNode ? r.run->nodes(r.now()) : std::vector{leader};
-  return std::any_of(all.begin(), all.end(), [&](NodeId id) {
-    const raft::ConfState& members = r.node(id).members;
-    return members.outgoing.empty() && members.voters.size() / 2 + 1 == count &&
-           members.voters.size() == r.run->nodes(r.now()).size();
-  });
-}
-
-// True if no committed entry stands in its way.
-bool can_commit(const Reading& r, EntryName entry) {
-  for (std::uint64_t index = 1; index <= entry.index; ++index) {
-    const std::vector<Commit> all = r.run->commits(index, r.now());
-    if (!all.empty() && (index == entry.index || all.back().name.term > entry.term)) return false;
-  }
-  return true;
-}
-
-bool is_confirmed(const Reading& r, NodeId leader, EntryName entry) {
-  return is_majority(r.node(leader).members, [&](NodeId id) {
-    if (id == leader) return r.node(leader).durable >= entry.index;
-    return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
-      return fact.kind == FactKind::kReceive && fact.node == leader && fact.content != nullptr &&
-             fact.content->type == raft::MessageType::kAppendReply && fact.content->from == id &&
-             !fact.content->reject && fact.content->term.value == entry.term &&
-             fact.content->index.value >= entry.index;
-    });
-  });
-}
 
 void add_name_claims(StoryBook& book) {
   book.claim("“{1}”",
@@ -117,19 +83,12 @@ void add_removal_claims(StoryBook& book) {
     if (entries.size() == 1) entries = r.run->tries(entries[0], r.run->end());
     return r.run->logs(entries, r.from.events) > 0 && is_lost(r, entries);
   });
-  book.claim("The leader's log has another entry at index {1}, so {2} is removed from {3}.",
-             [](const Said& said, Reading& r) {
-               const Entries& it = bring_up(said, 2, r);
-               return it.size() == 1 && it[0].index == said.number(1) &&
-                      is_replaced_at(r, it[0], said.nodes(3));
-             });
-  book.claim(
-      "The leader's log has another entry at index {1}, so {2}.",
-      [](const Said& said, Reading& r) { return drops_copy(said.clause(2), r, said.number(1)); });
-  for (const char* key : {"{1} drops its copy of “{2}”", "{1} drop their copies of “{2}”"}) {
-    book.claim(key,
-               [](const Said& said, Reading& r) { return !r.is_title || drops_copy(said, r, 0); });
-  }
+  for (const char* key : {"{1} drops its copy of “{2}”", "{1} drop their copies of “{2}”"})
+    book.claim(key, [](const Said& said, Reading& r) { return drops_copy(said, r); });
+  book.claim("Entry {1} of term {2} was never committed.", [](const Said& said, Reading& r) {
+    r.memory->it = {{said.number(1), said.number(2)}};
+    return r.run->logs(r.memory->it, r.from.events) > 0 && !is_committed(r);
+  });
 }
 
 void add_try_claims(StoryBook& book) {
@@ -146,134 +105,149 @@ void add_try_claims(StoryBook& book) {
       return one.index == said.number(1) && r.run->commit(one, r.now());
     });
   });
-  book.claim("Another try of this write is in a log, as entry {1} of term {2}.",
+  book.claim("Another try is in a log, as entry {1} of term {2}.",
              [=](const Said& said, Reading& r) {
                return other_try(r, [&](EntryName one) {
                  return one == named(said, r, 0)[0] && r.run->logs({one}, r.now()) > 0;
                });
              });
-  book.claim("This write has reached a leader again: it was already entry {1} of term {2}.",
-             [](const Said& said, Reading& r) {
-               const EntryName first = tries_of_it(r).at(0);
-               return first == named(said, r, 0)[0] && first != r.memory->it.at(0);
-             });
-  book.claim("The write is not lost yet: its client still waits, and can try again.",
-             [](const Said&, Reading& r) {
-               const sim::RequestView* request = r.run->request_in(r.memory->it.at(0));
-               return request != nullptr && r.run->may_retry(*request, r.now());
-             });
+  book.claim("Its client still waits, and can try again.", [](const Said&, Reading& r) {
+    const sim::RequestView* request = r.run->request_in(r.memory->it.at(0));
+    return request != nullptr && r.run->may_retry(*request, r.now());
+  });
 }
 
-void add_standing_claims(StoryBook& book) {
-  book.claim("{1} is on {2} of {3} disks, and is not committed.", [](const Said& said, Reading& r) {
-    bring_up(said, 1, r);
-    return is_on_disks(r, said.number(2), said.number(3)) && !is_committed(r);
-  });
-  book.claim("{1} is not a voter, so its copy does not count.", [](const Said& said, Reading& r) {
-    return r.run->holds(said.node(1), r.memory->it.at(0), r.now()) &&
-           std::ranges::any_of(r.run->nodes(r.now()), [&](NodeId id) {
-             return !votes_in(r.node(id).members, said.node(1));
-           });
-  });
-  book.claim("It needs {1}.", [](const Said& said, Reading& r) {
-    return is_a_majority(r, said.number(1)) && can_commit(r, r.memory->it.at(0)) &&
-           r.run->disks(r.memory->it, r.now()) < said.number(1);
-  });
-  book.claim("Only a leader can commit it.", [](const Said&, Reading& r) {
-    return r.run->leaders(r.now()).empty() && can_commit(r, r.memory->it.at(0));
-  });
-  book.claim("It is from an older term, so it commits only with an entry of term {1}.",
+// Makes the request's entry at this index the "it". False if it has none.
+bool has_entry(const Reading& r, std::uint64_t index, const std::function<bool(EntryName)>& fits) {
+  for (const EntryName one : r.run->entries_of(r.request())) {
+    if (one.index != index || !fits(one)) continue;
+    r.memory->it = {one};
+    return true;
+  }
+  return false;
+}
+
+// Counts the voters that have stored a committed entry of the request.
+std::size_t voters_with_it(const Reading& r, std::uint64_t voters) {
+  for (const EntryName one : r.run->entries_of(r.request())) {
+    const std::optional<Commit> commit = r.run->commit(one, r.now());
+    if (!commit || r.run->node(commit->node, commit->event).term != one.term) continue;
+    const raft::ConfState& members =
+        r.node(r.leader() == raft::kNoNode ? commit->node : r.leader()).members;
+    if (members.voters.size() != voters) return 0;
+    return static_cast<std::size_t>(std::ranges::count_if(members.voters, [&](NodeId id) {
+      return r.run->holds(id, one, r.now()) && r.node(id).durable >= one.index;
+    }));
+  }
+  return 0;
+}
+
+void add_commit_claims(StoryBook& book) {
+  const auto committed_as = [](const Said& said, Reading& r) {
+    return has_entry(r, said.number(1),
+                     [&](EntryName one) { return r.run->commit(one, r.now()).has_value(); });
+  };
+  book.claim("It is committed as entry {1}.", committed_as);
+  book.claim("It is committed as entry {1}, but it finds another value than it expects.",
+             [=](const Said& said, Reading& r) {
+               return committed_as(said, r) && r.request().output == "false";
+             });
+  book.claim(
+      "The client has tried again, so the write is in the log twice. It takes effect only once, as "
+      "entry {1}.",
+      [=](const Said& said, Reading& r) {
+        const auto commits = [&](EntryName one) { return r.run->commit(one, r.now()).has_value(); };
+        return committed_as(said, r) &&
+               std::ranges::count_if(r.run->entries_of(r.request()), commits) > 1;
+      });
+  for (const char* key :
+       {"The leader {1} appends it as entry {2}.",
+        "The leader {1} appends it as entry {2}, and sends it to its followers."}) {
+    book.claim(key, [](const Said& said, Reading& r) {
+      return has_entry(r, said.number(2), [&](EntryName one) {
+        return nullptr != r.fact([&](const Fact& fact) {
+          return fact.kind == FactKind::kAppend && fact.node == said.node(1) &&
+                 fact.role == raft::Role::kLeader && fact.core.index.value == one.index &&
+                 fact.term.value == one.term;
+        });
+      });
+    });
+  }
+  book.claim("It is committed as soon as a majority, {1} of {2}, has stored it.",
              [](const Said& said, Reading& r) {
-               const NodeId leader = r.run->leader(r.now());
-               const EntryName entry = r.memory->it.at(0);
-               return r.node(leader).term == said.number(1) && entry.term < said.number(1) &&
-                      r.run->holds(leader, entry, r.now());
+               return said.number(1) == said.number(2) / 2 + 1 &&
+                      voters_with_it(r, said.number(2)) >= said.number(1);
              });
-  book.claim("The leader commits it when a majority has confirmed it.",
-             [](const Said&, Reading& r) {
-               const NodeId leader = r.run->leader(r.now());
-               const EntryName entry = r.memory->it.at(0);
-               return r.node(leader).term == entry.term && r.run->holds(leader, entry, r.now()) &&
-                      can_commit(r, entry) && !is_confirmed(r, leader, entry);
+  book.claim("It is committed because {1} of {2} voters have stored it: a majority is enough.",
+             [](const Said& said, Reading& r) {
+               return 2 * said.number(1) > said.number(2) &&
+                      voters_with_it(r, said.number(2)) == said.number(1);
              });
-  book.claim("All running nodes have committed up to index {1}.", [](const Said& said, Reading& r) {
-    const std::vector<NodeId> all = r.run->running(r.now());
-    return !all.empty() && std::ranges::all_of(all, [&](NodeId id) {
-      return r.node(id).commit == said.number(1) && std::ranges::all_of(all, [&](NodeId other) {
-               // A damaged log lacks an entry that its node has committed.
-               const raft::EntryPtr one = r.node(id).entry(said.number(1)),
-                                    two = r.node(other).entry(said.number(1));
-               return one == nullptr || two == nullptr || *one == *two;
+  book.claim("{1} has appended it as entry {2}, but has not committed it.",
+             [](const Said& said, Reading& r) {
+               r.memory->node = said.node(1);
+               return has_entry(r, said.number(2), [&](EntryName one) {
+                 return r.run->holds(said.node(1), one, r.now()) && !r.run->commit(one, r.now());
+               });
              });
+  book.claim("It reaches only {1} of {2} voters, and a commit needs {3}.",
+             [](const Said& said, Reading& r) {
+               return r.reaches(r.memory->node, said.number(1), said.number(2)) &&
+                      said.number(3) == said.number(2) / 2 + 1 && said.number(1) < said.number(3);
+             });
+  book.claim(
+      "The leader {1} reaches only {2} of {3} voters. That is a majority, so it commits without "
+      "the others.",
+      [](const Said& said, Reading& r) {
+        return r.leader() == said.node(1) &&
+               r.reaches(r.leader(), said.number(2), said.number(3)) &&
+               r.reaches_majority(r.leader(), r.now());
+      });
+  book.claim("The new leader commits {1}", [](const Said& said, Reading& r) {
+    return std::ranges::any_of(bring_up(said, 1, r), [&](EntryName one) {
+      const std::optional<Commit> commit = r.run->commit(one, r.now());
+      return commit && r.has(commit->event) &&
+             r.run->node(commit->node, commit->event).term > one.term;
     });
   });
-}
-
-bool is_committed_by_a_leader(const Reading& r) {
-  return std::ranges::any_of(r.memory->it, [&](EntryName one) {
-    const std::optional<Commit> commit = r.run->commit(one, r.now());
-    return commit && r.has(commit->event) &&
-           r.run->first(commit->event, commit->event, [&](const Fact& fact) {
-             return fact.kind == FactKind::kCommit && fact.role == raft::Role::kLeader;
-           });
+  book.claim("{1} has this entry from term {2} in its log.", [](const Said& said, Reading& r) {
+    return r.memory->it.at(0).term == said.number(2) &&
+           r.run->holds(said.node(1), r.memory->it.at(0), r.now());
   });
+  book.states_nothing({"An older entry commits only together with one of the leader's own term.",
+                       "A leader answers a write only when it is committed.",
+                       "The leader appends each write to its log, and commits it as soon as a "
+                       "majority has stored it."});
 }
 
 void add_fate_claims(StoryBook& book) {
-  book.states_nothing(
-      {"Being in a log is not enough.",
-       "A disk that works keeps an entry until a leader has another entry in its place."});
-  book.claim("What happens to {1} in the next step?", [](const Said& said, Reading& r) {
-    return r.run->logs(bring_up(said, 1, r), r.from.events) > 0;
+  book.claim("What happens to {1}?", [](const Said& said, Reading& r) {
+    return bring_up(said, 1, r).size() == 1 && r.run->logs(r.memory->it, r.from.events) > 0;
   });
-  // A reader who sees the write committed takes this option to be right, whichever try it was.
-  book.claim("It gets committed", [](const Said&, Reading& r) {
-    return r.is_marked(is_committed(r) || r.run->any_committed(tries_of_it(r), r.now()));
-  });
-  book.claim("It is removed from all logs", [](const Said&, Reading& r) {
+  book.claim("It gets committed",
+             [](const Said&, Reading& r) { return r.is_marked(is_committed(r)); });
+  book.claim("It is removed", [](const Said&, Reading& r) {
     return r.is_marked(!is_committed(r) && !is_in_a_log(r));
   });
-  book.claim("It stays in a log, but is not committed", [](const Said&, Reading& r) {
+  book.claim("It stays, uncommitted", [](const Said&, Reading& r) {
     return r.is_marked(!is_committed(r) && is_in_a_log(r));
   });
-  book.claim("A leader commits it.",
-             [](const Said&, Reading& r) { return is_committed_by_a_leader(r); });
-  book.claim("A leader commits it, and then it stays for good.", [](const Said&, Reading& r) {
-    return is_committed_by_a_leader(r) && r.run->logs(r.memory->it, r.run->end()) > 0 &&
-           r.run->commits(r.memory->it.at(0).index, r.run->end()).size() == 1;
+  book.claim("The leader has it, and now reaches a majority.", [](const Said&, Reading& r) {
+    const std::optional<Commit> commit = r.run->commit(r.memory->it.at(0), r.now());
+    return commit && r.run->node(commit->node, commit->event - 1).leads();
   });
-  book.claim("It was never committed, so nothing protects it. No log keeps it.",
-             [](const Said&, Reading& r) { return !is_committed(r) && !is_in_a_log(r); });
-  book.claim("It is on {1} of {2} disks, and no leader has committed it.",
-             [](const Said& said, Reading& r) {
-               return is_on_disks(r, said.number(1), said.number(2)) && !is_committed(r);
-             });
-  book.claim("The first copy, entry {1} of term {2}, gets committed", [](const Said& said,
-                                                                         Reading& r) {
-    const EntryName first = r.memory->it.at(0);
-    return first == named(said, r, 0)[0] && r.is_marked(r.run->commit(first, r.now()).has_value());
-  });
-  for (const char* key : {"{1} drops its copy, and the second try is committed",
-                          "{1} drop their copies, and the second try is committed"}) {
-    book.claim(key, [](const Said& said, Reading& r) {
-      const Entries tries = tries_of_it(r);
-      const bool dropped = std::ranges::all_of(said.nodes(1), [&](NodeId id) {
-        return r.run->holds(id, tries.at(0), r.from.events) &&
-               !r.run->holds(id, tries.at(0), r.now());
-      });
-      return r.is_marked(dropped && r.run->commit(tries.at(1), r.now()));
-    });
-  }
-  book.claim("The write is lost",
-             [](const Said&, Reading& r) { return r.is_marked(is_lost(r, r.memory->it)); });
-  book.claim("The first copy was never committed, and no log keeps it.",
-             [](const Said&, Reading& r) {
-               const Entries first = {r.memory->it.at(0)};
-               return !r.run->any_committed(first, r.now()) && r.run->logs(first, r.now()) == 0;
-             });
+  for (const char* key :
+       {"A leader commits only entries of its own log, and the new leader lacks this one.",
+        "It was never committed, so nothing protects it from a newer leader."})
+    book.claim(key, [](const Said&, Reading& r) { return !is_committed(r) && !is_in_a_log(r); });
+  book.states_nothing(
+      {"A leader never removes an entry from its own log.",
+       "A leader does not give up on an entry: it sends it until a majority has it.",
+       "A follower does not keep an entry that conflicts with its leader's log.",
+       "A leader does not step down just because it gets no answers."});
 }
 
-void add_waiting_claims(StoryBook& book) {
+void add_why_claims(StoryBook& book) {
   book.claim("Why has {1} not committed {2}?", [](const Said& said, Reading& r) {
     r.memory->now = r.from.events;
     r.memory->node = said.node(1);
@@ -300,36 +274,15 @@ void add_waiting_claims(StoryBook& book) {
              });
 }
 
-void add_lagging_claims(StoryBook& book) {
-  book.states_nothing({"A follower learns from the leader which entries are committed."});
-  book.claim("Entry {1} is committed. Does {2} know that after the next step?",
-             [](const Said& said, Reading& r) {
-               r.memory->it = {r.run->commits(said.number(1), r.from.events).at(0).name};
-               r.memory->node = said.node(2);
-               return r.run->node(said.node(2), r.from.events).commit < said.number(1);
-             });
-  for (const bool yes : {true, false}) {
-    book.claim(yes ? "Yes, it has learned that" : "No, it is still behind",
-               [yes](const Said&, Reading& r) {
-                 const bool knows = r.node(r.memory->node).commit >= r.memory->it.at(0).index;
-                 return r.is_marked(knows == yes);
-               });
-  }
-  book.claim("The commit index of {1} is then {2}.", [](const Said& said, Reading& r) {
-    return r.node(said.node(1)).commit == said.number(2);
-  });
-}
-
 }  // namespace
 
 void add_write_claims(StoryBook& book) {
   add_name_claims(book);
   add_removal_claims(book);
   add_try_claims(book);
-  add_standing_claims(book);
+  add_commit_claims(book);
   add_fate_claims(book);
-  add_waiting_claims(book);
-  add_lagging_claims(book);
+  add_why_claims(book);
 }
 
 }  // namespace claims

@@ -53,7 +53,7 @@ void Exporting::open_dialog() {
   }
   draft_.reset();
   if (!state_.shown.has(Show::kStory)) {
-    auto drafted = draft_of(session_, state_.file.empty() ? state_.opened : state_.file);
+    auto drafted = draft_of(session_);
     why_no_draft_ = drafted ? "" : drafted.error().message;
     if (drafted) draft_ = *std::move(drafted);
   }

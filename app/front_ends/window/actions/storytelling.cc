@@ -26,13 +26,11 @@ std::string why_no_story_of(const session::Session& session) {
             scene::grouped(kMostEvents));
 }
 
-Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
-                                                  const std::string& name) {
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session) {
   if (std::string why = why_no_story_of(session); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
   session::Recording recording = session.recording();
-  RAFT_TRY_ASSIGN(std::string text,
-                  story::draft(recording, {.title = std::filesystem::path(name).stem().string()}));
+  RAFT_TRY_ASSIGN(std::string text, story::draft(recording, {}));
   return std::make_unique<story::Document>(std::move(text), "lesson.md",
                                            std::move(recording.disk_images));
 }

@@ -23,8 +23,7 @@ struct UiState;
 // Returns why the session's run cannot become a story, or an empty string.
 std::string why_no_story_of(const session::Session& session);
 // `name` is the title if the run has none.
-Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
-                                                  const std::string& name);
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session);
 
 class Storytelling {
  public:

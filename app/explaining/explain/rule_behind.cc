@@ -1,6 +1,6 @@
-#include "app/presenting/for_class/rule_behind.h"
+#include "app/explaining/explain/rule_behind.h"
 
-namespace presenting {
+namespace explain {
 namespace {
 
 using raft::Reason;
@@ -47,4 +47,4 @@ words::Phrase rule_behind(const check::Violation& violation) {
   return words::phrase("Each answer must be one that a single store could have given");
 }
 
-}  // namespace presenting
+}  // namespace explain

@@ -5,7 +5,7 @@
 #include "app/simulation/cluster/fact.h"
 #include "app/support/words/phrase.h"
 
-namespace presenting {
+namespace explain {
 
 // Returns an empty phrase if no single rule does. It holds only for nodes without a mistake.
 words::Phrase rule_behind(const sim::Fact& fact);
@@ -13,4 +13,4 @@ words::Phrase rule_behind(const sim::Fact& fact);
 // The checker's own sentence, unless that quotes the numbers of events.
 words::Phrase rule_behind(const check::Violation& violation);
 
-}  // namespace presenting
+}  // namespace explain

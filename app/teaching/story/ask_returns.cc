@@ -1,0 +1,148 @@
+// The questions about a node that returns: what it is, how it catches up, and what the leader does.
+
+#include "app/teaching/story/asker.h"
+#include "app/teaching/story/wording.h"
+#include "raft/node_name.h"
+
+namespace story {
+namespace {
+
+using raft::node_name;
+using words::phrase;
+using words::Phrase;
+
+// True if the node was a leader when it crashed.
+bool crashed_as_leader(const Passage& passage, raft::NodeId node) {
+  bool led = false;
+  for (const Headline& one : passage.played.chronicle.headlines({{}, passage.span.from})) {
+    if (one.fact.kind == sim::FactKind::kCrash && one.fact.node == node) led = one.was_leader;
+  }
+  return led;
+}
+
+void ask_about_a_restart(Asker& asker) {
+  const Passage& passage = asker.passage();
+  const std::span<const Headline> all = passage.headlines();
+  if (all.size() != 1 || all.front().fact.kind != sim::FactKind::kRestart ||
+      passage.has_had(News::kRestart))
+    return;
+  const sim::NodeView& node = *passage.after.view.node(all.front().fact.node);
+  const sim::NodeView* old = passage.before.view.node(node.id);
+  if (old == nullptr || old->state != sim::NodeState::kDown || node.last != old->last ||
+      node.last.value == 0)
+    return;
+  const std::string name = node_name(node.id), last = std::to_string(node.last.value);
+  std::vector<Choice> choices = {
+      {phrase("A follower with its old log"),
+       phrase("Term, vote and log are on the disk. The role is not, so each node starts as a "
+              "follower."),
+       "role " + name + " = follower and last " + name + " = " + last},
+      {phrase("A follower with no log"),
+       phrase("A crash erases the memory, but the log is on the disk."), "last " + name + " = 0"}};
+  const bool led = crashed_as_leader(passage, node.id);
+  if (led) {
+    choices.push_back(
+        {phrase("The leader again"),
+         phrase("A node does not store its role. To lead again, it must win an election."),
+         "leader " + name});
+  }
+  asker.shuffle(choices);
+  asker.add(Topic::kRestart, led ? 6 : 2, phrase("What is it at first?"), std::move(choices));
+}
+
+void ask_how_it_catches_up(Asker& asker) {
+  const Passage& passage = asker.passage();
+  std::vector<const Headline*> news = passage.all(News::kSnapshot);
+  const bool by_snapshot = !news.empty();
+  if (!by_snapshot) news = passage.all(News::kCaughtUp);
+  const sim::NodeView* leader = passage.before.view.node(passage.before.view.leader);
+  const sim::NodeView* node =
+      news.empty() ? nullptr : passage.before.view.node(news.front()->fact.node);
+  // Without a compacted log, there is nothing to think about.
+  if (leader == nullptr || node == nullptr || leader->first.value <= 1 ||
+      node->last >= leader->last || by_snapshot != (node->last.value + 1 < leader->first.value) ||
+      !passage.all(News::kOverwrite).empty())
+    return;
+  const std::string name = node_name(node->id), last = std::to_string(node->last.value);
+  const std::string grows = "last " + name + " > " + last;
+  const std::string jumps = "first " + name + " > " + std::to_string(node->last.value + 1);
+  const Phrase logs = phrase("{1} needs entry {2} next, and the log of {3} begins at entry {4}.",
+                             node->id, node->last.value + 1, leader->id, leader->first);
+  std::vector<Choice> choices = {
+      {phrase("It gets the missing entries"),
+       by_snapshot ? phrase("The leader cannot send entries that it has compacted.") : logs,
+       grows + " and not " + jumps},
+      {phrase("It gets a snapshot"),
+       by_snapshot
+           ? logs
+           : phrase("A leader sends a snapshot only if it has compacted an entry that is needed."),
+       grows + " and " + jumps},
+      {phrase("It cannot catch up"),
+       phrase("Compaction loses nothing: the store holds the result of the dropped entries."),
+       "not " + grows}};
+  if (by_snapshot != (passage.after.view.node(node->id)->first.value > node->last.value + 1))
+    return;
+  asker.shuffle(choices);
+  asker.add(Topic::kSnapshot, by_snapshot ? 12 : 7, phrase("How does {1} catch up?", node->id),
+            std::move(choices));
+}
+
+void ask_if_the_leader_stays(Asker& asker, const sim::NodeView& leader,
+                             const sim::NodeView& other) {
+  const std::string stays = "leader " + node_name(leader.id) + " and term " + node_name(leader.id) +
+                            " = " + std::to_string(leader.term.value);
+  const bool higher = other.term > leader.term;
+  const Phrase terms = phrase("{1} is in term {2}, and {3} in term {4}.", other.id, other.term,
+                              leader.id, leader.term);
+  const Phrase keeps =
+      other.role == sim::RoleName::kLeader
+          ? phrase(
+                "Two leaders last only as long as the older one hears nothing of the newer term.")
+          : phrase("Even a leader with a majority gives way to a higher term.");
+  std::vector<Choice> choices = {
+      {phrase("It stays leader"),
+       higher ? keeps : then(terms, phrase("Only a higher term would end its leadership.")), stays},
+      {phrase("It steps down"),
+       higher ? then(terms, phrase("A leader that sees a higher term becomes a follower."))
+              : phrase("A pre-vote raises no term, so it cannot depose a leader."),
+       "not (" + stays + ")"}};
+  asker.add(Topic::kReturn, other.role == sim::RoleName::kLeader ? 6 : 9,
+            phrase("{1} and {2} can talk again. What does {1} do?", leader.id, other.id),
+            std::move(choices),
+            asker.passage().all(News::kHeal).empty() ? nullptr
+                                                     : asker.passage().all(News::kHeal).front());
+}
+
+void ask_about_a_reunion(Asker& asker) {
+  const Passage& passage = asker.passage();
+  const Moment &before = passage.before, &after = passage.after;
+  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
+  const bool healed =
+      !passage.all(News::kHeal).empty() || (!earlier.empty() && earlier.back().news == News::kHeal);
+  if (!healed || !passage.all(News::kLeader).empty()) return;
+  for (const Headline* down : passage.all(News::kStepDown)) {
+    const sim::NodeView *leader = before.view.node(down->fact.node),
+                        *other = before.view.node(down->fact.core.peer);
+    if (down->fact.core.reason == raft::Reason::kHigherTermSeen && leader != nullptr &&
+        other != nullptr && other->term > leader->term && after.can_talk(leader->id, other->id))
+      return ask_if_the_leader_stays(asker, *leader, *other);
+  }
+  const sim::NodeView* leader = before.view.node(before.view.leader);
+  if (leader == nullptr || after.view.leader != leader->id || after.view.term != leader->term)
+    return;
+  for (const sim::NodeView& other : before.view.nodes) {
+    if (other.role == sim::RoleName::kPreCandidate && !before.can_talk(leader->id, other.id) &&
+        after.can_talk(leader->id, other.id) && after.view.node(other.id)->leader == leader->id)
+      return ask_if_the_leader_stays(asker, *leader, other);
+  }
+}
+
+}  // namespace
+
+void ask_about_a_return(Asker& asker) {
+  ask_about_a_restart(asker);
+  ask_how_it_catches_up(asker);
+  ask_about_a_reunion(asker);
+}
+
+}  // namespace story

@@ -1,0 +1,156 @@
+// Tells who wins an election, who does not, and why a leader steps down.
+#include <algorithm>
+#include <set>
+
+#include "app/teaching/story/point.h"
+#include "app/teaching/story/wording.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+Phrase tally_words(const sim::NodeView& winner, const sim::Fact& win) {
+  const std::size_t votes = win.core.votes.granted, voters = winner.config.voters.size();
+  if (!winner.config.outgoing.empty() || votes > voters || win.core.votes.needed != voters / 2 + 1)
+    return {};
+  return phrase("{1} wins with {2} of {3} votes, which is a majority.", winner.id, votes, voters);
+}
+
+Phrase rival_words(const Passage& passage, const sim::NodeView& old, const sim::NodeView& winner) {
+  if (old.term == winner.term)
+    return phrase("Both {1} and {2} lead term {3}.", old.id, winner.id, winner.term);
+  if (old.state == sim::NodeState::kPaused)
+    return phrase("{1} is paused, so it still takes itself for the leader of term {2}.", old.id,
+                  old.term);
+  return passage.played.chronicle.has_heard(old.id, winner.term, passage.span.to)
+             ? phrase("{1} still acts as leader of term {2}.", old.id, old.term)
+             : phrase("{1} has not heard of term {2}, so it still acts as leader of term {3}.",
+                      old.id, winner.term, old.term);
+}
+
+// Returns the nodes that have refused the candidate for this reason.
+std::vector<raft::NodeId> refusers_of(const Passage& passage, const Headline& candidacy,
+                                      raft::Reason reason) {
+  const sim::Fact& start = candidacy.fact;
+  std::set<raft::NodeId> nodes;
+  for (const sim::Fact& vote :
+       passage.played.chronicle.ballots({{start.at, start.event}, candidacy.at})) {
+    if (vote.kind == sim::FactKind::kVote && vote.core.peer == start.node &&
+        vote.core.reason == reason)
+      nodes.insert(vote.node);
+  }
+  return {nodes.begin(), nodes.end()};
+}
+
+// True if the term has had several candidates, and no winner.
+bool is_split(const Passage& passage, raft::Term term) {
+  std::size_t candidates = 0;
+  for (const sim::Fact& fact : passage.played.chronicle.ballots({{}, passage.span.to})) {
+    if (fact.kind != sim::FactKind::kRole || fact.term != term) continue;
+    if (fact.role == raft::Role::kLeader) return false;
+    candidates += fact.role == raft::Role::kCandidate ? 1U : 0U;
+  }
+  return candidates > 1;
+}
+
+}  // namespace
+
+Point win_point(const Passage& passage, const Headline& win) {
+  const sim::Fact& fact = win.fact;
+  const std::vector<const sim::NodeView*> leaders = passage.after.leaders();
+  const sim::NodeView& winner = *passage.after.view.node(fact.node);
+  if (winner.term != fact.term || std::count(leaders.begin(), leaders.end(), &winner) == 0)
+    return {};
+  Point point{phrase("{1} becomes leader of term {2}", fact.node, fact.term),
+              tally_words(winner, fact),
+              {},
+              plain_focus()};
+  if (point.text.empty()) point.text = winner.mistakes.empty() ? rule_words(fact) : Phrase();
+  if (leaders.size() > 1 && leaders.back()->term == winner.term) {
+    const sim::NodeView& old = leaders.front() == &winner ? *leaders[1] : *leaders.front();
+    if (leaders.size() == 2)
+      point.title = phrase("Now there are two leaders: {1} and {2}", old.id, winner.id);
+    point.text = then(point.text, rival_words(passage, old, winner));
+  } else if (win.ordered) {
+    point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
+  } else {
+    point.text = then(phrase("Its election timer ran out, so it asked for votes."), point.text);
+    // The picture shows this entry from now on.
+    if (fact.term.value == 1 && winner.last.value == 1)
+      point.text = then(point.text, phrase("Its first entry is empty."));
+  }
+  return point;
+}
+
+Point step_down_point(const Passage& passage, const Headline& step_down) {
+  const sim::Fact& fact = step_down.fact;
+  const Moment& now = passage.after;
+  const sim::NodeView& node = *now.view.node(fact.node);
+  if (node.role == sim::RoleName::kLeader || node.state != sim::NodeState::kUp) return {};
+  Point point{phrase("{1} steps down", fact.node),
+              phrase("{1} no longer acts as leader.", fact.node),
+              {},
+              plain_focus(fact.node)};
+  if (fact.core.reason == raft::Reason::kHigherTermSeen && fact.core.peer != raft::kNoNode) {
+    point.title =
+        phrase("{1} steps down, because {2} has a higher term", fact.node, fact.core.peer);
+    point.text =
+        then(phrase("{1} learns of term {2} from {3}.", fact.node, fact.term, fact.core.peer),
+             rule_words(fact));
+    if (now.leaders().empty()) point.text = then(point.text, phrase("Now no node leads."));
+  } else if (fact.core.reason == raft::Reason::kQuorumLost) {
+    point.title = phrase("{1} steps down, because it has lost its majority", fact.node);
+    point.text = phrase(
+        "No majority has answered {1} for an election timeout. With check-quorum, such a leader "
+        "gives up.",
+        fact.node);
+  } else if (fact.core.reason == raft::Reason::kRemovedFromConfig) {
+    point.title = phrase("{1} is no longer a voter, and steps down", fact.node);
+    point.text =
+        phrase("It has led until this change was committed. Now the voters need a new leader.");
+  }
+  return point;
+}
+
+Point no_winner_point(const Passage& passage, const Headline& candidacy) {
+  const sim::Fact& fact = candidacy.fact;
+  const Moment& now = passage.after;
+  const sim::NodeView& node = *now.view.node(fact.node);
+  if (node.state != sim::NodeState::kUp || node.role == sim::RoleName::kLeader ||
+      node.term != fact.term)
+    return {};
+  const bool trial = fact.role == raft::Role::kPreCandidate;
+  const Reach reach = now.reach_of(node);
+  Point point{.focus = "show only, show count"};
+  if (!reach.majority && reach.of > 0) {
+    point.title = trial ? phrase("{1} cannot win, and keeps its term", node.id)
+                        : phrase("{1} cannot win, but its term rises to {2}", node.id, node.term);
+    point.text = then(
+        phrase("It reaches only {1} of {2} voters, counting itself.", reach.count, reach.of),
+        trial
+            ? phrase("With pre-vote, a node raises its term only if a majority would vote for it.")
+            : phrase("Each time that its timer runs out, it starts an election in a new term."));
+    return point;
+  }
+  const auto stricter = refusers_of(passage, candidacy, raft::Reason::kLogOlder);
+  const auto taken = refusers_of(passage, candidacy, raft::Reason::kAlreadyVoted);
+  if (!stricter.empty()) {
+    point.title = phrase("{1} is refused, because its log is behind", node.id);
+    point.text = then(phrase("It gets no vote from {1}.", one_of(stricter)),
+                      phrase("A node votes for no log that is behind its own."));
+    point.focus = plain_focus(node.id);
+  } else if (!taken.empty() && !trial && is_split(passage, node.term)) {
+    point.title = phrase("The votes of term {1} are split", node.term);
+    point.text = phrase("{1} gets no vote from {2}, because a node has only one vote in each term.",
+                        node.id, one_of(taken));
+    point.focus = "show only, show vote";
+  } else {
+    point.title = phrase("{1} asks for votes, but has no majority", node.id);
+    point.text = phrase("A candidate needs the votes of a majority.");
+  }
+  return point;
+}
+
+}  // namespace story

@@ -1,0 +1,181 @@
+// Tells how logs are repaired, filled and compacted, and how the members change.
+#include <algorithm>
+#include <set>
+
+#include "app/explaining/explain/plain_words.h"
+#include "app/teaching/story/point.h"
+#include "app/teaching/story/wording.h"
+#include "app/teaching/story/write_words.h"
+#include "raft/quorum.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+// A node with a mistake may cut its log without a conflict.
+bool is_replacement(const raft::Event& cut) {
+  return cut.other_term.value != 0 && cut.other_term != cut.term;
+}
+
+// Returns the first uncommitted write that a node has removed, and all nodes that have done so.
+OpenEntry removed_write(const Passage& passage) {
+  const auto has = [](const OpenEntry* entry, raft::NodeId node) {
+    return entry != nullptr && std::count(entry->holders.begin(), entry->holders.end(), node) > 0;
+  };
+  for (const OpenEntry& old : passage.before.open) {
+    const Life& life = passage.lives().of(*old.entry);
+    if (life.label.empty() || life.is_committed(passage.span.to.events)) continue;
+    std::set<raft::NodeId> nodes;
+    for (const Headline* one : passage.all(News::kOverwrite)) {
+      const raft::NodeId node = one->fact.node;
+      if (is_replacement(one->fact.core) && one->fact.core.index <= old.entry->index &&
+          has(&old, node) && !has(passage.after.find(*old.entry), node))
+        nodes.insert(node);
+    }
+    if (!nodes.empty()) return {old.entry, {nodes.begin(), nodes.end()}};
+  }
+  return {};
+}
+
+std::vector<raft::NodeId> nodes_with(const Passage& passage, News news) {
+  std::set<raft::NodeId> nodes;
+  for (const Headline* one : passage.all(news)) nodes.insert(one->fact.node);
+  return {nodes.begin(), nodes.end()};
+}
+
+std::vector<const Headline*> settings_like(const Passage& passage, std::string_view word) {
+  std::vector<const Headline*> found = passage.all(News::kSetting);
+  std::erase_if(found, [word](const Headline* one) {
+    return !one->fact.text.starts_with(word) || one->refuser != raft::kNoNode;
+  });
+  return found;
+}
+
+Phrase members_title(const raft::ConfState& old, const raft::ConfState& now) {
+  if (!now.outgoing.empty()) return phrase("The old and the new voters decide together");
+  std::vector<Phrase> changes;
+  for (const raft::NodeId id : raft::member_ids(now)) {
+    if (raft::is_voter(now, id) && !raft::is_voter(old, id))
+      changes.push_back(phrase("{1} becomes a voter", id));
+    if (raft::is_learner(now, id) && !raft::is_learner(old, id))
+      changes.push_back(phrase("{1} becomes a learner", id));
+  }
+  for (const raft::NodeId id : raft::member_ids(old)) {
+    if (!raft::is_member(now, id)) changes.push_back(phrase("{1} is no longer a member", id));
+  }
+  return changes.size() == 1 ? changes.front()
+                             : phrase("The voters are now {1}", all_of(now.voters));
+}
+
+}  // namespace
+
+Point overwrite_point(const Passage& passage, const Headline& overwrite) {
+  const sim::Fact& fact = overwrite.fact;
+  const Phrase rule = rule_words(fact);
+  if (const OpenEntry lost = removed_write(passage); lost.entry != nullptr) {
+    const Phrase fate =
+        phrase("Entry {1} of term {2} was never committed.", lost.entry->index, lost.entry->term);
+    Point point{removal_title(passage, lost),
+                survival_words(passage, *lost.entry),
+                {},
+                entry_focus(lost.entry->index) + ", " + plain_focus(lost.holders.front())};
+    for (const Headline* answer : passage.all(News::kAnswer)) {
+      if (point.text.empty()) point.text = outcome_words(*passage.request_of(*answer));
+    }
+    point.text = then(then(fate, rule), point.text);
+    return point;
+  }
+  Point point{.focus = entry_focus(fact.core.index) + ", show only"};
+  if (!is_replacement(fact.core)) {
+    point.title = explain::plain_words(fact).what;
+    return point;
+  }
+  raft::Entry old;
+  old.index = fact.core.index;
+  old.term = fact.core.term;
+  const bool committed = passage.lives().of(old).is_committed(fact.event - 1);
+  point.title = committed ? phrase("{1} overwrites a committed entry", fact.node)
+                          : phrase("{1} replaces entries", fact.node);
+  point.text = then(phrase("The leader has another entry at index {1}.", old.index), rule);
+  return point;
+}
+
+Point inherited_point(const Passage& passage, const Headline& commit) {
+  const raft::Entry& entry = *commit.fact.entries.front();
+  if (!passage.after.is_committed(entry)) return {};
+  const bool by_rule = passage.after.committed.at(commit.fact.core.index) == commit.fact.term;
+  return {
+      phrase("The new leader commits {1}", entry_name(passage, entry, passage.span.to.events)),
+      then(phrase("{1} has this entry from term {2} in its log.", commit.fact.node, entry.term),
+           by_rule
+               ? phrase("An older entry commits only together with one of the leader's own term.")
+               : Phrase()),
+      {},
+      entry_focus(entry.index)};
+}
+
+Point catch_up_point(const Passage& passage, const Headline& append) {
+  const std::vector<raft::NodeId> nodes = nodes_with(passage, News::kCaughtUp);
+  raft::Index first = append.fact.core.index;
+  for (const Headline* one : passage.all(News::kCaughtUp))
+    first = std::min(first, one->fact.core.index);
+  const bool one = nodes.size() == 1;
+  Phrase more = passage.all(News::kHeal).empty() ? Phrase() : reunion_words(passage);
+  if (more.empty() && !passage.has_had(News::kCaughtUp))
+    more = phrase("A leader keeps trying until each follower has its log.");
+  return {one ? phrase("{1} catches up", nodes.front()) : phrase("{1} catch up", all_of(nodes)),
+          then(phrase("The leader {1} sends what is missing, from entry {2} on.",
+                      append.fact.core.peer, first),
+               more),
+          {},
+          plain_focus(one ? nodes.front() : raft::kNoNode)};
+}
+
+Point compaction_point(const Passage& passage, const Headline& compaction) {
+  const raft::Index through = std::get<kv::Note>(compaction.fact.detail).entry;
+  return {phrase("The log is compacted up to entry {1}", through),
+          phrase("A node may drop these entries once it has applied them, because its store holds "
+                 "their result."),
+          {},
+          plain_focus(),
+          settings_like(passage, "compact")};
+}
+
+Point snapshot_point(const Passage& passage, const Headline& snapshot) {
+  const std::vector<raft::NodeId> nodes = nodes_with(passage, News::kSnapshot);
+  const bool one = nodes.size() == 1;
+  return {one ? phrase("{1} catches up with a snapshot", snapshot.fact.node)
+              : phrase("{1} catch up with a snapshot", all_of(nodes)),
+          phrase("{1} needs entries that the leader has compacted. So the leader sends a copy of "
+                 "its store instead.",
+                 snapshot.fact.node),
+          {},
+          plain_focus(one ? nodes.front() : raft::kNoNode)};
+}
+
+Point members_point(const Passage& passage, const Headline& change) {
+  const raft::ConfState& now = change.fact.config;
+  const sim::NodeView* before = passage.before.view.node(change.fact.node);
+  if (before == nullptr || now.voters.empty() ||
+      passage.after.view.node(change.fact.node)->config != now)
+    return {};
+  Point point{
+      members_title(before->config, now), {}, {}, plain_focus(), settings_like(passage, "change")};
+  const Phrase how = phrase("The leader has committed this change as an entry of the log.");
+  if (!now.outgoing.empty()) {
+    point.text = then(how, phrase("Each decision needs a majority of both lists."));
+  } else if (now.voters == before->config.voters &&
+             now.learners.size() > before->config.learners.size()) {
+    point.text =
+        phrase("A learner gets the log, but has no vote. So a majority is still {1} of {2}.",
+               now.voters.size() / 2 + 1, now.voters.size());
+  } else {
+    point.text = then(how, phrase("A majority is now {1} of {2} voters.", now.voters.size() / 2 + 1,
+                                  now.voters.size()));
+  }
+  return point;
+}
+
+}  // namespace story

@@ -1,0 +1,63 @@
+// The words for the one point that a step makes. Each file …_words.cc has those of a few kinds of
+// headlines. All functions need the session at the end of the passage.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/support/words/phrase.h"
+#include "app/teaching/story/telling.h"
+
+namespace story {
+
+struct Point {
+  words::Phrase title{}, text{};  // no title: the last picture does not show the headline any more
+  words::Phrase hint{};           // goes after the text, and may answer a question
+  std::string focus{};            // as in a `focus` block
+  std::vector<const Headline*> tells{};  // the commands that need no sentence of their own
+  Hint foretells = Hint::kCommits;
+};
+
+// Returns the focus that shows the nodes and logs, and nothing that distracts from them.
+std::string plain_focus(raft::NodeId highlighted = {});
+std::string entry_focus(raft::Index index);
+
+Point stop_point(const Passage& passage, const Headline& stop);
+Point return_point(const Passage& passage, const Headline& comeback);
+Point cut_point(const Passage& passage, const Headline& cut);
+Point heal_point(const Passage& passage, const Headline& heal);
+// Tells what the return of a node that was cut off means for the leader. May be empty.
+words::Phrase reunion_words(const Passage& passage);
+// Tells a command that stops or starts a node, or that changes the links. Empty for any other.
+words::Phrase machine_deed(const Passage& passage, const Headline& command);
+
+Point win_point(const Passage& passage, const Headline& win);
+Point step_down_point(const Passage& passage, const Headline& step_down);
+Point no_winner_point(const Passage& passage, const Headline& candidacy);
+
+Point overwrite_point(const Passage& passage, const Headline& overwrite);
+Point inherited_point(const Passage& passage, const Headline& commit);
+Point catch_up_point(const Passage& passage, const Headline& append);
+Point compaction_point(const Passage& passage, const Headline& compaction);
+Point snapshot_point(const Passage& passage, const Headline& snapshot);
+Point members_point(const Passage& passage, const Headline& change);
+
+// The headline is a request or its answer.
+Point request_point(const Passage& passage, const Headline& headline);
+// Tells how the request stands, in a short sentence.
+words::Phrase outcome_words(const sim::RequestView& request);
+// Returns the node that has answered, if it has used only its own store. Otherwise no node.
+raft::NodeId local_reader(const Passage& passage, const sim::RequestView& read);
+
+Point violation_point(const Passage& passage, const Headline& violation);
+// True if a get has returned a value that an earlier request shows to be out of date.
+bool is_stale_read(const Passage& passage, const Headline& violation);
+
+// For a passage in which nothing new happens.
+Point quiet_point(const Passage& passage);
+// The same at the end of the run.
+Point ending_point(const Passage& passage);
+// Tells who leads and whom it reaches. The hint says what follows from that.
+Point standing_point(const Passage& passage);
+
+}  // namespace story

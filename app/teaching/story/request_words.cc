@@ -1,0 +1,236 @@
+// Tells what a client gets, and why.
+#include <algorithm>
+
+#include "app/teaching/story/command_words.h"
+#include "app/teaching/story/point.h"
+#include "app/teaching/story/wording.h"
+#include "raft/quorum.h"
+
+namespace story {
+namespace {
+
+using sim::Outcome;
+using sim::RequestView;
+using words::phrase;
+using words::Phrase;
+
+Phrase request_title(const RequestView& request) {
+  const std::string name = request_name(request);
+  if (is_failed_cas(request)) return phrase("“{1}” changes nothing", name);
+  if (request.outcome == Outcome::kPending) return phrase("“{1}” waits", name);
+  if (request.outcome == Outcome::kUnknown) return phrase("“{1}” gets no answer", name);
+  if (request.outcome != Outcome::kOk) return phrase("“{1}” is refused", name);
+  if (request.request.operation != sim::Operation::kGet) return phrase("“{1}” succeeds", name);
+  return request.output ? phrase("“{1}” returns {2}", name, shortened(*request.output))
+                        : phrase("“{1}” finds no value", name);
+}
+
+std::vector<const Life*> entries_of(const Passage& passage, const RequestView& request) {
+  return passage.lives().of_request(passage.after.view.requests, request, passage.span.to.events);
+}
+
+// Says why the entry is committed. Empty if the picture does not show that any more.
+Phrase commit_words(const Passage& passage, const Life& life) {
+  const raft::Entry& entry = *life.entry;
+  const sim::ClusterView& view = passage.played.session.view();
+  const raft::ConfState* members = view.members();
+  if (life.commit_term != entry.term || members == nullptr || !members->outgoing.empty())
+    return phrase("It is committed as entry {1}.", entry.index);
+  const auto stores = [&](raft::NodeId id) {
+    const sim::NodeView* node = view.node(id);
+    if (node == nullptr || node->log == nullptr || node->first > entry.index ||
+        node->durable < entry.index || node->last < entry.index)
+      return false;
+    const raft::EntryPtr own = node->log->entry(entry.index);
+    return own != nullptr && own->term == entry.term;
+  };
+  const auto& voters = members->voters;
+  const auto disks = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), stores));
+  if (disks <= voters.size() / 2) return phrase("It is committed as entry {1}.", entry.index);
+  return disks == voters.size()
+             ? phrase("It is committed as soon as a majority, {1} of {2}, has stored it.",
+                      voters.size() / 2 + 1, voters.size())
+             : phrase(
+                   "It is committed because {1} of {2} voters have stored it: a majority is "
+                   "enough.",
+                   disks, voters.size());
+}
+
+void explain_write(const Passage& passage, const RequestView& request, Point& point) {
+  std::vector<const Life*> lives = entries_of(passage, request);
+  std::erase_if(lives, [&](const Life* one) { return !one->is_committed(passage.span.to.events); });
+  if (lives.empty()) return;
+  const Life& life = *lives.front();
+  point.focus = entry_focus(life.entry->index) + ", " + point.focus + ", show count";
+  const bool retried = passage.played.chronicle.has_retried(request.id, passage.span.to);
+  const bool is_fresh = life.first_append > passage.span.from.events &&
+                        life.commit_term == life.entry->term &&
+                        passage.after.view.node(request.answered)->term == life.entry->term;
+  if (retried && (life.first_append > passage.span.from.events ||
+                  entries_of(passage, request).front() != &life)) {
+    point.text = phrase("The client times out, and tries again until it finds the leader {1}.",
+                        request.answered);
+  } else if (is_fresh) {
+    point.text = phrase("The leader {1} appends it as entry {2}, and sends it to its followers.",
+                        request.answered, life.entry->index);
+  }
+  if (lives.size() > 1 && passage.after.view.node(request.answered)->mistakes.empty()) {
+    point.text = phrase(
+        "The client has tried again, so the write is in the log twice. It takes effect only once, "
+        "as entry {1}.",
+        life.entry->index);
+    point.focus = entry_focus(life.entry->index) + ", " + entry_focus(lives[1]->entry->index) +
+                  ", " + plain_focus(request.answered);
+    return;
+  }
+  const Phrase why = commit_words(passage, life);
+  point.text = then(point.text, why);
+  // The way of a write is told once.
+  if (!retried && is_fresh && passage.has_had(News::kAnswer))
+    point.text =
+        then(phrase("The leader {1} appends it as entry {2}.", request.answered, life.entry->index),
+             why);
+  if (is_failed_cas(request))
+    point.text = phrase("It is committed as entry {1}, but it finds another value than it expects.",
+                        life.entry->index);
+}
+
+Phrase read_words(const Passage& passage, const RequestView& read) {
+  if (const raft::NodeId node = local_reader(passage, read); node != raft::kNoNode)
+    return phrase("{1} answers from its own store, without asking a majority.", node);
+  const sim::NodeView& node = *passage.after.view.node(read.answered);
+  const sim::ReadMode mode = read.request.read;
+  const bool confirmed =
+      mode == sim::ReadMode::kIndex ||
+      (mode == sim::ReadMode::kDefault && node.options.read_mode == raft::ReadMode::kSafe);
+  if (!confirmed || !node.mistakes.empty()) return phrase("{1} answers it.", node.id);
+  return phrase(
+      "{1} answers only after a majority has confirmed that it still leads. So the value cannot be "
+      "stale.",
+      node.id);
+}
+
+void explain_wait(const Passage& passage, const RequestView& request, Point& point) {
+  const Moment& now = passage.after;
+  const sim::NodeView* asked = now.view.node(request.asked);
+  point.text = phrase("The client is still waiting.");
+  for (const Life* life : entries_of(passage, request)) {
+    if (!life->is_committed(passage.span.to.events)) continue;
+    point.text = then(phrase("It is committed as entry {1}.", life->entry->index), point.text);
+    return;
+  }
+  if (asked == nullptr) return;
+  if (asked->state != sim::NodeState::kUp) {
+    point.text = then(phrase("The client has asked {1}, which is not running.", asked->id),
+                      request.request.via == raft::kNoNode
+                          ? phrase("After a timeout, it tries another node.")
+                          : Phrase());
+    return;
+  }
+  if (now.leaders().empty() && request.request.read != sim::ReadMode::kLocal)
+    point.text = phrase("No node leads, and only a leader can answer it.");
+  if (asked->role != sim::RoleName::kLeader) return;
+  const Reach reach = now.reach_of(*asked);
+  const bool stuck = !reach.majority && reach.of > 0 && raft::is_voter(asked->config, asked->id);
+  if (sim::is_read(request.request.operation) && stuck && asked->mistakes.empty() &&
+      request.request.read <= sim::ReadMode::kIndex &&
+      asked->options.read_mode == raft::ReadMode::kSafe) {
+    point.text =
+        then(phrase("{1} may answer only when a majority confirms that it still leads.", asked->id),
+             phrase("It reaches only {1} of {2} voters, counting itself.", reach.count, reach.of));
+  }
+  for (const Life* life : entries_of(passage, request)) {
+    const OpenEntry* open = now.find(*life->entry);
+    if (open == nullptr || life->entry->term != asked->term) continue;
+    point.focus = entry_focus(life->entry->index) + ", " + point.focus + ", show count";
+    point.text = phrase("{1} has appended it as entry {2}, but has not committed it.", asked->id,
+                        life->entry->index);
+    point.foretells = Hint::kWhyItWaits;
+    point.hint = stuck ? phrase("It reaches only {1} of {2} voters, and a commit needs {3}.",
+                                reach.count, reach.of, reach.of / 2 + 1)
+                       : phrase("A leader answers a write only when it is committed.");
+  }
+}
+
+Phrase refusal_reason(const RequestView& request) {
+  if (request.outcome == Outcome::kUnknown)
+    return phrase("The client gives up, and cannot know whether the request took effect.");
+  if (request.reason == "not-leader" && request.answered != raft::kNoNode)
+    return phrase("{1} refuses it, because it does not lead.", request.answered);
+  return phrase("The request is refused, and has no effect.");
+}
+
+// Several writes that have succeeded make one point. Returns no title for any other passage.
+Point writes_point(const Passage& passage) {
+  constexpr std::size_t kMostNamed = 3;
+  Point point{.tells = passage.all(News::kRequest)};
+  if (point.tells.size() < 2 || point.tells.size() > kMostNamed) return {};
+  std::vector<std::string> names;
+  for (const Headline* one : point.tells) {
+    const RequestView* request = passage.request_of(*one);
+    if (request == nullptr || request->outcome != Outcome::kOk ||
+        request->request.operation != sim::Operation::kPut)
+      return {};
+    names.push_back(request_name(*request));
+    for (const Life* life : entries_of(passage, *request))
+      point.focus += entry_focus(life->entry->index) + ", ";
+  }
+  point.focus += plain_focus();
+  point.title = names.size() == 2
+                    ? phrase("“{1}” and “{2}” succeed", names[0], names[1])
+                    : phrase("“{1}”, “{2}” and “{3}” succeed", names[0], names[1], names[2]);
+  point.text = phrase(
+      "The leader appends each write to its log, and commits it as soon as a majority has stored "
+      "it.");
+  const sim::NodeView* leader = passage.after.view.node(passage.after.view.leader);
+  const Reach reach = leader == nullptr ? Reach{} : passage.after.reach_of(*leader);
+  if (reach.majority && reach.count < reach.of)
+    point.text = phrase(
+        "The leader {1} reaches only {2} of {3} voters. That is a majority, so it commits without "
+        "the others.",
+        leader->id, reach.count, reach.of);
+  return point;
+}
+
+}  // namespace
+
+Phrase outcome_words(const RequestView& request) { return as_sentence(request_title(request)); }
+
+raft::NodeId local_reader(const Passage& passage, const RequestView& read) {
+  const sim::NodeView* node = passage.after.view.node(read.answered);
+  const sim::NodeView* earlier = passage.before.view.node(read.answered);
+  const auto errs = [](const sim::NodeView* one) {
+    return one != nullptr && one->mistakes.has(raft::Mistake::kLocalRead);
+  };
+  const bool local = read.request.read == sim::ReadMode::kLocal ||
+                     (read.request.read <= sim::ReadMode::kIndex && errs(node) && errs(earlier) &&
+                      read.call_event > passage.span.from.events);
+  return local ? read.answered : raft::kNoNode;
+}
+
+Point request_point(const Passage& passage, const Headline& headline) {
+  if (Point several = writes_point(passage); !several.title.empty()) return several;
+  const RequestView* request = passage.request_of(headline);
+  if (request == nullptr) return {};
+  Point point{.title = request_title(*request), .focus = "panel clients"};
+  if (request->asked != raft::kNoNode)
+    point.focus =
+        plain_focus(request->answered == raft::kNoNode ? request->asked : request->answered);
+  if (request->asked != raft::kNoNode && request->outcome == Outcome::kPending)
+    point.focus += ", panel clients";
+  for (const Headline* one : passage.all(News::kRequest)) {
+    if (passage.request_of(*one) == request) point.tells.push_back(one);
+  }
+  if (request->outcome == Outcome::kPending) {
+    explain_wait(passage, *request, point);
+  } else if (request->outcome != Outcome::kOk) {
+    point.text = refusal_reason(*request);
+  } else if (sim::is_read(request->request.operation)) {
+    point.text = read_words(passage, *request);
+  } else {
+    explain_write(passage, *request, point);
+  }
+  return point;
+}
+
+}  // namespace story
