@@ -88,6 +88,21 @@ class Rules(unittest.TestCase):
             self.assertRegex(question, r"Q: .*etcd")
             self.assertRegex(question, r"(paper|论文).* \| holds: leader n3\n")
 
+    def test_lessons_43_and_46_explain_an_answer_only_after_its_question(self):
+        cases = ((43, "holds: in-flight timeout-now", r"[Nn]ot ready|missing|vote|catch up|准备好|缺|投|选票|追上"),
+                 (46, "holds: value n3 x = aa", r"RaftApplyState|data is on disk|the data\b|数据都在磁盘|数据和"))
+        for number, option, answer in cases:
+            for language in LANGUAGES:
+                with self.subTest(number=number, language=language):
+                    text = text_of("lessons", number, language)
+                    asked = text.rindex("```predict", 0, text.index(option))
+                    self.assertNotRegex(text[:asked], answer)
+                    self.assertRegex(text[asked:], answer)
+
+    def test_lesson_0_needs_the_voting_rule_for_a_new_leaders_writes(self):
+        for language, claim in zip(LANGUAGES, (r"votes for nobody who is behind it, so each new leader has", r"不会投票给比自己落后.*所以每个新领导者")):
+            self.assertRegex(text_of("lessons", 0, language), claim)
+
     def test_by_figure_2_the_leader_of_lesson_17_steps_down_at_the_first_reply(self):
         lines = "set answer-old-terms {}\nheal\nuntil role n1 = follower and term n1 = 5 within 3"
         commands = "\n".join(re.findall(r"(?ms)^```raft(?: do)?\n(.*?)^```", text_of("lessons", 17, ""))).split("\nheal\n")[0]
