@@ -29,6 +29,21 @@ TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
   EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
 }
 
+TEST(Reading, AGoalWithDidWaitsForItsButtonAndThenTheClockRuns) {
+  Reader reader(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\ncampaign n1\ntick "
+      "5\n```\n\nWrite.\n\n"
+      "```raft do\nput x 5\ntick 5\n```\n\n```goal\ndid put x 5\n```\n\n## Two\n\nAll have it.\n",
+      "mine");
+  reader.wait(20);
+  EXPECT_EQ(reader.view().requests.size(), 0U);
+  EXPECT_TRUE(reader.shows("task-0", "do 0"));
+  reader.act("do 0");
+  reader.wait(8);
+  EXPECT_EQ(reader.view().position.at.millis, 10'000U);
+  EXPECT_EQ(reader.view().requests[0].outcome, sim::Outcome::kOk);
+}
+
 TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
   Reader reader = first_lesson();
   reader.act("section 2");

@@ -1,6 +1,9 @@
 raftarium_test(story_tests
   campaigns_test.cc
+  conditions_test.cc
   document_test.cc
   draft_test.cc
+  own_question_test.cc
+  tasks_test.cc
   truth_test.cc
   LIBS story explain fuzz)

@@ -152,7 +152,7 @@ TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {
       };
       const auto step = static_cast<std::size_t>(random() % story.steps());
       const sim::Position at = somewhere(), other = somewhere();
-      const std::vector<Task> tasks = *tasks_of(*story.played(), step);
+      const std::vector<Task> tasks = tasks_of(*story.played(), step);
       const std::vector<Span> trims = story.played()->trimmed;
       const std::vector<std::function<Status()>> edits = {
           [&] { return story.split(at); },

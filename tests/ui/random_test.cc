@@ -175,9 +175,10 @@ class RandomUser {
   // Clicks something in Story that does not replace the user's run, or presses one of its keys.
   void tell() {
     std::vector<std::string> names;
-    const std::string start =
-        one_of<std::string>({"story.step:", "story.add_q", "story.task", "story.join", "story.trim",
-                             "story.quiet", "node:", "key"});
+    const std::string start = one_of<std::string>(
+        {"story.step:", "story.add_q", "story.task", "story.join", "story.trim", "story.quiet",
+         "story.own_q", "story.condition", "story.holds", "story.subject", "story.add_o",
+         "story.drop_", "story.reword", "node:", "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {
       if (name.starts_with(start)) names.push_back(name);
     }

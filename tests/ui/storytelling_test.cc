@@ -146,8 +146,8 @@ TEST_F(StoryMode, QuestionsAreRewordedAndTasksRemovedAfterwards) {
   press({"mode:Story", "story.step:2"});
   const std::string first = document().text();
   press({"story.task:1"});
-  EXPECT_EQ(lesson::goal_words(document().played()->lesson.steps[1].goal()->predicate),
-            "n1 reaches only one other node");
+  EXPECT_EQ(lesson::deed_words(*document().played()->lesson.steps[1].goal()),
+            "give the command “partition {n1 n2} {n3 n4 n5}”");
   EXPECT_FALSE(document().has_errors());
   press({"story.remove_task:2"});
   EXPECT_EQ(document().text(), first);

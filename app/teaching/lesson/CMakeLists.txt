@@ -2,6 +2,7 @@ raftarium_library(lesson COLD
   blocks.cc
   compare.cc
   cover.cc
+  deed.cc
   front_matter.cc
   given_away.cc
   goal_words.cc
@@ -18,6 +19,7 @@ raftarium_library(lesson COLD
   slider_trial.cc
   slider_work.cc
   step_play.cc
+  task_done.cc
   text_play.cc
   time_alone.cc
   trims.cc

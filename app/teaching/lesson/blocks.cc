@@ -10,6 +10,7 @@
 #include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace lesson {
@@ -339,7 +340,11 @@ Goal read_goal(const Block& block, const std::string& file, std::vector<Complain
     const std::size_t column =
         column_of(line, static_cast<std::size_t>(text.data() - line.data())) - 1;
     goal.place = {file, number, column + 1};
-    if (auto predicate = read_predicate(text, number, column, complaints)) {
+    if (const std::optional<std::string_view> deed = after_did(text)) {
+      if (!scenario::parse_command(*deed))
+        complaints.emplace_back(number, "expected a command after did, such as did put x 5");
+      goal.predicate = *scenario::parse_predicate("leader any and no leader");
+    } else if (auto predicate = read_predicate(text, number, column, complaints)) {
       goal.predicate = *std::move(predicate);
     }
   }

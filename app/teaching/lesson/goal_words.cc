@@ -1,6 +1,8 @@
 #include "app/teaching/lesson/goal_words.h"
 
+#include "app/simulation/scenario/print.h"
 #include "app/support/words/phrase.h"
+#include "app/teaching/lesson/deed.h"
 
 namespace lesson {
 namespace {
@@ -53,6 +55,12 @@ std::optional<std::string> goal_words(const scenario::Predicate& goal) {
   const Phrase told =
       std::visit(GoalTeller{}, static_cast<const scenario::AnyPredicate&>(goal.what));
   return told.empty() ? std::nullopt : std::optional(told.text());
+}
+
+std::optional<std::string> deed_words(const Goal& goal) {
+  const std::optional<sim::Command> deed = deed_of(goal);
+  if (!deed) return std::nullopt;
+  return phrase("give the command “{1}”", scenario::print(*deed)).text();
 }
 
 }  // namespace lesson

@@ -8,7 +8,12 @@
 
 namespace lesson {
 
+struct Goal;
+
 // Returns a clause in the current language, such as "n3 is down". Only simple goals have one.
 std::optional<std::string> goal_words(const scenario::Predicate& goal);
+
+// Returns the goal's deed (deed.h) in words, or nullopt if it has none.
+std::optional<std::string> deed_words(const Goal& goal);
 
 }  // namespace lesson

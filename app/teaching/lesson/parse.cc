@@ -6,6 +6,7 @@
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/blocks.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace lesson {
@@ -228,6 +229,18 @@ class LessonReader {
     }
   }
 
+  void check_deed(const Step& step) {
+    const auto deed = step.goal() == nullptr ? std::nullopt : deed_of(*step.goal());
+    if (!deed) return;
+    const auto does_it = [&](const scenario::Statement& statement) {
+      const auto* command = std::get_if<sim::Command>(&statement.what);
+      return command != nullptr && counts_as(*command, *deed);
+    };
+    const Commands* answer = step.by_hand();
+    if (!answer || std::none_of(answer->statements.begin(), answer->statements.end(), does_it))
+      complain(step.goal()->line, "a goal with did needs a block `raft do` that has its command");
+  }
+
   void check_steps() {
     const Predict* open = nullptr;  // the first question that no commands have followed yet
     const Cover* cover = nullptr;   // the last cover that no question has followed yet
@@ -238,6 +251,7 @@ class LessonReader {
         if (const auto* predict = std::get_if<Predict>(&part); predict && !open) open = predict;
         if (std::holds_alternative<Commands>(part)) open = nullptr;
       }
+      check_deed(step);
       const Commands* answer = step.by_hand();
       if (!answer) continue;
       if (!step.goal()) {

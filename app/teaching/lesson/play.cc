@@ -5,6 +5,7 @@
 
 #include "app/simulation/session/disk_images.h"
 #include "app/teaching/lesson/blocks.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/given_away.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/walkthrough.h"
@@ -178,6 +179,7 @@ Status execute_up_to(session::Session& session, const scenario::Statement& state
 }
 
 Status reach(session::Session& session, const Goal& goal) {
+  if (deed_of(goal)) return ok();
   const Status reached =
       session.execute({scenario::Until{goal.predicate, kGoalPatience}, goal.place});
   if (reached) return ok();

@@ -20,7 +20,7 @@ Status play(session::Session& session, const Commands& commands);
 Status execute_up_to(session::Session& session, const scenario::Statement& statement,
                      const Goal& goal);
 // Lets time pass until the goal holds. Fails if that takes longer than kGoalPatience. The error
-// gives the goal's line.
+// gives the goal's line. A deed (deed.h) needs no time, because the model answer has done it.
 Status reach(session::Session& session, const Goal& goal);
 
 // check_run() plays the whole lesson with its model answers. Failed commands, unreached goals and

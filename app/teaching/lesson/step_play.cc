@@ -6,12 +6,6 @@
 namespace lesson {
 namespace {
 
-bool is_deciding(const Step& step, const Part& part) {
-  if (const auto* commands = std::get_if<Commands>(&part))
-    return commands->doing != Doing::kByHand || &part == last_of_goal(step);
-  return std::holds_alternative<Goal>(part) && &part == last_of_goal(step);
-}
-
 // Returns the questions between the previous deciding part and this one, oldest first.
 std::vector<const Predict*> open_before(const Lesson& lesson, std::size_t number,
                                         std::size_t part) {
@@ -37,6 +31,12 @@ const Part* last_of_goal(const Step& step) {
     if (by_hand || std::holds_alternative<Goal>(part)) last = &part;
   }
   return last;
+}
+
+bool is_deciding(const Step& step, const Part& part) {
+  if (const auto* commands = std::get_if<Commands>(&part))
+    return commands->doing != Doing::kByHand || &part == last_of_goal(step);
+  return std::holds_alternative<Goal>(part) && &part == last_of_goal(step);
 }
 
 const Part* decides(const Step& step, const Predict& predict) {

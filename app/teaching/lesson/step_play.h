@@ -13,6 +13,9 @@ namespace lesson {
 // when the lesson reaches that part. Returns null if the step has neither.
 const Part* last_of_goal(const Step& step);
 
+// True if the run decides the open questions right after this part of the step.
+bool is_deciding(const Step& step, const Part& part);
+
 // Returns the part that shows whether a prediction was right: the next commands that the lesson
 // plays, or the end of the learner's task. Returns null if the step has no such part.
 const Part* decides(const Step& step, const Predict& predict);

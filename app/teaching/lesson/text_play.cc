@@ -9,8 +9,11 @@
 #include "app/simulation/session/narration.h"
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/task_done.h"
 #include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
 #include "app/teaching/lesson/verdict.h"
@@ -73,6 +76,10 @@ constexpr Words kChinese = {"{1}（{2} 分钟）",
 
 std::string filled(std::string_view pattern, const std::vector<std::string>& values) {
   return words::filled(pattern, values);
+}
+
+std::string goal_text(const Goal& goal) {
+  return deed_words(goal).value_or(scenario::print(goal.predicate));
 }
 
 // Narrates the effects of a hidden block, but not its commands.
@@ -170,7 +177,7 @@ class TextPlayer {
         RAFT_TRY(predict(*walk_.asked()));
       } else {
         RAFT_TRY(task(step));
-        prose(filled(words_.reached, {scenario::print(step.goal()->predicate)}));
+        prose(filled(words_.reached, {goal_text(*step.goal())}));
       }
     }
   }
@@ -249,7 +256,7 @@ class TextPlayer {
 
   // Reads the learner's commands until the goal is reached.
   Status task(const Step& step) {
-    prose(filled(words_.goal, {scenario::print(step.goal()->predicate)}));
+    prose(filled(words_.goal, {goal_text(*step.goal())}));
     line(words_.task);
     while (true) {
       const auto text = ask();
@@ -263,6 +270,7 @@ class TextPlayer {
           statement ? execute_up_to(session_, *statement, *step.goal()) : Status(statement.error());
       own_doing_ = true;
       if (!done) line(done.error().message);
+      if (deed_of(*step.goal()) && is_task_done(walk_, session_)) prose(own_run_words());
       RAFT_TRY(moved(walk_.look(session_)));
       if (walk_.waits() != Waits::kGoal) return ok();
     }

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/task_done.h"
 #include "app/teaching/lesson/trims.h"
 #include "app/teaching/lesson/verdict.h"
 
@@ -174,7 +176,11 @@ Status Walkthrough::pass(session::Session& session) {
 }
 
 Status Walkthrough::look(session::Session& session) {
-  if (waits_ != Waits::kGoal || !session.holds(shown_step().goal()->predicate)) return ok();
+  if (!is_task_done(*this, session)) return ok();
+  if (deed_of(*shown_step().goal())) {
+    RAFT_TRY(return_to(session));
+    RAFT_TRY(play_block(session, *shown_step().by_hand()));
+  }
   progress().reached = true;
   return advance(session);
 }

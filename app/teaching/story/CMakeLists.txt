@@ -8,7 +8,9 @@ raftarium_library(story COLD
   bursts.cc
   chronicle.cc
   command_words.cc
+  conditions.cc
   cutting.cc
+  decision.cc
   document.cc
   document_questions.cc
   document_run.cc
@@ -20,6 +22,7 @@ raftarium_library(story COLD
   machine_words.cc
   moment.cc
   outline.cc
+  own_question.cc
   passage.cc
   played.cc
   questions.cc

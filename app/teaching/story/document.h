@@ -58,7 +58,7 @@ class Document {
   Status remove_question(std::size_t step, std::size_t question);
   // Returns the words of a question that the lesson has. REQUIRES: the lesson plays to its end.
   Proposal question(std::size_t step, std::size_t question) const;
-  // Gives it the words of `reworded`, which came from question(). The run still decides.
+  // Gives it the words and the options of `reworded`. Texts that stay keep their styles.
   Status reword(std::size_t step, std::size_t question, const Proposal& reworded);
   Status make_task(std::size_t step, const Task& task);
   // The lesson plays the task's commands itself again.

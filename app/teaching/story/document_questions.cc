@@ -1,9 +1,14 @@
 // The edits of a document's questions and tasks.
 #include <algorithm>
+#include <functional>
+#include <iterator>
+#include <map>
 
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/decision.h"
 #include "app/teaching/story/document.h"
 
 namespace story {
@@ -21,22 +26,56 @@ std::string task_words(const std::string& command) {
   return tr("Your turn: give the command “{1}”.", command);
 }
 
+// The lines that make_task() puts between the halves of a block.
+constexpr std::size_t kLinesOfTaskWords = 7;
+
 std::string console_words() { return tr("Press **/** to type a command."); }
+
+Decision decision_after(const Played& played, std::size_t step) {
+  return decision_of(played, step, played.lesson.steps[step].parts.size());
+}
+
+// A bar would end the option's condition.
+std::string with_escaped_bars(std::string_view holds) {
+  std::string escaped;
+  for (const char c : holds) escaped += c == '|' ? std::string("\\|") : std::string(1, c);
+  return escaped;
+}
+
+// Returns the Markdown of an option's text, comment and condition, as far as it has them.
+std::vector<std::string> written_parts(const Lines& lines) {
+  std::string whole;
+  for (const std::string& line : lines) whole += std::string(lesson::trimmed(line)) + " ";
+  std::vector<std::string> parts(1);
+  for (std::size_t i = std::string_view("- [ ]").size(); i < whole.size(); ++i) {
+    if (whole[i] == '|' && whole[i - 1] != '\\') {
+      parts.emplace_back();
+    } else {
+      parts.back() += whole[i];
+    }
+  }
+  for (std::string& part : parts) part = std::string(lesson::trimmed(part));
+  return parts;
+}
+
+// `styled` has the Markdown of the texts that the question had before.
+std::string restyled_line(const Option& option, const std::map<std::string, std::string>& styled) {
+  const auto markdown = [&](const std::string& text) {
+    const auto found = styled.find(text);
+    return found == styled.end() ? as_markdown(text) : found->second;
+  };
+  std::string line = (option.right ? "- [x] " : "- [ ] ") + markdown(option.text);
+  if (!lesson::trimmed(option.comment).empty()) line += " | " + markdown(option.comment);
+  return option.holds.empty() ? line : line + " | holds: " + with_escaped_bars(option.holds);
+}
 
 }  // namespace
 
 Result<std::vector<Proposal>> Document::proposals_after(std::size_t step) {
   RAFT_TRY(check_run());
-  Span span{played_->span_of(step).to, played_->span_of(step).to};
-  // A question is decided by the first block of commands after it.
-  if (step + 1 < steps()) {
-    const std::vector<lesson::Part>& parts = played_->lesson.steps[step + 1].parts;
-    const auto first = std::find_if(parts.begin(), parts.end(), [](const lesson::Part& part) {
-      return std::holds_alternative<lesson::Commands>(part);
-    });
-    if (first != parts.end())
-      span.to = played_->parts[step + 1][static_cast<std::size_t>(first - parts.begin()) + 1];
-  }
+  const sim::Position end = played_->span_of(step).to;
+  const Decision decision = decision_after(*played_, step);
+  const Span span = decision.step == step + 1 ? decision.span : Span{end, end};
   RAFT_TRY_ASSIGN(const std::vector<Question> offered, questions_of(*played_, span));
   std::vector<Proposal> found;
   for (const Question& question : offered) {
@@ -66,7 +105,16 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
        !proposal.decided_by.empty() && piece != source.pieces.rend() && !piece->plays(); ++piece) {
     if (piece->asks()) line = source_.removal(*piece).line;
   }
-  std::vector<Change> changes = {{line, line, question_lines(proposal)}};
+  Proposal written = proposal;
+  for (Option& option : written.options) option.holds = with_escaped_bars(option.holds);
+  Lines lines = question_lines(written);
+  // If hardly any time passes, the screen may show the answer. The check accepts that only so.
+  if (proposal.decided_by.empty() && played() != nullptr && !written.options[0].holds.empty()) {
+    const Span span = decision_after(*played_, step).span;
+    if (span.to.at - span.from.at < sim::ticks(1))
+      lines.insert(lines.begin(), {"", "```cover", "nothing", "```"});
+  }
+  std::vector<Change> changes = {{line, line, std::move(lines)}};
   // The last sentence of a drafted text may give the answer away.
   if (played() != nullptr) {
     RAFT_TRY_ASSIGN(const Told told, tell(*played_, played_->span_of(step)));
@@ -101,41 +149,78 @@ Status Document::reword(std::size_t step, std::size_t question, const Proposal& 
   const auto block = std::find_if(pieces.begin(), pieces.end(),
                                   [&](const Piece& piece) { return piece.line == asked.line; });
   if (block == pieces.end()) return Error{Code::kNotFound, tr("The step has no such question.")};
-  std::vector<Change> changes;
+  const auto same_meaning = [](const Option& one, const Option& other) {
+    return one.holds == other.holds && one.right == other.right;
+  };
+  // Stored answers belong to the conditions, so other conditions need no old numbers.
+  const bool renumbered =
+      !asked.stored.empty() &&
+      !std::equal(old.options.begin(), old.options.end(), reworded.options.begin(),
+                  reworded.options.end(), same_meaning);
+  const std::size_t first = asked.choices.front().line;
+  Lines lines = source_.lines(asked.line + 1, first);
+  const auto is_numbers = [](const std::string& line) {
+    return lesson::trimmed(line).starts_with("stored:");
+  };
   if (reworded.question != old.question) {
-    std::vector<std::string> head = {question_line(reworded)};
-    if (!asked.stored.empty()) head.emplace_back("stored:");
-    for (const std::uint64_t number : asked.stored) head.back() += " " + std::to_string(number);
-    changes.push_back({asked.line + 1, asked.choices.front().line, std::move(head)});
+    std::erase_if(lines, std::not_fn(is_numbers));
+    lines.insert(lines.begin(), question_line(reworded));
   }
+  if (renumbered) std::erase_if(lines, is_numbers);
+  std::vector<Lines> written;
+  std::map<std::string, std::string> styled;
   for (std::size_t i = 0; i < asked.choices.size(); ++i) {
-    const Option& option = reworded.options[i];
-    if (option.text == old.options[i].text && option.comment == old.options[i].comment) continue;
     const bool last = i + 1 == asked.choices.size();
-    changes.push_back({asked.choices[i].line,
-                       last ? block->end - 1 : asked.choices[i + 1].line,
-                       {option_line(option)}});
+    written.push_back(
+        source_.lines(asked.choices[i].line, last ? block->end - 1 : asked.choices[i + 1].line));
+    const std::vector<std::string> parts = written_parts(written.back());
+    styled[old.options[i].text] = parts[0];
+    if (!old.options[i].comment.empty() && parts.size() > 1)
+      styled[old.options[i].comment] = parts[1];
+  }
+  for (std::size_t i = 0; i < reworded.options.size(); ++i) {
+    const Option& option = reworded.options[i];
+    const bool stays = i < old.options.size() && same_meaning(option, old.options[i]) &&
+                       option.text == old.options[i].text &&
+                       option.comment == old.options[i].comment;
+    const Lines more = stays ? written[i] : Lines{restyled_line(option, styled)};
+    lines.insert(lines.end(), more.begin(), more.end());
+  }
+  std::vector<Change> changes = {{asked.line + 1, block->end - 1, std::move(lines)}};
+  if (!reworded.decided_by.empty()) {
+    changes.push_back({block->line, block->line, {"```cover", "nothing", "```", ""}});
+    changes.push_back({block->end, block->end, {"", "```raft", reworded.decided_by, "```"}});
   }
   return change(std::move(changes));
 }
 
 Status Document::remove_question(std::size_t step, std::size_t question) {
-  const std::vector<Piece>& pieces = source_.steps()[step].pieces;
-  std::vector<Change> changes;
-  for (std::size_t i = 0; i < pieces.size(); ++i) {
-    if (pieces[i].asks()) changes.push_back(source_.removal(pieces[i]));
-    if (pieces[i].info != "predict") continue;
-    if (question-- > 0) {
-      changes.clear();
-      continue;
+  std::vector<const Piece*> pieces;
+  const Piece* removed = nullptr;
+  for (const SourceStep& one : source_.steps()) {
+    for (const Piece& piece : one.pieces) {
+      pieces.push_back(&piece);
+      if (&one == &source_.steps()[step] && piece.info == "predict" && question-- == 0)
+        removed = &piece;
     }
-    const bool own_block = i + 1 < pieces.size() && pieces[i + 1].info == "raft" &&
-                           pieces[i + 1].text.starts_with("expect not committed") &&
-                           pieces[i + 1].end == pieces[i + 1].line + 3;
-    if (own_block) changes.push_back(source_.removal(pieces[i + 1]));
-    return change(std::move(changes));
   }
-  return Error{Code::kNotFound, tr("The step has no such question.")};
+  if (removed == nullptr) return Error{Code::kNotFound, tr("The step has no such question.")};
+  const auto is_question = [](const Piece* piece) { return piece->info == "predict"; };
+  const auto place = std::find(pieces.begin(), pieces.end(), removed), next = place + 1;
+  std::vector<Change> changes = {source_.removal(*removed)};
+  // An earlier cover passes on to the next question, if there is one.
+  const bool is_last = std::none_of(next, pieces.end(), is_question);
+  for (auto before = std::make_reverse_iterator(place);
+       before != pieces.rend() && !is_question(*before) && (is_last || !(*before)->plays());
+       ++before) {
+    if ((*before)->info == "cover") changes.push_back(source_.removal(**before));
+  }
+  const Piece* after = next == pieces.end() ? removed : *next;
+  const bool only_decides =
+      after->text.starts_with("expect not committed") || after->text.starts_with(kDecidedHere);
+  if (after->info == "raft" && only_decides && after->end == after->line + 3)
+    changes.push_back(source_.removal(*after));
+  return change(std::move(changes));
 }
 
 Status Document::make_task(std::size_t step, const Task& task) {
@@ -146,22 +231,13 @@ Status Document::make_task(std::size_t step, const Task& task) {
   if (block == pieces.end()) return Error{Code::kNotFound, tr("The step has no such command.")};
   const std::string opening = source_.lines(block->line, block->line + 1).front();
   const std::string closing = source_.lines(block->end - 1, block->end).front();
-  // A block before the task decides an open question, so mere waiting goes into the task.
-  RAFT_TRY(check_run());
-  // The header's lines are no statements, and must stay in a block of their own.
-  const auto all = lesson::parts_of<lesson::Commands>(played_->lesson.steps);
-  const bool first =
-      all.front()->line != block->line &&
-      std::none_of(played_->statements.upper_bound(block->line),
-                   played_->statements.lower_bound(task.line), [](const auto& one) {
-                     return std::holds_alternative<sim::Command>(one.second.statement.what);
-                   });
+  const bool first = task.takes_block;
   Lines begin = first ? Lines{} : Lines{closing, ""};
   begin.insert(begin.end(), {as_markdown(task_words(task.command)), "", "```raft window",
                              console_words(), "```", "", opening + " do"});
   return change(
       {{first ? block->line : task.line, first ? block->line + 1 : task.line, std::move(begin)},
-       {block->end, block->end, {"", "```goal", task.goal, "```"}}});
+       {block->end, block->end, {"", "```goal", "did " + task.command, "```"}}});
 }
 
 Status Document::remove_task(std::size_t step) {
@@ -170,16 +246,27 @@ Status Document::remove_task(std::size_t step) {
     return refused(tr("The task has no commands that the lesson could play instead."));
   std::string opening = source_.lines(commands->line, commands->line + 1).front();
   opening.erase(opening.rfind("raft") + std::string_view("raft").size());
-  std::vector<Change> changes = {source_.removal(*goal),
-                                 {commands->line, commands->line + 1, {opening}}};
-  for (const Piece& piece : source_.steps()[step].pieces) {
-    const std::vector<std::string_view> lines = lesson::lines_of(commands->text);
+  const std::vector<std::string_view> lines = lesson::lines_of(commands->text);
+  const auto sets_task = [&](const Piece& piece) {
     const auto asks_for = [&](std::string_view line) {
-      return piece.text == task_words(std::string(lesson::trimmed(line)));
+      const Result<sim::Command> command = scenario::parse_command(line);
+      return command && piece.text == task_words(scenario::print(*command));
     };
-    if (piece.info == "hint" || lesson::trimmed(piece.text) == console_words() ||
-        std::any_of(lines.begin(), lines.end(), asks_for))
-      changes.push_back(source_.removal(piece));
+    return piece.info == "hint" || lesson::trimmed(piece.text) == console_words() ||
+           std::any_of(lines.begin(), lines.end(), asks_for);
+  };
+  // make_task() may have divided a block. Its halves become one again.
+  const std::vector<Piece>& pieces = source_.steps()[step].pieces;
+  const Piece* before = commands;
+  while (before != pieces.data() && (before == commands || sets_task(*before))) --before;
+  const bool joins = before->info == "raft" && before + 1 != commands &&
+                     commands->line == before->end + kLinesOfTaskWords;
+  std::vector<Change> changes = {source_.removal(*goal)};
+  changes.push_back(joins ? Change{before->end - 1, commands->line + 1}
+                          : Change{commands->line, commands->line + 1, {opening}});
+  for (const Piece& piece : pieces) {
+    const bool removed = joins && &piece > before && &piece < commands;
+    if (!removed && sets_task(piece)) changes.push_back(source_.removal(piece));
   }
   return change(std::move(changes));
 }

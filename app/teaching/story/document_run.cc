@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/trims.h"
 #include "app/teaching/story/cutting.h"
@@ -214,7 +215,9 @@ Status Document::remove(std::size_t step) {
   const Piece& next = source_.steps()[step + 1].heading;
   Lines lines = source_.lines(next.line, next.end);
   for (const Piece& block : source.pieces) {
-    if (!block.plays() && block.info != "goal") continue;
+    const bool waits = block.info == "goal" &&
+                       !lesson::deed_of({.source = block.text, .predicate = {}, .place = {}});
+    if (!block.plays() && !waits) continue;
     append(lines, {"", block.info == "raft hidden" ? "```raft hidden" : "```raft",
                    std::string(lesson::kTrimBegins)});
     append(lines, block.plays() ? source_.lines(block.line + 1, block.end - 1)

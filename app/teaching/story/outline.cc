@@ -6,6 +6,7 @@
 
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/story/played.h"
 
 namespace story {
@@ -159,6 +160,7 @@ class Outliner {
     };
     for (std::size_t part = 0; part < parts.size(); ++part) {
       add_headed(part, line_of_turn(parts[part]));
+      if (begins_task(parts[part]) && lesson::deed_of(*step().goal())) add_task_words(part);
       if (const auto* question = std::get_if<lesson::Predict>(&parts[part])) {
         add_answers(part);
         focus_ = focus_at(part);
@@ -175,6 +177,17 @@ class Outliner {
     add_scene(
         {.step = step_, .title = step().title, .text = unheaded, .focus = focus_at(parts.size())},
         parts.size());
+  }
+
+  // The paragraph before a deed asks for it, so a class sees that paragraph beside the wall's text.
+  void add_task_words(std::size_t part) {
+    const auto* prose = part == 0 ? nullptr : std::get_if<lesson::Prose>(&step().parts[part - 1]);
+    if (prose == nullptr) return;
+    Scene scene{.step = step_, .title = step().title, .focus = focus_at(part)};
+    add_prose(scene.text, prose->blocks);
+    if (scene.text.empty()) return;
+    scene.text.erase(scene.text.begin(), scene.text.end() - 1);
+    add_scene(std::move(scene), part);
   }
 
   void add_part(std::size_t part) {

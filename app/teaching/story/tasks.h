@@ -11,11 +11,12 @@ namespace story {
 struct Task {
   std::size_t line = 1;   // of the command
   std::string command{};  // as in a scenario
-  std::string goal{};     // a predicate that is false before the command, and true after its block
+  // The model answer is the command's whole block. Otherwise it begins at the command.
+  bool takes_block = false;
 };
 
-// Returns the commands of a step's last block that can become a task. A step has one task at most.
-// Moves the session. Errors: those of Session::seek().
-Result<std::vector<Task>> tasks_of(Played& played, std::size_t step);
+// Returns the last commands of a step that can become a task. A step has one task at most. A block
+// that decides a question cannot be divided, so only its first command is offered.
+std::vector<Task> tasks_of(const Played& played, std::size_t step);
 
 }  // namespace story

@@ -22,6 +22,8 @@ struct StoryHandler {
         return void(telling.edit(&Document::trim_lulls));
       case Button::kAddQuestion:
         return telling.add_question();
+      case Button::kDropQuestion:
+        return telling.drop_question();
       case Button::kRecordAgain:
         return telling.record_again();
       case Button::kTryAsLearner:

@@ -21,6 +21,7 @@ enum class Button : std::uint8_t {
   kTrimHere,
   kTrimLulls,
   kAddQuestion,
+  kDropQuestion,
   kRecordAgain,
   kTryAsLearner,
   kSave,

@@ -84,6 +84,7 @@ void Storytelling::show() {
 
 void Storytelling::take(std::unique_ptr<story::Document> document) {
   document_ = std::move(document);
+  forms_.clear();
   recorded_run_.reset();
   step_ = 0;
   refresh();
@@ -100,7 +101,6 @@ void Storytelling::show_step(std::size_t step) {
   step_ = step;
   shown_ = {document_->title()};
   opened.reset();
-  opened_question.reset();
   proposals_.clear();
   tasks_.clear();
   if (step < document_->steps()) {
@@ -111,7 +111,8 @@ void Storytelling::show_step(std::size_t step) {
   story::Played* played = document_->played();
   if (played == nullptr) return;
   if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
-  if (auto found = story::tasks_of(*played, step)) tasks_ = *std::move(found);
+  tasks_ = story::tasks_of(*played, step);
+  if (QuestionForm* open = form()) show_error(state_, open->question.follow(*document_));
   if (!proposals_.empty()) open_proposal(0);
 }
 
@@ -120,23 +121,38 @@ void Storytelling::open_proposal(std::size_t proposal) {
   reworded = proposals_[proposal];
 }
 
+QuestionForm* Storytelling::form() {
+  const auto found = forms_.find(step_);
+  return found == forms_.end() || document_->played() == nullptr ? nullptr : &found->second;
+}
+
 void Storytelling::open_question(std::size_t step, std::size_t question) {
   choose(step);
   if (document_->played() == nullptr) return;
-  opened.reset();
-  opened_question = question;
-  reworded = document_->question(step, question);
   state_.story_steps = false;
+  if (form() != nullptr && form()->is_changed()) {
+    state_.notice = tr("First keep or cancel the question that is open");
+    return;
+  }
+  forms_.insert_or_assign(step, QuestionForm{{*document_, step, question}});
+  show_error(state_, form()->question.follow(*document_));
 }
 
 void Storytelling::add_question() {
-  story::Proposal question = reworded;
-  question.question = unwrapped(question.question);
-  for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
-  const auto write = [&, added = opened_question](story::Document& story) {
-    return added ? story.reword(step_, *added, question) : story.ask(step_, question);
+  const auto unwrap = [](story::Proposal& question) {
+    question.question = unwrapped(question.question);
+    for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
   };
-  if (edit(write)) opened.reset();
+  if (const QuestionForm* open = form()) {
+    story::OwnQuestion question = open->question;
+    unwrap(question.words);
+    if (edit([&](story::Document& story) { return question.write(story); })) drop_question();
+  } else {
+    story::Proposal question = reworded;
+    unwrap(question);
+    edit([&](story::Document& story) { return story.ask(step_, question); });
+  }
+  opened.reset();
 }
 
 void Storytelling::choose(std::size_t step) {

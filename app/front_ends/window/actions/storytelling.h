@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,7 @@
 #include <vector>
 
 #include "app/front_ends/window/actions/story_file.h"
+#include "app/front_ends/window/state/question_form.h"
 #include "app/front_ends/window/state/story_view.h"
 #include "app/teaching/story/document.h"
 
@@ -86,11 +88,14 @@ class Storytelling {
   std::optional<std::size_t> opened;
   story::Proposal reworded;
   void open_proposal(std::size_t proposal);
-  // Or the step's question that the user rewords.
-  std::optional<std::size_t> opened_question;
+  // The question that the user writes or changes at the chosen step, or null. It waits there while
+  // other steps are chosen.
+  QuestionForm* form();
+  // `question` may be story::kNewQuestion.
   void open_question(std::size_t step, std::size_t question);
-  // Writes `reworded` into the lesson.
+  // Writes the form, or else `reworded`, into the lesson.
   void add_question();
+  void drop_question() { forms_.erase(step_); }
 
   // Replaces the user's run, after asking to save it. enter() returns to the story.
   void record_again();
@@ -134,6 +139,7 @@ class Storytelling {
   Typed shown_;  // `typed` as the document has it
   std::vector<story::Proposal> proposals_;
   std::vector<story::Task> tasks_;
+  std::map<std::size_t, QuestionForm> forms_;  // by step
   std::optional<sim::Position> trim_start_;
   struct Origin {
     std::uint64_t run = 0, work = 0;

@@ -10,7 +10,9 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/task_done.h"
 
 namespace ui {
 
@@ -20,6 +22,10 @@ namespace {
 
 // The number of frames until the pane's layout is stable.
 constexpr int kComesToRest = 4;
+
+bool waits_for_predicate(const lesson::Walkthrough& walk) {
+  return walk.waits() == lesson::Waits::kGoal && !lesson::deed_of(*walk.shown_step().goal());
+}
 
 }  // namespace
 
@@ -141,7 +147,7 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
 // If only time is needed to reach the goal, lets time run so that the learner need not wait.
 void Guide::pass_missing_time() {
   lesson::Walkthrough& walk = lesson()->walk();
-  const bool wanted = moves_ && walk.waits() == lesson::Waits::kGoal;
+  const bool wanted = moves_ && waits_for_predicate(walk);
   const bool typing = state_.console.active && !state_.console.text.empty();
   if (!wanted || typing || state_.dialog.open != Dialog::kNone || playback_.moves()) return;
   std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
@@ -203,7 +209,7 @@ void Guide::stop_at_goal() {
                                 [&](const auto& stop) { return scenario::print(stop) == stop_; });
   if (old != stops.end()) stops.erase(old);
   stop_.clear();
-  if (lesson() == nullptr || lesson()->walk().waits() != lesson::Waits::kGoal) return;
+  if (lesson() == nullptr || !waits_for_predicate(lesson()->walk())) return;
   const scenario::Predicate& goal = lesson()->walk().shown_step().goal()->predicate;
   stops.push_back(goal);
   stop_ = scenario::print(goal);
@@ -255,12 +261,14 @@ void Guide::follow() {
   lesson::Walkthrough& walk = run.walk();
   if (now != looked_at_ && run.error.empty()) {
     looked_at_ = now;
-    if (walk.waits() == lesson::Waits::kGoal &&
-        session_.holds(walk.shown_step().goal()->predicate)) {
+    if (lesson::is_task_done(walk, session_)) {
       // The learner's commands were the answer to the task, so they do not count as unsaved
       // changes.
       clean_ = step_clean_;
-      go_on(now.at, true, [this](auto& way) { return way.look(session_); });
+      // After a deed, the lesson plays its own run from the start of the task.
+      const bool stays = waits_for_predicate(walk);
+      const sim::Position from = stays ? now.at : walk.here().at;
+      go_on(from, stays, [this](auto& way) { return way.look(session_); });
       if (run.movement) return;
     }
   }

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
@@ -141,18 +142,22 @@ class LessonPane {
   }
 
   void add_goal(const lesson::Goal& goal) {
-    const bool reached = walk_.goal_reached() && (!run_.movement || run_.movement->goal);
+    const std::optional<std::string> deed = lesson::deed_words(goal);
+    const bool did = deed && walk_.goal_reached() && !walk_.goal_shown();
+    const bool reached = did || (walk_.goal_reached() && (!run_.movement || run_.movement->goal));
     const std::string state =
         reached ? (walk_.goal_shown() ? tr("shown") : tr("reached")) : tr("not yet");
     column_.gap(Gap::kMedium);
     column_.between({piece::label(tr("Goal"), type_.heading)},
                     [&](Column& middle) {
-                      const std::optional<std::string> told = lesson::goal_words(goal.predicate);
+                      const std::optional<std::string> told =
+                          deed ? deed : lesson::goal_words(goal.predicate);
                       middle.text(told.value_or(scenario::print(goal.predicate)),
                                   told ? type_.body : type_.code);
                     },
                     {reached ? piece::icon(scene::Icon::kCheck, t_.ink) : piece::none(),
                      piece::label(state, colored(type_.small, reached ? t_.ink : t_.ink2))});
+    if (did) column_.text(lesson::own_run_words(), type_.small);
     column_.gap(Gap::kMedium);
   }
 

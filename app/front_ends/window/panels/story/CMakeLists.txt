@@ -1,5 +1,6 @@
 target_sources(ui PRIVATE
   ask.cc
+  own_question.cc
   steps.cc
   story.cc
   drawings/prose_field.cc

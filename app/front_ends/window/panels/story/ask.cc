@@ -8,7 +8,6 @@ namespace {
 
 void add_open_proposal(PanelContext& c, Column& page) {
   story::Proposal& proposal = c.story->reworded;
-  const bool added = c.story->opened_question.has_value();
   page.line({drawing::prose_field("story.question", proposal.question, 3)});
   for (std::size_t i = 0; i < proposal.options.size(); ++i) {
     story::Option& option = proposal.options[i];
@@ -18,15 +17,11 @@ void add_open_proposal(PanelContext& c, Column& page) {
         {option.right ? mark : piece::blank(mark),
          piece::input("story.option:" + std::to_string(i + 1), option.text, {.mono = false})});
     // In a low window the reasons would push the button out of sight.
-    if (c.layout.small && !added) continue;
-    page.between({piece::blank(mark)}, [&](Column& rest) {
-      if (!added) return rest.text(option.comment, rest.type().faint);
-      rest.gap(Gap::kTight);
-      rest.line({drawing::prose_field("story.reason:" + std::to_string(i + 1), option.comment, 3)});
-    });
+    if (c.layout.small) continue;
+    page.between({piece::blank(mark)},
+                 [&](Column& rest) { rest.text(option.comment, rest.type().faint); });
   }
-  page.flow({piece::button("story.add_question",
-                           {.label = added ? tr("Keep these words") : tr("Add this question")},
+  page.flow({piece::button("story.add_question", {.label = tr("Add this question")},
                            c.sends(InStory{in_story::Button::kAddQuestion}))},
             Gap::kSmall);
 }
@@ -46,14 +41,14 @@ void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
 void add_tasks(PanelContext& c, Column& page) {
   const Storytelling& story = *c.story;
   if (story.tasks().empty()) return;
+  page.rule();
   page.heading(tr("Let the learner do this"));
   for (std::size_t i = 0; i < story.tasks().size(); ++i) {
     const story::Task& task = story.tasks()[i];
-    page.row(task.command, task_line(task.goal),
+    page.row(task.command, "",
              {piece::button("story.task:" + std::to_string(i + 1), {.label = tr("Make a task")},
                             c.sends(InStory{in_story::MakeTask{i}}))});
   }
-  page.rule();
 }
 
 }  // namespace
@@ -61,21 +56,22 @@ void add_tasks(PanelContext& c, Column& page) {
 void add_ask(PanelContext& c, Column& page) {
   Storytelling& story = *c.story;
   const std::size_t step = story.step();
-  if (!story.opened_question) add_tasks(c, page);
-  if (!c.layout.tabbed) page.line({piece::label(tr("Ask here"), page.type().subtitle)});
-  if (story.opened_question) {
-    page.text(tr("The text under an option is what a learner reads after choosing it."),
-              page.type().small);
-    page.gap(Gap::kMedium);
-    return page.accented([&](Column& open) { add_open_proposal(c, open); });
-  }
-  page.text(story.proposals().empty() ? tr("The run offers no question after step {1}. Choose a "
-                                           "step before something is decided.",
-                                           step + 1)
-                                      : tr("Learners answer after step {1}. You can change the "
-                                           "words, but the run decides what is right.",
-                                           step + 1),
-            page.type().small);
+  if (QuestionForm* form = story.form()) return add_question_form(c, page, *form);
+  page.line({c.layout.tabbed ? piece::none() : piece::label(tr("Ask here"), page.type().subtitle),
+             piece::fill(),
+             piece::button("story.own_question",
+                           {.label = tr("Write your own"),
+                            .enabled = story.document()->played() != nullptr,
+                            .tip = {tr("A question in your own words")}},
+                           c.sends(InStory{in_story::RewordQuestion{step, story::kNewQuestion}}))});
+  page.text(
+      story.proposals().empty()
+          ? tr("The run offers no question after step {1}. Write your own, or choose another step.",
+               step + 1)
+          : tr("Learners answer after step {1}. You can change the "
+               "words, but the run decides what is right.",
+               step + 1),
+      page.type().small);
   for (std::size_t i = 0; i < story.proposals().size(); ++i) {
     page.gap(Gap::kMedium);
     if (story.opened == i) {
@@ -84,6 +80,7 @@ void add_ask(PanelContext& c, Column& page) {
       add_closed_proposal(c, page, i);
     }
   }
+  add_tasks(c, page);
 }
 
 }  // namespace ui

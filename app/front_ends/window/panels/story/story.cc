@@ -5,6 +5,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
 
 namespace ui {
@@ -90,6 +91,7 @@ void draw_middle(PanelContext& c, const scene::Box& rest) {
 }  // namespace
 
 std::string task_line(std::string_view goal) {
+  if (const auto deed = lesson::after_did(goal)) return tr("Task: give the command “{1}”", *deed);
   const Result<scenario::Predicate> predicate = scenario::parse_predicate(goal);
   const auto told = predicate ? lesson::goal_words(*predicate) : std::nullopt;
   return tr("Task, until {1}", told.value_or(std::string(goal)));

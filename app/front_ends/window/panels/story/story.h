@@ -13,6 +13,7 @@ void draw_trial_bar(PanelContext& c);
 
 void add_steps(PanelContext& c, Column& page);
 void add_ask(PanelContext& c, Column& page);
+void add_question_form(PanelContext& c, Column& page, QuestionForm& form);
 
 // Returns "Task, until n3 is down".
 std::string task_line(std::string_view goal);

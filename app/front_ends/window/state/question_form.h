@@ -1,0 +1,31 @@
+// The form in which a teacher writes or changes a question.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+
+#include "app/front_ends/window/state/soft_lines.h"
+#include "app/teaching/story/own_question.h"
+
+namespace ui {
+
+struct QuestionForm {
+  story::OwnQuestion question;
+  std::optional<std::size_t> choosing{};  // the option for which the conditions are listed
+  story::Subject subject = story::Subject::kLeaders;
+  story::Proposal first = question.words;  // what the form began with
+
+  bool is_changed() const {
+    const auto same = [](const story::Option& one, const story::Option& other) {
+      return one.text == other.text && one.holds == other.holds &&
+             unwrapped(one.comment) == other.comment;
+    };
+    const story::Proposal& now = question.words;
+    return unwrapped(now.question) != first.question ||
+           !std::equal(now.options.begin(), now.options.end(), first.options.begin(),
+                       first.options.end(), same);
+  }
+};
+
+}  // namespace ui

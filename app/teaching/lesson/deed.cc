@@ -1,0 +1,56 @@
+#include "app/teaching/lesson/deed.h"
+
+#include <utility>
+#include <variant>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/lesson.h"
+#include "app/teaching/lesson/lines.h"
+
+namespace lesson {
+namespace {
+
+// Gives `given` the defaults that `wanted` has.
+sim::Request without_details(sim::Request given, const sim::Request& wanted) {
+  given.client = wanted.client;
+  if (wanted.via == raft::kNoNode) given.via = wanted.via;
+  if (wanted.read == sim::ReadMode::kDefault) given.read = wanted.read;
+  return given;
+}
+
+template <class LinkCommand>
+bool names_same_link(const sim::Command& given, const sim::Command& wanted) {
+  const auto *one = std::get_if<LinkCommand>(&given), *other = std::get_if<LinkCommand>(&wanted);
+  return one != nullptr && other != nullptr && one->both && other->both && one->from == other->to &&
+         one->to == other->from;
+}
+
+}  // namespace
+
+std::optional<std::string_view> after_did(std::string_view line) {
+  return take_word(line) == "did" ? std::optional(line) : std::nullopt;
+}
+
+std::optional<sim::Command> deed_of(const Goal& goal) {
+  for (const std::string_view line : lines_of(goal.source)) {
+    const std::optional<std::string_view> text = after_did(trimmed(line));
+    if (!text) continue;
+    if (Result<sim::Command> command = scenario::parse_command(*text)) return *std::move(command);
+  }
+  return std::nullopt;
+}
+
+bool counts_as(const sim::Command& given, const sim::Command& wanted) {
+  const auto *request = std::get_if<sim::Request>(&given),
+             *asked = std::get_if<sim::Request>(&wanted);
+  if (request != nullptr && asked != nullptr) return without_details(*request, *asked) == *asked;
+  return given == wanted || names_same_link<sim::Cut>(given, wanted) ||
+         names_same_link<sim::Mend>(given, wanted);
+}
+
+std::string own_run_words() {
+  return words::tr("The lesson goes on with its own run, and keeps your try as a branch.");
+}
+
+}  // namespace lesson

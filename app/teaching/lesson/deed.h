@@ -1,0 +1,28 @@
+// A goal such as `did put x 5` asks for a deed: the learner must give that command, so waiting
+// never reaches it. The lesson then plays its model answer from the start of the task. So its later
+// steps are true, whenever the learner acted.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "app/simulation/cluster/command.h"
+
+namespace lesson {
+
+struct Goal;
+
+// Returns what follows the word `did`, or nullopt if the line begins with another word.
+std::optional<std::string_view> after_did(std::string_view line);
+// Returns the command that the goal asks for, or nullopt if the goal is a predicate. The predicate
+// of a goal with a deed is never true.
+std::optional<sim::Command> deed_of(const Goal& goal);
+
+// True if `given` is the wanted command. It may add details, such as the node that a client asks.
+bool counts_as(const sim::Command& given, const sim::Command& wanted);
+
+// Says why the run goes back after the learner's deed.
+std::string own_run_words();
+
+}  // namespace lesson

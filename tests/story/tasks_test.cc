@@ -1,0 +1,190 @@
+// A task that Story writes needs the learner's command, and leaves the later steps true.
+#include <sstream>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/text_play.h"
+#include "app/teaching/lesson/walkthrough.h"
+#include "tests/source_tree.h"
+#include "tests/story/runs.h"
+
+namespace story {
+namespace {
+
+Document draft_of_scenario(const std::string& name) {
+  return drafted(run_of(
+      *files::read_file(in_source_tree("tests/story/scenarios/" + name + ".scenario"), 9999)));
+}
+
+// Returns the task's step.
+std::size_t make_task_of(Document& story, const std::string& command) {
+  for (std::size_t step = 0; step < story.steps(); ++step) {
+    for (const Task& task : tasks_of(*story.played(), step)) {
+      if (task.command == command && story.make_task(step, task)) return step;
+    }
+  }
+  ADD_FAILURE() << "no task " << command << "\n" << story.text();
+  return 0;
+}
+
+// Somebody who has reached the task of a step.
+struct TaskLearner {
+  TaskLearner(const Document& story, std::size_t step)
+      : run(*lesson::boot(story.played()->lesson)), walk(story.played()->lesson) {
+    EXPECT_TRUE(walk.begin(run));
+    while (!walk.finished() && (walk.step() < step || walk.waits() != lesson::Waits::kGoal) &&
+           walk.go_on(run)) {
+    }
+  }
+  // Returns true if the goal is reached afterwards.
+  bool types(const std::string& line) {
+    EXPECT_TRUE(run.execute(*scenario::parse_statement(line))) << line;
+    EXPECT_TRUE(walk.look(run));
+    return walk.goal_reached();
+  }
+  auto last_digest() {
+    while (!walk.finished() && walk.go_on(run)) {
+    }
+    EXPECT_TRUE(walk.finished());
+    return run.cluster().digest();
+  }
+
+  session::Session run;
+  lesson::Walkthrough walk;
+};
+
+TEST(Tasks, WaitingReachesNoneAndTheLessonEndsAsWrittenWheneverTheLearnerActs) {
+  std::size_t tried = 0;
+  for (const char* name : {"retried-write", "stale-read"}) {
+    Document story = draft_of_scenario(name);
+    const std::string first = story.text();
+    const auto end = lesson::play_own_run(story.played()->lesson)->cluster().digest();
+    for (std::size_t step = 0; step < story.steps(); ++step) {
+      for (const Task& task : tasks_of(*story.played(), step)) {
+        SCOPED_TRACE(std::string(name) + ": " + task.command);
+        ASSERT_TRUE(story.make_task(step, task));
+        ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
+        for (const std::uint64_t millis : {0U, 1U, 730U, 12'345U, 60'000U}) {
+          TaskLearner learner(story, step);
+          ASSERT_FALSE(millis > 0 && learner.types("tick " + sim::short_text({millis}))) << millis;
+          const std::size_t branch = learner.run.active_branch();
+          ASSERT_TRUE(learner.types(task.command)) << millis;
+          EXPECT_EQ(learner.run.position(), story.played()->span_of(step).to);
+          EXPECT_NE(learner.run.active_branch(), branch);
+          EXPECT_EQ(learner.run.branch(branch).commands.back().line, task.command);
+          EXPECT_EQ(learner.last_digest(), end) << millis;
+          ++tried;
+        }
+        ASSERT_TRUE(story.remove_task(step));
+        ASSERT_EQ(story.text(), first);
+      }
+    }
+  }
+  EXPECT_GE(tried, 60U);
+}
+
+TEST(Tasks, OnlyTheLearnersOwnCommandCountsInAnySpelling) {
+  Document story = draft_of_scenario("retried-write");
+  const std::size_t write = make_task_of(story, "put x 5");
+  TaskLearner writer(story, write);
+  EXPECT_FALSE(writer.types("put x 6") || writer.types("put y 5") || writer.types("append x 5") ||
+               writer.types("tick 250"));
+  EXPECT_TRUE(writer.types("put x 5 via n2"));
+
+  TaskLearner early(story, write);
+  ASSERT_TRUE(early.run.seek(session::AtTick{{20'000}}));
+  EXPECT_FALSE(early.types("tick 1"));
+  EXPECT_TRUE(early.types("put x 5")) << "before the task's start";
+  EXPECT_EQ(early.run.position(), story.played()->span_of(write).to);
+
+  ASSERT_TRUE(story.undo());
+  TaskLearner cutter(story, make_task_of(story, "partition {n5}"));
+  EXPECT_FALSE(cutter.types("partition {n4}") || cutter.types("heal") ||
+               cutter.types("cut n5 n1") || cutter.types("cut n5 n2") || cutter.types("cut n3 n5"));
+  EXPECT_TRUE(cutter.types("cut n4 n5"));
+}
+
+TEST(Tasks, TheLessonsOwnEarlierCommandDoesNotCount) {
+  const Document story(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\nuntil leader any\nput x "
+      "5\n```\n\n"
+      "```raft do\nput x 5\ntick 5\n```\n\n```goal\ndid put x 5\n```\n",
+      "f.md");
+  ASSERT_TRUE(story.problems().empty());
+  TaskLearner learner(story, 0);
+  EXPECT_FALSE(learner.types("tick 30"));
+  ASSERT_TRUE(learner.run.seek(session::AtTick{{1000}}));
+  EXPECT_FALSE(learner.types("tick 50"));
+  EXPECT_TRUE(learner.types("put x 5"));
+}
+
+TEST(Tasks, AGoalWithDidNeedsACommandThatTheModelAnswerHas) {
+  const auto error_of = [](const std::string& blocks) {
+    const lesson::Parsed parsed = lesson::parse_lesson(
+        "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n" + blocks, "f.md");
+    return parsed.errors.empty() ? "" : parsed.errors.front();
+  };
+  const std::string answer = "```raft do\ncrash n1\n```\n";
+  EXPECT_EQ(error_of(answer + "```goal\ndid crash n1\n```\n"), "");
+  EXPECT_EQ(error_of(answer + "```goal\ndid tick 3\n```\n"),
+            "f.md:12: expected a command after did, such as did put x 5");
+  const std::string lacking = "a goal with did needs a block `raft do` that has its command";
+  EXPECT_EQ(error_of(answer + "```goal\ndid crash n2\n```\n"), "f.md:11: " + lacking);
+  EXPECT_EQ(error_of("```goal\ndid crash n2\n```\n"), "f.md:8: " + lacking);
+}
+
+TEST(Tasks, TheTerminalWaitsForTheCommandAndSaysThatItGoesBack) {
+  Document story = draft_of_scenario("retried-write");
+  const std::size_t step = make_task_of(story, "put x 5");
+  const auto printed = [&](const std::string& typed) {
+    std::istringstream in(std::string(step, '\n') + typed);
+    std::string out;
+    EXPECT_TRUE(
+        lesson::play_as_text(story.played()->lesson, in,
+                             [&](std::string_view line) { out += std::string(line) + "\n"; }, {}));
+    return out;
+  };
+  const std::string waited = printed("tick 100\n"), acted = printed("tick 100\nput x 5\n");
+  EXPECT_NE(waited.find("Goal: give the command “put x 5”"), std::string::npos);
+  EXPECT_LT(waited.find("This is how:"), waited.find("Goal reached"));
+  EXPECT_EQ(waited.find(lesson::own_run_words()), std::string::npos);
+  EXPECT_EQ(acted.find("This is how:"), std::string::npos);
+  EXPECT_LT(acted.find(lesson::own_run_words()), acted.find("Goal reached"));
+  EXPECT_EQ(acted.substr(acted.find("Goal reached")), waited.substr(waited.find("Goal reached")));
+}
+
+TEST(Tasks, ARemovedStepStillPlaysItsTask) {
+  Document story = draft_of_scenario("retried-write");
+  const sim::Position end = story.played()->parts.back().back();
+  ASSERT_TRUE(story.remove(make_task_of(story, "put x 4")));
+  ASSERT_FALSE(story.has_errors()) << story.problems().front().text;
+  EXPECT_EQ(story.played()->parts.back().back(), end);
+}
+
+TEST(Tasks, EachOfAShippedLessonKeepsItsAnswersAndReachesTheClass) {
+  std::size_t made = 0;
+  for (const char* name : {"06-leader-in-the-minority", "10-figure-8", "46-lab-save-and-restart"}) {
+    const std::string path = in_source_tree("lessons/" + std::string(name) + ".md");
+    Document story(*files::read_file(path, lesson::kMaxLessonBytes), path);
+    for (std::size_t step = 0; step < story.steps(); ++step) {
+      for (const Task& task : tasks_of(*story.played(), step)) {
+        SCOPED_TRACE(path + ": " + task.command);
+        ASSERT_TRUE(story.make_task(step, task));
+        ASSERT_FALSE(story.has_errors()) << story.problems().front().text;
+        std::string shown;
+        for (const Scene& scene : outline_of(*story.played()).scenes) {
+          for (const lesson::Text& paragraph : scene.text) shown += lesson::plain(paragraph);
+        }
+        EXPECT_NE(shown.find("give the command “" + task.command + "”"), std::string::npos);
+        ASSERT_TRUE(story.undo());
+        ++made;
+      }
+    }
+  }
+  EXPECT_GE(made, 15U);
+}
+
+}  // namespace
+}  // namespace story
