@@ -30,6 +30,7 @@ raftarium_library(exporter
   page_sprites.cc
   page_story.cc
   picture.cc
+  previews.cc
   run_json.cc
   shots.cc
   slides.cc
@@ -48,4 +49,4 @@ if(NOT EMSCRIPTEN)
 endif()
 
 raftarium_library(exercise_files COLD exercise_files.cc)
-target_link_libraries(exercise_files PUBLIC exercises PRIVATE exporter files)
+target_link_libraries(exercise_files PUBLIC exercises os PRIVATE exporter files)

@@ -1,13 +1,18 @@
 #include "app/export/exercise_files.h"
 
+#include <algorithm>
+
 #include "app/checking/drawn/fates.h"
 #include "app/export/documents.h"
+#include "app/export/font_files.h"
 #include "app/export/markup.h"
+#include "app/export/svg.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/zip.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/exercises/sheets.h"
+#include "raft/node_name.h"
 
 namespace exporter {
 namespace {
@@ -21,13 +26,20 @@ std::string kind_of(const Problem& problem) {
 }
 
 std::string feedback_of(const Problem& problem, std::size_t option) {
-  return option == problem.right ? words::tr("Right. {1}", problem.why.text())
-                                 : words::tr("No. {1} {2}", problem.options[option].feedback.text(),
-                                             problem.why.text());
+  const words::Phrase& feedback = problem.options[option].feedback;
+  if (option == problem.right) return words::tr("Right. {1}", problem.why.text());
+  return feedback.empty() ? words::tr("No. {1}", problem.why.text())
+                          : words::tr("No. {1} {2}", feedback.text(), problem.why.text());
+}
+
+void draw_pages(const ExerciseSet& set, const scene::TextMeasure& measure, const TakePage& take) {
+  if (set.pages != Pages::kKey) exercises::draw_sheets(measure, set.problems, take);
+  if (set.pages != Pages::kSheets) exercises::draw_key(measure, set.problems, set.origin, take);
 }
 
 // --- What both platforms share
 
+// Both lists are empty if the set has no pictures.
 struct LogPictures {
   std::vector<std::string> files;
   std::vector<int> widths;
@@ -36,6 +48,7 @@ struct LogPictures {
 Result<LogPictures> pictures_of(const ExerciseSet& set) {
   constexpr float kRim = 6;
   LogPictures pictures;
+  if (!set.pictures) return pictures;
   const auto draw = [&](const scene::TextMeasure& measure, const TakePicture& take) {
     for (const Problem& problem : set.problems) {
       scene::DisplayList list(measure);
@@ -50,10 +63,43 @@ Result<LogPictures> pictures_of(const ExerciseSet& set) {
 
 std::string paragraph_html(const std::string& text) { return element("p", "", escaped(text)); }
 
-std::string question_html(const Problem& problem, const std::string& picture, int width) {
-  return paragraph_html(problem.question.text()) + "<p><img" + attribute("src", picture) +
-         attribute("width", std::to_string(width)) +
-         attribute("alt", exercises::logs_in_words(problem).text()) + "></p>" +
+std::string table_html(const Problem& problem) {
+  const std::string plain = attribute("style", "padding:2px 8px;text-align:center");
+  const std::string boxed =
+      attribute("style", "padding:2px 8px;text-align:center;border:1px solid #000");
+  std::string rows;
+  std::size_t longest = 0;
+  for (const drawn::Node& node : problem.drawing) longest = std::max(longest, node.log.size());
+  for (std::size_t place = 0; place < problem.drawing.size(); ++place) {
+    const drawn::Log& log = problem.drawing[place].log;
+    std::string row =
+        element("th", plain + attribute("scope", "row"), raft::node_name(drawn::id_of(place)));
+    for (std::size_t index = 1; index <= log.size(); ++index) {
+      const std::string term = std::to_string(log[index - 1].value);
+      const bool asked = drawn::entry_at(log, index) == problem.entry;
+      row += element("td", boxed, asked ? element("strong", "", term) : term);
+    }
+    for (std::size_t index = log.size(); index < longest; ++index) row += element("td", "", "");
+    const std::string note = exercises::note_on(problem, place).text();
+    rows += element("tr", "", row + element("td", plain, escaped(note)));
+  }
+  std::string head = element("th", plain, escaped(words::tr("index")));
+  for (std::size_t index = 1; index <= longest; ++index)
+    head += element("th", plain + attribute("scope", "col"), std::to_string(index));
+  return element("table", attribute("style", "border-collapse:collapse"),
+                 element("tr", "", head) + rows);
+}
+
+// `path` is where the platform finds the picture of the problem at `place`.
+std::string question_html(const Problem& problem, std::size_t place, const LogPictures& pictures,
+                          const std::string& path) {
+  const std::string logs = pictures.files.empty()
+                               ? table_html(problem)
+                               : "<p><img" + attribute("src", path) +
+                                     attribute("width", std::to_string(pictures.widths[place])) +
+                                     attribute("alt", exercises::logs_in_words(problem).text()) +
+                                     "></p>";
+  return paragraph_html(problem.question.text()) + logs +
          paragraph_html(exercises::legend().text());
 }
 
@@ -72,13 +118,14 @@ std::string moodle_text(std::string_view name, const std::string& html,
 
 std::string moodle_question(const Problem& problem, std::size_t place,
                             const LogPictures& pictures) {
-  const std::string file = element("file", R"( name="logs.png" path="/" encoding="base64")",
-                                   own::base64(pictures.files[place]));
+  const std::string file = pictures.files.empty()
+                               ? ""
+                               : element("file", R"( name="logs.png" path="/" encoding="base64")",
+                                         own::base64(pictures.files[place]));
   std::string xml =
       tag("name", element("text", "", kind_of(problem) + " " + exercises::number_of(place)));
-  xml +=
-      moodle_text("questiontext",
-                  question_html(problem, "@@PLUGINFILE@@/logs.png", pictures.widths[place]), file);
+  xml += moodle_text("questiontext",
+                     question_html(problem, place, pictures, "@@PLUGINFILE@@/logs.png"), file);
   xml += tag("defaultgrade", "1") + tag("single", "true") + tag("shuffleanswers", "0") +
          tag("answernumbering", "ABCD");
   for (std::size_t i = 0; i < problem.options.size(); ++i) {
@@ -165,8 +212,27 @@ json::Value answer_json(const Problem& problem) {
 Result<std::string> exercises_pdf(const ExerciseSet& set) {
   return pdf_of(words::tr("Raft exercises"), exercises::kPage,
                 [&](const scene::TextMeasure& measure, const TakePage& take) {
-                  exercises::draw_pages(measure, set.problems, set.origin, take);
+                  draw_pages(set, measure, take);
                 });
+}
+
+Result<std::string> exercises_html(const ExerciseSet& set) {
+  // A page is a little lower than A4, so that rounding adds no empty one.
+  constexpr const char* kPrintStyle =
+      "@page{size:A4;margin:0}body{margin:0;background:#fff}"
+      "svg{display:block;width:210mm;height:296mm;margin:auto;break-inside:avoid}"
+      "svg+svg{break-before:page}@media screen{svg{outline:1px solid #ccc}}";
+  RAFT_TRY_ASSIGN(const auto measure, load_text_measure());
+  std::string pages;
+  draw_pages(set, *measure, [&pages](const scene::DisplayList& page) {
+    pages += svg_of(page, exercises::kPage.x, exercises::kPage.y) + "\n";
+  });
+  const bool chinese = words::language() == words::Language::kChinese;
+  return "<!DOCTYPE html>\n" +
+         tag("html",
+             "<meta charset=\"utf-8\">" + tag("title", escaped(words::tr("Raft exercises"))) +
+                 tag("style", kPrintStyle) + pages,
+             attribute("lang", chinese ? "zh" : "en"));
 }
 
 Result<std::string> exercises_moodle(const ExerciseSet& set) {
@@ -191,14 +257,17 @@ Result<std::string> exercises_moodle(const ExerciseSet& set) {
 Result<std::string> exercises_qti(const ExerciseSet& set) {
   RAFT_TRY_ASSIGN(const LogPictures pictures, pictures_of(set));
   // Canvas replaces what it has imported under the same identifier, so each set gets its own.
-  const std::string name = "raft" + std::to_string(files::zip_checksum(set.origin));
+  const bool of_own_logs = !set.problems.empty() && set.problems.front().own;
+  const std::string logs = of_own_logs ? drawn::log_lines(set.problems.front().drawing) : "";
+  const std::string name = "raft" + std::to_string(files::zip_checksum(set.origin + logs));
   std::vector<files::ZipMember> members;
   std::string items, resources = qti_resource(name, "imsqti_xmlv1p2", name + ".xml");
   for (std::size_t i = 0; i < set.problems.size(); ++i) {
     const Problem& problem = set.problems[i];
     const std::string id = name + "_" + std::to_string(i + 1), path = qti_picture(name, i);
     items += qti_item(problem, id, kind_of(problem) + " " + exercises::number_of(i),
-                      question_html(problem, "%24IMS-CC-FILEBASE%24/" + path, pictures.widths[i]));
+                      question_html(problem, i, pictures, "%24IMS-CC-FILEBASE%24/" + path));
+    if (pictures.files.empty()) continue;
     resources += qti_resource(id + "_picture", "webcontent", path);
     members.push_back({path, pictures.files[i]});
   }
@@ -224,7 +293,9 @@ Result<std::string> exercises_json(const ExerciseSet& set) {
   json::List list;
   for (std::size_t place = 0; place < set.problems.size(); ++place) {
     const Problem& problem = set.problems[place];
-    json::List options;
+    json::List options, notes;
+    for (std::size_t node = 0; node < problem.drawing.size(); ++node)
+      notes.add(exercises::note_on(problem, node).text());
     for (std::size_t i = 0; i < problem.options.size(); ++i) {
       options.add(json::Object{{"text", problem.options[i].text.text()},
                                {"right", i == problem.right},
@@ -235,6 +306,7 @@ Result<std::string> exercises_json(const ExerciseSet& set) {
         {"kind", kind_of(problem)},
         {"logs", json::list_of(problem.drawing,
                                [](const drawn::Node& node) { return json::ids(node.log); })},
+        {"notes", notes},
         {"entry", json::text_or_null(problem.entry ? drawn::print(*problem.entry) : "")},
         {"question", problem.question.text()},
         {"options", options},

@@ -83,7 +83,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
 }  // namespace
 
 Result<std::string> run_json(session::Session& session, const Range& range,
-                             const session::Progress& progress) {
+                             const session::Progress& progress, std::size_t most_facts) {
   const session::Recording recording = session.recording();
   const session::Line line(recording, recording.active);
   json::List commands, marks, milestones, facts;
@@ -97,7 +97,11 @@ Result<std::string> run_json(session::Session& session, const Range& range,
     marks.add_line(position_json(mark.at).add("kind", mark_word(mark.kind)).add("text", mark.text));
   }
   RAFT_TRY(walk(session, range, progress, [&](const std::deque<sim::Fact>& fresh) {
-    for (const sim::Fact& fact : fresh) facts.add_line(described(check::trace_line(fact), fact));
+    for (const sim::Fact& fact : fresh) {
+      if (most_facts == 0) return;
+      --most_facts;
+      facts.add_line(described(check::trace_line(fact), fact));
+    }
   }));
   for (const session::Milestone& milestone : session.milestones()) {
     if (!range.contains(milestone.at) || milestone_word(milestone.kind).empty()) continue;
@@ -123,10 +127,12 @@ Result<std::string> run_json(session::Session& session, const Range& range,
 }
 
 Result<std::string> run_trace(session::Session& session, const Range& range,
-                              const session::Progress& progress) {
+                              const session::Progress& progress, std::size_t most_facts) {
   std::string out;
   VectorClocks clocks;
   const auto write = [&](const sim::Fact& fact) {
+    if (most_facts == 0) return;
+    --most_facts;
     const std::string clock = clocks.count(fact);
     json::Object line = check::trace_line(fact);
     // The regular expression for ShiViz relies on this order (docs/formats.md).

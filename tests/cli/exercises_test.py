@@ -13,6 +13,7 @@ from xml.etree import ElementTree
 
 from cli_case import CliCase
 
+FIGURE_8 = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"
 PNG = b"\x89PNG\r\n\x1a\n"
 
 
@@ -114,6 +115,45 @@ class Exercises(CliCase):
             letter = "ABCD"[[option["right"] for option in problem["options"]].index(True)]
             self.assertIn(f"{problem['number']} {letter} {problem['why']}", key)
             self.assertNotIn(problem["why"], first + second)
+
+    @unittest.skipUnless(shutil.which("pdftotext"), "pdftotext is missing")
+    def test_own_logs_and_a_key_in_its_own_file(self):
+        logs = self.write("figure-8.txt", FIGURE_8)
+        problems = self.problems(logs, "--pdf", self.path("p.pdf"), "--html", self.path("p.html"), "--key", self.path("k.pdf"))
+        self.assertEqual([(one["kind"], one["answer"]) for one in problems],
+                         [("occur", True), ("elect", [1, 2, 3, 5]), ("entry", "possible"), ("entry", "safe")])
+        sheet, key = (" ".join(subprocess.run(["pdftotext", "-layout", self.path(name), "-"], capture_output=True, text=True,
+                                              check=True).stdout.split()) for name in ("p.pdf", "k.pdf"))
+        with open(self.path("p.html"), encoding="utf-8") as file:
+            page = " ".join(Html(file.read()).texts)
+        for problem in problems:
+            self.assertEqual(problem["logs"], [[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]])
+            for text in (sheet, page):
+                self.assertIn(problem["question"], text)
+                self.assertNotIn(problem["why"], text)
+            self.assertIn(problem["why"], key)
+        self.assertNotIn("Name:", key)
+
+    def test_refusals_with_own_logs(self):
+        logs, out = self.write("figure-8.txt", FIGURE_8), self.path("p.json")
+        self.check(1, "give --count 6 or less", "exercises", logs, "--count", "7", "--json", out)
+        self.assertEqual(len(self.problems(logs, "--count", "6")), 6)
+        self.check(1, "--level", "exercises", logs, "--level", "2", "--json", out)
+        self.check(1, "--kind node", "exercises", logs, "--kind", "node", "--json", out)
+        self.check(1, "would overwrite", "exercises", logs, "--json", logs)
+
+    def test_the_advice_for_too_many_problems_works(self):
+        refused = self.run_cli("exercises", "--level", "1", "--kind", "entry", "--count", "2000", "--json", self.path("p.json"))
+        self.assertEqual(refused.exit, 1)
+        count = re.search(r"--count (\d+) or less", refused.err)[1]
+        self.assertEqual(len(self.problems("--level", "1", "--kind", "entry", "--count", count)), int(count))
+
+    def test_a_proof_becomes_a_lesson(self):
+        lesson = self.path("proof.md")
+        self.assertEqual(self.run_cli("logs", self.write("l.txt", FIGURE_8), "--witness", lesson, "--of", "lose 2:2").exit, 0)
+        self.assertEqual(self.run_cli("lesson", "check", lesson).exit, 0)
+        with open(lesson, encoding="utf-8") as file:
+            self.assertIn("Entry 2:2 is gone from all logs.", file.read())
 
     def test_chinese(self):
         self.assertIn("任期", self.problems("--count", "1", "--lang", "zh")[0]["question"])

@@ -7,7 +7,9 @@ raftarium_test(drawn_tests
   exercises_test.cc
   forms_test.cc
   open_terms_test.cc
+  own_logs_test.cc
   practice_test.cc
+  proof_draft_test.cc
   read_back_test.cc
   reader_test.cc
   witnesses_test.cc

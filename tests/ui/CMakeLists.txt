@@ -44,6 +44,7 @@ raftarium_test(ui_test
   sequence_test.cc
   set_up_test.cc
   story_tasks_test.cc
+  sheets_test.cc
   storytelling_test.cc
   settings_test.cc
   sharing_test.cc

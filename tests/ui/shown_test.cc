@@ -156,8 +156,10 @@ class PairWalker {
       EXPECT_TRUE(has.unsaved && (game || has.has_run_of(had))) << has.run;
     }
     if (before.has(Show::kProof)) {
-      // Only the ways back to the drawing, and opening another run, leave a proof.
-      EXPECT_TRUE(shown().has(Show::kProof) || shown().sets_up() || asked);
+      // Only the ways back to the drawing, its draft, and opening another run leave a proof.
+      const bool drafted = (shown().has(Show::kStory) || shown().has(Show::kTrial)) &&
+                           h_.app().story().document()->title() == "Proof";
+      EXPECT_TRUE(shown().has(Show::kProof) || shown().sets_up() || drafted || asked);
     }
   }
 

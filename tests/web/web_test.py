@@ -231,6 +231,43 @@ class Cases:
                     user.press("Escape")
                     written.unlink()
 
+    def test_share_links_the_download_and_exercises_are_written(self) -> None:
+        user = self.user
+        self.start("?lang=en")
+        self.pause()
+        self.line("campaign n1")
+        self.line("tick 5")
+        user.get("(window.open = (link) => { window.opened = link; return null; }, true)")
+        user.press("Control+e")
+        for family in ("Film", "Picture", "Slides"):
+            user.click(f"share:{family}")
+            user.wait("!('dialog.yes' in raftarium.places())")
+        self.show("share-slides")  # the buttons below the preview have arrows, and no empty boxes
+        if self.place == "server":
+            user.click("dialog.download")
+            assert user.wait("window.opened") == SERVER + "/downloads/index.html"
+        user.click("share:Lesson")
+        user.click("dialog.yes")
+        user.wait("'export.more' in raftarium.places()")
+        self.show("share-downloaded")
+        self.wait_for_file("run.md").unlink()
+        user.press("Escape")
+
+        user.click("mode:Draw logs")
+        for name in ("drawn.add:n1", "drawn.add:n2", "drawn.add:n3"):
+            user.click(name)
+        for form, ending, part in (("HTML", "html", b"<svg"), ("Moodle XML", "xml", b"&lt;table"), ("QTI", "zip", b"imsmanifest.xml")):
+            user.click("button.set_up.sheet")
+            user.click("exercises.format:PDF")
+            user.wait("!('dialog.yes' in raftarium.places())")
+            user.click(f"exercises.format:{form}")
+            user.click("dialog.yes")
+            user.wait("'dialog.path' in raftarium.places()")
+            user.click("dialog.yes")
+            written = self.wait_for_file(f"exercises.{ending}")
+            assert part in written.read_bytes() and b"of term 1 at index 1" in written.read_bytes(), form
+            written.unlink()
+
     def test_program_with_a_trace_inside(self) -> None:
         """The page as `lab.go test -page` writes it."""
         trace = (b'{"tick":0,"node":0,"kind":"start","term":0,"first_server":0}\n'

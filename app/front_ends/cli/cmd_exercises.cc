@@ -1,13 +1,17 @@
 // raftarium exercises: writes problems about drawn logs, each with its key.
 #include <algorithm>
 
+#include "app/checking/drawn/reader.h"
 #include "app/export/exercise_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/exercises/generator.h"
+#include "app/teaching/exercises/own_logs.h"
+#include "app/teaching/exercises/sheets.h"
 
 namespace cli {
 namespace {
@@ -15,17 +19,27 @@ namespace {
 struct ExerciseFile {
   const char* option;
   Result<std::string> (*make)(const exporter::ExerciseSet& set);
+  exporter::Pages pages = exporter::Pages::kAll;
   std::string path{};
 };
 
 Result<std::vector<ExerciseFile>> wanted_files(const Arguments& arguments) {
   std::vector<ExerciseFile> files;
-  for (ExerciseFile file : {ExerciseFile{"--pdf", exporter::exercises_pdf},
-                            {"--moodle", exporter::exercises_moodle},
-                            {"--qti", exporter::exercises_qti},
-                            {"--json", exporter::exercises_json}}) {
+  const auto key = arguments.value("--key");
+  const exporter::Pages pages = key ? exporter::Pages::kSheets : exporter::Pages::kAll;
+  const bool key_is_page = key && files::ending_of(*key) == ".html";
+  for (ExerciseFile file :
+       {ExerciseFile{"--pdf", exporter::exercises_pdf, pages},
+        {"--html", exporter::exercises_html, pages},
+        {"--key", key_is_page ? exporter::exercises_html : exporter::exercises_pdf,
+         exporter::Pages::kKey},
+        {"--moodle", exporter::exercises_moodle},
+        {"--qti", exporter::exercises_qti},
+        {"--json", exporter::exercises_json}}) {
     RAFT_TRY_ASSIGN(file.path, arguments.path(file.option, "file"));
     if (file.path.empty()) continue;
+    if (!arguments.rest().empty() && same_file(file.path, arguments.rest().front()))
+      return usage_error(std::string(file.option) + " would overwrite " + file.path);
     for (const ExerciseFile& other : files) {
       if (same_file(other.path, file.path))
         return usage_error(std::string(other.option) + " and " + file.option + " name one file, " +
@@ -35,7 +49,7 @@ Result<std::vector<ExerciseFile>> wanted_files(const Arguments& arguments) {
     files.push_back(std::move(file));
   }
   if (files.empty())
-    return usage_error("say where to write them: --pdf, --moodle, --qti or --json");
+    return usage_error("say where to write them: --pdf, --html, --moodle, --qti or --json");
   return files;
 }
 
@@ -51,6 +65,32 @@ Result<std::vector<exercises::Kind>> kinds_in(const std::string& list) {
     at = end + 1;
   }
   return kinds;
+}
+
+Result<std::vector<exercises::Problem>> own_problems(const Arguments& arguments,
+                                                     const exercises::Order& order) {
+  const std::string& file = arguments.rest().front();
+  if (arguments.has("--level"))
+    return usage_error("--level chooses new logs; leave it out, or leave out " + file);
+  const auto is_node = [](exercises::Kind kind) { return kind == exercises::Kind::kNode; };
+  if (arguments.has("--kind") && std::any_of(order.kinds.begin(), order.kinds.end(), is_node))
+    return usage_error("--kind node needs new logs; with " + file + ", take occur, elect or entry");
+  RAFT_TRY_ASSIGN(const std::string text,
+                  or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
+  std::vector<words::Phrase> remarks;
+  RAFT_TRY_ASSIGN(const drawn::Drawing drawing,
+                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
+  for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
+  auto problems = exercises::problems_about(drawing, order.kinds, order.seed);
+  if (!problems) return usage_error(file + ": " + problems.error().message);
+  const bool counted = arguments.has("--count");
+  if (counted && order.count > problems->size()) {
+    return usage_error(file + ": these logs have too few different problems; give --count " +
+                       std::to_string(problems->size()) + " or less");
+  }
+  const auto most = counted ? static_cast<std::size_t>(order.count) : exercises::kProblemsOnSheet;
+  problems->resize(std::min(problems->size(), most));
+  return problems;
 }
 
 }  // namespace
@@ -74,13 +114,18 @@ Result<Exit> exercises_command(const Arguments& arguments) {
   const auto show = [&status](std::size_t made) {
     if (made % 50 == 0) status.show("problem " + std::to_string(made + 1));
   };
-  RAFT_TRY_ASSIGN(const auto problems, or_usage_error(exercises::make_problems(order, show)));
+  const bool of_file = !arguments.rest().empty();
+  RAFT_TRY_ASSIGN(const auto problems, of_file
+                                           ? own_problems(arguments, order)
+                                           : or_usage_error(exercises::make_problems(order, show)));
   const words::LanguageScope scope(
       words::find_language(language).value_or(words::Language::kEnglish));
-  const exporter::ExerciseSet set{problems, exercises::command_for(order)};
+  const std::string origin =
+      of_file ? exercises::own_origin(order.seed) : exercises::command_for(order);
   for (const ExerciseFile& file : outputs) {
     status.show("writing " + file.path);
-    RAFT_TRY_ASSIGN(const std::string bytes, or_file_error(file.make(set)));
+    RAFT_TRY_ASSIGN(const std::string bytes,
+                    or_file_error(file.make({problems, origin, file.pages})));
     RAFT_TRY(or_file_error(files::write_file(file.path, bytes)));
   }
   return Exit::kOk;

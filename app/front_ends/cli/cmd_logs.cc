@@ -9,6 +9,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/teaching/story/proof_draft.h"
 
 namespace cli {
 namespace {
@@ -123,6 +124,16 @@ Result<std::string> future_witness(const drawn::Drawing& drawing, const std::str
   return bad_value("--of", "elect NODE, commit ENTRY or lose ENTRY, with one that is drawn", wish);
 }
 
+// REQUIRES: `wish` is empty, or future_witness() has accepted it.
+std::string witness_title(const drawn::Drawing& drawing, const std::string& wish) {
+  if (wish.empty()) return "A run from empty disks to these logs";
+  const std::string what = wish.substr(wish.find(' ') + 1);
+  if (const auto node = scenario::to_node(what))
+    return drawn::ballot_words(drawing, static_cast<std::size_t>(node->value - 1)).english();
+  return (wish.starts_with("commit") ? "A run that commits entry " : "A run that loses entry ") +
+         what;
+}
+
 }  // namespace
 
 Result<Exit> logs_command(const Arguments& arguments) {
@@ -147,6 +158,10 @@ Result<Exit> logs_command(const Arguments& arguments) {
     RAFT_TRY_ASSIGN(witness, future_witness(drawing, *wish));
   } else if (!out.empty() && found.can == true) {
     witness = drawn::past_witness(drawing, found.reigns);
+  }
+  if (!witness.empty() && files::names_lesson(out)) {
+    RAFT_TRY_ASSIGN(witness,
+                    story::draft_proof(witness, witness_title(drawing, wish.value_or(""))));
   }
   if (arguments.has("--json")) {
     print_drawing_json(drawing, answers, remarks);

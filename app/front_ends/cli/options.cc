@@ -92,18 +92,21 @@ constexpr std::string_view kLogForms =
 
 constexpr std::array kLogsOptions = {
     OptionSpec{"--json", "", "print the answers as JSON (docs/logs.md)"},
-    OptionSpec{"--witness", "OUT.scenario", "write a run from empty disks that ends in these logs"},
+    OptionSpec{"--witness", "OUT.scenario",
+               "write a run that ends in these logs; OUT.md gets it as a lesson"},
     OptionSpec{"--of", "WHAT", "let the witness show \"elect n2\", \"commit 3:2\" or \"lose 3:2\""},
 };
 
 constexpr std::array kExercisesOptions = {
     OptionSpec{"--count", "N",
-               "the number of problems, up to 2000; four fill a sheet (default 40)"},
+               "the number of problems, up to 2000; a sheet has four (default 40; 4 with FILE)"},
     OptionSpec{"--seed", "N", "the same seed gives the same problems (default 1)"},
     OptionSpec{"--kind", "K", "occur, elect, entry or node, or several with commas (default: all)"},
     OptionSpec{"--level", "N", "from 1, with three or four nodes, to 3 (default 2)"},
     OptionSpec{"--lang", "L", "the problems' language: en (default) or zh"},
     OptionSpec{"--pdf", "OUT", "write numbered sheets, and the key on pages of its own"},
+    OptionSpec{"--html", "OUT", "write the same pages as a web page to print"},
+    OptionSpec{"--key", "OUT", "write the key to this PDF or .html file, and not with the sheets"},
     OptionSpec{"--moodle", "OUT.xml", "write questions in Moodle XML"},
     OptionSpec{"--qti", "OUT.zip", "write a quiz in QTI 1.2, for Canvas"},
     OptionSpec{"--json", "OUT", "write the problems as JSON (docs/logs.md)"},
@@ -323,8 +326,9 @@ constexpr std::array kCommands = {
                 why_command, false, kQuestions},
     CommandSpec{"logs", "FILE", "say if drawn logs can occur, who can be elected, and what is safe",
                 "raftarium logs figure-7.txt", kLogsOptions, 1, 1, logs_command, false, kLogForms},
-    CommandSpec{"exercises", "", "write problems about drawn logs, each with a proven key",
-                "raftarium exercises --count 40 --seed 7 --pdf sheets.pdf", kExercisesOptions, 0, 0,
+    CommandSpec{"exercises", "[FILE]",
+                "write problems with a proven key, about new logs or those in FILE",
+                "raftarium exercises --count 40 --seed 7 --pdf sheets.pdf", kExercisesOptions, 0, 1,
                 exercises_command},
     CommandSpec{"branches", "FILE.raftrec", "list the branches of a recording",
                 "raftarium branches crash.raftrec", kBranchesOptions, 1, 1, branches_command},

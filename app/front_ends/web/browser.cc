@@ -20,6 +20,8 @@ EM_JS(char*, page_kept, (const char* name), { return allocateUTF8(Module.page.ke
 EM_JS(void, page_leave, (const char* run), { Module.page.leave(UTF8ToString(run)); });
 EM_JS(char*, page_address, (), { return allocateUTF8(Module.page.sharedAddress()); });
 EM_JS(char*, page_host, (), { return allocateUTF8(Module.page.host()); });
+EM_JS(char*, page_downloads, (), { return allocateUTF8(Module.page.downloads()); });
+EM_JS(void, page_open_tab, (const char* link), { Module.page.openTab(UTF8ToString(link)); });
 EM_JS(bool, page_can_keep, (const char* run), { return Module.page.canKeep(UTF8ToString(run)); });
 EM_JS(void, page_download_progress, (), { Module.page.downloadProgress(); });
 EM_JS(void, page_go_to_lessons, (bool chinese), { Module.page.goToLessons(chinese); });
@@ -56,6 +58,8 @@ void place_caret(bool typing, float x, float y, float height) {
   page_place_caret(typing, x, y, height);
 }
 std::string host() { return taken(page_host()); }
+std::string downloads() { return taken(page_downloads()); }
+void open_tab(const std::string& link) { page_open_tab(link.c_str()); }
 bool can_keep(const std::string& run) { return page_can_keep(run.c_str()); }
 void download_progress() { page_download_progress(); }
 void go_to_lessons() { page_go_to_lessons(words::language() == words::Language::kChinese); }

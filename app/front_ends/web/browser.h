@@ -25,6 +25,9 @@ bool can_keep(const std::string& run);
 std::string address();
 // Returns the address of the host that the page was built for, or "".
 std::string host();
+// Returns the address of the site's page with the desktop program, or "".
+std::string downloads();
+void open_tab(const std::string& link);
 void download_progress();
 void go_to_lessons();
 // Returns the width of a text in ems.

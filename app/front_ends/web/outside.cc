@@ -15,6 +15,13 @@ Status open_outside(const std::string& path) {
   return ok();
 }
 
+Status open_link(const std::string& address) {
+  web::open_tab(address);
+  return ok();
+}
+
+std::string downloads_address() { return web::downloads(); }
+
 bool can_copy_pictures() { return false; }
 Status copy_picture(const std::string& /*path*/) { return Error{Code::kIo, why_not_here()}; }
 

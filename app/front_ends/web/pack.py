@@ -45,7 +45,7 @@ STYLES = ["page", "article", "start", "list"]
 NO_SCRIPT = {"en": "The live cluster needs JavaScript. On a phone, open this page from a website, not from a mail.",
              "zh": "实时集群需要 JavaScript。在手机上，请从网站打开本页，而不是从邮件打开。"}
 # What app/front_ends/window/widgets/fonts.cc asks the faces for.
-LATIN = "U+0020-00FF,U+2010-2026,U+2192,U+2212,U+2318,U+25A1"
+LATIN = "U+0020-00FF,U+2010-2026,U+2039-203A,U+2192,U+2212,U+2318,U+25A1"
 
 
 def cut(face: Path, to: Path, *what: str) -> bytes:

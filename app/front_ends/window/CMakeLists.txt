@@ -18,6 +18,7 @@ raftarium_library(ui
   actions/commands.cc
   actions/completion.cc
   actions/drawing_file.cc
+  actions/exercising.cc
   actions/exporting.cc
   actions/lecture_slides.cc
   actions/message_actions.cc

@@ -105,7 +105,9 @@ struct Handler {
       case Writing::kTallies:
         return finish_saving(ask.path, app.classroom().save_tallies(ask.path));
       case Writing::kExercises:
-        return finish_saving(ask.path, app.setting_up().write_exercises(ask.path));
+        return save_exercises(ask.path);
+      case Writing::kKey:
+        return finish_saving(ask.path, app.setting_up().exercising().write_key(ask.path));
       case Writing::kSlides:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.slides().begin(ask.path));
@@ -147,6 +149,7 @@ struct Handler {
                                         : tr("Raftarium is no longer in your menu");
   }
   void operator()(const OpenExported&) { report(open_outside(app.state().exporting.written)); }
+  void operator()(const OpenDownloads&) { report(open_link(app.state().downloads)); }
   void operator()(const StartSearch&) { report(app.searching().begin()); }
   void operator()(const StartCore& ask) {
     if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) report(begun);
@@ -222,6 +225,12 @@ struct Handler {
     app.state().dialog.open = Dialog::kSave;
     close_dialog_if(app.state(), saved);
     if (saved) app.state().notice = tr("saved {1}", path);
+  }
+  void save_exercises(const std::string& path) {
+    Exercising& exercising = app.setting_up().exercising();
+    const Status saved = exercising.write(path);
+    finish_saving(path, saved);
+    if (saved && exercising.writes_key_apart()) exercising.ask_where_for_key(path);
   }
   // Shows the error, if any, in the dialog. The dialog stays open.
   void report(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }

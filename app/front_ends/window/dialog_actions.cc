@@ -1,5 +1,6 @@
 #include "app/front_ends/window/dialog_actions.h"
 
+#include <memory>
 #include <random>
 #include <utility>
 
@@ -39,7 +40,9 @@ void ask_for_file(App& app) {
 }
 
 void ask_what_to_export(App& app) {
-  app.exporting().open_dialog();
+  auto proof = app.state().shown.has(Show::kProof) ? app.setting_up().draft_of_proof()
+                                                   : std::unique_ptr<story::Document>();
+  app.exporting().open_dialog(proof ? *std::move(proof) : nullptr);
   open_dialog(app, Dialog::kExport);
 }
 
@@ -53,7 +56,20 @@ void make_short_film(App& app) {
 void ask_for_exercises(App& app) {
   constexpr std::uint64_t kSeeds = 1'000'000;
   app.state().dialog.seed = std::to_string(std::random_device()() % kSeeds);
+  app.setting_up().exercising().begin(std::nullopt);
   open_dialog(app, Dialog::kExercises);
+}
+
+void ask_for_own_sheet(App& app) {
+  ask_for_exercises(app);
+  app.setting_up().exercising().begin(app.setting_up().draft().drawing());
+}
+
+void open_story(App& app) {
+  if (!app.state().shown.has(Show::kProof)) return app.story().enter();
+  auto proof = app.setting_up().draft_of_proof();
+  if (proof) return app.story().enter_with(*std::move(proof));
+  app.state().notice = proof.error().message;
 }
 
 void ask_what_to_search(App& app) {

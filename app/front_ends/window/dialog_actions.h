@@ -16,6 +16,9 @@ void ask_for_file(App& app);
 void ask_what_to_export(App& app);
 void make_short_film(App& app);
 void ask_for_exercises(App& app);
+void ask_for_own_sheet(App& app);
+// While a proof of drawn logs is shown, Story drafts that.
+void open_story(App& app);
 void ask_what_to_search(App& app);
 void ask_for_core(App& app);
 void ask_what_to_hand_in(App& app);

@@ -189,6 +189,25 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
   }
 }
 
+// A proof cuts the network anew for each message. That is only its means, and would shuffle the
+// rows. So it shows the terms, and the messages that arrive.
+void keep_to_logs(Content& content) {
+  std::erase_if(content.messages, [&content](const class_picture::Message& message) {
+    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(message.from, message.to);
+    const bool is_cut = content.island_of(message.from) != content.island_of(message.to) ||
+                        std::count(content.cuts.begin(), content.cuts.end(), ends) > 0;
+    const bool answers = message.kind >= class_picture::MessageKind::kYes &&
+                         message.kind <= class_picture::MessageKind::kNo;
+    return message.passage == class_picture::Passage::kLost || (is_cut && !answers);
+  });
+  content.cuts.clear();
+  content.islands = {{}};
+  for (Node& node : content.nodes) {
+    content.islands.front().nodes.push_back(node.id);
+    if (node.log) node.log->commands.clear();
+  }
+}
+
 words::Phrase mistakes_words(const sim::ClusterView& view) {
   std::set<raft::Mistake> on;
   for (const sim::NodeView& node : view.nodes) {
@@ -230,7 +249,9 @@ Content content_of(const Stage& stage, const Subject& subject) {
     add_messages(stage, subject, content);
   }
   if (subject.hides_counts) content.counts.clear();
-  if (!subject.is_free_play() || (broken && subject.clients)) add_clients(stage, subject, content);
+  const bool has_clients = subject.is_free_play() ? broken && subject.clients : !subject.only_terms;
+  if (has_clients) add_clients(stage, subject, content);
+  if (subject.only_terms) keep_to_logs(content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
     content.warning = mistakes_words(view);
   // In free play, a new violation has the headline. A script may go on to show the right way.

@@ -58,25 +58,6 @@ std::string as_sentence(const std::string& text) {
   return text.empty() ? "" : words::tr("{1}.", text);
 }
 
-// A proof cuts the network anew for each message. That is only its means, and would shuffle the
-// rows. So it shows the terms, and the messages that arrive.
-void keep_to_logs(class_picture::Content& content) {
-  std::erase_if(content.messages, [&content](const class_picture::Message& message) {
-    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(message.from, message.to);
-    const bool is_cut = content.island_of(message.from) != content.island_of(message.to) ||
-                        std::count(content.cuts.begin(), content.cuts.end(), ends) > 0;
-    const bool answers = message.kind >= class_picture::MessageKind::kYes &&
-                         message.kind <= class_picture::MessageKind::kNo;
-    return message.passage == class_picture::Passage::kLost || (is_cut && !answers);
-  });
-  content.cuts.clear();
-  content.islands = {{}};
-  for (class_picture::Node& node : content.nodes) {
-    content.islands.front().nodes.push_back(node.id);
-    if (node.log) node.log->commands.clear();
-  }
-}
-
 }  // namespace
 
 void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
@@ -141,12 +122,12 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
                   .counts_oldest = !setting.proves_drawing,
                   .hides_mistakes = setting.hides_mistakes,
                   .of_drawn_logs = drawn,
+                  .only_terms = setting.proves_drawing,
                   .ticks_per_second = setting.ticks_per_second};
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = broken && stage.alarm()->property == check::Property::kLinearizability;
   content_ = content_of(stage, subject);
-  if (setting.proves_drawing) keep_to_logs(content_);
   keep_room(drawn);
   const class_picture::Highlight& cell = headline_.cell;
   const class_picture::Node* node = content_.node(cell.row);

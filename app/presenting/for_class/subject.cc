@@ -27,7 +27,7 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
   const auto shows = [&focus](std::string_view value) {
     return has_item(focus, lesson::FocusKind::kShow, value);
   };
-  const bool only = shows("only");
+  const bool only = shows("only"), terms = shows("terms");
   return {.form = form,
           .pointed = pointed_by(&focus),
           .stores = names_panel(focus, "store"),
@@ -37,9 +37,10 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
           .votes = shows("vote"),
           .timers = shows("timer"),
           .held = shows("held"),
-          .only_named_links = only,
+          .only_named_links = only || terms,
           .only_named_clients = only,
-          .hides_counts = only && !shows("count")};
+          .hides_counts = (only || terms) && !shows("count"),
+          .only_terms = terms};
 }
 
 }  // namespace presenting

@@ -33,6 +33,7 @@ struct Subject {
   std::uint64_t news_after = 0;
   bool hides_mistakes = false;
   bool of_drawn_logs = false;   // free play leaves out commands, and keeps the answers to a vote
+  bool only_terms = false;      // the picture leaves out commands, clients and cuts
   double ticks_per_second = 0;  // of a live picture; 0: time stands still
 
   bool is_free_play() const { return form == class_picture::Form::kFreePlay; }

@@ -2,6 +2,7 @@ raftarium_library(exercises COLD
   about_logs.cc
   chance.cc
   generator.cc
+  own_logs.cc
   practice.cc
   sheets.cc
   you_are_the_node.cc)

@@ -102,55 +102,19 @@ Places winners_by(const Drawing& drawing, std::size_t needed, const Key& key) {
   return winners;
 }
 
+Places winners_by_length(const Drawing& drawing) {
+  return winners_by(drawing, drawn::majority(drawing),
+                    [](const drawn::Log& log) { return log.size(); });
+}
+
 std::optional<Attempt> attempt_elect(raft::Rng& rng, std::uint64_t level, std::size_t wanted) {
-  constexpr std::size_t kOptions = 4;
   const auto drawing = occurring_logs(rng, level);
   if (!drawing || !forks(*drawing)) return std::nullopt;
-  const std::size_t nodes = drawing->size(), needed = drawn::majority(*drawing);
   const Places right = drawn::electable(*drawing);
-  const Places by_length =
-      winners_by(*drawing, needed, [](const drawn::Log& log) { return log.size(); });
-  if (by_length == right || right.size() == nodes) return std::nullopt;
-  std::vector<Places> offered;
-  Problem problem{
-      Kind::kElect, *drawing,
-      phrase("No node leads, and all can talk. Which nodes can win the next election?")};
-  const auto offer = [&](Places places, Phrase feedback) {
-    std::sort(places.begin(), places.end());
-    if (places.empty() || offered.size() == kOptions ||
-        std::find(offered.begin(), offered.end(), places) != offered.end())
-      return;
-    problem.options.push_back({drawn::listed(places), std::move(feedback), places});
-    offered.push_back(std::move(places));
-  };
-  offer(right, {});
-  offer(by_length,
-        phrase("Voters compare the last term first. Length only decides between equal terms."));
-  offer(
-      winners_by(*drawing, needed, [](const drawn::Log& log) { return drawn::rank_of(log).term; }),
-      phrase("If the last terms are equal, the longer log is more up to date."));
-  // Both a smaller and a larger set would give the middle one away.
-  if (wanted == 0) {
-    offer(winners_by(*drawing, nodes, [](const drawn::Log& log) { return drawn::rank_of(log); }),
-          phrase("A candidate needs only a majority, so it need not have the best log."));
-  }
-  for (int i = 0; i < 20; ++i) {
-    Places some = drawn::ballot_of(*drawing, right.front()).refusers;
-    for (const std::size_t place : drawn::ballot_of(*drawing, right.front()).voters)
-      some.push_back(place);
-    mix(rng, some);
-    some.resize(right.size() + (wanted == 1 ? pick(rng, 2) : 0));
-    offer(std::move(some),
-          phrase("Count for each node the logs that are no more up to date than its own."));
-  }
-  if (offered.size() < kOptions) return std::nullopt;
-  const auto rank = [&](std::size_t place) { return drawn::rank_of((*drawing)[place].log); };
-  const std::size_t weakest = *std::min_element(
-      right.begin(), right.end(), [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
-  problem.why =
-      phrase("{1} So can each node whose log is at least as up to date, and no other (§5.4.1).",
-             drawn::ballot_words(*drawing, weakest));
-  return Attempt{std::move(problem), true};
+  if (winners_by_length(*drawing) == right || right.size() == drawing->size()) return std::nullopt;
+  std::optional<Problem> problem = elect_problem(rng, *drawing, wanted);
+  if (!problem) return std::nullopt;
+  return Attempt{*std::move(problem), true};
 }
 
 // --- What becomes of this entry?
@@ -199,6 +163,51 @@ Problem occur_problem(const Drawing& drawing) {
   problem.options[problem.right].feedback = {};
   problem.why = yes ? leaders_of(found.reigns) : phrase("{1} {2}", found.reason, found.rule);
   problem.wrong = found.cells;
+  return problem;
+}
+
+std::optional<Problem> elect_problem(raft::Rng& rng, const Drawing& drawing, std::size_t wanted) {
+  constexpr std::size_t kOptions = 4;
+  const std::size_t nodes = drawing.size(), needed = drawn::majority(drawing);
+  const Places right = drawn::electable(drawing);
+  std::vector<Places> offered;
+  Problem problem{
+      Kind::kElect, drawing,
+      phrase("No node leads, and all can talk. Which nodes can win the next election?")};
+  const auto offer = [&](Places places, Phrase feedback) {
+    std::sort(places.begin(), places.end());
+    if (places.empty() || offered.size() == kOptions ||
+        std::find(offered.begin(), offered.end(), places) != offered.end())
+      return;
+    problem.options.push_back({drawn::listed(places), std::move(feedback), places});
+    offered.push_back(std::move(places));
+  };
+  offer(right, {});
+  offer(winners_by_length(drawing),
+        phrase("Voters compare the last term first. Length only decides between equal terms."));
+  offer(winners_by(drawing, needed, [](const drawn::Log& log) { return drawn::rank_of(log).term; }),
+        phrase("If the last terms are equal, the longer log is more up to date."));
+  // Both a smaller and a larger set would give the middle one away.
+  if (wanted == 0) {
+    offer(winners_by(drawing, nodes, [](const drawn::Log& log) { return drawn::rank_of(log); }),
+          phrase("A candidate needs only a majority, so it need not have the best log."));
+  }
+  for (int i = 0; i < 20; ++i) {
+    Places some = drawn::ballot_of(drawing, right.front()).refusers;
+    for (const std::size_t place : drawn::ballot_of(drawing, right.front()).voters)
+      some.push_back(place);
+    mix(rng, some);
+    some.resize(right.size() + (wanted == 1 ? pick(rng, 2) : 0));
+    offer(std::move(some),
+          phrase("Count for each node the logs that are no more up to date than its own."));
+  }
+  if (offered.size() < kOptions) return std::nullopt;
+  const auto rank = [&](std::size_t place) { return drawn::rank_of(drawing[place].log); };
+  const std::size_t weakest = *std::min_element(
+      right.begin(), right.end(), [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
+  problem.why =
+      phrase("{1} So can each node whose log is at least as up to date, and no other (§5.4.1).",
+             drawn::ballot_words(drawing, weakest));
   return problem;
 }
 

@@ -35,7 +35,7 @@ drawn::Drawing forked_logs(raft::Rng& rng, std::uint64_t level) {
 
 std::optional<drawn::Drawing> occurring_logs(raft::Rng& rng, std::uint64_t level) {
   drawn::Drawing drawing = forked_logs(rng, level);
-  if (drawn::can_occur(drawing).can != true) return std::nullopt;
+  if (!drawn::surely_occurs(drawing)) return std::nullopt;
   return drawing;
 }
 

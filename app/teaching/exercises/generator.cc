@@ -1,6 +1,7 @@
 #include "app/teaching/exercises/generator.h"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 
 #include "app/teaching/exercises/makers.h"
@@ -25,6 +26,48 @@ std::string substance(const Attempt& attempt) {
   for (const std::string& log : logs) text += log;
   for (const std::uint64_t number : attempt.others) text += std::to_string(number) + " ";
   return text + renumbered(attempt.terms);
+}
+
+// Small clusters have few different logs. A search takes many seconds to find that none is left,
+// so these numbers were measured. What a seed gives lies well between `sure` and `beyond`.
+struct Supply {
+  std::uint64_t level;
+  Kind kind;
+  std::uint64_t sure, beyond;
+};
+constexpr std::array<Supply, 2> kSupplies = {
+    {{1, Kind::kEntry, 200, 450}, {1, Kind::kNode, 450, 750}}};
+
+// The kinds take turns. Returns the largest count with at most `most` problems of this kind.
+std::uint64_t count_with(const Order& order, Kind kind, std::uint64_t most) {
+  std::uint64_t count = 0;
+  for (std::uint64_t of_kind = 0; count < order.count; ++count) {
+    if (order.kinds[static_cast<std::size_t>(count % order.kinds.size())] == kind &&
+        ++of_kind > most)
+      break;
+  }
+  return count;
+}
+
+Error too_many(const Order& order, Kind kind, std::uint64_t possible) {
+  std::string text = "level " + std::to_string(order.level) +
+                     " has too few different problems of the kind " + std::string(kind_name(kind)) +
+                     "; give --count " + std::to_string(possible) + " or less";
+  if (order.level < kLevels) text += ", or --level " + std::to_string(order.level + 1);
+  return {Code::kInvalidArgument, text};
+}
+
+Status check_supply(const Order& order) {
+  std::uint64_t sure = order.count;
+  std::optional<Kind> scarce;
+  for (const Supply& supply : kSupplies) {
+    if (supply.level != order.level) continue;
+    sure = std::min(sure, count_with(order, supply.kind, supply.sure));
+    if (!scarce && count_with(order, supply.kind, supply.beyond) < order.count)
+      scarce = supply.kind;
+  }
+  if (scarce) return too_many(order, *scarce, sure);
+  return ok();
 }
 
 }  // namespace
@@ -82,17 +125,14 @@ std::string command_for(const Order& order) {
 
 Result<std::vector<Problem>> make_problems(const Order& order,
                                            const std::function<void(std::size_t)>& made) {
+  RAFT_TRY(check_supply(order));
   Generator generator(order.seed, order.level);
   std::vector<Problem> problems;
   while (problems.size() < order.count) {
     if (made) made(problems.size());
-    auto problem = generator.next(order.kinds[problems.size() % order.kinds.size()]);
-    if (!problem) {
-      return Error{Code::kInvalidArgument,
-                   "level " + std::to_string(order.level) + " gave only " +
-                       std::to_string(problems.size()) +
-                       " different problems; ask for fewer, for more kinds, or for a higher level"};
-    }
+    const Kind kind = order.kinds[problems.size() % order.kinds.size()];
+    auto problem = generator.next(kind);
+    if (!problem) return too_many(order, kind, problems.size());
     problems.push_back(*std::move(problem));
   }
   return problems;

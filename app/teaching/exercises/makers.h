@@ -24,6 +24,13 @@ Maker elect_maker();
 Maker entry_maker();
 Maker node_maker();
 
+// about_logs.cc
+
+// Asks which nodes can win. The right option stands first. Returns nullopt if too few options
+// differ. REQUIRES: all nodes are up, and one lacks a majority. `wanted` is below 3.
+std::optional<Problem> elect_problem(raft::Rng& rng, const drawn::Drawing& drawing,
+                                     std::size_t wanted);
+
 // chance.cc
 
 inline std::size_t pick(raft::Rng& rng, std::size_t count) {

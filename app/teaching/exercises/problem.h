@@ -40,6 +40,7 @@ struct Problem {
   std::optional<std::size_t> candidate{};  // kElect: the node, if it asks about only one
   std::vector<drawn::Cell> wrong{};        // kOccur: the cells that break a rule
   std::optional<Reply> reply{};            // kNode: that of the real core
+  bool own = false;                        // a teacher drew the logs, and all problems share them
 };
 
 // Returns "A" for the first option.

@@ -43,48 +43,94 @@ void begin_page(DisplayList& list, const std::string& title, const std::string& 
   list.text(kMargin, kPage.y - 40, foot, kSmall);
 }
 
-void draw_problem(DisplayList& list, float y, const std::string& number, const Problem& problem) {
-  constexpr float kOptions = 400;
-  list.text(kMargin, y, number, kBold);
-  y = draw_paragraph(list, kMargin + kIndent, y, problem.question.text());
-  draw_logs(list, {kMargin + kIndent, y - 8}, problem);
-  y += kLine;
+// `y` is the first baseline. Returns the one after the last option.
+float draw_options(DisplayList& list, float x, float y, const Problem& problem) {
   for (std::size_t i = 0; i < problem.options.size(); ++i) {
-    list.rect({kOptions, y - 11, 12, 12}, 1, {.stroke = kBlack});
-    list.text(kOptions + 20, y, letter(i), kBold);
-    y = draw_paragraph(list, kOptions + 40, y, problem.options[i].text.text()) + 6;
+    list.rect({x, y - 11, 12, 12}, 1, {.stroke = kBlack});
+    list.text(x + 20, y, letter(i), kBold);
+    y = draw_paragraph(list, x + 40, y, problem.options[i].text.text()) + 6;
   }
+  return y;
+}
+
+// Draws a teacher's logs once, for all problems. Returns the baseline below them.
+float draw_own_logs(DisplayList& list, Problem problem) {
+  problem.entry.reset();
+  return kHead + draw_logs(list, {kMargin, kHead - 12}, problem).y + 20;
+}
+
+// Returns the baseline of the next problem.
+float draw_problem(DisplayList& list, float top, const std::string& number,
+                   const Problem& problem) {
+  constexpr float kOptions = 400, kProblemHeight = 240;
+  list.text(kMargin, top, number, kBold);
+  const float y = draw_paragraph(list, kMargin + kIndent, top, problem.question.text());
+  if (problem.own) return draw_options(list, kMargin + kIndent, y + 6, problem) + 20;
+  draw_logs(list, {kMargin + kIndent, y - 8}, problem);
+  draw_options(list, kOptions, y + kLine, problem);
+  return top + kProblemHeight;
 }
 
 }  // namespace
 
+words::Phrase note_on(const Problem& problem, std::size_t place) {
+  using words::phrase;
+  if (!problem.own) return {};
+  const drawn::Drawing& drawing = problem.drawing;
+  const drawn::Node& node = drawing[place];
+  words::Phrase note;
+  const auto add = [&note](const words::Phrase& more) { note = words::with_item(note, more); };
+  // If all terms are equal, the question says so.
+  if (std::any_of(drawing.begin(), drawing.end(),
+                  [&node](const drawn::Node& other) { return other.term != node.term; }))
+    add(phrase("term {1}", node.term));
+  if (node.vote)
+    add(*node.vote == raft::kNoNode ? phrase("has not voted")
+                                    : phrase("voted for {1}", *node.vote));
+  if (node.commit.value != 0) add(phrase("commit {1}", node.commit));
+  if (node.down) add(phrase("down"));
+  return note;
+}
+
 scene::Point draw_logs(DisplayList& list, scene::Point at, const Problem& problem) {
-  constexpr float kNames = 40, kCell = 28, kRow = 23, kIndexes = 18;
+  constexpr float kNames = 40, kWidestCell = 28, kRow = 23, kIndexes = 18, kBeforeNote = 12;
+  constexpr Style kNote{.size = 12, .color = kBlack};
   std::size_t longest = 0;
+  float notes = 0;
+  for (std::size_t place = 0; place < problem.drawing.size(); ++place) {
+    longest = std::max(longest, problem.drawing[place].log.size());
+    const std::string note = note_on(problem, place).text();
+    if (!note.empty()) notes = std::max(notes, kBeforeNote + list.width(note, kNote));
+  }
+  const auto columns = static_cast<float>(std::max<std::size_t>(longest, 2));
+  const float cell = std::min(kWidestCell, (kPage.x - 2 * kMargin - kNames - notes) / columns);
   float y = at.y + kIndexes;
   for (std::size_t place = 0; place < problem.drawing.size(); ++place, y += kRow) {
     const drawn::Log& log = problem.drawing[place].log;
-    longest = std::max(longest, log.size());
     list.text(at.x, y + 15, raft::node_name(drawn::id_of(place)), kBold);
     if (log.empty()) list.text(at.x + kNames + 2, y + 15, tr("empty"), kSmall);
     for (std::size_t i = 0; i < log.size(); ++i) {
-      const scene::Box box{at.x + kNames + kCell * static_cast<float>(i), y, kCell, kRow - 3};
+      const scene::Box box{at.x + kNames + cell * static_cast<float>(i), y, cell, kRow - 3};
       const bool asked = drawn::entry_at(log, i + 1) == problem.entry;
       list.rect(box, 0,
                 {.fill = asked ? kShade : scene::Color{},
                  .stroke = kBlack,
                  .width = asked ? 2.0F : 1.0F});
-      list.text(
-          box.x + kCell / 2, y + 15, std::to_string(log[i].value),
-          {.size = 14, .color = kBlack, .weight = asked ? 700 : 400, .anchor = Anchor::kMiddle});
+      const std::string term = std::to_string(log[i].value);
+      Style style{
+          .size = 14, .color = kBlack, .weight = asked ? 700 : 400, .anchor = Anchor::kMiddle};
+      style.size *= std::min(1.0F, (cell - 3) / list.width(term, style));
+      list.text(box.x + cell / 2, y + 15, term, style);
     }
+    if (const std::string note = note_on(problem, place).text(); !note.empty())
+      list.text(at.x + kNames + cell * columns + kBeforeNote, y + 15, note, kNote);
   }
   list.text(at.x, at.y + 12, tr("index"), kSmall);
   for (std::size_t i = 0; i < longest; ++i)
-    list.text(at.x + kNames + kCell * (static_cast<float>(i) + 0.5F), at.y + 12,
+    list.text(at.x + kNames + cell * (static_cast<float>(i) + 0.5F), at.y + 12,
               std::to_string(i + 1),
               {.size = kSmall.size, .color = kGrey, .anchor = Anchor::kMiddle});
-  return {kNames + kCell * static_cast<float>(std::max<std::size_t>(longest, 2)), y - at.y};
+  return {kNames + cell * columns + notes, y - at.y};
 }
 
 words::Phrase logs_in_words(const Problem& problem) {
@@ -95,6 +141,8 @@ words::Phrase logs_in_words(const Problem& problem) {
       terms = words::with_item(terms, words::Phrase::as_is(std::to_string(term.value)));
     text = terms.empty() ? words::phrase("{1} {2} has no entry.", text, drawn::id_of(place))
                          : words::phrase("{1} {2} has {3}.", text, drawn::id_of(place), terms);
+    if (const words::Phrase note = note_on(problem, place); !note.empty())
+      text = words::phrase("{1} ({2})", text, note);
   }
   return text;
 }
@@ -110,20 +158,27 @@ std::string number_of(std::size_t place) {
          std::to_string(place % kProblemsOnSheet + 1);
 }
 
-void draw_pages(const scene::TextMeasure& measure, std::span<const Problem> problems,
-                const std::string& origin, const std::function<void(const DisplayList&)>& take) {
-  constexpr float kProblemHeight = 240, kLastLine = kPage.y - 70;
+void draw_sheets(const scene::TextMeasure& measure, std::span<const Problem> problems,
+                 const TakeSheet& take) {
   DisplayList list(measure);
+  float y = kHead;
   for (std::size_t i = 0; i < problems.size(); ++i) {
     const std::size_t row = i % kProblemsOnSheet;
     if (row == 0) {
       // The seed would let a student make the key, so only the key names it.
       begin_page(list, tr("Raft: sheet {1}", i / kProblemsOnSheet + 1), legend().text());
       list.text(kPage.x / 2 + 20, 66, tr("Name:"), kBody);
+      y = problems[i].own ? draw_own_logs(list, problems[i]) : kHead;
     }
-    draw_problem(list, kHead + kProblemHeight * static_cast<float>(row), number_of(i), problems[i]);
+    y = draw_problem(list, y, number_of(i), problems[i]);
     if (row + 1 == kProblemsOnSheet || i + 1 == problems.size()) take(list);
   }
+}
+
+void draw_key(const scene::TextMeasure& measure, std::span<const Problem> problems,
+              const std::string& origin, const TakeSheet& take) {
+  constexpr float kLastLine = kPage.y - 70;
+  DisplayList list(measure);
   float y = kPage.y;
   for (std::size_t i = 0; i < problems.size(); ++i) {
     const float x = kMargin + kIndent + 26;
@@ -132,7 +187,7 @@ void draw_pages(const scene::TextMeasure& measure, std::span<const Problem> prob
     if (y + kLine * (lines - 1) > kLastLine) {
       if (i > 0) take(list);
       begin_page(list, tr("Key, for the teacher"), origin);
-      y = kHead;
+      y = problems[i].own ? draw_own_logs(list, problems[i]) : kHead;
     }
     list.text(kMargin, y, number_of(i), kBold);
     list.text(kMargin + kIndent + 4, y, letter(problems[i].right), kBold);

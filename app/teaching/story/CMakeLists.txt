@@ -25,6 +25,7 @@ raftarium_library(story COLD
   own_question.cc
   passage.cc
   played.cc
+  proof_draft.cc
   questions.cc
   request_words.cc
   source.cc

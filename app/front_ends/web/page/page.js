@@ -75,6 +75,16 @@ const page = {
   /** The address that other people can open, or ''. */
   sharedAddress() { return location.protocol.startsWith('http') && !terminal ? page.address() : ''; },
   host() { return document.documentElement.dataset.host ?? ''; },
+  /**
+   * The address of the page with the desktop program, or ''. A single file has no site around it.
+   * @returns {string}
+   */
+  downloads() {
+    const site = isOneFile ? page.host() : location.href;
+    return site && new URL('downloads/index.html', site).href;
+  },
+  /** @param {string} link */
+  openTab(link) { window.open(link, '_blank', 'noopener'); },
   /** @param {string} run */
   canKeep(run) { return tryToKeep(run); },
   /**

@@ -145,6 +145,7 @@ enum class Action : std::uint8_t {
   kPasteLogs,
   kCopyScenario,
   kExercises,
+  kOwnSheet,
   kPlayFromHere,
   kProofAgain,
   kKeepProof,

@@ -6,6 +6,7 @@
 #include "app/export/job.h"
 #include "app/export/page.h"
 #include "app/export/picture.h"
+#include "app/export/previews.h"
 #include "app/export/slides.h"
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/actions/storytelling.h"
@@ -36,7 +37,7 @@ Exporting::Exporting(session::Session& session, UiState& state, Storytelling& st
     : session_(session), state_(state), storytelling_(storytelling) {}
 Exporting::~Exporting() = default;
 
-void Exporting::open_dialog() {
+void Exporting::open_dialog(std::unique_ptr<story::Document> proof) {
   ExportState& state = state_.exporting;
   state.written.clear();
   state.overwrite.clear();
@@ -51,8 +52,8 @@ void Exporting::open_dialog() {
     state.path = before.empty() ? in_last_folder(state_, path.generic_string())
                                 : (before.parent_path() / path.filename()).generic_string();
   }
-  draft_.reset();
-  if (!state_.shown.has(Show::kStory)) {
+  draft_ = std::move(proof);
+  if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
     auto drafted = draft_of(session_);
     why_no_draft_ = drafted ? "" : drafted.error().message;
     if (drafted) draft_ = *std::move(drafted);
@@ -87,21 +88,27 @@ session::Session& Exporting::run() {
   return follows_story() ? story()->played()->session : session_;
 }
 
+bool Exporting::needs_desktop(exporter::Format format) const {
+  return state_.in_browser && (exporter::is_film(format) || exporter::is_still(format) ||
+                               format == exporter::Format::kSlides);
+}
+
 std::string Exporting::obstacle() {
   const ExportState& state = state_.exporting;
+  if (!state.lesson && needs_desktop(state.format)) {
+    return tr(
+        "Slides, films and pictures need the desktop program. Save the lesson or the run "
+        "here, and open it there.");
+  }
   if (follows_story() && story() == nullptr)
     return why_no_draft_.empty() ? tr("Close this dialog, and open Share again.") : why_no_draft_;
   if (state.lesson) return "";
   if (outline_ == nullptr &&
       (follows_story() || (state_.shown.has(Show::kStory) && story()->played() == nullptr)))
     return tr("The lesson has errors, so it could show a wrong answer. Mend them in Story first.");
-  const bool film = exporter::is_film(state.format);
-  if (kInBrowser &&
-      (film || exporter::is_still(state.format) || state.format == exporter::Format::kSlides))
-    return why_not_here();
-  if (film && !has_ffmpeg_)
+  if (exporter::is_film(state.format) && !has_ffmpeg_)
     return tr("Films need the program ffmpeg. Install it, and open Share again.");
-  if (state.format != exporter::Format::kApp || kInBrowser || exporter::has_program_page())
+  if (state.format != exporter::Format::kApp || state_.in_browser || exporter::has_program_page())
     return "";
   return tr(
       "This needs the browser edition, which is not here. Run scripts/web in the "
@@ -110,8 +117,15 @@ std::string Exporting::obstacle() {
 }
 
 std::size_t Exporting::preview_pages() {
-  if (follows_story()) return outline_ == nullptr ? 0 : outline_->scenes.size() + 1;
-  return exporter::is_still(state_.exporting.format) && obstacle().empty() ? 1 : 0;
+  const ExportState& state = state_.exporting;
+  if (state.lesson) return story() == nullptr ? 0 : exporter::text_pages(story()->text());
+  if (follows_story()) {
+    const std::size_t title_pages = state.format == exporter::Format::kHtml ? 0 : 1;
+    return outline_ == nullptr ? 0 : outline_->scenes.size() + title_pages;
+  }
+  // A run that is too long for a story would take too long to play for a preview.
+  const bool has_run = story() != nullptr && story()->played() != nullptr;
+  return has_run || (exporter::is_still(state.format) && obstacle().empty()) ? 1 : 0;
 }
 
 const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) {
@@ -123,26 +137,54 @@ const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) 
   }
   const std::string wanted = state.ending() + std::string(exporter::format_name(state.format)) +
                              std::string(exporter::view_name(view())) + std::to_string(state.page) +
-                             " " + std::to_string(state.picture_width);
+                             (state.in_steps ? " in steps " : " ") +
+                             std::to_string(state.picture_width) + "\n" + state.from + "\n" +
+                             state.to;
   if (preview_ && wanted == previewed_) return *preview_;
   previewed_ = wanted;
   preview_.emplace(measure);
-  Result<exporter::Options> chosen = options();
-  if (!chosen || preview_pages() == 0) return *preview_;
-  if (!follows_story()) {
-    exporter::Picture picture(measure, *chosen, {}, run().recording());
-    return preview_.emplace(picture.build(run()));
-  }
-  if (can_play()) chosen->theme = state_.theme;
-  if (!exporter::Slides(*chosen).show(*preview_, story()->played()->session, state.page))
-    preview_->clear();
+  // Save reports what is wrong.
+  if (preview_pages() > 0 && !draw_preview(*preview_)) preview_->clear();
   return *preview_;
+}
+
+Status Exporting::draw_preview(scene::DisplayList& list) {
+  const ExportState& state = state_.exporting;
+  const scene::Theme& theme = *state_.theme;
+  const std::size_t page = std::min(state.page, preview_pages() - 1);
+  if (state.lesson) {
+    exporter::draw_text_preview(list, theme, story()->text(), page);
+    return ok();
+  }
+  RAFT_TRY_ASSIGN(const exporter::Options chosen, options());
+  const bool is_page = exporter::is_page(state.format);
+  if (follows_story()) {
+    session::Session& told = story()->played()->session;
+    return is_page ? exporter::draw_page_preview(list, theme, told, chosen, page)
+                   : exporter::Slides(chosen).show(list, told, page);
+  }
+  if (exporter::is_still(state.format)) {
+    list = exporter::Picture(list.measure(), chosen, {}, run().recording()).build(run());
+    return ok();
+  }
+  // The user's run must stay where it is.
+  RAFT_TRY_ASSIGN(session::Session copy,
+                  session::Session::replay(run().recording(), session::AtEnd{}));
+  RAFT_TRY_ASSIGN(const exporter::Range range, exporter::find_range(copy, chosen, {}));
+  if (is_page) {
+    RAFT_TRY(copy.seek(session::AtPosition{chosen.at ? range.at : range.from}));
+    return exporter::draw_page_preview(list, theme, copy, chosen, 0);
+  }
+  if (!exporter::is_film(state.format))
+    return exporter::draw_data_preview(list, theme, copy, chosen, range);
+  // A film shows its last picture.
+  list = exporter::Picture(list.measure(), chosen, range, copy.recording()).build(copy);
+  return ok();
 }
 
 bool Exporting::can_play() {
   const ExportState& state = state_.exporting;
-  return follows_story() && outline_ != nullptr &&
-         (state.lesson || state.format != exporter::Format::kSlides);
+  return follows_story() && outline_ != nullptr && !state.lesson && exporter::is_film(state.format);
 }
 
 void Exporting::play_or_stop() {
@@ -232,7 +274,8 @@ Status Exporting::begin() {
   const std::filesystem::path path = std::filesystem::absolute(state.path, error);
   if (!state_.file.empty() && std::filesystem::equivalent(path, state_.file, error))
     return Error{Code::kInvalidArgument, "this would overwrite the recording"};
-  if (state.overwrite != state.path && std::filesystem::exists(path, error)) {
+  // A download replaces nothing.
+  if (!state_.in_browser && state.overwrite != state.path && std::filesystem::exists(path, error)) {
     state.overwrite = state.path;
     const bool own = state.lesson && state_.shown.has(Show::kStory);
     const std::string why = own ? storytelling_.file().objection_to(state.path) : "";
@@ -302,7 +345,8 @@ void Exporting::follow(double seconds) {
     state.written = job_->path();
     remember_folder_of(state_, state.written);
     hand_over(state.written);
-    state_.notice = tr("exported to {1}", state.written);
+    state_.notice = state_.in_browser ? tr("downloaded {1}", split_path(state.written).rest)
+                                      : tr("exported to {1}", state.written);
   } else {
     state_.dialog.error = result.error().message;
   }

@@ -37,21 +37,23 @@ class Exporting {
   Exporting(session::Session& session, UiState& state, Storytelling& storytelling);
   ~Exporting();
 
-  // Outside Story, it drafts a story from the run.
-  void open_dialog();
+  // Outside Story, it drafts a story from the run, unless it gets the draft of a proof.
+  void open_dialog(std::unique_ptr<story::Document> proof);
   // Null if the run cannot become a story.
   story::Document* story();
   // True if the chosen format shows the story's steps.
   bool follows_story();
   // The view of the chosen format. What follows the story has a choice of its own.
   exporter::View& view();
+  // True if this is a browser, and it cannot write the format.
+  bool needs_desktop(exporter::Format format) const;
   // Returns why the chosen format cannot be written, or an empty string.
   std::string obstacle();
   // 0: the chosen format has no preview.
   std::size_t preview_pages();
-  // The exporter's own picture of ExportState::page.
+  // Page ExportState::page of the chosen format.
   const scene::DisplayList& preview(const scene::TextMeasure& measure);
-  // A film or a page that follows the story can play in the preview.
+  // A film that follows the story can play in the preview.
   bool can_play();
   bool plays() const { return played_ != nullptr; }
   void play_or_stop();
@@ -72,6 +74,7 @@ class Exporting {
   // The run that is shared.
   session::Session& run();
   Result<exporter::Options> options();
+  Status draw_preview(scene::DisplayList& list);
   Status write_lesson(const std::string& path);
   Status start(const session::Session& run, const exporter::Options& options,
                const std::string& path);

@@ -108,6 +108,7 @@ struct BrowseFor {
   Writing what;
 };
 struct OpenExported {};
+struct OpenDownloads {};
 struct PlayPreview {};
 struct CopyPicture {};
 struct SetMenuEntry {
@@ -169,14 +170,16 @@ struct GiveHome {
   std::uint64_t minutes = 0;
 };
 
-using AnyRequest = std::variant<
-    Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch, NameBranch,
-    DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop, CheckHistory, Unfinished,
-    why::Question, CloseQuestion, ShowWayOn, FromWelcome, SlidesOfLecture, CopyLink, StartRun,
-    OpenFile, OpenExample, SaveFile, LeaveWork, RecoverSpare, DeleteSpare, StartExport, BrowseFor,
-    OpenExported, PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, AnswerLesson,
-    GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs,
-    SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem, ChangeMark, InStory>;
+using AnyRequest =
+    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
+                 NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
+                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FromWelcome,
+                 SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork,
+                 RecoverSpare, DeleteSpare, StartExport, BrowseFor, OpenExported, OpenDownloads,
+                 PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, AnswerLesson,
+                 GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom,
+                 ReadLogs, SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem,
+                 ChangeMark, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

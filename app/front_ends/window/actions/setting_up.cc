@@ -5,7 +5,7 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
-#include "app/export/exercise_files.h"
+#include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
@@ -13,17 +13,12 @@
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/presenting/proof.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
 #include "app/teaching/progress/memory.h"
+#include "app/teaching/story/proof_draft.h"
 
 namespace ui {
 
 using words::tr;
-
-std::string ending_of(ExerciseFormat format) {
-  constexpr std::array kEndings = {".pdf", ".xml", ".zip", ".json"};
-  return kEndings[static_cast<std::size_t>(format)];
-}
 
 SettingUp::SettingUp(session::Session& session, UiState& state, Playback& playback, Files& files,
                      progress::Memory& memory)
@@ -162,17 +157,6 @@ void SettingUp::play_from_here(const std::string& core) {
   });
 }
 
-Status SettingUp::write_exercises(const std::string& path) const {
-  constexpr std::array kWriters = {exporter::exercises_pdf, exporter::exercises_moodle,
-                                   exporter::exercises_qti, exporter::exercises_json};
-  RAFT_TRY_ASSIGN(const auto problems, exercises::make_problems(order));
-  RAFT_TRY_ASSIGN(const std::string bytes, kWriters[static_cast<std::size_t>(format)](
-                                               {problems, exercises::command_for(order)}));
-  RAFT_TRY(files::write_file(path, bytes));
-  hand_over(path);
-  return ok();
-}
-
 void SettingUp::show_proof(const std::string& title, const std::string& scenario) {
   step::Script script(scenario);
   Result<presenting::Proof> proof = presenting::play_proof(scenario, &script);
@@ -186,6 +170,7 @@ void SettingUp::show_proof(const std::string& title, const std::string& scenario
   playback_.move(std::move(proof->pace));
   proof_title_ = title;
   proof_scenario_ = scenario;
+  proof_commands_ = session_.branch(0).commands.size();
   draft_.choosing = false;
   state_.stage_view = StageView::kRing;
   state_.logs_open = true;
@@ -210,6 +195,15 @@ void SettingUp::keep_proof() {
     booted_run_ = playback_.runs();
     return ok();
   });
+}
+
+Result<std::unique_ptr<story::Document>> SettingUp::draft_of_proof() const {
+  if (session_.branches() > 1 || session_.branch(0).commands.size() != proof_commands_)
+    return draft_of(session_);
+  // In Practice, the proof's title is a verdict.
+  const std::string title = practice_ ? tr("The run that decides the problem") : proof_title_;
+  RAFT_TRY_ASSIGN(std::string text, story::draft_proof(proof_scenario_, title, class_names()));
+  return std::make_unique<story::Document>(std::move(text), "lesson.md");
 }
 
 void SettingUp::begin_problem() {

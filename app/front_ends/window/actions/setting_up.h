@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "app/front_ends/window/actions/drawing_file.h"
+#include "app/front_ends/window/actions/exercising.h"
 #include "app/front_ends/window/state/draft.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/presenting/drawn_board.h"
@@ -16,15 +18,14 @@
 namespace progress {
 class Memory;
 }
+namespace story {
+class Document;
+}
 
 namespace ui {
 
 class Files;
 class Playback;
-
-// The kinds of file that "Make exercises" writes.
-enum class ExerciseFormat : std::uint8_t { kPdf, kMoodle, kQti, kJson };
-std::string ending_of(ExerciseFormat format);
 
 class SettingUp {
  public:
@@ -53,9 +54,7 @@ class SettingUp {
   Status read(const std::string& text);
   // Replaces the user's run, after asking to save it. `core` is the command of an own core, or "".
   void play_from_here(const std::string& core);
-  exercises::Order order;
-  ExerciseFormat format = ExerciseFormat::kPdf;
-  Status write_exercises(const std::string& path) const;
+  Exercising& exercising() { return exercising_; }
 
   // --- Proofs
   void show_proof(const std::string& title, const std::string& scenario);
@@ -64,6 +63,9 @@ class SettingUp {
   void replay_proof() { show_proof(std::string(proof_title_), std::string(proof_scenario_)); }
   // Makes the proof the user's run, after asking to save the old one.
   void keep_proof();
+  // Drafts a lesson of the proof that is shown. If the user has acted in it, it is a run like any
+  // other.
+  Result<std::unique_ptr<story::Document>> draft_of_proof() const;
 
   // --- Practice
   // Null unless a problem is open.
@@ -99,6 +101,8 @@ class SettingUp {
   std::uint64_t booted_run_ = UINT64_MAX;  // the run whose `boot` lines the editor has seen
   std::uint64_t random_seed_ = 0;
   std::string proof_title_, proof_scenario_;
+  std::size_t proof_commands_ = 0;  // before the user has acted
+  Exercising exercising_{state_};
   std::optional<exercises::Practice> practice_;
   std::size_t problems_ = 0;
   std::string deciding_run_;

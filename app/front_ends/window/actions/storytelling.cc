@@ -74,12 +74,23 @@ void Storytelling::enter() {
 }
 
 void Storytelling::show() {
+  if (state_.shown.has(Show::kProof)) files_.come_back();
   guide_.close();
   playback_.stand();
   origin_ = {playback_.runs(), session_.work(), session_.tip()};
   state_.shown.open(Show::kStory);
   put_run_away(state_);
   follow(0);
+}
+
+void Storytelling::enter_with(std::unique_ptr<story::Document> proof) {
+  const auto held = std::make_shared<std::unique_ptr<story::Document>>(std::move(proof));
+  file_.leave([this, held]() -> Status {
+    begin(std::move(*held));
+    file_.begin_without_file();
+    show();
+    return ok();
+  });
 }
 
 void Storytelling::take(std::unique_ptr<story::Document> document) {

@@ -35,6 +35,8 @@ class Storytelling {
 
   // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
   void enter();
+  // Leaves a proof of drawn logs, and shows its draft. Asks about an unsaved story first.
+  void enter_with(std::unique_ptr<story::Document> proof);
   // Shows the story as it is. REQUIRES: there is a document.
   void show();
   // Asks about an unsaved story first.

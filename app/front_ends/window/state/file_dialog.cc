@@ -20,6 +20,12 @@ void begin_choosing(UiState& state, Dialog which, const std::string& proposed) {
   dialog.listed = false;
 }
 
+Dialog dialog_that_writes(Writing what) {
+  if (what == Writing::kExport) return Dialog::kExport;
+  if (what == Writing::kAnswers) return Dialog::kHandIn;
+  return what == Writing::kExercises || what == Writing::kKey ? Dialog::kExercises : Dialog::kNone;
+}
+
 }  // namespace
 
 std::string choosing_title(const DialogState& dialog) {
@@ -31,6 +37,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");
   if (dialog.writing == Writing::kExercises) return tr("Make exercises");
   if (dialog.writing == Writing::kDrawing) return tr("Save the drawing");
+  if (dialog.writing == Writing::kKey) return tr("Save the key");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 
@@ -49,11 +56,7 @@ void ask_where_to_write(UiState& state, Writing what, const std::string& propose
 void give_up_choosing(UiState& state) {
   DialogState& dialog = state.dialog;
   const bool writes = dialog.open == Dialog::kSave || dialog.open == Dialog::kOverwrite;
-  dialog.open = !writes                                 ? Dialog::kNone
-                : dialog.writing == Writing::kExport    ? Dialog::kExport
-                : dialog.writing == Writing::kAnswers   ? Dialog::kHandIn
-                : dialog.writing == Writing::kExercises ? Dialog::kExercises
-                                                        : Dialog::kNone;
+  dialog.open = writes ? dialog_that_writes(dialog.writing) : Dialog::kNone;
   dialog.on_desktop = false;
   dialog.error.clear();
 }

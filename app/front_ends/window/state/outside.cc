@@ -11,6 +11,8 @@
 namespace ui {
 
 Status open_outside(const std::string& path) { return os::open_in_desktop(path); }
+Status open_link(const std::string& address) { return os::open_in_desktop(address); }
+std::string downloads_address() { return ""; }
 
 Result<CommandOutcome> start_own_command(std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), os::program_path());

@@ -25,6 +25,11 @@ std::string why_not_here();
 // is missing.
 Status open_outside(const std::string& path);
 
+// Opens a web address, in a browser in a new tab. Errors: as above.
+Status open_link(const std::string& address);
+// In a browser, returns the address of the page with the desktop program, if it is known.
+std::string downloads_address();
+
 // Returns nullopt while the command runs. The command is stopped when its last copy is destroyed.
 using CommandOutcome = std::function<std::optional<Status>()>;
 // Starts one of this program's commands, without waiting. Errors: kIo, and always in a browser.

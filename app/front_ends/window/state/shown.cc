@@ -39,7 +39,7 @@ constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows 
     {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Draw logs first")},
     {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof}})},
     // Story opens the lesson for editing.
-    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial}})},
+    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof}})},
     {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Draw logs first")},
     {.show = Show::kTrial},
     {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
@@ -88,7 +88,7 @@ constexpr auto kRefusals = std::to_array<Refusal>({
     {.in = {Show::kStory}, .shows = {Show::kComparison}, .uses = {Use::kRun, Use::kPageDown, Use::kOptions, Use::kCaption, Use::kOtherRun},
      .why = tr_later("Story does not change the run. Go back to Watch for that")},
     {.in = {Show::kStory}, .shows = {Show::kGame}, .why = tr_later("Go back to Watch first")},
-    {.in = {Show::kProof}, .shows = {Show::kStory}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
+    {.in = {Show::kProof}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
     {.in = kGuides, .shows = {Show::kStep}, .why = tr_later("Step would give answers away. Close the lesson or puzzle first")},
     {.in = kGuides, .shows = kDrawnLogs, .why = kCloseTheGuide},
     {.in = kGuides, .uses = {Use::kQuestion}, .why = kFindItYourself},

@@ -18,6 +18,7 @@
 #include "app/explaining/step/stop_kinds.h"
 #include "app/export/format.h"
 #include "app/front_ends/window/state/folder.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/pages.h"
 #include "app/front_ends/window/state/shown.h"
 #include "app/pictures/scene/target.h"
@@ -139,7 +140,7 @@ struct ExportState {
   exporter::View view = exporter::View::kRingAndLogs;
   bool lesson = false;                     // write a lesson instead of `format`
   bool in_steps = true;                    // a page or film follows the story
-  std::size_t page = 1;                    // of the preview
+  std::size_t page = 0;                    // of the preview
   std::uint64_t millis_per_second = 1000;  // the speed of a film
   int picture_width = 0;                   // 0: the format's default
   std::string from, to;  // positions as on the command line; empty: start and end of the run
@@ -203,6 +204,7 @@ enum class Writing : std::uint8_t {
   kTallies,
   kDatabase,
   kExercises,
+  kKey,
   kSlides,
   kDrawing,
   kStory
@@ -339,9 +341,11 @@ struct UiState {
   std::string folder;            // where a file was last opened or written; empty if none
   std::string page_address;      // what stands before the '#' in a link; empty if not set
   bool desktop_chooses = false;  // the desktop has its own file dialog
-  std::string file;              // the file that the run was saved to or opened from, if any
-  std::string opened;            // the name of what was opened, without its folder; may be empty
-  scene::Told told;              // the sentence below the stage; it stays until a new one comes
+  bool in_browser = kInBrowser;  // for Share and exercises; a test may change it
+  std::string downloads = downloads_address();
+  std::string file;    // the file that the run was saved to or opened from, if any
+  std::string opened;  // the name of what was opened, without its folder; may be empty
+  scene::Told told;    // the sentence below the stage; it stays until a new one comes
   std::optional<sim::Position> stepped;  // where the last step by one event ended
   std::string notice;                    // a message for the user, shown in the console
   bool quit = false;

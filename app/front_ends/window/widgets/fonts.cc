@@ -25,8 +25,8 @@ constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSiz
 }};
 
 // Latin-1, dashes, quotes, ellipsis, arrow, minus, and the hollow box for missing characters.
-constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192, 0x2212,
-                               0x2212, 0x2318, 0x2318, 0x25A1, 0x25A1, 0};
+constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2039, 0x203A, 0x2192, 0x2192,
+                               0x2212, 0x2212, 0x2318, 0x2318, 0x25A1, 0x25A1, 0};
 
 constexpr ImWchar kFigures[] = {' ', ' ', '0', '9', 0x25A1, 0x25A1, 0};
 constexpr float kFigureSize = 62;

@@ -2,6 +2,8 @@ target_sources(ui PRIVATE
   dialogs.cc
   drawn_logs.cc
   examples.cc
+  download_hint.cc
+  exercises.cc
   export.cc
   file_dialog.cc
   hand_in.cc

@@ -36,7 +36,7 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kManual, tr_later("Manual"), DialogWidth::kCode, draw_manual},
     {Dialog::kStartFrom, tr_later("Start from"), DialogWidth::kNarrow, draw_start_from},
     {Dialog::kPasteLogs, tr_later("Paste logs as text"), DialogWidth::kUsual, draw_paste_logs},
-    {Dialog::kExercises, tr_later("Make exercises"), DialogWidth::kUsual, draw_exercises},
+    {Dialog::kExercises, tr_later("Make exercises"), DialogWidth::kSheet, draw_exercises},
     {Dialog::kMenuEntry, tr_later("Add Raftarium to the menu?"), DialogWidth::kNarrow,
      draw_menu_entry},
 };

@@ -31,6 +31,9 @@ void draw_paste_logs(PanelContext& c, DialogBox& box);
 void draw_menu_entry(PanelContext& c, DialogBox& box);
 void draw_exercises(PanelContext& c, DialogBox& box);
 
+// For a format that a browser cannot write. It links the page with the desktop program.
+void add_download_hint(PanelContext& c, Column& box, const std::string& why);
+
 // A field for the path of a file to write, and a button that opens the file dialog.
 Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,
                   const Callback& on_enter);

@@ -3,7 +3,6 @@
 #include "app/front_ends/window/actions/exporting.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
-#include "app/front_ends/window/state/outside.h"
 #include "app/teaching/story/document.h"
 
 namespace ui {
@@ -58,6 +57,8 @@ void choose_format(ExportState& state, std::optional<Format> format) {
   const std::string before = state.ending();
   state.lesson = !format;
   state.format = format.value_or(state.format);
+  // A title page says little about the slides.
+  state.page = format && (format == Format::kSlides || exporter::is_film(*format)) ? 1 : 0;
   if (state.path.ends_with(before))
     state.path.replace(state.path.size() - before.size(), before.size(), state.ending());
 }
@@ -77,27 +78,35 @@ void draw_export_progress(const ExportState& state, DialogBox& box) {
 
 void draw_written(PanelContext& c, DialogBox& box) {
   ExportState& state = c.state.exporting;
+  const bool in_browser = c.state.in_browser;
   box.line({piece::icon(scene::Icon::kCheck, box.theme().ink),
-            piece::label(tr("Written"), box.type().subtitle)});
-  box.paragraph(state.written, box.type().code);
+            piece::label(in_browser ? tr("Downloaded") : tr("Written"), box.type().subtitle)});
+  box.paragraph(in_browser ? split_path(state.written).rest : state.written, box.type().code);
   box.error();
   box.foot(Pieces{
       piece::button("export.more", {.label = tr("Another format")}, c.sends(Action::kExport)),
       piece::fill(), box.close_button(tr("Close")),
-      state.lesson
-          ? piece::none()
-          : piece::button("export.open", {.label = tr("Open it"), .kind = ButtonKind::kPrimary},
-                          c.sends(OpenExported{}))});
+      state.lesson ? piece::none()
+                   : piece::button("export.open",
+                                   {.label = in_browser ? tr("Download again") : tr("Open it"),
+                                    .kind = ButtonKind::kPrimary},
+                                   c.sends(OpenExported{}))});
 }
 
-void add_families(ExportState& state, Column& box) {
+void add_families(PanelContext& c, Column& box) {
+  ExportState& state = c.state.exporting;
   box.grid(
       std::size(kFamilies), std::size(kFamilies), Cell::kField, [&](Column& cell, std::size_t i) {
         const Family& family = kFamilies[i];
         const ItemOptions options{.chosen = is_chosen(state, family), .tip = {tr(family.what)}};
-        const Touch touch = cell.tile(
-            "share:" + std::string(family.label), options,
-            [&](Column& tile) { tile.line({piece::text(tr(family.label), tile.type().heading)}); });
+        const Touch touch =
+            cell.tile("share:" + std::string(family.label), options, [&](Column& tile) {
+              tile.line({piece::text(tr(family.label), tile.type().heading)});
+              if (!c.state.in_browser) return;
+              const bool missing = family.first && c.exporting->needs_desktop(*family.first);
+              tile.line({piece::text(missing ? tr("desktop only") : tr("works here"),
+                                     tile.type().faint)});
+            });
         if (touch.clicked && !options.chosen) choose_format(state, family.first);
       });
 }
@@ -106,7 +115,7 @@ void add_preview_of(PanelContext& c, Column& box) {
   ExportState& state = c.state.exporting;
   const std::size_t pages = c.exporting->preview_pages();
   if (pages == 0) return;
-  state.page = std::min(state.page, pages - 1);
+  if (pages > 1) state.page = std::min(state.page, pages - 1);
   box.gap(Gap::kMedium);
   box.line({drawing::share_preview(c)});
   if (pages == 1) return;
@@ -197,7 +206,7 @@ void add_options(PanelContext& c, Column& box) {
                       : piece::label(tr("The film lasts {1} seconds.", seconds), box.type().small)},
         Gap::kSmall);
   }
-  if (state.format == Format::kPng && !kInBrowser) add_picture_options(c, box);
+  if (state.format == Format::kPng) add_picture_options(c, box);
   box.text(tr(chosen.what), box.type().small);
   if (data || (plays && !(has_story && state.in_steps))) {
     box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
@@ -211,7 +220,12 @@ void draw_export(PanelContext& c, DialogBox& box) {
   ExportState& state = c.state.exporting;
   if (state.running) return draw_export_progress(state, box);
   if (!state.written.empty()) return draw_written(c, box);
-  add_families(state, box);
+  add_families(c, box);
+  if (!state.lesson && c.exporting->needs_desktop(state.format)) {
+    add_download_hint(c, box, c.exporting->obstacle());
+    add_preview_of(c, box);
+    return box.foot(Foot{});
+  }
   add_preview_of(c, box);
   if (state.lesson) {
     box.paragraph(tr("A Markdown file. Learners open it in Raftarium, answer its questions and do "

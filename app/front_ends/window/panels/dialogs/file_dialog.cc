@@ -213,7 +213,7 @@ Pieces path_field(PanelContext& c, const std::string& name, std::string& path, W
                   const Callback& on_enter) {
   const bool focus = what == Writing::kExport && c.state.dialog.fresh;
   return {piece::input(name, path, {.hint = tr("path"), .focus = focus}, on_enter),
-          kInBrowser
+          c.state.in_browser
               ? piece::none()
               : piece::button("dialog.browse", {.label = tr("Browse…")}, c.sends(BrowseFor{what}))};
 }

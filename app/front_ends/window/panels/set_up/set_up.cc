@@ -34,6 +34,7 @@ void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
                 action_button(c, Action::kCopyScenario, {.label = tight ? tr("Copy") : ""})};
   const std::string& notice = c.state.notice;
   if (!tight) {
+    pieces.push_back(action_button(c, Action::kOwnSheet));
     pieces.push_back(piece::space(Gap::kSmall));
     pieces.push_back(
         notice.empty()
@@ -45,6 +46,7 @@ void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
     return;
   }
   pieces.insert(pieces.end(), {action_button(c, Action::kExercises, {.label = tr("Exercises…")}),
+                               action_button(c, Action::kOwnSheet, {.label = tr("Sheet…")}),
                                piece::fill(), play_button(c)});
   bar.text(notice, bar.type().small);
   bar.flow(pieces, Gap::kTight);

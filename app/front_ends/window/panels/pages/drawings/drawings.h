@@ -69,8 +69,10 @@ void draw_at_risk(Surface& s, const scene::Box& rows);
 // --- The end of a node's log, with its markers (raft_log.cc).
 Piece raft_log(const step::LogState& log);
 
-// --- What Share would write (share_preview.cc).
+// --- What Share and Make exercises would write (share_preview.cc).
 Piece share_preview(PanelContext& c);
+// As much of the page as the window has room for.
+Piece sheet_preview(PanelContext& c, float width);
 
 // --- Tables of nodes (matrices.cc).
 // A table of all links, with a row for each sender and a column for each receiver. A click on a

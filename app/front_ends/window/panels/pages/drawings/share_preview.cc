@@ -1,7 +1,9 @@
 // The picture that an export would write, made smaller to fit the dialog.
 #include "app/front_ends/window/actions/exporting.h"
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/scaled_copy.h"
+#include "app/teaching/exercises/sheets.h"
 
 namespace ui::drawing {
 
@@ -19,6 +21,21 @@ Piece share_preview(PanelContext& c) {
                            scale * page.h};
     copy_scaled(list, {frame.x, frame.y}, scale, Texts::kKept, s.list());
     s.list().rect(frame, 0, {.stroke = s.t().control});
+  });
+}
+
+Piece sheet_preview(PanelContext& c, float width) {
+  constexpr float kRestOfDialog = 260, kLeast = 200, kUnseenMargin = 30;
+  const float scale = width / (exercises::kPage.x - 2 * kUnseenMargin);
+  const float height = std::min(std::max(c.layout.h - kRestOfDialog, kLeast),
+                                scale * (exercises::kPage.y - kUnseenMargin));
+  return piece::strip(height, [&c, scale](Surface& s, const scene::Box& box) {
+    s.list().rect(box, 0, {.fill = {255, 255, 255, 255}, .stroke = s.t().control});
+    s.list().push_clip(box);
+    copy_scaled(c.setting_up->exercising().preview(s.list().measure()),
+                {box.x - scale * kUnseenMargin, box.y - scale * kUnseenMargin}, scale, Texts::kKept,
+                s.list());
+    s.list().pop_clip();
   });
 }
 
