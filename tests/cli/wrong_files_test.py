@@ -26,6 +26,7 @@ COMMANDS = [
     ("explain @", RUN + " t.jsonl l.md", "folder h.jsonl"),
     ("why @ no leader", RUN, "folder"),
     ("logs @", "d.txt", NO_TEXT),
+    ("exercises @ --json out.json", "d.txt", NO_TEXT),
     ("branches @", RECORDING, None),
     ("diff @ r.raftrec", RECORDING, None),
     ("diff r.raftrec @", RECORDING, None),

@@ -33,6 +33,7 @@ std::vector<Takes> table_of_inputs() {
       {"explain", {kRecording, kScenario, kTrace, kLesson}, kScenario},
       {"why", {kRecording, kScenario}, kScenario},
       {"logs", {kDrawnLogs}},
+      {"exercises", {kDrawnLogs}},
       {"branches", {kRecording}},
       {"diff", {kRecording}, kUnknown, 2},
       {"link", {kRecording, kScenario}, kScenario},
