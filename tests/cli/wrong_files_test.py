@@ -19,7 +19,7 @@ RECORDING, RUN = "r.raftrec link.url", "r.raftrec link.url s.scenario"
 NO_TEXT = "r.raftrec f.pdf w.html folder"
 # The command with @ for the file, the files that it takes, and those others for which it exits with 2 and not with 1. None: all.
 COMMANDS = [
-    ("@", RUN + " t.jsonl l.md z.md y.playlist i.txt", None),
+    ("@", RUN + " t.jsonl l.md z.md y.playlist i.txt d.txt", None),
     ("run @", "s.scenario", "folder"),
     ("run more.scenario --onto @", RECORDING, None),
     ("replay @", RECORDING, None),
@@ -97,6 +97,10 @@ class WrongFiles(CliCase):
                 words = usage.split()[2:4]
                 command = " ".join(words if words[1].isalpha() and words[1].islower() else words[:1])
                 self.assertTrue(any(line.startswith(command + " ") for line, _, _ in COMMANDS), command)
+
+    def test_the_window_says_how_to_name_a_drawing(self):
+        error = self.cli("./d.txt").err
+        self.assertTrue("this build" in error or "d.txt: is a drawing of logs; give it a name that ends in .raftlogs" in error, error)
 
     def test_the_whole_sentences(self):
         for line, error in (

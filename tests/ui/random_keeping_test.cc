@@ -100,12 +100,13 @@ class RandomAuthor {
   }
 
   std::vector<std::string> widgets_of_story(bool fields) {
-    static const std::vector<std::string> kFields = {"story.title", "story.step_title",
-                                                     "story.text", "story.notes"};
+    static const std::vector<std::string> kFields = {
+        "story.title",   "story.goal",  "story.step_title", "story.text",
+        "story.readers", "story.notes", "story.headline",   "story.way_in"};
     std::vector<std::string> names;
     for (const auto& [name, place] : w_.app().gui().widgets.all()) {
-      const bool field = std::any_of(kFields.begin(), kFields.end(),
-                                     [&known = name](const auto& one) { return known == one; });
+      const std::string kind = name.substr(0, name.find(':'));
+      const bool field = std::find(kFields.begin(), kFields.end(), kind) != kFields.end();
       if ((name.starts_with("story.") || name.starts_with("node:")) && field == fields &&
           place.enabled)
         names.push_back(name);

@@ -125,9 +125,7 @@ def click_through(program, display, failures, pictures=None, before_saving=(), v
             return 1
         digest = first.state()["digest"]
         first.dump_file.unlink()
-        # The first one was killed: what it left behind would be offered instead of the folder.
-        for left in Path(folder).glob("raftarium/sessions/*"):
-            left.unlink()
+        # The first one was killed, but its run is saved, so the next start offers nothing.
         return take_steps(Window(program, [], display, folder, variables), named(ask_what_to_open, open_again), failures)
 
 
