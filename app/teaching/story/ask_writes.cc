@@ -22,6 +22,8 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   if (commits != passage.after.is_committed(entry) || (commits && !life.by_leader)) return;
   if (!commits && (passage.after.find(entry) != nullptr || passage.all(News::kOverwrite).empty()))
     return;
+  // An earlier step has told what happens to such an entry.
+  if (!commits && passage.has_had(News::kOverwrite)) return;
   const bool inherited = commits && life.commit_term != entry.term;
   if (commits && !inherited && passage.all(News::kAnswer).empty()) return;
   const std::string committed = "committed " + open.id(), disks = "disks " + open.id();

@@ -166,6 +166,12 @@ Point cut_point(const Passage& passage, const Headline& cut) {
   if (!has_cut_link(now)) return {};
   Point point = standing_point(passage);
   point.title = phrase("The network is cut");
+  // One command can be the title.
+  if (const Phrase deed = machine_deed(passage, cut);
+      !deed.empty() && passage.all(News::kCut).size() == 1) {
+    point.title = deed.arguments().front();
+    point.tells = {&cut};
+  }
   const auto islands = scene::islands_of(now.view);
   if (islands.size() != 2 || !cut.fact.text.starts_with("partition") ||
       &cut != passage.all(News::kCut).back())

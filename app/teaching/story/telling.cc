@@ -13,26 +13,30 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-Point setting_point(const Passage& passage, const Headline& command) {
+Point setting_point(const Headline& command) {
   const CommandWords words = command_words(command.fact.text);
   Point point{words.title, words.meaning, {}, plain_focus()};
   if (words.sentence == as_sentence(words.title)) point.tells = {&command};
   // These commands are about messages.
   if (words.meaning.empty()) point.focus = "show held";
-  if (command.refuser == raft::kNoNode) return point;
-  const bool needs_leader =
-      command.fact.text.starts_with("compact") &&
-      passage.after.view.node(command.refuser)->role != sim::RoleName::kLeader;
-  point.text = needs_leader
-                   ? phrase("{1} refuses, because only a leader can do that.", command.refuser)
-                   : phrase("{1} refuses.", command.refuser);
   return point;
+}
+
+Phrase refusal_words(const Passage& passage, const Headline& command) {
+  const raft::NodeId node = command.refuser;
+  const bool leads = passage.after.view.node(node)->role == sim::RoleName::kLeader;
+  if (leads && command.fact.text.ends_with(" " + raft::node_name(node)) &&
+      (command.fact.text.starts_with("transfer") || command.fact.text.starts_with("campaign")))
+    return phrase("But {1} leads already.", node);
+  return !leads && command.fact.text.starts_with("compact")
+             ? phrase("{1} refuses, because only a leader can do that.", node)
+             : phrase("{1} refuses.", node);
 }
 
 Point point_of(const Passage& passage, const Headline& headline) {
   switch (headline.news) {
     case News::kSetting:
-      return setting_point(passage, headline);
+      return setting_point(headline);
     case News::kRequest:
     case News::kAnswer:
       return request_point(passage, headline);
@@ -113,6 +117,7 @@ Result<Told> tell(Played& played, const Span& span) {
     const sim::RequestView* request = passage.request_of(one);
     const bool over = request != nullptr && request->outcome != sim::Outcome::kPending;
     text = then(text, over ? outcome_words(*request) : deed_words(passage, one));
+    if (one.refuser != raft::kNoNode) text = then(text, refusal_words(passage, one));
   }
   text = then(text, point.text);
   return Told{point.title, then(text, point.hint),     text, point.foretells,

@@ -206,6 +206,9 @@ void add_setting_commands(StoryBook& book) {
     });
   };
   book.claim("{1} refuses.", refuses);
+  book.claim("But {1} leads already.", [=](const Said& said, Reading& r) {
+    return refuses(said, r) && r.node(said.node(1)).leads();
+  });
   book.claim("{1} refuses, because only a leader can do that.", [=](const Said& said, Reading& r) {
     return refuses(said, r) && !r.node(said.node(1)).leads();
   });

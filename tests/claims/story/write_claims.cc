@@ -203,6 +203,12 @@ void add_commit_claims(StoryBook& book) {
                r.reaches(r.leader(), said.number(2), said.number(3)) &&
                r.reaches_majority(r.leader(), r.now());
       });
+  book.claim("A majority has moved on to term {1}, and ignores the old leader.",
+             [](const Said& said, Reading& r) {
+               return r.node(r.memory->node).term < said.number(1) &&
+                      is_majority(r.node(r.leader()).members,
+                                  [&](NodeId id) { return r.node(id).term >= said.number(1); });
+             });
   book.claim("The new leader commits {1}", [](const Said& said, Reading& r) {
     return std::ranges::any_of(bring_up(said, 1, r), [&](EntryName one) {
       const std::optional<Commit> commit = r.run->commit(one, r.now());
