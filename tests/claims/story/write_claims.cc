@@ -117,12 +117,19 @@ void add_try_claims(StoryBook& book) {
   });
 }
 
-// Makes the request's entry at this index the "it". False if it has none.
+// Makes the request's entry at this index the "it". False if it has none. A title names each
+// request with these words that is open in the step.
 bool has_entry(const Reading& r, std::uint64_t index, const std::function<bool(EntryName)>& fits) {
-  for (const EntryName one : r.run->entries_of(r.request())) {
-    if (one.index != index || !fits(one)) continue;
-    r.memory->it = {one};
-    return true;
+  for (const sim::RequestView& request : r.run->requests()) {
+    if (sim::describe(request.request) != sim::describe(r.request().request) ||
+        r.run->ending(request) <= r.from.events)
+      continue;
+    for (const EntryName one : r.run->entries_of(request)) {
+      if (one.index != index || !fits(one)) continue;
+      r.memory->request = &request;
+      r.memory->it = {one};
+      return true;
+    }
   }
   return false;
 }
