@@ -5,6 +5,7 @@
 #include "app/simulation/session/run_scenario.h"
 #include "app/teaching/story/document.h"
 #include "app/teaching/story/draft.h"
+#include "app/teaching/story/step_form.h"
 #include "tests/bench/cpu_time.h"
 
 int main() {
@@ -27,7 +28,9 @@ int main() {
   if (!text) return 1;
   story::Document document(*text, "bench.md");
   lap("the draft");
-  if (!document.set_text_of(10, "Other words.")) return 1;
+  story::StepForm form(document.source(), 10);
+  form.fields.front().editor.type(" Other words.");
+  if (!document.set_text(form.write())) return 1;
   lap("an edit of a text");
   if (!document.proposals_after(10)) return 1;
   lap("the questions of a step");

@@ -3,6 +3,7 @@ raftarium_test(story_tests
   conditions_test.cc
   document_test.cc
   draft_test.cc
+  form_test.cc
   own_question_test.cc
   tasks_test.cc
   truth_test.cc

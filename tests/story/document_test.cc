@@ -4,6 +4,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/step_form.h"
 #include "tests/seeds.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"
@@ -32,16 +33,23 @@ TEST(Document, EveryShippedLessonOpensAndKeepsItsBytes) {
     for (std::size_t step = 0; step < story.steps(); ++step) {
       EXPECT_EQ(story.title_of(step), story.played()->lesson.steps[step].title) << path;
       EXPECT_TRUE(story.set_title_of(step, story.title_of(step)) &&
-                  story.set_text_of(step, story.text_of(step)) &&
-                  story.set_notes_of(step, story.notes_of(step)));
+                  story.set_text_of(step, story.text_of(step)));
       ASSERT_EQ(story.text(), bytes) << path << ", step " << step + 1;
     }
     const Outline outline = outline_of(*story.played());
     const auto questions = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps);
+    // A step has a scene, or else one for each text of its wall that no question takes.
+    std::size_t told = 2 * questions.size();
+    for (std::size_t step = 0; step < story.steps(); ++step) {
+      const StepForm form(story.source(), step);
+      told += form.has_wall() ? 0 : 1;
+      for (const TextField& field : form.fields)
+        told += field.kind == FieldKind::kWall && (field.heading || !form.asks()) ? 1 : 0;
+    }
     // A step with prose before and after its task has two scenes.
     const std::size_t tasks = lesson::parts_of<lesson::Goal>(story.played()->lesson.steps).size();
-    EXPECT_GE(outline.scenes.size(), story.steps() + 2 * questions.size()) << path;
-    EXPECT_LE(outline.scenes.size(), story.steps() + 2 * questions.size() + tasks) << path;
+    EXPECT_GE(outline.scenes.size(), told) << path;
+    EXPECT_LE(outline.scenes.size(), told + tasks) << path;
     EXPECT_TRUE(
         std::is_sorted(outline.scenes.begin(), outline.scenes.end(),
                        [](const Scene& a, const Scene& b) { return is_before(a.at, b.at); }))
@@ -72,15 +80,17 @@ TEST(Document, ATeachersTextStaysText) {
   const std::string before = story.text();
   ASSERT_TRUE(story.set_title_of(1, kNastyText));
   EXPECT_EQ(changed_lines(before, story.text()).size(), 1U);
-  ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) &&
-              story.set_notes_of(1, text) && story.ask(5, question));
+  ASSERT_TRUE(story.set_title(kNastyText) && story.set_text_of(1, text) && story.ask(5, question));
+  StepForm form(story.source(), 1);
+  form.fields.back().editor.type(text);
+  ASSERT_TRUE(story.set_text(form.write()));
   ASSERT_EQ(faults_of(story, run), "");
   const lesson::Lesson& lesson = story.played()->lesson;
   EXPECT_EQ(lesson.steps.size(), 8U);
   EXPECT_EQ(lesson.title, kNastyText);
   EXPECT_EQ(lesson.steps[1].title, kNastyText);
   EXPECT_EQ(story.text_of(1), text);
-  EXPECT_EQ(story.notes_of(1), text);
+  EXPECT_EQ(plain_of(StepForm(story.source(), 1).fields.back().editor.text()), text);
   const lesson::Predict& asked = *lesson::parts_of<lesson::Predict>(lesson.steps).front();
   EXPECT_EQ(lesson::plain(asked.question), kNastyText);
   EXPECT_EQ(lesson::plain(asked.choices[0].text), kNastyText);

@@ -176,9 +176,11 @@ class RandomUser {
   void tell() {
     std::vector<std::string> names;
     const std::string start = one_of<std::string>(
-        {"story.step:", "story.add_q", "story.task", "story.join", "story.trim", "story.quiet",
-         "story.own_q", "story.condition", "story.holds", "story.subject", "story.add_o",
-         "story.drop_", "story.reword", "node:", "key"});
+        {"story.step:", "story.add_q", "story.task",      "story.join",  "story.trim",
+         "story.quiet", "story.own_q", "story.condition", "story.holds", "story.subject",
+         "story.add_o", "story.drop_", "story.reword",    "story.add_s", "story.remove_s",
+         "story.style", "story.for",   "story.more",      "story.way:",  "story.picture",
+         "node:",       "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {
       if (name.starts_with(start)) names.push_back(name);
     }

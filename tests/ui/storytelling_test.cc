@@ -222,8 +222,11 @@ TEST_F(StoryMode, TypedTextWrapsAndKeepsItsParagraphs) {
   h.key(key::kEnter);
   h.type("## second");
   h.frame(2);
-  EXPECT_GT(std::count(h.app().story().typed.text.begin(), h.app().story().typed.text.end(), '\n'),
-            2);
+  const std::vector<Fonts::Drawn> drawn = h.drawn();
+  EXPECT_TRUE(std::any_of(drawn.begin(), drawn.end(), [&](const Fonts::Drawn& row) {
+    return row.pane == "###story_steps" && row.text.starts_with("A sentence") &&
+           row.text != sentence;
+  }));
   press({"story.step:2"});
   EXPECT_EQ(document().text_of(0), sentence + "\n## second");
 }

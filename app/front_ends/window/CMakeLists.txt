@@ -32,6 +32,7 @@ raftarium_library(ui
   actions/story_file.cc
   actions/story_replacing.cc
   actions/story_requests.cc
+  actions/story_words.cc
   actions/storytelling.cc
   learning/audience.cc
   learning/classroom.cc

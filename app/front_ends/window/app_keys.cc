@@ -119,6 +119,8 @@ void App::handle_keys() {
     if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
+    // In Story's fields, Ctrl+B makes words bold.
+    if (typing && row.action == Action::kBranches && state_.shown.has(Show::kStory)) continue;
     if (state_.dialog.open != Dialog::kNone) continue;
     // On the welcome screen, a stray letter must not change the run.
     if (welcomes && !row.control && row.code < key::kF1) continue;

@@ -28,6 +28,19 @@ std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t
   return {};
 }
 
+// In YAML, two single quotes between single quotes stand for one. A lone one shows that the value
+// is no YAML, and then all stay.
+std::string value_in(std::string_view written) {
+  const std::string_view inside = characters::unquoted(written);
+  if (!written.starts_with('\'') || inside.size() == written.size()) return std::string(inside);
+  std::string value;
+  for (std::size_t i = 0; i < inside.size(); ++i) {
+    value += inside[i];
+    if (inside[i] == '\'' && !inside.substr(++i).starts_with('\'')) return std::string(inside);
+  }
+  return value;
+}
+
 struct Reader {
   std::vector<Complaint>& complaints;
   FrontMatter out;
@@ -90,7 +103,7 @@ struct Reader {
       key = characters::in_small_letters(trimmed(text.substr(0, colon)));
       behind = text.substr(colon + 1);
     }
-    const std::string value(trimmed(characters::unquoted(trimmed(behind))));
+    const std::string value(trimmed(value_in(trimmed(behind))));
     if (!seen.insert(key).second) {
       complain(number, key + " was given before");
     } else if (key == "title") {

@@ -12,6 +12,7 @@ raftarium_library(story COLD
   cutting.cc
   decision.cc
   document.cc
+  document_frame.cc
   document_questions.cc
   document_run.cc
   draft.cc
@@ -30,8 +31,12 @@ raftarium_library(story COLD
   request_words.cc
   source.cc
   standing.cc
+  step_form.cc
+  styled_markdown.cc
+  styled_text.cc
   tasks.cc
   telling.cc
+  text_editor.cc
   theme.cc
   violation_words.cc
   way_in.cc

@@ -25,6 +25,7 @@ void Document::read(std::string text) {
   source_ = Source(std::move(text));
   problems_.clear();
   played_.reset();
+  way_in_.reset();
   lesson::Parsed parsed = lesson::parse_lesson(source_.text(), file_);
   for (const std::string& error : parsed.errors) add_problem(error, false);
   if (!parsed.lesson) return;
@@ -33,11 +34,17 @@ void Document::read(std::string text) {
   played_ = std::make_unique<Played>(*std::move(played));
   for (const std::string& error : played_->checked.errors) add_problem(error, false);
   for (const std::string& note : played_->checked.notes) add_problem(note, true);
-  if (has_errors()) return;
-  for (const std::string& error : wrong_properties(*played_)) add_problem(error, false);
-  if (!played_->lesson.way_in) return;
-  if (const Result<WayIn> way = find_way_in(played_->lesson, played_->session); !way)
-    add_problem(way.error().message, false);
+  if (!has_errors()) {
+    for (const std::string& error : wrong_properties(*played_)) add_problem(error, false);
+  }
+  if (!played_->is_whole() || !played_->lesson.way_in) return;
+  const Result<WayIn> way = find_way_in(played_->lesson, played_->session);
+  if (!way) return add_problem(way.error().message, false);
+  way_in_ = {way->event, way->hit};
+}
+
+std::optional<std::uint64_t> Document::way_in_event() const {
+  return way_in_ ? std::optional(way_in_->event) : std::nullopt;
 }
 
 // The message begins with "FILE:LINE:".
@@ -59,15 +66,25 @@ bool Document::has_errors() const {
 }
 
 Status Document::change(std::vector<Change> changes) {
-  std::string changed = source_.with(std::move(changes));
-  if (changed == text()) return ok();
-  if (changed.size() > lesson::kMaxLessonBytes) {
+  return set_text(source_.with(std::move(changes)));
+}
+
+Status Document::set_text(std::string text, bool goes_on) {
+  if (text == source_.text()) return ok();
+  if (text.size() > lesson::kMaxLessonBytes) {
     return refused(
         tr("A lesson has at most {1} KiB. Shorten the text.", lesson::kMaxLessonBytes >> 10));
   }
-  undo_.push_back(text());
+  const bool did_play = played() != nullptr;
+  std::string old = source_.text();
+  read(std::move(text));
+  if (did_play && played() == nullptr) {
+    const std::string why = problems_.empty() ? "" : problems_.front().text;
+    read(std::move(old));
+    return refused(tr("Nothing has changed, because the lesson would no longer play. {1}", why));
+  }
+  if (!goes_on) undo_.push_back(std::move(old));
   redo_.clear();
-  read(std::move(changed));
   return ok();
 }
 
@@ -113,54 +130,34 @@ const Piece* Document::find_block(std::size_t step, std::string_view info) const
   return found == pieces.end() ? nullptr : &*found;
 }
 
-std::string Document::notes_of(std::size_t step) const {
-  const Piece* notes = find_block(step, "raft notes");
-  const auto blocks = lesson::parse_markdown(notes == nullptr ? "" : notes->text, file_);
-  std::string text;
-  for (std::size_t i = 0; blocks && i < blocks->size(); ++i)
-    text += (i == 0 ? "" : "\n") + lesson::plain((*blocks)[i].text);
-  return text;
+const Piece* Document::find_focus(std::size_t step, std::size_t line) const {
+  for (const Piece& piece : source_.steps()[step].pieces) {
+    if (piece.info == "focus" && (line == 0 || piece.line == line)) return &piece;
+  }
+  return nullptr;
 }
 
-std::string Document::focus_of(std::size_t step) const {
-  const Piece* focus = find_block(step, "focus");
+std::string Document::focus_of(std::size_t step, std::size_t line) const {
+  const Piece* focus = find_focus(step, line);
   std::string items(lesson::trimmed(focus == nullptr ? std::string_view() : focus->text));
   std::replace(items.begin(), items.end(), '\n', ',');
   return items;
 }
 
 Status Document::set_title(const std::string& title) {
-  const std::size_t line = source_.line_of_key("title");
   if (lesson::trimmed(title).empty()) return refused(tr("A title cannot be empty."));
-  if (line == 0) return refused(tr("The lesson has no line “title:”. Add it in a text editor."));
   if (title == source_.title()) return ok();
-  return change({{line, line + 1, {"title: " + as_value(title)}}});
+  return change(source_.with_key("title", as_value(title)));
 }
 
 std::vector<Change> Document::title_changes(std::size_t step, const std::string& title) const {
-  const Piece& heading = source_.steps()[step].heading;
-  if (title == heading.text) return {};
-  const bool marked =
-      heading.end > heading.line &&
-      lesson::trimmed(source_.lines(heading.line, heading.end).front()).starts_with('#');
-  Lines lines = {"## " + as_markdown(title)};
-  if (heading.end == heading.line) lines.emplace_back();
-  return {{heading.line, marked ? heading.line + 1 : heading.end, std::move(lines)}};
+  if (title == title_of(step)) return {};
+  return {source_.retitled(step, title)};
 }
 
 Status Document::set_title_of(std::size_t step, const std::string& title) {
   if (lesson::trimmed(title).empty()) return refused(tr("A title cannot be empty."));
   return change(title_changes(step, title));
-}
-
-std::size_t Document::end_of_prose(std::size_t step) const {
-  const SourceStep& source = source_.steps()[step];
-  std::size_t end = source.heading.end;
-  for (const Piece& piece : source.pieces) {
-    if (piece.asks()) break;
-    end = piece.end;
-  }
-  return end;
 }
 
 std::vector<Change> Document::text_changes(std::size_t step, const std::string& text) const {
@@ -202,26 +199,17 @@ Status Document::set_text_of(std::size_t step, const std::string& text) {
   return change(text_changes(step, text));
 }
 
-Status Document::set_block(std::size_t step, const std::string& info, const Lines& lines) {
-  if (const Piece* old = find_block(step, info))
+Status Document::set_focus_of(std::size_t step, const std::string& focus, std::size_t line) {
+  if (const Piece* old = find_focus(step, line)) {
     return change(
-        {lines.empty() ? source_.removal(*old) : Change{old->line + 1, old->end - 1, lines}});
-  if (lines.empty()) return ok();
-  Lines block = {"", "```" + info};
-  block.insert(block.end(), lines.begin(), lines.end());
-  block.emplace_back("```");
-  return change({{end_of_prose(step), end_of_prose(step), std::move(block)}});
-}
-
-Status Document::set_notes_of(std::size_t step, const std::string& notes) {
-  if (notes == notes_of(step)) return ok();
-  Lines lines = paragraph_lines(notes);
-  if (!lines.empty()) lines.erase(lines.begin());
-  return set_block(step, "raft notes", lines);
-}
-
-Status Document::set_focus_of(std::size_t step, const std::string& focus) {
-  return set_block(step, "focus", focus.empty() ? Lines{} : Lines{focus});
+        {focus.empty() ? source_.removal(*old) : Change{old->line + 1, old->end - 1, {focus}}});
+  }
+  if (focus.empty()) return ok();
+  std::size_t place = end_of_prose(step);
+  for (const Piece& piece : source_.steps()[step].pieces) {
+    if (piece.line <= line && line < piece.end) place = piece.end;
+  }
+  return change({{place, place, {"", "```focus", focus, "```"}}});
 }
 
 }  // namespace story

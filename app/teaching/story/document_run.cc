@@ -80,7 +80,7 @@ Status Document::split(const sim::Position& at) {
   RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, {{at, between}}));
   append(changes, title_changes(step, first.title.text()));
   if (words.text) append(changes, text_changes(step, second.text.text()));
-  return change(std::move(changes));
+  return change_steps(std::move(changes), pictured() + (pictured() >= step ? 1 : 0));
 }
 
 Result<std::pair<Piece, Piece>> Document::blocks_around_end(std::size_t step) const {
@@ -131,9 +131,12 @@ Status Document::join_with_next(std::size_t step) {
   std::vector<Change> changes = {{heading.line, heading.end + (gap ? 1 : 0)}};
   if (gap && !lesson::trimmed(source_.lines(heading.end, heading.end + 1).front()).empty())
     changes.front().end = heading.end;
+  append(changes, headline_for_join(step));
+  const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
   // With a question between them, the two halves stay as they are.
   const auto blocks = blocks_around_end(step);
-  if (!blocks || find_block(step, "predict") != nullptr) return change(std::move(changes));
+  if (!blocks || find_block(step, "predict") != nullptr)
+    return change_steps(std::move(changes), picture);
   const auto& [own, next] = *blocks;
   changes.push_back({own.end - 1, own.end - 1, source_.lines(next.line + 1, next.end - 1)});
   const bool last = next.end == source_.steps()[step + 1].end;
@@ -150,7 +153,7 @@ Status Document::join_with_next(std::size_t step) {
   if (second.text) append(changes, text_changes(step + 1, told.text.text()));
   if (first.title)
     append(changes, title_changes(step, second.title ? told.title.text() : title_of(step + 1)));
-  return change(std::move(changes));
+  return change_steps(std::move(changes), picture);
 }
 
 Status Document::trim(const Span& span) {
@@ -210,7 +213,12 @@ Status Document::move_trim(const Span& old, const Span& moved) {
 Status Document::remove(std::size_t step) {
   if (steps() == 1) return refused(tr("A lesson needs one step at least."));
   const SourceStep& source = source_.steps()[step];
-  if (step + 1 == steps()) return change({{source.heading.line, source.end}});
+  const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
+  if (step + 1 == steps()) {
+    const std::uint64_t events =
+        played() == nullptr ? kSameRun : played_->span_of(step).from.events;
+    return change_steps({{source.heading.line, source.end}}, picture, events);
+  }
   // The commands must still run, so they go to the next step.
   const Piece& next = source_.steps()[step + 1].heading;
   Lines lines = source_.lines(next.line, next.end);
@@ -224,7 +232,7 @@ Status Document::remove(std::size_t step) {
                                 : Lines{"until " + std::string(lesson::trimmed(block.text))});
     append(lines, {std::string(lesson::kTrimEnds), "```"});
   }
-  return change({{source.heading.line, next.end, std::move(lines)}});
+  return change_steps({{source.heading.line, next.end, std::move(lines)}}, picture);
 }
 
 Status Document::record_again(std::size_t step, const session::Recording& recording) {
@@ -236,8 +244,9 @@ Status Document::record_again(std::size_t step, const session::Recording& record
   const bool all = start == sim::Position{};
   if (!all && drafted.steps().size() == 1) return ok();
   const std::size_t first = drafted.steps()[all ? 0 : 1].heading.line;
-  return change({{source_.steps()[all ? 0 : step].heading.line, source_.steps().back().end,
-                  drafted.lines(first, drafted.steps().back().end)}});
+  return change_steps({{source_.steps()[all ? 0 : step].heading.line, source_.steps().back().end,
+                        drafted.lines(first, drafted.steps().back().end)}},
+                      pictured(), start.events);
 }
 
 }  // namespace story

@@ -58,7 +58,23 @@ Lines paragraph_lines(std::string_view text) {
   return lines;
 }
 
-std::string as_value(std::string_view text) { return "\"" + one_line(text) + "\""; }
+std::string as_value(std::string_view text) {
+  const std::string line = one_line(text);
+  if (line.find_first_of("\"\\") == std::string::npos) return "\"" + line + "\"";
+  // Between single quotes, only a single quote is special.
+  std::string value = "'";
+  for (const char c : line) value.append(c == '\'' ? 2 : 1, c);
+  return value + "'";
+}
+
+std::size_t SourceStep::end_of_prose() const {
+  std::size_t line = heading.end;
+  for (const Piece& piece : pieces) {
+    if (piece.asks()) break;
+    line = piece.end;
+  }
+  return line;
+}
 
 Source::Source(std::string text) : text_(std::move(text)), starts_{0} {
   for (std::size_t i = 0; i < text_.size(); ++i) {
@@ -72,11 +88,9 @@ Source::Source(std::string text) : text_(std::move(text)), starts_{0} {
 void Source::find_steps() {
   const std::string text = lesson::normalised(text_);
   std::vector<lesson::Complaint> ignored;
-  const lesson::FrontMatter front = lesson::read_front_matter(text, ignored);
-  title_ = front.title;
-  front_lines_ = front.lines;
+  front_ = lesson::read_front_matter(text, ignored);
   const auto blocks =
-      lesson::parse_markdown(lesson::after_lines(text, front.lines), "", front.lines + 1);
+      lesson::parse_markdown(lesson::after_lines(text, front_.lines), "", front_.lines + 1);
   const std::size_t all = starts_.size();
   for (std::size_t i = 0; blocks && i < blocks->size(); ++i) {
     const lesson::Block& block = (*blocks)[i];
@@ -98,7 +112,8 @@ void Source::find_steps() {
       continue;
     }
     if (piece.info == "raft opening" || (heading && block.level == 1 && steps_.empty())) continue;
-    if (steps_.empty()) steps_.push_back({{block.line, block.line, "", title_}, all});
+    if (steps_.empty()) steps_.push_back({{block.line, block.line, "", title()}, all});
+    steps_.back().blocks.push_back(block);
     if (block.depth == 0 && (block.fenced || block.kind == BlockKind::kParagraph))
       steps_.back().pieces.push_back(std::move(piece));
   }
@@ -114,13 +129,35 @@ Lines Source::lines(std::size_t line, std::size_t end) const {
   return found;
 }
 
+std::size_t Source::end_of_words(std::size_t step) const {
+  std::size_t line = steps_[step].end;
+  while (line > steps_[step].heading.end && trimmed(lines(line - 1, line).front()).empty()) --line;
+  return line;
+}
+
 std::size_t Source::line_of_key(std::string_view key) const {
-  for (std::size_t line = 1; line < front_lines_; ++line) {
+  for (std::size_t line = 1; line < front_.lines; ++line) {
     const std::string whole = characters::with_plain_blanks(lines(line, line + 1).front());
     std::string_view rest = trimmed(whole);
     if (characters::take_label(rest, key)) return line;
   }
   return 0;
+}
+
+std::vector<Change> Source::with_key(const std::string& key, const std::string& value) const {
+  if (front_.lines == 0) return {};
+  const std::size_t line = line_of_key(key);
+  if (line == 0) return {{front_.lines, front_.lines, {key + ": " + value}}};
+  return {{line, line + 1, {key + ": " + value}}};
+}
+
+Change Source::retitled(std::size_t step, const std::string& title) const {
+  const Piece& heading = steps_[step].heading;
+  const bool marked = heading.end > heading.line &&
+                      trimmed(lines(heading.line, heading.end).front()).starts_with('#');
+  Lines written = {"## " + as_markdown(title)};
+  if (heading.end == heading.line) written.emplace_back();
+  return {heading.line, marked ? heading.line + 1 : heading.end, std::move(written)};
 }
 
 Change Source::removal(const Piece& piece) const {

@@ -20,6 +20,10 @@ struct StoryHandler {
         return telling.trim_here();
       case Button::kTrimLulls:
         return void(telling.edit(&Document::trim_lulls));
+      case Button::kAddPress:
+        return telling.add_press();
+      case Button::kRemoveWayIn:
+        return void(telling.edit(&Document::remove_way_in));
       case Button::kAddQuestion:
         return telling.add_question();
       case Button::kDropQuestion:
@@ -43,6 +47,16 @@ struct StoryHandler {
     telling.edit([&](Document& story) { return story.remove(ask.step); });
   }
   void operator()(const ToggleFocus& ask) { telling.toggle_focus(ask.item); }
+  void operator()(const RemovePress& ask) { telling.remove_press(ask.field); }
+  void operator()(const SetPicture& ask) {
+    telling.edit([&](Document& story) { return story.set_picture(ask.step, ask.logs); });
+  }
+  void operator()(const SetWayIn& ask) {
+    telling.edit([&](Document& story) {
+      return ask.offer < telling.ways_in().size() ? story.set_way_in(telling.ways_in()[ask.offer])
+                                                  : ok();
+    });
+  }
 
   void operator()(const RewordQuestion& ask) { telling.open_question(ask.step, ask.question); }
   void operator()(const RemoveQuestion& ask) {

@@ -20,6 +20,8 @@ enum class Button : std::uint8_t {
   kEndStepHere,
   kTrimHere,
   kTrimLulls,
+  kAddPress,
+  kRemoveWayIn,
   kAddQuestion,
   kDropQuestion,
   kRecordAgain,
@@ -40,6 +42,16 @@ struct RemoveStep {
 };
 struct ToggleFocus {
   std::string item;
+};
+struct RemovePress {
+  std::size_t field = 0;  // index into the fields of Storytelling::typed
+};
+struct SetPicture {
+  std::size_t step = 0;
+  bool logs = false;
+};
+struct SetWayIn {
+  std::size_t offer = 0;  // index into Storytelling::ways_in()
 };
 
 // --- Questions and tasks
@@ -80,7 +92,8 @@ struct Untrim {
 
 struct InStory {
   std::variant<in_story::Button, in_story::ChooseStep, in_story::JoinWithNext, in_story::RemoveStep,
-               in_story::ToggleFocus, in_story::RewordQuestion, in_story::RemoveQuestion,
+               in_story::ToggleFocus, in_story::RemovePress, in_story::SetPicture,
+               in_story::SetWayIn, in_story::RewordQuestion, in_story::RemoveQuestion,
                in_story::MakeTask, in_story::RemoveTask, in_story::GoTo, in_story::DragHandle,
                in_story::MoveStepEnd, in_story::MoveTrimEdge, in_story::Untrim>
       what;

@@ -103,22 +103,22 @@ void Storytelling::take(std::unique_ptr<story::Document> document) {
 }
 
 void Storytelling::refresh() {
-  trim_start_.reset();
   view_.show(document_->played());
+  if (std::exchange(only_words_, false)) {
+    if (document_->played() == nullptr) return;
+    // The fields and an open question stay as they are. A task names a line, which may have moved.
+    tasks_ = story::tasks_of(*document_->played(), step_);
+    return;
+  }
+  trim_start_.reset();
   show_step(std::min(step_, std::max<std::size_t>(document_->steps(), 1) - 1));
 }
 
 void Storytelling::show_step(std::size_t step) {
-  step_ = step;
-  shown_ = {document_->title()};
+  show_fields(std::exchange(step_, step) == step);
   opened.reset();
   proposals_.clear();
   tasks_.clear();
-  if (step < document_->steps()) {
-    shown_ = {document_->title(), document_->title_of(step), with_gaps(document_->text_of(step)),
-              with_gaps(document_->notes_of(step))};
-  }
-  typed = shown_;
   story::Played* played = document_->played();
   if (played == nullptr) return;
   if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
@@ -170,6 +170,7 @@ void Storytelling::choose(std::size_t step) {
   commit();
   show_step(step);
   if (const story::Played* played = document_->played()) view_.go_to(played->span_of(step).to);
+  if (typed.has_wall() || (!typed.fields.empty() && typed.asks())) work_in(0);
 }
 
 void Storytelling::go_to(const sim::Position& at) {
@@ -189,30 +190,6 @@ void Storytelling::play_or_pause() {
   const story::Span span = played->span_of(step_);
   if (!span.surrounds(view_.at())) view_.go_to(span.from);
   view_.play_to(span.to);
-}
-
-bool Storytelling::has_typed() const {
-  const Typed now{typed.title, typed.step_title, unwrapped(typed.text), unwrapped(typed.notes)};
-  const Typed old{shown_.title, shown_.step_title, unwrapped(shown_.text), unwrapped(shown_.notes)};
-  return document_ != nullptr && now != old;
-}
-
-void Storytelling::commit() {
-  if (!has_typed()) return;
-  const Typed now = typed, old = std::exchange(shown_, typed);
-  // The titles come last, because an empty one is refused.
-  edit([&](story::Document& story) -> Status {
-    if (step_ < story.steps()) {
-      if (unwrapped(now.text) != unwrapped(old.text))
-        RAFT_TRY(story.set_text_of(step_, unwrapped(now.text)));
-      if (unwrapped(now.notes) != unwrapped(old.notes))
-        RAFT_TRY(story.set_notes_of(step_, unwrapped(now.notes)));
-      if (now.step_title != old.step_title) RAFT_TRY(story.set_title_of(step_, now.step_title));
-    }
-    return now.title != old.title ? story.set_title(now.title) : ok();
-  });
-  // The user may still be in the field.
-  if (ImGui::GetIO().WantTextInput) shown_ = typed = now;
 }
 
 bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
@@ -242,7 +219,8 @@ void Storytelling::trim_here() {
 
 void Storytelling::toggle_focus(const std::string& item) {
   edit([&](story::Document& story) {
-    const std::string old = story.focus_of(step_);
+    const std::size_t line = line_of_focus();
+    const std::string old = story.focus_of(step_, line);
     std::string focus;
     bool had = false;
     for (const std::string_view one : lesson::split_at_commas(old)) {
@@ -250,7 +228,7 @@ void Storytelling::toggle_focus(const std::string& item) {
       if (one != item && !one.empty()) focus += (focus.empty() ? "" : ", ") + std::string(one);
     }
     if (!had) focus += (focus.empty() ? "" : ", ") + item;
-    return story.set_focus_of(step_, focus);
+    return story.set_focus_of(step_, focus, line);
   });
 }
 

@@ -12,6 +12,7 @@
 
 #include "app/front_ends/window/actions/story_file.h"
 #include "app/front_ends/window/state/question_form.h"
+#include "app/front_ends/window/state/story_editing.h"
 #include "app/front_ends/window/state/story_view.h"
 #include "app/teaching/story/document.h"
 
@@ -61,7 +62,7 @@ class Storytelling {
   std::size_t step() const { return step_; }
   // True once after another step was chosen.
   bool turned() { return std::exchange(seen_step_, step_) != step_; }
-  // Shows the step's last picture.
+  // Shows the step's first press.
   void choose(std::size_t step);
   // Shows the position, and chooses the step that it lies in.
   void go_to(const sim::Position& at);
@@ -69,12 +70,17 @@ class Storytelling {
   bool plays() const { return view_.plays(); }
 
   // What the user types. It goes into the document when the user leaves the field.
-  struct Typed {
-    std::string title{}, step_title{}, text{}, notes{};
-    bool operator==(const Typed&) const = default;
-  };
-  Typed typed;
+  story::StepForm typed;
+  StoryEditing editing;
+  // Call it at any time: it changes no field, caret or selection.
   void commit();
+  // Makes the field the one that the user works in, and shows its press.
+  void work_in(std::size_t field);
+  // The press that the stage shows. REQUIRES: view().deck() is not null.
+  std::size_t press();
+  void add_press();
+  void remove_press(std::size_t field);
+  const std::vector<story::WayInOffer>& ways_in();
   // An error appears as a notice. Returns true if there is none.
   bool edit(const std::function<Status(story::Document&)>& change);
   void end_step_here();
@@ -105,7 +111,7 @@ class Storytelling {
   void try_as_learner();
 
   // True while typed words wait for commit(), which also brings them into the spare copy.
-  bool has_typed() const;
+  bool has_typed() const { return document_ != nullptr && typed.is_changed(); }
   // The name of the story's file, or else one that is made of its title.
   std::string file_name() const;
 
@@ -125,6 +131,10 @@ class Storytelling {
   // Brings the fields, the offers and the view in line with the document.
   void refresh();
   void show_step(std::size_t step);
+  void show_fields(bool same_step);
+  std::optional<std::size_t> press_of(std::size_t field);
+  // Returns the line at which the shown press gets its focus, or 0.
+  std::size_t line_of_focus();
   bool run_has_changed() const;
 
   session::Session& session_;
@@ -138,7 +148,7 @@ class Storytelling {
   std::vector<Replaced> earlier_, later_;
   double unkept_seconds_ = 0;
   std::size_t step_ = 0, seen_step_ = 0;
-  Typed shown_;  // `typed` as the document has it
+  bool only_words_ = false;  // the edit that refresh() follows came from `typed`
   std::vector<story::Proposal> proposals_;
   std::vector<story::Task> tasks_;
   std::map<std::size_t, QuestionForm> forms_;  // by step

@@ -78,7 +78,10 @@ std::size_t StoryView::press_of(std::size_t step, const sim::Position& position)
   const std::vector<story::Scene>& scenes = (*deck_)->outline().scenes;
   std::size_t found = 0;
   for (std::size_t press = 0; press < scenes.size(); ++press) {
-    if (scenes[press].step != step || scenes[press].kind != story::SceneKind::kStep) continue;
+    if (scenes[press].step != step) continue;
+    // The answer to the step's last question may come in a later step.
+    const bool later = story::is_before(played_->span_of(step).to, scenes[press].at);
+    if (later && scenes[press].kind == story::SceneKind::kAnswer) break;
     found = press;
     if (!story::is_before(scenes[press].at, position)) break;
   }

@@ -255,7 +255,6 @@ struct UiState {
   Shown shown;
   StepState step;
   bool story_steps = true;   // Story's one pane shows the steps, not the questions
-  bool story_notes = false;  // the user has asked for the field of notes
   std::string story_handle;  // the name of the handle on the tape that is being dragged
   struct Marks {
     std::optional<session::Mark> edited{};  // in the dialog; none: it adds one

@@ -8,6 +8,7 @@
 
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/keys.h"
+#include "app/front_ends/window/widgets/own_field.h"
 
 namespace ui::imgui {
 namespace {
@@ -147,6 +148,48 @@ std::optional<ImVec2> caret() {
   if (at.x != 1 || at.y != 1) return at;
 #endif
   return std::nullopt;
+}
+
+FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus) {
+  ImGuiContext& context = *ImGui::GetCurrentContext();
+  ImGuiWindow* const window = ImGui::GetCurrentWindow();
+  const ImGuiID id = window->GetID(name);
+  const bool hovered = ImGui::ItemAdd(ImRect(low, high), id) && ImGui::IsItemHovered();
+  const bool pressed = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
+  if (hovered) {
+    ImGui::SetHoveredID(id);
+    ImGui::SetMouseCursor(ImGuiMouseCursor_TextInput);
+  }
+  if (focus || (hovered && pressed)) {
+    ImGui::SetActiveID(id, window);
+    ImGui::SetFocusID(id, window);
+    ImGui::FocusWindow(window);
+  } else if (pressed && context.ActiveId == id) {
+    ImGui::ClearActiveID();
+  }
+  if (context.ActiveId != id) return {};
+  ImGui::KeepAliveID(id);
+  // Other widgets must take the click that leaves the field.
+  context.ActiveIdAllowOverlap = !ImGui::IsMouseDown(ImGuiMouseButton_Left);
+#if IMGUI_VERSION_NUM >= 19200
+  context.PlatformImeData.WantTextInput = true;
+#else
+  context.WantTextInputNextFrame = 1;
+#endif
+  return {true, hovered && pressed};
+}
+
+void leave_field() { ImGui::ClearActiveID(); }
+
+void place_caret(ImVec2 top, [[maybe_unused]] float height) {
+  ImGuiContext& context = *ImGui::GetCurrentContext();
+#if IMGUI_VERSION_NUM >= 18700
+  context.PlatformImeData.WantVisible = true;
+  context.PlatformImeData.InputPos = top;
+  context.PlatformImeData.InputLineHeight = height;
+#else
+  context.PlatformImePos = top;
+#endif
 }
 
 void outline(ImDrawList& out, ImVec2 low, ImVec2 high, ImU32 color, float radius, float width) {

@@ -1,9 +1,13 @@
 target_sources(ui PRIVATE
   ask.cc
   own_question.cc
+  step_words.cc
   steps.cc
   story.cc
+  story_frame.cc
   drawings/prose_field.cc
   drawings/step_picture.cc
   drawings/story_stage.cc
-  drawings/story_tape.cc)
+  drawings/story_tape.cc
+  drawings/text_field.cc
+  drawings/text_rows.cc)

@@ -29,21 +29,20 @@ void add_chosen_step(PanelContext& c, Column& page) {
   Storytelling& story = *c.story;
   const story::Document& document = *story.document();
   const std::size_t step = story.step();
-  page.line({picture_of(c, step),
-             piece::grown(piece::stacked(
-                 piece::input("story.step_title", story.typed.step_title, {.mono = false}),
-                 piece::text(place_of(document, step), page.type().faint)))});
-  page.gap(Gap::kTight);
-  page.line({drawing::prose_field("story.text", story.typed.text, 5)});
-  const bool noted = c.state.story_notes || !story.typed.notes.empty();
-  if (noted)
-    page.field(tr("Notes for the lecturer"),
-               {drawing::prose_field("story.notes", story.typed.notes, 3)});
+  page.line(
+      {picture_of(c, step),
+       piece::grown(piece::stacked(
+           piece::input("story.step_title", story.typed.step_title,
+                        {.hint = story.typed.source().steps()[step].heading.text, .mono = false}),
+           piece::text(place_of(document, step), page.type().faint)))});
+  add_step_words(c, page);
   add_problems(document, step, page);
   const bool last = step + 1 == document.steps();
-  page.flow({noted ? piece::none()
-                   : story_link(page, "add_notes", tr("Add notes"), {tr("Notes for the lecturer")},
-                                [&state = c.state] { state.story_notes = true; }),
+  const bool walled = story.typed.has_wall();
+  page.flow({story_link(page, "add_slide", walled ? tr("Add a slide") : tr("Own slide text"),
+                        {walled ? tr("It shows the step's next pause, from the moment on the tape")
+                                : tr("The class then gets a shorter text than readers do")},
+                        c.sends(InStory{in_story::Button::kAddPress})),
              last ? piece::none()
                   : story_link(page, "join", tr("Join with step {1}", step + 2), {},
                                c.sends(InStory{in_story::JoinWithNext{step}})),
@@ -108,16 +107,29 @@ void add_steps(PanelContext& c, Column& page) {
   Storytelling& story = *c.story;
   const story::Document& document = *story.document();
   page.line({piece::input("story.title", story.typed.title,
-                          {.hint = tr("The story's title"), .mono = false})});
+                          {.hint = story.typed.source().title(), .mono = false})});
+  page.gap(Gap::kTight);
+  page.line({piece::label(tr("Subtitle"), page.type().small),
+             piece::input("story.goal", story.typed.goal,
+                          {.hint = story.typed.source().front().goal, .mono = false})});
+  page.gap(Gap::kTight);
   const std::string name = split_path(story.file().path()).rest;
   page.line(
       {piece::text(story.file().is_unsaved() ? tr("not saved") : name, page.type().faint),
        piece::fill(),
+       story_link(page, "more", story.editing.more ? tr("Less") : tr("More"),
+                  {tr("The lesson's picture, and its way into Step")},
+                  [&story] { story.editing.more = !story.editing.more; }),
        story_link(page, "save", tr("Save"), {tr("Save the story as a lesson") + " [Ctrl+S]"},
                   c.sends(InStory{in_story::Button::kSave})),
        story_link(page, "draft", tr("Draft again"), {tr("Begin a new story from the run of Watch")},
                   c.sends(InStory{in_story::Button::kDraftAgain}))});
   add_problems(document, std::nullopt, page);
+  // These two can be the cause of an error.
+  const bool lost_way = !story.typed.fields.empty() && !document.way_in_event() &&
+                        story.typed.fields.back().kind == story::FieldKind::kWayIn;
+  if (story.editing.more || lost_way || document.source().front().card.step > document.steps())
+    add_story_frame(c, page);
   for (std::size_t step = 0; step < document.steps(); ++step) {
     page.gap(step == story.step() ? Gap::kMedium : Gap::kTight);
     if (step == story.step()) {

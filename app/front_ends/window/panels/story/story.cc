@@ -1,6 +1,8 @@
 // Arranges the panes of Story. In a smaller window, the steps and the questions share one pane.
 #include "app/front_ends/window/panels/story/story.h"
 
+#include <algorithm>
+
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
@@ -11,7 +13,18 @@
 namespace ui {
 namespace {
 
-constexpr float kStoryEdge = 1, kStepsWidth = 336, kAskWidth = 360, kThreePanesFrom = 1200;
+constexpr float kStoryEdge = 1, kThreePanesFrom = 1200, kLeastHeightForVerdict = 800;
+
+// A line of the text field has at least some 55 letters, if the window allows it.
+float steps_width(const Layout& layout) {
+  constexpr float kLeast = 440, kMost = 580, kShare = 0.31F;
+  return std::min(std::clamp(layout.w * kShare, kLeast, kMost), layout.w / 2);
+}
+
+float ask_width(const Layout& layout) {
+  constexpr float kLeast = 350, kMost = 440, kShare = 0.24F;
+  return std::clamp(layout.w * kShare, kLeast, kMost);
+}
 
 Piece story_button(const std::string& name, ButtonOptions options, Callback on_click) {
   return piece::button("story." + name, std::move(options), std::move(on_click));
@@ -61,7 +74,7 @@ void add_ending(PanelContext& c, Column& foot) {
   const bool wrong = document.has_errors();
   const bool asks = document.played() != nullptr &&
                     !lesson::parts_of<lesson::Predict>(document.played()->lesson.steps).empty();
-  if (wrong || !c.layout.tabbed) {
+  if (wrong || (!c.layout.tabbed && c.layout.h >= kLeastHeightForVerdict)) {
     foot.line({piece::icon(wrong ? scene::Icon::kCross : scene::Icon::kCheck,
                            wrong ? foot.theme().danger : foot.theme().ink2),
                piece::text(wrong  ? tr("The lesson has errors. They are marked in red.")
@@ -109,10 +122,11 @@ void draw_story(PanelContext& c) {
   drawing::draw_edge(c, "###story_lower_edge", cut_bottom(rest, kStoryEdge));
   const bool three = c.layout.w >= kThreePanesFrom;
   if (three) {
-    draw_scrolling(c, "story_steps", cut_left(rest, kStepsWidth), add_steps);
+    draw_scrolling(c, "story_steps", cut_left(rest, steps_width(c.layout)), add_steps);
     drawing::draw_edge(c, "###story_left_edge", cut_left(rest, kStoryEdge));
   }
-  draw_middle(c, c.layout.narrow ? cut_top(rest, rest.h / 3) : cut_left(rest, rest.w - kAskWidth));
+  const float right = three ? ask_width(c.layout) : steps_width(c.layout);
+  draw_middle(c, c.layout.narrow ? cut_top(rest, rest.h / 3) : cut_left(rest, rest.w - right));
   if (!c.layout.narrow) drawing::draw_edge(c, "###story_edge", cut_left(rest, kStoryEdge));
   draw_foot(c, "###story_share", rest, [&](Column& foot) { add_ending(c, foot); });
   if (!three) {

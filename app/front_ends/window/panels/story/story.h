@@ -12,6 +12,9 @@ void draw_story(PanelContext& c);
 void draw_trial_bar(PanelContext& c);
 
 void add_steps(PanelContext& c, Column& page);
+// REQUIRES: the story has a step.
+void add_step_words(PanelContext& c, Column& page);
+void add_story_frame(PanelContext& c, Column& page);
 void add_ask(PanelContext& c, Column& page);
 void add_question_form(PanelContext& c, Column& page, QuestionForm& form);
 
@@ -24,6 +27,11 @@ namespace drawing {
 
 // A field of several lines that wraps its text (state/soft_lines.h).
 Piece prose_field(std::string name, std::string& text, std::size_t lines);
+// One of the fields of Storytelling::typed. It grows with its text.
+void add_text_field(PanelContext& c, Column& page, const std::string& name, std::size_t field,
+                    std::size_t least_rows);
+// The buttons for bold, lists and the like.
+Piece style_tools(PanelContext& c, std::size_t field);
 // All three REQUIRE: the story plays to its end.
 Piece step_picture(PanelContext& c, std::size_t step);
 void draw_story_stage(PanelContext& c, const scene::Box& box);

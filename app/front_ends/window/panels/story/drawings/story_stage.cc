@@ -1,26 +1,16 @@
 // The chosen step in the class picture. A click on a node or an entry makes it the step's focus.
 #include "app/front_ends/window/panels/story/story.h"
-#include "app/front_ends/window/state/soft_lines.h"
-#include "app/teaching/lesson/node_names.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {
 namespace {
 
-// The picture shows a title and a text while they are typed.
-class_picture::Words typed_words(PanelContext& c, const presenting::Deck& deck, std::size_t press) {
-  const std::vector<std::string>& names = deck.outline().names;
-  class_picture::Words shown{.headline = lesson::with_names(c.story->typed.step_title, names),
-                             .text = deck.words(press).text};
-  const std::string text = unwrapped(c.story->typed.text);
-  if (text == c.story->document()->text_of(c.story->step())) return shown;
-  shown.text.clear();
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    shown.text.push_back({{lesson::with_names(text.substr(begin, end - begin), names)}});
-    begin = end + 1;
-  }
-  return shown;
+// A slide has the wide layout, so a pane that is a little too narrow for it draws smaller.
+class_picture::Frame stage_frame(const scene::Box& box) {
+  constexpr float kLeastWidth = 460, kWideLayout = 860;
+  const class_picture::Frame inset = class_picture::inset_frame(box);
+  if (!inset.narrow || box.w < kLeastWidth) return inset;
+  return {box, box.w / kWideLayout, false, inset.margin};
 }
 
 // Returns what a click on the mark adds to a `focus`, or an empty text.
@@ -40,13 +30,17 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
   StoryView& view = c.story->view();
   const presenting::Deck* deck = view.deck();
   if (deck == nullptr) return;
-  const std::size_t press = view.press_of(c.story->step(), view.at());
-  class_picture::Words shown = typed_words(c, *deck, press);
-  if (s.h() < kLeastForText) shown.text.clear();
+  const std::size_t press = c.story->press();
+  class_picture::Words shown =
+      presenting::words_of(c.story->typed.as_typed(press, deck->outline()), deck->outline().names);
+  if (s.h() < kLeastForText) {
+    shown.text.clear();
+    shown.options.clear();
+  }
   if (s.h() < kLeastForTitle) shown.headline.clear();
   const scene::Box all{0, 0, s.w(), s.h()};
   const class_picture::Marks marks = class_picture::draw(
-      s.pen(), class_picture::inset_frame(all),
+      s.pen(), stage_frame(all),
       {view.content(press), deck->scene().needs(press), shown,
        s.h() < kLeastForText ? class_picture::Bands{} : class_picture::usual_bands()});
   const Touch touch = s.touch("stage", all, true, false);

@@ -1,0 +1,21 @@
+// Lets a text field that we draw ourselves hold the keyboard as ImGui's fields do.
+// imgui_versions.cc implements it.
+#pragma once
+
+#include <imgui.h>
+
+namespace ui::imgui {
+
+struct FieldHold {
+  bool active = false;   // typed keys are for this field
+  bool clicked = false;  // the mouse went down in it in this frame
+};
+
+// Call it in each frame, also while the field is out of sight. A click inside or `focus` gives it
+// the keyboard, and a click elsewhere takes it away.
+FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus);
+void leave_field();
+// Says where an input method shows its candidates.
+void place_caret(ImVec2 top, float height);
+
+}  // namespace ui::imgui
