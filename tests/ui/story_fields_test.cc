@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 
 #include <filesystem>
-#include <thread>
 
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
@@ -75,36 +74,6 @@ TEST_F(StoryFields, SavingWhileTypingChangesNoParagraph) {
   EXPECT_EQ(document().text(), first) << "the words are undone together";
 }
 
-TEST_F(StoryFields, ASentenceInTheFirstFieldReachesSlidesAndPage) {
-  for (const char* lesson : {"01-first-election", "06-leader-in-the-minority"}) {
-    open(lesson);
-    append("story.text", " Zebras agree.");
-    EXPECT_THAT(words_in("###stage"), testing::HasSubstr("Zebras")) << lesson;
-    press({"button.file.export", "share:Slides"});
-    const scene::DisplayList* slide = nullptr;
-    bool shown = false;
-    for (int page = 0; page < 3 && !shown; ++page) {
-      slide = &h.app().exporting().preview(*h.app().gui().fonts);
-      for (const scene::Shape& shape : slide->shapes()) {
-        shown = shown || (shape.kind == scene::ShapeKind::kText &&
-                          slide->text_of(shape).find("Zebras") != std::string::npos);
-      }
-      press({"share.next"});
-    }
-    EXPECT_TRUE(shown) << lesson;
-    press({"share:Web page", "dialog.yes"});
-    while (h.state().exporting.running) {
-      h.frame();
-      std::this_thread::sleep_for(std::chrono::milliseconds(20));
-    }
-    const Result<std::string> page = files::read_file(folder + "/mine.html", 50'000'000);
-    ASSERT_TRUE(page) << h.state().dialog.error;
-    EXPECT_NE(page->find("Zebras agree."), std::string::npos) << lesson;
-    h.key(key::kEscape);
-    saved();
-  }
-}
-
 TEST_F(StoryFields, StylesStayAndTheTeacherSetsThem) {
   open("01-first-election");
   append("story.text", " *Not* so ");
@@ -162,6 +131,7 @@ TEST_F(StoryFields, TheStageShowsThePressThatIsEditedAndAClickPointsInIt) {
   EXPECT_THAT(document().text(), testing::HasSubstr("show count, show only, node n1\n"));
   press({"story.span:5", "story.remove_slide:1"});
   EXPECT_FALSE(story().typed.has_wall());
+  h.wheel("story.step_title", -3);
   press({"story.add_slide"});
   h.type(" Mine.");
   h.key(key::kEscape);

@@ -168,6 +168,23 @@ TEST_F(StoryAsking, AnUnfinishedQuestionWaitsAtItsStep) {
   EXPECT_EQ(story().form(), nullptr);
 }
 
+TEST_F(StoryAsking, ASentenceInLessonOnesFirstFieldReachesSlidesAndPage) {
+  ASSERT_TRUE(h.app().guide().open(in_source_tree("lessons/01-first-election.md")));
+  h.frame(3);
+  h.key('4', true);
+  fill("story.text", "Zebras agree.");
+  press({"button.file.export"});
+  share("Web page");
+  press({"export.more"});
+  share("Slides");
+  const std::string page = data_of_page(*files::read_file(written(".html"), 50'000'000));
+  EXPECT_NE(page.find("Zebras agree."), std::string::npos);
+  if (std::system("command -v pdftotext >/dev/null") != 0)
+    GTEST_SKIP() << "no pdftotext, so the slides are not checked";
+  ASSERT_EQ(std::system(("pdftotext '" + written(".pdf") + "'").c_str()), 0);
+  EXPECT_NE(files::read_file(written(".txt"), 1'000'000)->find("Zebras agree."), std::string::npos);
+}
+
 TEST_F(StoryAsking, LessonSixGetsASentenceAQuestionAndATaskThatReachSlidesAndPage) {
   open_lesson_six();
   press({"story.span:2"});
