@@ -110,6 +110,26 @@ TEST_F(Keeping, SavingFromAFieldLeavesTheFieldAsItIs) {
   EXPECT_TRUE(w.state().quit);
 }
 
+TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
+  edit_lesson("mine.md");
+  EXPECT_FALSE(w.app().story().file().is_unsaved());
+  clicks({"story.option:1"});
+  w.key('A', true);
+  w.type("zebra");
+  w.close_window();
+  ASSERT_TRUE(asks("Save the story “" + document().title() + "”?"));
+  keys(key::kEscape);
+  clicks({"story.option:2"});
+  w.key('A', true);
+  w.type("yak");
+  w.wait_a_second();
+  w.restart();
+  keys(key::kEnter);
+  ASSERT_NE(w.app().story().document(), nullptr);
+  for (const char* word : {"zebra", "yak"})
+    EXPECT_NE(document().text().find(word), std::string::npos) << word;
+}
+
 TEST_F(Keeping, QuittingAsksAboutEachByNameAndEscTakesBackAllAnswers) {
   work_in_run();
   draw();

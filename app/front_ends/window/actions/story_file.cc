@@ -1,15 +1,52 @@
 #include "app/front_ends/window/actions/story_file.h"
 
+#include <algorithm>
 #include <cctype>
 #include <filesystem>
 #include <memory>
+#include <optional>
 
 #include "app/front_ends/window/actions/storytelling.h"
+#include "app/front_ends/window/state/soft_lines.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/draft.h"
 
 namespace ui {
+namespace {
+
+void unwrap_question(story::Proposal& question) {
+  question.question = unwrapped(question.question);
+  for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
+}
+
+// Returns the story's text with the question whose words the user is changing. Returns nullopt if
+// there is none, or if a lesson cannot hold it yet.
+std::optional<std::string> with_open_question(Storytelling& telling) {
+  const story::Document& document = *telling.document();
+  const auto written = [&](const auto& write) -> std::optional<std::string> {
+    story::Document copy(document.text(), document.file(), document.images());
+    return write(copy) ? std::optional(copy.text()) : std::nullopt;
+  };
+  if (const QuestionForm* form = telling.form()) {
+    if (!form->is_changed()) return std::nullopt;
+    story::OwnQuestion own = form->question;
+    unwrap_question(own.words);
+    return written([&](story::Document& copy) { return own.write(copy); });
+  }
+  if (!telling.opened) return std::nullopt;
+  const story::Proposal& offered = telling.proposals()[*telling.opened];
+  story::Proposal question = telling.reworded;
+  unwrap_question(question);
+  const auto same = [](const auto& one, const auto& other) { return one.text == other.text; };
+  if (question.question == offered.question &&
+      std::equal(question.options.begin(), question.options.end(), offered.options.begin(),
+                 offered.options.end(), same))
+    return std::nullopt;
+  return written([&](story::Document& copy) { return copy.ask(telling.step(), question); });
+}
+
+}  // namespace
 
 StoryFile::StoryFile(UiState& state, Leaving& leaving, Storytelling& telling)
     : TextWork(state, leaving, Writing::kStory, ".md"), telling_(telling) {}
@@ -19,10 +56,14 @@ std::string StoryFile::name() const {
 }
 
 std::string StoryFile::text() const {
-  return telling_.document() == nullptr ? "" : telling_.document()->text();
+  if (telling_.document() == nullptr) return "";
+  return with_open_question(telling_).value_or(telling_.document()->text());
 }
 
-void StoryFile::catch_up() { telling_.commit(); }
+void StoryFile::catch_up() {
+  telling_.commit();
+  keep();
+}
 
 void StoryFile::show() { telling_.show(); }
 

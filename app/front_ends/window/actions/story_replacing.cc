@@ -67,10 +67,14 @@ void Storytelling::redo() {
 // Each commit plays the run again, so not every key gets one.
 void Storytelling::keep_typed(double seconds) {
   constexpr double kDelay = 0.5;
-  unkept_seconds_ = has_typed() ? unkept_seconds_ + seconds : 0;
+  // The words of an open question are not committed, but they are kept.
+  const bool types =
+      has_typed() || (state_.shown.has(Show::kStory) && ImGui::GetIO().WantTextInput);
+  if (!types && unkept_seconds_ == 0) return;
+  unkept_seconds_ += types ? seconds : kDelay;
   if (unkept_seconds_ < kDelay) return;
   unkept_seconds_ = 0;
-  commit();
+  file_.catch_up();
 }
 
 std::string Storytelling::file_name() const {
