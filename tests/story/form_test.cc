@@ -105,7 +105,7 @@ void edit_at_random(TextEditor& editor, std::mt19937_64& random, bool sentence) 
     editor.toggle(
         std::array{&LetterStyle::strong, &LetterStyle::emphasis, &LetterStyle::code}[kind]);
   } else if (kind == 3 && editor.selects()) {
-    editor.set_link(std::array{"", "https://a.b/c_(d)?e&amp;f", "a b`<.md"}[below(3)]);
+    editor.set_link(std::array{"", "https://example.org/c_(d)?e&amp;f", "a b`<.md"}[below(3)]);
   } else if (kind == 4) {
     editor.toggle(below(2) == 0 ? ListKind::kBullets : ListKind::kNumbers);
   } else if (kind == 5 && editor.selects()) {

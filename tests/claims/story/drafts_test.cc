@@ -177,7 +177,12 @@ std::string false_claims(StoryBook& book, const Run& run) {
 
 TEST(StoryClaims, EachTemplateHasAClaim) {
   const StoryBook book = story_book();
-  EXPECT_EQ(book.unclaimed(templates_in({"app/teaching/story"})), "");
+  std::set<std::string> told = templates_in({"app/teaching/story"});
+  // No draft of a run has these. The tests Conditions and ProofDraft compare them with their runs.
+  const std::set<std::string> elsewhere =
+      templates_in({"app/teaching/story/conditions.cc", "app/teaching/story/proof_draft.cc"});
+  for (const std::string& sentence : elsewhere) told.erase(sentence);
+  EXPECT_EQ(book.unclaimed(told), "");
   // A draft quotes only some templates of these files. One without a claim fails when it is met.
   EXPECT_EQ(
       book.outdated(templates_in({"app/teaching/story", "app/explaining/explain/plain_words.cc",
