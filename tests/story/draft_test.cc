@@ -19,7 +19,7 @@ TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
           "n1 becomes leader of term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
           "“put x=2” waits", "Now there are two leaders: n1 and n3",
           "n1 steps down, because n3 has a higher term", "The cluster loses “x=2”",
-          "In the end, all 5 nodes have the same log"}));
+          "Only the side with a majority can commit"}));
   EXPECT_EQ(story.text_of(3),
             "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
             "voters, and a commit needs 3.");
@@ -35,7 +35,7 @@ TEST(Draft, ACaptionStaysBeforeItsCommand) {
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title_of(0), "A leader");
   EXPECT_TRUE(story.text_of(0).starts_with(
-      "n1 becomes leader of term 1. n1 is told to start an election."));
+      "n1 is told to start an election. n1 becomes leader of term 1."));
   EXPECT_EQ(story.title_of(1), "Now cut it off");
   EXPECT_EQ(story.title_of(2), "The network cuts off the leader n1");
   Played& played = *story.played();

@@ -64,7 +64,19 @@ TEST(DraftTruth, AVoteIsExplainedWithTheLogsAtTheVote) {
 
 TEST(DraftTruth, AHandoverHasOneWinner) {
   const Document story = drafted(run_of_file("new-member.scenario"), 99);
-  EXPECT_EQ(answer_of(asked(story, "hand over to n4. Who leads next?")).text, "n4");
+  const std::vector<std::string> titles = titles_of(story);
+  const auto order = std::find_if(titles.begin(), titles.end(), [](const std::string& title) {
+    return title.ends_with("tells n4 to take over");
+  });
+  ASSERT_NE(order, titles.end());
+  EXPECT_EQ(answer_of(asked(story, "The order reaches n4. What does it do?")).text,
+            "It starts an election");
+  const auto win = std::find_if(order, titles.end(), [](const std::string& title) {
+    return title.find("becomes leader") != std::string::npos;
+  });
+  ASSERT_NE(win, titles.end());
+  EXPECT_TRUE(win->starts_with("n4 "));
+  EXPECT_EQ(story.text().find("n2 or n4"), std::string::npos);
 }
 
 TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {

@@ -65,7 +65,7 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     const bool moved = !scene.moments_.empty() && scene.moments_.back().cue.at != cue.at;
     subject.news_after = moved ? scene.moments_.back().cue.at.events : before.news_after;
     subject.counts_oldest = !names_entries;
-    subject.counts_winner = ring && before.counts_winner;
+    subject.counts_winner = subject.counts_winner || (ring && before.counts_winner);
     // A count keeps its entry, also if another one takes that place.
     const std::vector<std::uint64_t>& entries = subject.pointed.entries;
     if (entries.empty() || entries == std::vector{before.counted.index}) {

@@ -106,6 +106,9 @@ std::optional<std::string> command_of(const raft::Entry& entry) {
   std::string label = scene::entry_label(entry);
   if (is_drawn(entry, label)) return std::nullopt;
   if (is_compaction(entry)) return words::tr("compact");
+  // Only the console writes a learner as "~n4".
+  if (label.starts_with("~n") && entry.type != raft::EntryType::kNormal)
+    label = words::tr("learner {1}", label.substr(1));
   label = if_short(label);
   // A batch is named only by its first command.
   if (label.empty() || label.ends_with("…")) return std::nullopt;

@@ -39,7 +39,8 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
           .held = shows("held"),
           .only_named_links = only || terms,
           .only_named_clients = only,
-          .hides_counts = (only || terms) && !shows("count"),
+          .hides_counts = (only || terms) && !shows("count") && !shows("election"),
+          .counts_winner = shows("election"),
           .only_terms = terms};
 }
 

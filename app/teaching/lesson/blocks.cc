@@ -258,12 +258,12 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "there is no panel '" + std::string(rest.substr(0, 40)) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
-    constexpr std::array<std::string_view, 8> kValues = {"commit", "match", "vote", "timer",
-                                                         "held",   "count", "only", "terms"};
+    constexpr std::array<std::string_view, 9> kValues = {
+        "commit", "match", "vote", "timer", "held", "count", "only", "terms", "election"};
     item.kind = FocusKind::kShow;
     item.panel = std::string(rest);
     if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
-    wrong = "show expects commit, match, vote, timer, held, count, only or terms";
+    wrong = "show expects commit, match, vote, timer, held, count, election, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
             std::string(text.substr(0, 40)) + "'";

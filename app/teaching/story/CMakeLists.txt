@@ -1,4 +1,5 @@
 raftarium_library(story COLD
+  ask_changes.cc
   ask_elections.cc
   ask_requests.cc
   ask_returns.cc

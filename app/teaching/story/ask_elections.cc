@@ -151,6 +151,9 @@ Status ask_who_leads(Asker& asker) {
     return one.news == News::kLeader && one.fact.node == winner->id;
   });
   if (win == all.rend()) return ok();
+  // The step before has told whom the voters refuse.
+  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
+  if (!earlier.empty() && earlier.back().refusal == raft::Reason::kLogOlder) return ok();
   session::Session& session = passage.played.session;
   RAFT_TRY_ASSIGN(const Moment eve, moment_at(session, {win->at.at, win->at.events - 1}));
   RAFT_TRY(session.seek(session::AtPosition{passage.span.to}));

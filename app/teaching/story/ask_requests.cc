@@ -25,7 +25,7 @@ Choice success_choice(const sim::RequestView& request, bool stuck) {
 void ask_about_a_client(Asker& asker) {
   const Passage& passage = asker.passage();
   const std::vector<const Headline*> sent = passage.all(News::kRequest);
-  const sim::RequestView* request = sent.size() == 1 ? passage.request_of(*sent.front()) : nullptr;
+  const sim::RequestView* request = sent.empty() ? nullptr : passage.request_of(*sent.front());
   if (request == nullptr || is_failed_cas(*request) || !passage.all(News::kViolation).empty() ||
       request->request.operation == sim::Operation::kReadIndex ||
       request->request.read > sim::ReadMode::kIndex)
@@ -60,9 +60,12 @@ void ask_about_a_client(Asker& asker) {
     if (passage.has_had(News::kAnswer)) return;
     worth = 0;
   }
+  const std::string name = request_name(*request);
   asker.add(
       Topic::kClient, worth,
-      phrase("“{1}” reaches {2}. What does the client get?", request_name(*request), leader->id),
+      sim::is_read(request->request.operation)
+          ? phrase("“{1}” reaches {2} as a safe read. What does the client get?", name, leader->id)
+          : phrase("“{1}” reaches {2}. What does the client get?", name, leader->id),
       std::move(choices), sent.front());
 }
 

@@ -23,65 +23,65 @@ bool crashed_as_leader(const Passage& passage, raft::NodeId node) {
 void ask_about_a_restart(Asker& asker) {
   const Passage& passage = asker.passage();
   const std::span<const Headline> all = passage.headlines();
-  if (all.size() != 1 || all.front().fact.kind != sim::FactKind::kRestart ||
-      passage.has_had(News::kRestart))
+  if (all.size() != 1 || all.front().fact.kind != sim::FactKind::kRestart) return;
+  const raft::NodeId id = all.front().fact.node;
+  const sim::NodeView* old = passage.before.view.node(id);
+  if (old == nullptr || old->state != sim::NodeState::kDown || !crashed_as_leader(passage, id))
     return;
-  const sim::NodeView& node = *passage.after.view.node(all.front().fact.node);
-  const sim::NodeView* old = passage.before.view.node(node.id);
-  if (old == nullptr || old->state != sim::NodeState::kDown || node.last != old->last ||
-      node.last.value == 0)
-    return;
-  const std::string name = node_name(node.id), last = std::to_string(node.last.value);
+  const std::string role = "role " + node_name(id) + " = ";
   std::vector<Choice> choices = {
-      {phrase("A follower with its old log"),
+      {phrase("As a follower"),
        phrase("Term, vote and log are on the disk. The role is not, so each node starts as a "
               "follower."),
-       "role " + name + " = follower and last " + name + " = " + last},
-      {phrase("A follower with no log"),
-       phrase("A crash erases the memory, but the log is on the disk."), "last " + name + " = 0"}};
-  const bool led = crashed_as_leader(passage, node.id);
-  if (led) {
-    choices.push_back(
-        {phrase("The leader again"),
-         phrase("A node does not store its role. To lead again, it must win an election."),
-         "leader " + name});
-  }
+       role + "follower"},
+      {phrase("As a candidate"),
+       phrase("A node starts an election only when its timer has run out."), role + "candidate"},
+      {phrase("As a leader"),
+       phrase("A node does not store its role. To lead again, it must win an election."),
+       role + "leader"}};
   asker.shuffle(choices);
-  asker.add(Topic::kRestart, led ? 6 : 2, phrase("What is it at first?"), std::move(choices));
+  asker.add(Topic::kRestart, 6, phrase("{1} was the leader. In which role does it restart?", id),
+            std::move(choices), &all.front());
+}
+
+std::uint64_t snapshots_to(const Moment& moment, raft::NodeId node) {
+  std::uint64_t count = 0;
+  for (const auto& link : moment.view.snapshots) count += link.to == node ? link.count : 0;
+  return count;
 }
 
 void ask_how_it_catches_up(Asker& asker) {
   const Passage& passage = asker.passage();
-  std::vector<const Headline*> news = passage.all(News::kSnapshot);
+  std::vector<const Headline*> news = passage.all(News::kSnapshotSent);
   const bool by_snapshot = !news.empty();
   if (!by_snapshot) news = passage.all(News::kCaughtUp);
+  if (news.empty() || !passage.all(News::kOverwrite).empty()) return;
+  const sim::Fact& fact = news.front()->fact;
   const sim::NodeView* leader = passage.before.view.node(passage.before.view.leader);
-  const sim::NodeView* node =
-      news.empty() ? nullptr : passage.before.view.node(news.front()->fact.node);
+  const sim::NodeView* node = passage.before.view.node(by_snapshot ? fact.to.node : fact.node);
   // Without a compacted log, there is nothing to think about.
   if (leader == nullptr || node == nullptr || leader->first.value <= 1 ||
-      node->last >= leader->last || by_snapshot != (node->last.value + 1 < leader->first.value) ||
-      !passage.all(News::kOverwrite).empty())
+      node->last >= leader->last || by_snapshot != (node->last.value + 1 < leader->first.value))
     return;
-  const std::string name = node_name(node->id), last = std::to_string(node->last.value);
-  const std::string grows = "last " + name + " > " + last;
-  const std::string jumps = "first " + name + " > " + std::to_string(node->last.value + 1);
+  const std::uint64_t earlier = snapshots_to(passage.before, node->id);
+  if (by_snapshot != (snapshots_to(passage.after, node->id) > earlier)) return;
+  const std::string name = node_name(node->id);
+  const std::string grows = "last " + name + " > " + std::to_string(node->last.value);
+  const std::string sent = "snapshots *->" + name + " > " + std::to_string(earlier);
   const Phrase logs = phrase("{1} needs entry {2} next, and the log of {3} begins at entry {4}.",
                              node->id, node->last.value + 1, leader->id, leader->first);
   std::vector<Choice> choices = {
       {phrase("It gets the missing entries"),
        by_snapshot ? phrase("The leader cannot send entries that it has compacted.") : logs,
-       grows + " and not " + jumps},
+       grows + " and not " + sent},
       {phrase("It gets a snapshot"),
        by_snapshot
            ? logs
            : phrase("A leader sends a snapshot only if it has compacted an entry that is needed."),
-       grows + " and " + jumps},
+       sent},
       {phrase("It cannot catch up"),
        phrase("Compaction loses nothing: the store holds the result of the dropped entries."),
-       "not " + grows}};
-  if (by_snapshot != (passage.after.view.node(node->id)->first.value > node->last.value + 1))
-    return;
+       "not " + grows + " and not " + sent}};
   asker.shuffle(choices);
   asker.add(Topic::kSnapshot, by_snapshot ? 12 : 7, phrase("How does {1} catch up?", node->id),
             std::move(choices));

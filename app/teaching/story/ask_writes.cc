@@ -25,7 +25,9 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   // An earlier step has told what happens to such an entry.
   if (!commits && passage.has_had(News::kOverwrite)) return;
   const bool inherited = commits && life.commit_term != entry.term;
-  if (commits && !inherited && passage.all(News::kAnswer).empty()) return;
+  // If a majority has it already, the picture gives the answer.
+  const bool is_plain = passage.all(News::kAnswer).empty() || open.disks >= passage.before.majority;
+  if (commits && !inherited && is_plain) return;
   const std::string committed = "committed " + open.id(), disks = "disks " + open.id();
   std::vector<Choice> choices = {
       {phrase("It gets committed"),

@@ -22,9 +22,13 @@ bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vect
   if (!all_told && topic != Topic::kViolation) return false;
   words::Phrase lead_in;
   for (const Headline* one : commands_) {
-    if (all_told && one != told) lead_in = then(lead_in, deed_words(passage_, *one));
+    // Requests that come later do not change what the first one gets.
+    const bool follows =
+        told != nullptr && one > told && one->news == News::kRequest && topic == Topic::kClient;
+    if (all_told && one != told && !follows) lead_in = then(lead_in, deed_words(passage_, *one));
   }
-  const bool foreseeable = commands_.size() <= kMostForeseen || topic == Topic::kViolation;
+  const bool foreseeable =
+      lead_in.empty() || commands_.size() <= kMostForeseen || topic == Topic::kViolation;
   return add({topic, foreseeable ? worth : 0, then(lead_in, question), std::move(choices)});
 }
 

@@ -37,6 +37,8 @@ void ask_about_the_present(Asker& asker);
 void ask_about_entries(Asker& asker);
 void ask_about_a_client(Asker& asker);
 void ask_about_a_return(Asker& asker);
+void ask_about_a_successor(Asker& asker);
+void ask_about_members(Asker& asker);
 void ask_about_a_candidate(Asker& asker);
 // Moves the session, and moves it back. Errors: those of Session::seek().
 Status ask_who_leads(Asker& asker);

@@ -11,7 +11,7 @@ namespace {
 constexpr sim::Duration kQuiet{2500}, kLongest{6000};
 // A message and its answer need about this long.
 constexpr sim::Duration kRoundTrip{3000};
-constexpr std::size_t kMostWrites = 3, kMostSettings = 2;
+constexpr std::size_t kMostWrites = 6, kMostSettings = 2;
 
 bool is_among(News news, std::initializer_list<News> kinds) {
   return std::find(kinds.begin(), kinds.end(), news) != kinds.end();
@@ -101,7 +101,7 @@ class Grouper {
     }
     if (has_command({"campaign", "transfer"}) && is_among(point, {kSetting, kStepDown}))
       return is_among(next.news, {kStepDown, kLeader, kViolation}) ||
-             (point == kSetting && next.news == kNoWinner);
+             (point == kSetting && is_among(next.news, {kNoWinner, kHandover}));
     if (point == kSetting) {
       return (has_command({"compact"}) && next.news == kCompacted) ||
              (has_command({"change"}) && is_among(next.news, {kMembers, kCaughtUp}));
@@ -109,7 +109,8 @@ class Grouper {
     if (point == kHeal) return is_among(next.news, {kStepDown, kCaughtUp, kSnapshot, kOverwrite});
     if (point == kCaughtUp && next.news == kMembers) return has_command({"change"});
     if (next.news == kCaughtUp)
-      return point >= kCaughtUp && !is_among(point, {kStepDown, kNoWinner, kCompacted});
+      return point >= kCaughtUp &&
+             !is_among(point, {kHandover, kStepDown, kNoWinner, kCompacted, kSnapshotSent});
     if (next.news == kOverwrite) return is_among(point, {kOverwrite, kCaughtUp});
     return next.news == point && is_among(point, {kSnapshot, kMembers});
   }
@@ -157,8 +158,8 @@ class Grouper {
       burst.span.to = settle(burst, before);
       if (burst.news == kRequest)
         burst.span.to = std::max(burst.span.to, follow(burst, before), is_before);
-    } else if (!is_among(burst.news,
-                         {kSetting, kRestart, kCut, kCrash, kNoWinner, kStepDown, kViolation})) {
+    } else if (!is_among(burst.news, {kSetting, kRestart, kCut, kCrash, kHandover, kNoWinner,
+                                      kStepDown, kSnapshotSent, kViolation})) {
       burst.span.to = follow(burst, before);
     }
     bursts_.push_back(burst);

@@ -20,6 +20,20 @@ bool is_one_of(const sim::Command& command) {
   return (std::holds_alternative<Kinds>(command) || ...);
 }
 
+// Returns the first order of this kind that has its effect at the receiver soon, or null.
+const Headline* first_obeyed(const std::vector<Headline>& orders, News kind,
+                             const std::vector<Headline>& headlines, News effect) {
+  constexpr sim::Duration kSoon{8000};
+  for (const Headline& order : orders) {
+    const auto obeys = [&](const Headline& one) {
+      return one.news == effect && one.fact.node == order.fact.to.node &&
+             one.at.events > order.at.events && one.at.at - order.at.at <= kSoon;
+    };
+    if (order.news == kind && std::any_of(headlines.begin(), headlines.end(), obeys)) return &order;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 void Chronicle::add(News news, const sim::Fact& fact) {
@@ -135,6 +149,14 @@ void Chronicle::note_log(const sim::Fact& fact) {
   }
 }
 
+void Chronicle::note_message(const sim::Fact& fact) {
+  if (fact.kind != sim::FactKind::kSend) return;
+  if (fact.message_type == "timeout-now")
+    orders_.push_back({News::kHandover, position_of(fact), fact});
+  if (fact.message_type == "snapshot-chunk" && fact.chunk <= 1)
+    orders_.push_back({News::kSnapshotSent, position_of(fact), fact});
+}
+
 void Chronicle::note_client(const sim::Fact& fact) {
   if (fact.client >= sim::kFirstWorkloadClient) return;
   if (std::holds_alternative<sim::Ending>(fact.detail)) add(News::kAnswer, fact);
@@ -155,6 +177,7 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   note_election(fact);
   note_machine(fact);
   note_log(fact);
+  note_message(fact);
   note_client(fact);
 }
 
@@ -197,6 +220,11 @@ void Chronicle::finish(session::Session& session) {
   end_ = session.position();
   for (Headline& lost : lost_elections(ballots_, std::span(headlines_).first(known), end_))
     headlines_.push_back(std::move(lost));
+  for (const auto& [order, effect] : {std::pair(News::kHandover, News::kLeader),
+                                      std::pair(News::kSnapshotSent, News::kSnapshot)}) {
+    if (const Headline* first = first_obeyed(orders_, order, headlines_, effect))
+      headlines_.push_back(*first);
+  }
   std::stable_sort(headlines_.begin(), headlines_.end(),
                    [](const Headline& a, const Headline& b) { return a.at.events < b.at.events; });
   bursts_ = bursts_of({headlines_, effects_, beats_, session.view().requests});

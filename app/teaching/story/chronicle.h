@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -26,9 +27,11 @@ enum class News : std::uint8_t {
   kCaughtUp,
   kCompacted,
   kMembers,
+  kHandover,  // a leader tells a node to take over, for the first time
   kNoWinner,  // an election that the candidate does not win
   kStepDown,
-  kInherited,  // a leader commits a write of an older term
+  kInherited,     // a leader commits a write of an older term
+  kSnapshotSent,  // for the first time
   kSnapshot,
   kLeader,
   kOverwrite,
@@ -47,6 +50,7 @@ struct Headline {
   raft::NodeId refuser{};     // kSetting: the node that has refused the command
   std::uint64_t request = 0;  // the request that is answered; 0: none
   check::Property property{};
+  std::optional<raft::Reason> refusal{};  // kNoWinner: why a voter has refused the candidate
   std::uint64_t newer = 0;  // kViolation: the request that shows the answer to be stale; 0: none
 };
 
@@ -96,11 +100,13 @@ class Chronicle : public session::Listener {
   void stir(const sim::Fact& fact);
   void note_machine(const sim::Fact& fact);
   void note_log(const sim::Fact& fact);
+  void note_message(const sim::Fact& fact);
   void note_client(const sim::Fact& fact);
   void note_election(const sim::Fact& fact);
   void add_violations(session::Session& session);
 
   std::vector<Headline> headlines_;
+  std::vector<Headline> orders_;  // snapshots and orders to take over, also those without effect
   std::vector<sim::Fact> ballots_;
   std::vector<Burst> bursts_;
   std::vector<sim::Position> stirs_;

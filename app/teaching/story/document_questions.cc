@@ -120,7 +120,7 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
     RAFT_TRY_ASSIGN(const Told told, tell(*played_, played_->span_of(step)));
     const bool spoils = told.hint != Hint::kWhyItWaits || !proposal.decided_by.empty();
     if (spoils && drafted(step).text) {
-      for (Change& one : text_changes(step, told.discreet.text()))
+      for (Change& one : text_changes(step, told.text(true).text()))
         changes.push_back(std::move(one));
     }
   }

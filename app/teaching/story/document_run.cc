@@ -43,15 +43,16 @@ Lines inner_lines(const Source& source, std::initializer_list<Piece> blocks, con
 Document::Drafted Document::drafted(std::size_t step) {
   const Result<Told> told = tell(*played_, played_->span_of(step));
   if (!told) return {};
-  const std::string title = told->title.text(), text = told->text.text();
-  return {title == title_of(step), text == text_of(step) || told->discreet.text() == text_of(step)};
+  const std::string title = told->title.text(), text = told->text().text();
+  return {title == title_of(step),
+          text == text_of(step) || told->text(true).text() == text_of(step)};
 }
 
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, span));
   std::vector<Change> changes;
   if (words.title) changes = title_changes(step, told.title.text());
-  if (words.text) append(changes, text_changes(step, told.text.text()));
+  if (words.text) append(changes, text_changes(step, told.text().text()));
   return changes;
 }
 
@@ -73,13 +74,13 @@ Status Document::split(const sim::Position& at) {
   RAFT_TRY_ASSIGN(const Told first, tell(*played_, {whole.from, at}));
   RAFT_TRY_ASSIGN(const Told second, tell(*played_, {at, whole.to}));
   Lines between = source_.lines(block->end - 1, block->end);
-  append(between, paragraph_lines(first.text.text()));
+  append(between, paragraph_lines(first.text().text()));
   append(between,
          {"", "## " + as_markdown(words.title ? second.title.text() : title_of(step)), ""});
   append(between, source_.lines(block->line, block->line + 1));
   RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, {{at, between}}));
   append(changes, title_changes(step, first.title.text()));
-  if (words.text) append(changes, text_changes(step, second.text.text()));
+  if (words.text) append(changes, text_changes(step, second.text().text()));
   return change_steps(std::move(changes), pictured() + (pictured() >= step ? 1 : 0));
 }
 
@@ -150,7 +151,7 @@ Status Document::join_with_next(std::size_t step) {
       focus != nullptr && find_block(step + 1, "focus") != nullptr)
     changes.push_back(source_.removal(*focus));
   RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
-  if (second.text) append(changes, text_changes(step + 1, told.text.text()));
+  if (second.text) append(changes, text_changes(step + 1, told.text().text()));
   if (first.title)
     append(changes, title_changes(step, second.title ? told.title.text() : title_of(step + 1)));
   return change_steps(std::move(changes), picture);

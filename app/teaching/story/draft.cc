@@ -81,7 +81,11 @@ class Drafter {
       const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_};
       RAFT_TRY_ASSIGN(offers[i], questions_of(played_, next));
     }
-    while (questions-- > 0 && take_best(offers)) {
+    // Whoever wants only a few questions gets no easy one, unless the run has no other.
+    constexpr std::size_t kFew = 5;
+    const bool picky = questions <= kFew;
+    for (; questions > 0 && take_best(offers); --questions) {
+      if (picky) drop_easy(offers);
     }
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told[i]);
     return ok();
@@ -200,23 +204,33 @@ class Drafter {
     return false;
   }
 
+  bool is_followed_at_once(const sim::Position& at) const {
+    const std::span<const Headline> later = played_.chronicle.headlines({at, end_});
+    return !later.empty() && later.front().commanded && later.front().at.at == at.at;
+  }
+
   void write_words(std::size_t index, const Told& told) {
     constexpr std::size_t kLongestHeadline = 64;
     DraftStep& step = steps_[index];
     step.focus = told.focus;
-    step.text = hint_spoils(index, told.hint) ? told.discreet : told.text;
     const std::string caption(lesson::trimmed(step.caption));
     const bool is_headline = characters::columns_of(caption) <= kLongestHeadline &&
                              caption.find('\n') == std::string::npos;
-    if (told.quiet && !caption.empty()) step.text = {};
+    const bool named = !step.title.empty();
+    step.text = told.deeds;
     if (step.title.empty() && told.quiet && !caption.empty() && is_headline) {
       step.title = words::Phrase::as_is(caption);
       step.caption.clear();
     } else if (step.title.empty()) {
       step.title = told.title;
     } else if (!told.quiet) {
-      step.text = then(as_sentence(told.title), step.text);
+      step.text = then(step.text, as_sentence(told.title));
     }
+    // A caption is the teacher's own explanation, unless it may announce the next command.
+    const bool announces = !named && !told.quiet && is_followed_at_once(step.end);
+    if (caption.empty() || announces)
+      step.text = then(step.text, hint_spoils(index, told.hint) ? told.discreet : told.reason);
+    step.text = then(step.text, told.others);
     if (shown_span(index) != span_of(index))
       step.text = then(words::phrase("The story skips a part of the run."), step.text);
   }
@@ -281,6 +295,14 @@ class Drafter {
     };
     return one.text == other.text || (one.topic == other.topic && one.topic != Topic::kViolation &&
                                       reason(one) == reason(other));
+  }
+
+  // A second question in a step must be worth more than a first.
+  void drop_easy(std::vector<std::vector<Question>>& offers) const {
+    for (std::size_t i = 0; i < offers.size(); ++i) {
+      const int least = steps_[i].questions.empty() ? 3 : 8;
+      std::erase_if(offers[i], [least](const Question& one) { return one.worth < least; });
+    }
   }
 
   // Prefers topics and steps that have no question yet.

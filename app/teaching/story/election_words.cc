@@ -67,6 +67,14 @@ Point win_point(const Passage& passage, const Headline& win) {
               tally_words(winner, fact),
               {},
               plain_focus()};
+  const auto& nodes = passage.after.view.nodes;
+  const auto is_in_the_way = [&](const sim::NodeView& node) {
+    const bool runs = node.state == sim::NodeState::kUp;
+    return runs && node.id != winner.id &&
+           (node.role != sim::RoleName::kFollower || !passage.after.can_talk(node.id, winner.id));
+  };
+  if (!point.text.empty() && std::none_of(nodes.begin(), nodes.end(), is_in_the_way))
+    point.focus += ", show election";
   if (point.text.empty()) point.text = winner.mistakes.empty() ? rule_words(fact) : Phrase();
   if (leaders.size() > 1 && leaders.back()->term == winner.term) {
     const sim::NodeView& old = leaders.front() == &winner ? *leaders[1] : *leaders.front();
@@ -76,11 +84,26 @@ Point win_point(const Passage& passage, const Headline& win) {
   } else if (win.ordered) {
     point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
   } else {
-    point.text = then(phrase("Its election timer ran out, so it asked for votes."), point.text);
-    // The picture shows this entry from now on.
-    if (fact.term.value == 1 && winner.last.value == 1)
-      point.text = then(point.text, phrase("Its first entry is empty."));
+    point.text =
+        then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
+    // If a run has writes, its pictures show this entry from now on.
+    const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
+    const auto writes = [](const Headline& one) { return one.fact.text.starts_with("put"); };
+    if (fact.term.value == 1 && winner.last.value == 1 &&
+        std::any_of(all.begin(), all.end(), writes))
+      point.text = then(point.text, phrase("A new leader begins with an empty entry."));
   }
+  return point;
+}
+
+Point handover_point(const Passage& passage, const Headline& order) {
+  const raft::NodeId leader = order.fact.from.node, heir = order.fact.to.node;
+  Point point{.focus = message_focus(passage, order.fact)};
+  if (point.focus.empty()) return {};
+  point.title = phrase("{1} tells {2} to take over", leader, heir);
+  if (passage.after.last_entries.at(leader) == passage.after.last_entries.at(heir))
+    point.text = phrase("{1} has made sure that {2} has its whole log, so that nothing is lost.",
+                        leader, heir);
   return point;
 }
 
@@ -145,6 +168,8 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
     point.title = phrase("The votes of term {1} are split", node.term);
     point.text = phrase("{1} gets no vote from {2}, because a node has only one vote in each term.",
                         node.id, one_of(taken));
+    point.text =
+        then(point.text, phrase("Without a majority, a candidate waits for a new random timeout."));
     point.focus = "show only, show vote";
   } else {
     point.title = phrase("{1} asks for votes, but has no majority", node.id);

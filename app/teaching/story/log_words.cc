@@ -53,6 +53,13 @@ std::vector<const Headline*> settings_like(const Passage& passage, std::string_v
   return found;
 }
 
+Phrase compacted_words(raft::NodeId node) {
+  return phrase(
+      "{1} needs entries that the leader has compacted. So the leader sends a copy of its store "
+      "instead.",
+      node);
+}
+
 Phrase members_title(const raft::ConfState& old, const raft::ConfState& now) {
   if (!now.outgoing.empty()) return phrase("The old and the new voters decide together");
   std::vector<Phrase> changes;
@@ -136,11 +143,20 @@ Point catch_up_point(const Passage& passage, const Headline& append) {
 Point compaction_point(const Passage& passage, const Headline& compaction) {
   const raft::Index through = std::get<kv::Note>(compaction.fact.detail).entry;
   return {phrase("The log is compacted up to entry {1}", through),
-          phrase("A node may drop these entries once it has applied them, because its store holds "
-                 "their result."),
+          phrase("The entry “compact” lets each node drop the entries up to there. Its store holds "
+                 "their result, and serves as a snapshot."),
           {},
           plain_focus(),
           settings_like(passage, "compact")};
+}
+
+Point sending_point(const Passage& passage, const Headline& snapshot) {
+  const std::string focus = message_focus(passage, snapshot.fact);
+  if (focus.empty()) return {};
+  return {phrase("{1} sends {2} a snapshot", snapshot.fact.from.node, snapshot.fact.to.node),
+          compacted_words(snapshot.fact.to.node),
+          {},
+          focus};
 }
 
 Point snapshot_point(const Passage& passage, const Headline& snapshot) {
@@ -148,9 +164,10 @@ Point snapshot_point(const Passage& passage, const Headline& snapshot) {
   const bool one = nodes.size() == 1;
   return {one ? phrase("{1} catches up with a snapshot", snapshot.fact.node)
               : phrase("{1} catch up with a snapshot", all_of(nodes)),
-          phrase("{1} needs entries that the leader has compacted. So the leader sends a copy of "
-                 "its store instead.",
-                 snapshot.fact.node),
+          passage.has_had(News::kSnapshotSent) && !passage.has_had(News::kSnapshot)
+              ? phrase("The snapshot replaces the old log and store. Only later entries are sent "
+                       "one by one.")
+              : compacted_words(snapshot.fact.node),
           {},
           plain_focus(one ? nodes.front() : raft::kNoNode)};
 }
@@ -168,9 +185,10 @@ Point members_point(const Passage& passage, const Headline& change) {
     point.text = then(how, phrase("Each decision needs a majority of both lists."));
   } else if (now.voters == before->config.voters &&
              now.learners.size() > before->config.learners.size()) {
-    point.text =
-        phrase("A learner gets the log, but has no vote. So a majority is still {1} of {2}.",
-               now.voters.size() / 2 + 1, now.voters.size());
+    point.text = phrase(
+        "A learner gets the log, but has no vote, so no commit waits while it catches up. A "
+        "majority is still {1} of {2}.",
+        now.voters.size() / 2 + 1, now.voters.size());
   } else {
     point.text = then(how, phrase("A majority is now {1} of {2} voters.", now.voters.size() / 2 + 1,
                                   now.voters.size()));

@@ -78,6 +78,7 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
     });
     if (disturbed) continue;
     if (lost->outdated || lost->split) {
+      headline.refusal = lost->outdated ? raft::Reason::kLogOlder : raft::Reason::kAlreadyVoted;
       const bool told =
           lost->outdated ? !outdated.insert(start.node).second : std::exchange(split, true);
       if (!told) found.push_back(std::move(headline));

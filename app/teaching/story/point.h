@@ -7,6 +7,7 @@
 
 #include "app/support/words/phrase.h"
 #include "app/teaching/story/telling.h"
+#include "app/teaching/story/theme.h"
 
 namespace story {
 
@@ -21,6 +22,8 @@ struct Point {
 // Returns the focus that shows the nodes and logs, and nothing that distracts from them.
 std::string plain_focus(raft::NodeId highlighted = {});
 std::string entry_focus(raft::Index index);
+// Returns the focus on a message that the fact sends. Empty if it is no longer on its way.
+std::string message_focus(const Passage& passage, const sim::Fact& send);
 
 Point stop_point(const Passage& passage, const Headline& stop);
 Point return_point(const Passage& passage, const Headline& comeback);
@@ -32,6 +35,7 @@ words::Phrase reunion_words(const Passage& passage);
 words::Phrase machine_deed(const Passage& passage, const Headline& command);
 
 Point win_point(const Passage& passage, const Headline& win);
+Point handover_point(const Passage& passage, const Headline& order);
 Point step_down_point(const Passage& passage, const Headline& step_down);
 Point no_winner_point(const Passage& passage, const Headline& candidacy);
 
@@ -39,6 +43,7 @@ Point overwrite_point(const Passage& passage, const Headline& overwrite);
 Point inherited_point(const Passage& passage, const Headline& commit);
 Point catch_up_point(const Passage& passage, const Headline& append);
 Point compaction_point(const Passage& passage, const Headline& compaction);
+Point sending_point(const Passage& passage, const Headline& snapshot);
 Point snapshot_point(const Passage& passage, const Headline& snapshot);
 Point members_point(const Passage& passage, const Headline& change);
 
@@ -55,8 +60,8 @@ bool is_stale_read(const Passage& passage, const Headline& violation);
 
 // For a passage in which nothing new happens.
 Point quiet_point(const Passage& passage);
-// The same at the end of the run.
-Point ending_point(const Passage& passage);
+// The same at the end of the run. If all has gone well, it answers the theme's question.
+Point ending_point(const Passage& passage, const Theme& theme);
 // Tells who leads and whom it reaches. The hint says what follows from that.
 Point standing_point(const Passage& passage);
 

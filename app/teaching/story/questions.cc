@@ -17,6 +17,8 @@ Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
   ask_about_a_client(asker);
   ask_about_a_return(asker);
   ask_about_entries(asker);
+  ask_about_a_successor(asker);
+  ask_about_members(asker);
   // If no time passes, the screen already shows the answer.
   if (span.to.at - span.from.at >= sim::ticks(1)) {
     RAFT_TRY(ask_who_leads(asker));

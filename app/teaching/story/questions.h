@@ -21,6 +21,9 @@ enum class Topic : std::uint8_t {
   kRestart,
   kReturn,
   kSnapshot,
+  kSurvival,
+  kHandover,
+  kMembers,
   kViolation
 };
 

@@ -1,5 +1,6 @@
 // Tells what a client gets, and why.
 #include <algorithm>
+#include <map>
 
 #include "app/teaching/story/command_words.h"
 #include "app/teaching/story/point.h"
@@ -167,21 +168,26 @@ Phrase refusal_reason(const RequestView& request) {
 Point writes_point(const Passage& passage) {
   constexpr std::size_t kMostNamed = 3;
   Point point{.tells = passage.all(News::kRequest)};
-  if (point.tells.size() < 2 || point.tells.size() > kMostNamed) return {};
-  std::vector<std::string> names;
+  if (point.tells.size() < 2) return {};
+  std::multimap<raft::Index, std::string> by_index;
   for (const Headline* one : point.tells) {
     const RequestView* request = passage.request_of(*one);
     if (request == nullptr || request->outcome != Outcome::kOk ||
         request->request.operation != sim::Operation::kPut)
       return {};
-    names.push_back(request_name(*request));
-    for (const Life* life : entries_of(passage, *request))
-      point.focus += entry_focus(life->entry->index) + ", ";
+    const std::vector<const Life*> lives = entries_of(passage, *request);
+    by_index.emplace(lives.empty() ? raft::Index{} : lives.front()->entry->index,
+                     request_name(*request));
+    for (const Life* life : lives) point.focus += entry_focus(life->entry->index) + ", ";
   }
+  // Writes that are sent at once may arrive in any order.
+  std::vector<std::string> names;
+  for (const auto& write : by_index) names.push_back(write.second);
   point.focus += plain_focus();
   point.title = names.size() == 2
                     ? phrase("“{1}” and “{2}” succeed", names[0], names[1])
                     : phrase("“{1}”, “{2}” and “{3}” succeed", names[0], names[1], names[2]);
+  if (names.size() > kMostNamed) point.title = phrase("{1} writes succeed", names.size());
   point.text = phrase(
       "The leader appends each write to its log, and commits it as soon as a majority has stored "
       "it.");
@@ -189,8 +195,8 @@ Point writes_point(const Passage& passage) {
   const Reach reach = leader == nullptr ? Reach{} : passage.after.reach_of(*leader);
   if (reach.majority && reach.count < reach.of)
     point.text = phrase(
-        "The leader {1} reaches only {2} of {3} voters. That is a majority, so it commits without "
-        "the others.",
+        "The leader {1} reaches only {2} of {3} voters. That is a majority, which is enough to "
+        "commit.",
         leader->id, reach.count, reach.of);
   return point;
 }

@@ -13,7 +13,7 @@ using words::Phrase;
 
 // The members that are not up to date, by the reason.
 struct Stragglers {
-  std::vector<raft::NodeId> level{}, stopped{}, cut_off{}, behind{};
+  std::vector<raft::NodeId> stopped{}, cut_off{}, behind{};
 };
 
 Stragglers stragglers_of(const Moment& now, const sim::NodeView& leader) {
@@ -24,9 +24,8 @@ Stragglers stragglers_of(const Moment& now, const sim::NodeView& leader) {
       all.stopped.push_back(node.id);
     } else if (!now.can_talk(leader.id, node.id)) {
       all.cut_off.push_back(node.id);
-    } else {
-      const bool same = now.last_entries.at(node.id) == now.last_entries.at(leader.id);
-      (same ? all.level : all.behind).push_back(node.id);
+    } else if (now.last_entries.at(node.id) != now.last_entries.at(leader.id)) {
+      all.behind.push_back(node.id);
     }
   }
   return all;
@@ -60,20 +59,14 @@ Point broken_promise_point(const Passage& passage, const Headline& violation) {
   return point;
 }
 
-// Tells the last request that still waits, or else that the successful writes are safe.
-Phrase clients_words(const Moment& now) {
-  const auto errs = [](const sim::NodeView& node) { return !node.mistakes.empty(); };
-  if (std::any_of(now.view.nodes.begin(), now.view.nodes.end(), errs))
-    return phrase("Despite the mistake, this run has violated no property.");
-  bool written = false;
+// Tells the last request that still waits.
+Phrase waiting_words(const Moment& now) {
   for (std::size_t i = now.view.requests.size(); i-- > 0;) {
     const sim::RequestView& request = now.view.requests[i];
-    if (request.client >= sim::kFirstWorkloadClient) continue;
-    if (request.outcome == sim::Outcome::kPending) return outcome_words(request);
-    written = written || (request.outcome == sim::Outcome::kOk &&
-                          request.request.operation == sim::Operation::kPut);
+    if (request.client < sim::kFirstWorkloadClient && request.outcome == sim::Outcome::kPending)
+      return outcome_words(request);
   }
-  return written ? phrase("No write that a client saw succeed has been lost.") : Phrase();
+  return {};
 }
 
 }  // namespace
@@ -129,7 +122,7 @@ Point quiet_point(const Passage& passage) {
           plain_focus()};
 }
 
-Point ending_point(const Passage& passage) {
+Point ending_point(const Passage& passage, const Theme& theme) {
   const Moment& now = passage.after;
   if (const Headline* violation = passage.played.chronicle.first_violation())
     return broken_promise_point(passage, *violation);
@@ -141,14 +134,10 @@ Point ending_point(const Passage& passage) {
                       : phrase("In the end, {1} leads without a majority", leader->id);
     return point;
   }
-  const Stragglers all = stragglers_of(now, *leader);
-  Phrase title = phrase("In the end, {1} leads term {2}", leader->id, leader->term);
-  if (all.level.size() > 1) title = phrase("In the end, {1} have the same log", all_of(all.level));
-  if (all.level.size() > 2 && all.level.size() == now.view.nodes.size())
-    title = phrase("In the end, all {1} nodes have the same log", all.level.size());
-  const Phrase leads = phrase("{1} leads term {2}.", leader->id, leader->term);
-  return {title,
-          then(then(leads, straggler_words(all, leader->id)), clients_words(now)),
+  if (!theme.answer.empty())
+    return {theme.answer, then(theme.because, waiting_words(now)), {}, plain_focus()};
+  return {phrase("In the end, {1} leads term {2}", leader->id, leader->term),
+          phrase("Despite the mistake, this run has violated no property."),
           {},
           plain_focus()};
 }

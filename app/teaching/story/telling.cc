@@ -1,6 +1,7 @@
 #include "app/teaching/story/telling.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/teaching/story/command_words.h"
 #include "app/teaching/story/point.h"
@@ -54,6 +55,10 @@ Point point_of(const Passage& passage, const Headline& headline) {
       return compaction_point(passage, headline);
     case News::kMembers:
       return members_point(passage, headline);
+    case News::kHandover:
+      return handover_point(passage, headline);
+    case News::kSnapshotSent:
+      return sending_point(passage, headline);
     case News::kNoWinner:
       return no_winner_point(passage, headline);
     case News::kStepDown:
@@ -73,7 +78,7 @@ Point point_of(const Passage& passage, const Headline& headline) {
 }
 
 // Of two equal headlines it takes the later one. But later violations just follow from the first.
-Point weightiest_point(const Passage& passage) {
+Result<Point> weightiest_point(const Passage& passage) {
   std::vector<const Headline*> all;
   for (const Headline& one : passage.headlines()) all.push_back(&one);
   std::sort(all.begin(), all.end(), [](const Headline* a, const Headline* b) {
@@ -85,7 +90,10 @@ Point weightiest_point(const Passage& passage) {
   }
   const bool ends = all.empty() && passage.span.to == passage.played.chronicle.end() &&
                     passage.span.from != sim::Position{};
-  return ends ? ending_point(passage) : quiet_point(passage);
+  if (!ends) return quiet_point(passage);
+  RAFT_TRY_ASSIGN(const Theme theme, theme_of(passage.played));
+  RAFT_TRY(passage.played.session.seek(session::AtPosition{passage.span.to}));
+  return ending_point(passage, theme);
 }
 
 }  // namespace
@@ -96,6 +104,14 @@ std::string plain_focus(raft::NodeId highlighted) {
 }
 
 std::string entry_focus(raft::Index index) { return "log " + std::to_string(index.value); }
+
+std::string message_focus(const Passage& passage, const sim::Fact& send) {
+  const auto& flying = passage.played.session.view().messages;
+  const auto is_it = [&send](const sim::MessageView& one) { return one.id == send.message; };
+  if (std::none_of(flying.begin(), flying.end(), is_it)) return "";
+  return "link " + raft::node_name(send.from.node) + "->" + raft::node_name(send.to.node) + ", " +
+         plain_focus();
+}
 
 Phrase deed_words(const Passage& passage, const Headline& command) {
   if (const sim::RequestView* request = passage.request_of(command)) {
@@ -108,9 +124,13 @@ Phrase deed_words(const Passage& passage, const Headline& command) {
   return deed.empty() ? command_words(command.fact.text).sentence : deed;
 }
 
+Phrase Told::text(bool is_discreet) const {
+  return then(then(deeds, is_discreet ? discreet : reason), others);
+}
+
 Result<Told> tell(Played& played, const Span& span) {
   RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, span));
-  const Point point = weightiest_point(passage);
+  RAFT_TRY_ASSIGN(const Point point, weightiest_point(passage));
   Phrase text;
   for (const Headline& one : passage.headlines()) {
     if (!one.commanded || std::count(point.tells.begin(), point.tells.end(), &one) > 0) continue;
@@ -119,8 +139,14 @@ Result<Told> tell(Played& played, const Span& span) {
     text = then(text, over ? outcome_words(*request) : deed_words(passage, one));
     if (one.refuser != raft::kNoNode) text = then(text, refusal_words(passage, one));
   }
-  text = then(text, point.text);
-  return Told{point.title, then(text, point.hint),     text, point.foretells,
+  // In the reason, "it" is the title's request. So other requests are told after it.
+  const std::size_t of_requests =
+      passage.all(News::kAnswer).size() + passage.all(News::kRequest).size();
+  const Phrase others =
+      of_requests == passage.headlines().size() ? std::exchange(text, {}) : Phrase();
+  return Told{point.title, text,
+              others,      then(point.text, point.hint),
+              point.text,  point.foretells,
               point.focus, passage.headlines().empty()};
 }
 

@@ -13,11 +13,16 @@ namespace story {
 enum class Hint : std::uint8_t { kCommits, kElections, kWhyItWaits };
 
 struct Told {
-  words::Phrase title{}, text{};
-  words::Phrase discreet{};  // the text without what may answer a question
+  words::Phrase title{};
+  words::Phrase deeds{};     // the commands that the title does not tell
+  words::Phrase others{};    // the same for other requests, if the title is about a request
+  words::Phrase reason{};    // explains the title
+  words::Phrase discreet{};  // the reason without what may answer a question
   Hint hint = Hint::kCommits;
   std::string focus{};  // as in a `focus` block
   bool quiet = false;   // nothing new happens, so the title only says how things stand
+
+  words::Phrase text(bool is_discreet = false) const;
 };
 // Tells the weightiest point of the span that the last picture still shows, why it happens, and all
 // commands. Moves the session. Errors: those of Session::seek().

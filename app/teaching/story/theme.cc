@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "app/teaching/story/moment.h"
 #include "app/teaching/story/wording.h"
@@ -22,12 +23,16 @@ enum class Matter : std::uint8_t {
   kMembers,
   kTransfer,
   kLeaderCutOff,
+  kOutdatedCandidate,
+  kNoMajority,
   kManyCrashes,
   kCut,
   kLeaderCrash,
   kCompaction,
   kPause,
   kCrash,
+  kSplitVote,
+  kRepeatedWrite,
   kWrite,
   kElection,
 };
@@ -44,8 +49,8 @@ void add_mistakes(const Moment& now, Themes& themes) {
   }
 }
 
-// `now` is just after the command.
-void add_fault(const Headline& command, const Moment& now, Themes& themes) {
+// `now` is just after the command. `lasts` is false if a node comes back soon.
+void add_fault(const Headline& command, const Moment& now, bool lasts, Themes& themes) {
   const sim::NodeView* leader = now.view.node(now.view.leader);
   if (command.news == News::kCut && leader != nullptr && !now.reach_of(*leader).majority) {
     themes[Matter::kLeaderCutOff] = {phrase("a leader that is cut off"),
@@ -61,7 +66,11 @@ void add_fault(const Headline& command, const Moment& now, Themes& themes) {
     const auto down = std::count_if(nodes.begin(), nodes.end(), [](const sim::NodeView& node) {
       return node.state == sim::NodeState::kDown;
     });
-    if (down > 1) {
+    if (down > 1 && !lasts) return;
+    if (!now.can_elect()) {
+      themes[Matter::kNoMajority] = {phrase("a lost majority"),
+                                     phrase("How many nodes does the cluster need to work?")};
+    } else if (down > 1) {
       themes[Matter::kManyCrashes] = {phrase("several crashes"),
                                       phrase("How many nodes does the cluster need to work?")};
     } else if (command.was_leader) {
@@ -74,13 +83,39 @@ void add_fault(const Headline& command, const Moment& now, Themes& themes) {
   }
 }
 
+bool is_soon_undone(const Chronicle& chronicle, const Headline& crash) {
+  constexpr sim::Duration kSoon{5000};
+  for (const Headline& later : chronicle.headlines({crash.at, chronicle.end()})) {
+    if (later.at.at - crash.at.at > kSoon) break;
+    if (later.news == News::kRestart) return true;
+  }
+  return false;
+}
+
+// True if the request is in the log twice, as a client has sent it again.
+bool is_repeated(Played& played, const Headline& answer) {
+  const sim::Requests& requests = played.session.view().requests;
+  if (answer.news != News::kAnswer || answer.request > requests.size()) return false;
+  const auto lives = played.chronicle.lives().of_request(
+      requests, requests[static_cast<std::size_t>(answer.request - 1)],
+      played.chronicle.end().events);
+  return std::count_if(lives.begin(), lives.end(),
+                       [](const Life* life) { return life->commit.has_value(); }) > 1;
+}
+
 void add_news(const Headline& one, Themes& themes) {
-  const bool commanded = one.fact.kind == sim::FactKind::kCommand;
   if (one.news == News::kRequest && one.fact.text.find("read=local") != std::string::npos)
     themes[Matter::kLocalRead] = {
         phrase("a local read"), phrase("What does a client get if it reads from one node alone?")};
-  if (one.news == News::kRequest && one.fact.text.starts_with("put"))
+  if (one.news == News::kRequest &&
+      (one.fact.text.starts_with("put") || one.fact.text.starts_with("append")))
     themes[Matter::kWrite] = {phrase("log replication"), phrase("How does a write get committed?")};
+  if (one.refusal == raft::Reason::kLogOlder)
+    themes[Matter::kOutdatedCandidate] = {phrase("the election restriction"),
+                                          phrase("Can any node become leader?")};
+  if (one.refusal == raft::Reason::kAlreadyVoted)
+    themes[Matter::kSplitVote] = {phrase("a split vote"),
+                                  phrase("What happens if several nodes ask for votes at once?")};
   if (one.news == News::kCompacted)
     themes[Matter::kCompaction] = {phrase("log compaction"),
                                    phrase("How do the nodes keep their logs short?")};
@@ -95,9 +130,78 @@ void add_news(const Headline& one, Themes& themes) {
   if (one.news == News::kMembers)
     themes[Matter::kMembers] = {phrase("a change of members"),
                                 phrase("How does a running cluster change its members?")};
-  if (commanded && one.fact.text.starts_with("transfer"))
+  if (one.news == News::kHandover)
     themes[Matter::kTransfer] = {phrase("a leadership transfer"),
                                  phrase("How does a leader hand over to another node?")};
+}
+
+// Returns a rule of Raft as a headline, and its reason.
+std::pair<Phrase, Phrase> moral_of(Matter matter) {
+  switch (matter) {
+    case Matter::kMistake:
+      return {};
+    case Matter::kLocalRead:
+      return {phrase("A local read asks no other node"),
+              phrase("A local read is fast, but may be stale. A safe read first asks a majority.")};
+    case Matter::kSnapshot:
+      return {phrase("A snapshot stands in for compacted entries"),
+              phrase("So the logs stay short, and a node that was away can still catch up.")};
+    case Matter::kCheckQuorum:
+      return {phrase("With check-quorum, a leader without a majority gives up"),
+              phrase("Without it, that leader would keep taking requests that it cannot commit.")};
+    case Matter::kPreVote:
+      return {phrase("With pre-vote, a node that cannot win disturbs nobody"),
+              phrase("Without it, that node would come back with a higher term, and the leader "
+                     "would have to step down.")};
+    case Matter::kMembers:
+      return {phrase("The members change through the log"),
+              phrase("One change at a time is committed like a write. So the cluster never has two "
+                     "majorities that decide separately.")};
+    case Matter::kTransfer:
+      return {phrase("A handover is an election without the wait"),
+              phrase("No timer has to run out. But the new leader still needs a new term, and the "
+                     "votes of a majority.")};
+    case Matter::kLeaderCutOff:
+      return {phrase("Only the side with a majority can commit"),
+              phrase("So two leaders do no harm: the one that is cut off can confirm no write to a "
+                     "client.")};
+    case Matter::kNoMajority:
+    case Matter::kManyCrashes:
+      return {phrase("The cluster works as long as a majority runs"),
+              phrase("Without a majority it waits, but it loses nothing that was committed.")};
+    case Matter::kOutdatedCandidate:
+      return {
+          phrase("A node that lacks a committed entry cannot become leader"),
+          phrase("A majority has that entry, and a node votes for no log that is behind its own.")};
+    case Matter::kSplitVote:
+      return {phrase("Random timeouts break a tie"),
+              phrase("Sooner or later, one node asks for votes well before the others, and wins.")};
+    case Matter::kRepeatedWrite:
+      return {phrase("A repeated write takes effect only once"),
+              phrase("Each request has a number. The nodes remember each client's latest number, "
+                     "and skip a repeat.")};
+    case Matter::kLeaderCrash:
+      return {phrase("A leader's crash loses no committed write"),
+              phrase("A majority has each committed entry, and a node votes for no log that is "
+                     "behind its own. So each new leader has it.")};
+    case Matter::kCompaction:
+      return {
+          phrase("Compaction keeps the logs short"),
+          phrase("Compaction loses nothing: the store holds the result of the dropped entries.")};
+    case Matter::kCut:
+    case Matter::kPause:
+    case Matter::kCrash:
+      return {phrase("A majority does not wait for the rest"),
+              phrase("The leader commits as soon as a majority has an entry. A node that was away "
+                     "gets what it has missed when it is back.")};
+    case Matter::kWrite:
+      return {phrase("A write counts once a majority has stored it"),
+              phrase("Only then does the leader apply it, and answer the client.")};
+    case Matter::kElection:
+      break;
+  }
+  return {phrase("A leader needs the votes of a majority"),
+          phrase("Each node has one vote in a term, so a term has at most one leader.")};
 }
 
 }  // namespace
@@ -107,6 +211,12 @@ Result<Theme> theme_of(Played& played) {
   constexpr std::size_t kMostLooks = 24;
   Themes themes = {{Matter::kElection,
                     {phrase("leader election"), phrase("How do the nodes choose a leader?")}}};
+  RAFT_TRY(played.session.seek(session::AtPosition{played.chronicle.end()}));
+  for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
+    if (is_repeated(played, one))
+      themes[Matter::kRepeatedWrite] = {phrase("a repeated write"),
+                                        phrase("What happens if a client sends a write twice?")};
+  }
   std::size_t looks = 0;
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
     add_news(one, themes);
@@ -115,10 +225,16 @@ Result<Theme> theme_of(Played& played) {
     if (!fault || ++looks > kMostLooks) continue;
     RAFT_TRY_ASSIGN(const Moment now, moment_at(played.session, one.at));
     add_mistakes(now, themes);
-    add_fault(one, now, themes);
+    add_fault(one, now, !is_soon_undone(played.chronicle, one), themes);
   }
   // A weightier theme includes these.
   const std::pair<Matter, Matter> parts[] = {{Matter::kSnapshot, Matter::kCompaction},
+                                             {Matter::kSnapshot, Matter::kCrash},
+                                             {Matter::kSnapshot, Matter::kCut},
+                                             {Matter::kPreVote, Matter::kCut},
+                                             {Matter::kCheckQuorum, Matter::kLeaderCutOff},
+                                             {Matter::kNoMajority, Matter::kManyCrashes},
+                                             {Matter::kNoMajority, Matter::kCrash},
                                              {Matter::kLeaderCutOff, Matter::kCut},
                                              {Matter::kManyCrashes, Matter::kLeaderCrash},
                                              {Matter::kManyCrashes, Matter::kCrash},
@@ -133,7 +249,9 @@ Result<Theme> theme_of(Played& played) {
     theme = {phrase("{1} and {2}", theme.title, second->second.title),
              then(theme.question, second->second.question)};
   }
-  return Theme{phrase("Raft: {1}", theme.title), theme.question};
+  auto [answer, because] = moral_of(themes.begin()->first);
+  return Theme{phrase("Raft: {1}", theme.title), theme.question, std::move(answer),
+               std::move(because)};
 }
 
 }  // namespace story

@@ -1,4 +1,4 @@
-// Says what a run is about, without telling how it ends.
+// Says what a run is about, and what a class should take from it.
 #pragma once
 
 #include "app/support/words/phrase.h"
@@ -7,7 +7,8 @@
 namespace story {
 
 struct Theme {
-  words::Phrase title{}, question{};
+  words::Phrase title{}, question{};  // they do not tell how the run ends
+  words::Phrase answer{}, because{};  // empty if a mistake is on
 };
 
 // Moves the session. Errors: those of Session::seek().

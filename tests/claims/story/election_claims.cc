@@ -78,17 +78,27 @@ void add_leader_claims(StoryBook& book) {
       });
   for (const bool ordered : {false, true}) {
     book.claim(ordered ? "{1} does not wait for its timer."
-                       : "Its election timer ran out, so it asked for votes.",
-               [ordered](const Said&, Reading& r) {
+                       : "The timer of {1} ran out, so it asked for votes.",
+               [ordered](const Said& said, Reading& r) {
                  const Fact* win = r.fact(
-                     [&](const Fact& fact) { return is_win(fact) && fact.node == r.memory->node; });
+                     [&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
                  return win != nullptr && was_ordered(r, *win) == ordered;
                });
   }
-  book.claim("Its first entry is empty.", [](const Said&, Reading& r) {
-    const raft::EntryPtr first = r.node(r.memory->node).entry(1);
+  book.claim("A new leader begins with an empty entry.", [](const Said&, Reading& r) {
+    const raft::EntryPtr first = r.node(r.leader()).entry(1);
     return first != nullptr && first->data.empty();
   });
+  book.claim("{1} tells {2} to take over", [](const Said& said, Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.message_type == "timeout-now" &&
+             fact.node == said.node(1) && fact.to.node == said.node(2);
+    });
+  });
+  book.claim("{1} has made sure that {2} has its whole log, so that nothing is lost.",
+             [](const Said& said, Reading& r) {
+               return r.run->holds(said.node(2), r.node(said.node(1)).last_entry(), r.now());
+             });
   book.claim("{1} wins the election of term {2}.",
              [](const Said& said, Reading& r) { return wins(r, said.node(1), said.number(2)); });
   book.claim("Now there are two leaders: {1} and {2}", [](const Said& said, Reading& r) {
@@ -227,6 +237,7 @@ void add_no_winner_claims(StoryBook& book) {
       {"With pre-vote, a node raises its term only if a majority would vote for it.",
        "Each time that its timer runs out, it starts an election in a new term.",
        "A node votes for no log that is behind its own.",
+       "Without a majority, a candidate waits for a new random timeout.",
        "A candidate needs the votes of a majority."});
 }
 

@@ -40,10 +40,12 @@ void add_repair_claims(StoryBook& book) {
     const Fact* cut = replacement(r, r.memory->node);
     return cut != nullptr && cut->core.index.value == said.number(1);
   });
-  book.states_nothing({"where two logs conflict, the leader's entries win",
-                       "A leader keeps trying until each follower has its log.",
-                       "A node may drop these entries once it has applied them, because its store "
-                       "holds their result."});
+  book.states_nothing(
+      {"where two logs conflict, the leader's entries win",
+       "A leader keeps trying until each follower has its log.",
+       "The snapshot replaces the old log and store. Only later entries are sent one by one.",
+       "The entry “compact” lets each node drop the entries up to there. Its store holds their "
+       "result, and serves as a snapshot."});
 }
 
 void add_catch_up_claims(StoryBook& book) {
@@ -80,6 +82,12 @@ void add_catch_up_claims(StoryBook& book) {
                  fact.core.peer == said.node(1) && r.run->node(fact.node, fact.event).first > 1;
         });
       });
+  book.claim("{1} sends {2} a snapshot", [](const Said& said, Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.message_type == "snapshot-chunk" &&
+             fact.node == said.node(1) && fact.to.node == said.node(2);
+    });
+  });
   book.claim("The log is compacted up to entry {1}", [](const Said& said, Reading& r) {
     r.gives<sim::Compact>([](const auto&) { return true; });
     return std::ranges::any_of(r.run->nodes(r.now()),
@@ -118,14 +126,31 @@ void add_member_claims(StoryBook& book) {
     book.claim(key, [](const Said&, Reading& r) { return !new_members(r).outgoing.empty(); });
   book.claim("The leader has committed this change as an entry of the log.",
              [](const Said&, Reading& r) { return !new_members(r).voters.empty(); });
-  for (const char* key :
-       {"A majority is now {1} of {2} voters.",
-        "A learner gets the log, but has no vote. So a majority is still {1} of {2}."}) {
+  for (const char* key : {"A majority is now {1} of {2} voters.",
+                          "A learner gets the log, but has no vote, so no commit waits while it "
+                          "catches up. A majority is still {1} of {2}."}) {
     book.claim(key, [](const Said& said, Reading& r) {
       return new_members(r).voters.size() == said.number(2) &&
              said.number(1) == said.number(2) / 2 + 1;
     });
   }
+}
+
+void add_member_question_claims(StoryBook& book) {
+  book.claim("How many copies will a commit need?",
+             [](const Said&, Reading& r) { return new_members(r).outgoing.empty(); });
+  book.claim("{1} copies", [](const Said& said, Reading& r) {
+    return r.is_marked(said.number(1) == new_members(r).voters.size() / 2 + 1);
+  });
+  for (const char* key : {"Only voters count, and there are still {1}.",
+                          "That is more than half of the {1} voters."}) {
+    book.claim(key, [](const Said& said, Reading& r) {
+      return new_members(r).voters.size() == said.number(1);
+    });
+  }
+  book.states_nothing({"Half of the voters, or fewer, are no majority.",
+                       "A learner gets copies, but they do not count.",
+                       "A commit needs just a majority, and no more."});
 }
 
 }  // namespace
@@ -134,6 +159,7 @@ void add_log_claims(StoryBook& book) {
   add_repair_claims(book);
   add_catch_up_claims(book);
   add_member_claims(book);
+  add_member_question_claims(book);
 }
 
 }  // namespace claims

@@ -16,19 +16,30 @@ void option(StoryBook& book, std::string_view key, const Change& fits) {
 }
 
 void add_restart_claims(StoryBook& book) {
-  book.claim("What is it at first?", [](const Said&, Reading& r) {
-    return !r.run->node(r.memory->node, r.from.events).runs();
-  });
-  option(book, "A follower with its old log", [](auto& before, auto& after) {
-    return after.role == sim::RoleName::kFollower && after.last > 0 &&
-           after.last_entry() == before.last_entry();
-  });
-  option(book, "A follower with no log", [](auto&, auto& after) { return after.last == 0; });
-  option(book, "The leader again", [](auto&, auto& after) { return after.leads(); });
+  book.claim("{1} was the leader. In which role does it restart?",
+             [](const Said& said, Reading& r) {
+               r.memory->node = said.node(1);
+               const Fact* crash = r.run->last(0, r.from.events, [&](const Fact& fact) {
+                 return fact.kind == FactKind::kCrash && fact.node == said.node(1);
+               });
+               return crash != nullptr && !r.run->node(said.node(1), r.from.events).runs() &&
+                      r.run->node(said.node(1), crash->event - 1).leads();
+             });
+  option(book, "As a follower",
+         [](auto&, auto& after) { return after.role == sim::RoleName::kFollower; });
+  option(book, "As a candidate",
+         [](auto&, auto& after) { return after.role == sim::RoleName::kCandidate; });
+  option(book, "As a leader", [](auto&, auto& after) { return after.leads(); });
   book.states_nothing(
       {"Term, vote and log are on the disk. The role is not, so each node starts as a follower.",
-       "A crash erases the memory, but the log is on the disk.",
+       "A node starts an election only when its timer has run out.",
        "A node does not store its role. To lead again, it must win an election."});
+}
+
+bool is_sent_a_snapshot(const Reading& r) {
+  return nullptr != r.fact([&](const Fact& fact) {
+    return fact.message_type == "snapshot-chunk" && fact.to.node == r.memory->node;
+  });
 }
 
 void add_snapshot_claims(StoryBook& book) {
@@ -40,16 +51,14 @@ void add_snapshot_claims(StoryBook& book) {
   for (const bool snapshot : {true, false}) {
     book.claim(snapshot ? "It gets a snapshot" : "It gets the missing entries",
                [snapshot](const Said&, Reading& r) {
-                 const bool installs = nullptr != r.fact([&](const Fact& fact) {
-                   const auto* note = std::get_if<kv::Note>(&fact.detail);
-                   return fact.node == r.memory->node && note != nullptr &&
-                          note->kind == kv::NoteKind::kPlacedSnapshot;
-                 });
-                 return r.is_marked(installs == snapshot);
+                 return r.is_marked(is_sent_a_snapshot(r) == snapshot);
                });
   }
-  option(book, "It cannot catch up",
-         [](auto& before, auto& after) { return after.last <= before.last; });
+  book.claim("It cannot catch up", [](const Said&, Reading& r) {
+    const bool grows =
+        r.node(r.memory->node).last > r.run->node(r.memory->node, r.from.events).last;
+    return r.is_marked(!grows && !is_sent_a_snapshot(r));
+  });
   book.claim("{1} needs entry {2} next, and the log of {3} begins at entry {4}.",
              [](const Said& said, Reading& r) {
                return r.run->node(said.node(1), r.from.events).last + 1 == said.number(2) &&
@@ -107,6 +116,46 @@ void add_candidate_claims(StoryBook& book) {
                        "A node cannot know that it is hopeless, so it starts an election anyway."});
 }
 
+void add_successor_claims(StoryBook& book) {
+  book.claim("The order reaches {1}. What does it do?", [](const Said& said, Reading& r) {
+    r.memory->node = said.node(1);
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kReceive && fact.message_type == "timeout-now" &&
+             fact.node == said.node(1);
+    });
+  });
+  option(book, "It leads the same term",
+         [](auto& before, auto& after) { return after.leads() && after.term == before.term; });
+  option(book, "It starts an election",
+         [](auto& before, auto& after) { return after.term > before.term; });
+  option(book, "It waits for its timer",
+         [](auto& before, auto& after) { return !after.leads() && after.term == before.term; });
+  book.claim("Will the next leader have the entry for “{1}”?", [](const Said& said, Reading& r) {
+    for (const sim::RequestView& one : r.run->requests()) {
+      if (shows(said.text(1), sim::describe(one.request)) &&
+          r.run->outcome(one, r.from.events) == sim::Outcome::kOk)
+        r.memory->it = r.run->entries_of(one);
+    }
+    return !r.memory->it.empty() && wins(r, r.leader(), r.node(r.leader()).term);
+  });
+  const auto leader_has_it = [](const Reading& r) {
+    return std::ranges::any_of(
+        r.memory->it, [&](EntryName name) { return r.run->holds(r.leader(), name, r.now()); });
+  };
+  book.claim("Yes, whoever wins",
+             [=](const Said&, Reading& r) { return r.is_marked(leader_has_it(r)); });
+  book.claim("No, it is gone",
+             [=](const Said&, Reading& r) { return r.is_marked(!leader_has_it(r)); });
+  book.claim("Only with luck",
+             [](const Said&, Reading& r) { return r.is_marked(!r.run->violations().empty()); });
+  book.states_nothing({"A term has at most one leader, so nobody can pass it on.",
+                       "Even a chosen successor needs a new term, and the votes of a majority.",
+                       "The order is there to save this wait.",
+                       "A majority has stored it, and none of them votes for a log that lacks it.",
+                       "The timers choose who tries, but the voters check the candidate's log.",
+                       "A committed entry is not just on the old leader's disk."});
+}
+
 }  // namespace
 
 void add_question_claims(StoryBook& book) {
@@ -114,6 +163,7 @@ void add_question_claims(StoryBook& book) {
   add_snapshot_claims(book);
   add_reunion_claims(book);
   add_candidate_claims(book);
+  add_successor_claims(book);
 }
 
 }  // namespace claims

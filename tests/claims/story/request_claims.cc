@@ -114,6 +114,14 @@ void add_outcome_claims(StoryBook& book) {
   outcome("“{1}” succeeds", 1, succeeds);
   outcome("“{1}” and “{2}” succeed", 2, succeeds);
   outcome("“{1}”, “{2}” and “{3}” succeed", 3, succeeds);
+  book.claim("{1} writes succeed", [](const Said& said, Reading& r) {
+    const auto is_one = [&](const RequestView& one) {
+      return one.client < sim::kFirstWorkloadClient && r.has(one.call_event) &&
+             one.request.operation == sim::Operation::kPut && succeeds(r, one);
+    };
+    return recall(r, is_one) && static_cast<std::uint64_t>(std::ranges::count_if(
+                                    r.run->requests(), is_one)) == said.number(1);
+  });
   outcome("“{1}” changes nothing", 1, has_failed);
   outcome("“{1}” is refused", 1, is_refused);
   outcome("“{1}” waits", 1, waits);
@@ -242,19 +250,19 @@ void add_waiting_claims(StoryBook& book) {
 }
 
 void add_answer_claims(StoryBook& book) {
-  for (const bool local : {false, true}) {
-    book.claim(local ? "“{1}” reaches {2} as a local read. What does the client get?"
-                     : "“{1}” reaches {2}. What does the client get?",
-               [local](const Said& said, Reading& r) {
-                 r.memory->request = nullptr;
-                 r.memory->node = said.node(2);
-                 return recall(r, [&](const RequestView& one) {
-                   const bool there =
-                       one.answered == said.node(2) || asked_node(r, one) == said.node(2);
-                   return is_named(one, said, 1) && there &&
-                          (one.request.read == sim::ReadMode::kLocal) == local;
-                 });
-               });
+  for (const auto& [key, is_local] :
+       {std::pair("“{1}” reaches {2} as a local read. What does the client get?", true),
+        std::pair("“{1}” reaches {2} as a safe read. What does the client get?", false),
+        std::pair("“{1}” reaches {2}. What does the client get?", false)}) {
+    book.claim(key, [local = is_local](const Said& said, Reading& r) {
+      r.memory->request = nullptr;
+      r.memory->node = said.node(2);
+      return recall(r, [&](const RequestView& one) {
+        const bool there = one.answered == said.node(2) || asked_node(r, one) == said.node(2);
+        return is_named(one, said, 1) && there &&
+               (one.request.read == sim::ReadMode::kLocal) == local;
+      });
+    });
   }
   const auto option = [&](std::string_view key, const Fits& fits) {
     book.claim(key, [fits](const Said&, Reading& r) { return r.is_marked(fits(r, r.request())); });

@@ -81,26 +81,12 @@ void add_straggler_claims(StoryBook& book) {
        [](const Reading& r, NodeId id) { return !r.run->can_talk(r.leader(), id, r.now()); });
   each("Its newest entry has not reached {1} yet.", 1,
        [](const Reading& r, NodeId id) { return !has_leaders_log(r, id); });
-  each("In the end, {1} have the same log", 1, has_leaders_log);
-  book.claim("In the end, all {1} nodes have the same log", [](const Said& said, Reading& r) {
-    const std::vector<NodeId> all = r.run->nodes(r.now());
-    return all.size() == said.number(1) &&
-           std::ranges::all_of(all, [&](NodeId id) { return has_leaders_log(r, id); });
-  });
   book.claim(
       "The leader {1} and its followers have the same log.", [](const Said& said, Reading& r) {
         const auto& voters = r.node(said.node(1)).members.voters;
         return r.leader() == said.node(1) &&
                std::ranges::all_of(voters, [&](NodeId id) { return has_leaders_log(r, id); });
       });
-  book.claim("No write that a client saw succeed has been lost.", [](const Said&, Reading& r) {
-    return std::ranges::all_of(r.run->requests(), [&](const sim::RequestView& one) {
-      return one.outcome != sim::Outcome::kOk || one.request.operation != sim::Operation::kPut ||
-             std::ranges::any_of(r.run->entries_of(one), [&](EntryName name) {
-               return r.run->holds(r.leader(), name, r.now());
-             });
-    });
-  });
 }
 
 void add_theme_claims(StoryBook& book) {
@@ -118,7 +104,7 @@ void add_theme_claims(StoryBook& book) {
   has_command("a network partition", {"partition", "cut", "links only"});
   has_command("a paused node", {"pause"});
   has_command("a local read", {"read=local"});
-  has_command("log replication", {"put"});
+  has_command("log replication", {"put", "append"});
   has_command("a change of members", {"change"});
   has_command("a leadership transfer", {"transfer"});
   const auto has_fact = [&](std::string_view key,
@@ -138,6 +124,25 @@ void add_theme_claims(StoryBook& book) {
     return fact.kind == FactKind::kCrash &&
            r.run->running(fact.event).size() + 1 < r.run->nodes(fact.event).size();
   });
+  has_fact("a lost majority", [](const Reading& r, const Fact& fact) {
+    const auto can_win = [&](NodeId id) {
+      return votes_in(r.run->node(id, fact.event).members, id) &&
+             r.reaches_majority(id, fact.event);
+    };
+    return fact.kind == FactKind::kCrash &&
+           std::ranges::none_of(r.run->running(fact.event), can_win);
+  });
+  for (const auto& [key, why] : {std::pair("the election restriction", raft::Reason::kLogOlder),
+                                 std::pair("a split vote", raft::Reason::kAlreadyVoted)}) {
+    has_fact(key, [reason = why](const Reading&, const Fact& fact) {
+      return fact.kind == FactKind::kVote && fact.core.reason == reason;
+    });
+  }
+  book.claim("a repeated write", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->requests(), [&](const sim::RequestView& one) {
+      return r.run->entries_of(one).size() > 1;
+    });
+  });
   has_fact("log compaction", [](const Reading& r, const Fact& fact) {
     return fact.kind == FactKind::kNote && fact.node != raft::kNoNode &&
            r.run->node(fact.node, fact.event).first > 1;
@@ -147,18 +152,63 @@ void add_theme_claims(StoryBook& book) {
   has_fact("check-quorum", [](const Reading&, const Fact& fact) {
     return fact.core.reason == raft::Reason::kQuorumLost;
   });
+  book.states_nothing({"Raft: {1}",
+                       "leader election",
+                       "Can any node become leader?",
+                       "What happens if several nodes ask for votes at once?",
+                       "What happens if a client sends a write twice?",
+                       "How do the nodes choose a leader?",
+                       "What happens when the network cuts off the leader?",
+                       "What happens when the network is cut?",
+                       "What happens when a node stands still for a while?",
+                       "How many nodes does the cluster need to work?",
+                       "What happens when the leader crashes?",
+                       "What happens when a follower crashes?",
+                       "What does a client get if it reads from one node alone?",
+                       "How does a write get committed?",
+                       "How do the nodes keep their logs short?",
+                       "How does a node catch up after the log was compacted?",
+                       "What does pre-vote change?",
+                       "What does check-quorum change?",
+                       "How does a running cluster change its members?",
+                       "How does a leader hand over to another node?"});
+}
+
+// A draft ends with a rule of Raft, so its run must not have broken one.
+void add_moral_claims(StoryBook& book) {
+  for (const char* key :
+       {"A local read asks no other node",
+        "A node that lacks a committed entry cannot become leader", "Random timeouts break a tie",
+        "A repeated write takes effect only once", "A snapshot stands in for compacted entries",
+        "With check-quorum, a leader without a majority gives up",
+        "With pre-vote, a node that cannot win disturbs nobody",
+        "The members change through the log", "A handover is an election without the wait",
+        "Only the side with a majority can commit", "The cluster works as long as a majority runs",
+        "A leader's crash loses no committed write", "Compaction keeps the logs short",
+        "A majority does not wait for the rest", "A write counts once a majority has stored it",
+        "A leader needs the votes of a majority"})
+    book.claim(key, [](const Said&, Reading& r) { return r.run->violations().empty(); });
   book.states_nothing(
-      {"Raft: {1}", "leader election", "How do the nodes choose a leader?",
-       "What happens when the network cuts off the leader?",
-       "What happens when the network is cut?",
-       "What happens when a node stands still for a while?",
-       "How many nodes does the cluster need to work?", "What happens when the leader crashes?",
-       "What happens when a follower crashes?",
-       "What does a client get if it reads from one node alone?", "How does a write get committed?",
-       "How do the nodes keep their logs short?",
-       "How does a node catch up after the log was compacted?", "What does pre-vote change?",
-       "What does check-quorum change?", "How does a running cluster change its members?",
-       "How does a leader hand over to another node?"});
+      {"So the logs stay short, and a node that was away can still catch up.",
+       "Without it, that leader would keep taking requests that it cannot commit.",
+       "Without it, that node would come back with a higher term, and the leader would have to "
+       "step down.",
+       "One change at a time is committed like a write. So the cluster never has two majorities "
+       "that decide separately.",
+       "No timer has to run out. But the new leader still needs a new term, and the votes of a "
+       "majority.",
+       "So two leaders do no harm: the one that is cut off can confirm no write to a client.",
+       "Without a majority it waits, but it loses nothing that was committed.",
+       "A majority has each committed entry, and a node votes for no log that is behind its own. "
+       "So each new leader has it.",
+       "The leader commits as soon as a majority has an entry. A node that was away gets what it "
+       "has missed when it is back.",
+       "Only then does the leader apply it, and answer the client.",
+       "A majority has that entry, and a node votes for no log that is behind its own.",
+       "Sooner or later, one node asks for votes well before the others, and wins.",
+       "Each request has a number. The nodes remember each client's latest number, and skip a "
+       "repeat.",
+       "Each node has one vote in a term, so a term has at most one leader."});
 }
 
 }  // namespace
@@ -167,6 +217,7 @@ void add_standing_claims(StoryBook& book) {
   add_majority_claims(book);
   add_straggler_claims(book);
   add_theme_claims(book);
+  add_moral_claims(book);
 }
 
 }  // namespace claims

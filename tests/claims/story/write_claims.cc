@@ -203,8 +203,8 @@ void add_commit_claims(StoryBook& book) {
                       said.number(3) == said.number(2) / 2 + 1 && said.number(1) < said.number(3);
              });
   book.claim(
-      "The leader {1} reaches only {2} of {3} voters. That is a majority, so it commits without "
-      "the others.",
+      "The leader {1} reaches only {2} of {3} voters. That is a majority, which is enough to "
+      "commit.",
       [](const Said& said, Reading& r) {
         return r.leader() == said.node(1) &&
                r.reaches(r.leader(), said.number(2), said.number(3)) &&
