@@ -112,7 +112,11 @@ TEST_F(Keeping, SavingFromAFieldLeavesTheFieldAsItIs) {
 
 TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
   edit_lesson("mine.md");
-  EXPECT_FALSE(w.app().story().file().is_unsaved());
+  Storytelling& story = w.app().story();
+  for (std::size_t step = 0; step < document().steps() && story.proposals().empty(); ++step)
+    story.choose(step);
+  w.play();
+  EXPECT_FALSE(story.file().is_unsaved());
   clicks({"story.option:1"});
   w.key('A', true);
   w.type("zebra");

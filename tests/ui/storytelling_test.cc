@@ -120,7 +120,7 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.key('M');
   EXPECT_EQ(document().steps(), 8U) << h.state().notice;
   press({"node:n3", "story.trim", "story.span:2", "story.trim"});
-  EXPECT_EQ(document().focus_of(0), "show only, node n3");
+  EXPECT_EQ(document().focus_of(0), "node n3");
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
   for (int i = 0; i < 4; ++i) h.key('Z', true);
   EXPECT_EQ(document().text(), first);

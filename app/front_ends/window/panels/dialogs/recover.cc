@@ -20,6 +20,7 @@ void draw_recover(PanelContext& c, DialogBox& box) {
   for (std::size_t i = 0; i < dialog.spares.size(); ++i) {
     const Spare& spare = dialog.spares[i];
     const std::string number = std::to_string(i + 1);
+    const bool first = i == 0;
     // The first click on Delete only asks.
     const bool sure = dialog.overwrite == spare.path;
     const Callback ask = [&] { dialog.overwrite = spare.path; };
@@ -30,8 +31,8 @@ void draw_recover(PanelContext& c, DialogBox& box) {
                            sure ? c.sends(DeleteSpare{spare}) : ask),
              piece::button("recover.open:" + number,
                            {.label = tr("Open"),
-                            .key = i == 0 ? "Enter" : "",
-                            .kind = i == 0 ? ButtonKind::kPrimary : ButtonKind::kPlain},
+                            .key = first ? "Enter" : "",
+                            .kind = first ? ButtonKind::kPrimary : ButtonKind::kPlain},
                            c.sends(RecoverSpare{spare}))});
   }
   if (dialog.spares.empty()) return box.foot({.no = tr("Close")});
