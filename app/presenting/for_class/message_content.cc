@@ -138,6 +138,19 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
   }
 }
 
+// A row has room for one word, and a heartbeat must not take it from a snapshot or an order.
+void leave_link_to_rare_messages(std::vector<Message>& all) {
+  std::vector<std::pair<raft::NodeId, raft::NodeId>> taken;
+  for (const Message& one : all) {
+    if (one.kind == MessageKind::kSnapshot || one.kind == MessageKind::kTakeOver)
+      taken.emplace_back(one.from, one.to);
+  }
+  std::erase_if(all, [&taken](const Message& one) {
+    return (one.kind == MessageKind::kHeartbeat || one.kind == MessageKind::kCommit) &&
+           std::count(taken.begin(), taken.end(), std::pair(one.from, one.to)) > 0;
+  });
+}
+
 // REQUIRES: the fact has a content.
 sim::MessageView message_of(const sim::Fact& fact) {
   sim::MessageView message;
@@ -228,6 +241,7 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 
 void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);
+  leave_link_to_rare_messages(content.messages);
   add_lost(stage, subject, content.messages);
   for (const class_picture::Count& count : content.counts) {
     if (subject.form == class_picture::Form::kRows || (subject.of_drawn_logs && count.index == 0))

@@ -60,6 +60,12 @@ void ask_what_survives(Asker& asker) {
       std::any_of(nodes.begin(), nodes.end(), errs) ||
       passage.played.chronicle.first_violation() != nullptr)
     return;
+  // An earlier step has told the rule.
+  const auto earlier = passage.played.chronicle.headlines({{}, passage.span.from});
+  const auto tells_rule = [](const Headline& one) {
+    return one.refusal == raft::Reason::kLogOlder;
+  };
+  if (std::any_of(earlier.begin(), earlier.end(), tells_rule)) return;
   const std::uint64_t now = passage.span.from.events;
   for (const Life* life : passage.lives().of_request(passage.before.view.requests, *write, now)) {
     if (!life->is_committed(now)) continue;

@@ -297,10 +297,17 @@ class Drafter {
                                       reason(one) == reason(other));
   }
 
-  // A second question in a step must be worth more than a first.
+  // A question must be worth more if it is the second in its step, or if the run has a great one.
   void drop_easy(std::vector<std::vector<Question>>& offers) const {
+    constexpr int kFair = 3, kGood = 6, kVeryGood = 8, kGreat = 9;
+    int least_first = kFair;
+    for (const DraftStep& step : steps_) {
+      for (const Question& asked : step.questions) {
+        if (asked.worth >= kGreat) least_first = kGood;
+      }
+    }
     for (std::size_t i = 0; i < offers.size(); ++i) {
-      const int least = steps_[i].questions.empty() ? 3 : 8;
+      const int least = steps_[i].questions.empty() ? least_first : kVeryGood;
       std::erase_if(offers[i], [least](const Question& one) { return one.worth < least; });
     }
   }

@@ -89,7 +89,12 @@ Point overwrite_point(const Passage& passage, const Headline& overwrite) {
                 {},
                 entry_focus(lost.entry->index) + ", " + plain_focus(lost.holders.front())};
     for (const Headline* answer : passage.all(News::kAnswer)) {
-      if (point.text.empty()) point.text = outcome_words(*passage.request_of(*answer));
+      const sim::RequestView& request = *passage.request_of(*answer);
+      if (!point.text.empty()) break;
+      point.text = request.outcome == sim::Outcome::kRefused
+                       ? phrase("“{1}” is refused, so no promise to a client is broken.",
+                                request_name(request))
+                       : outcome_words(request);
     }
     point.text = then(then(fate, rule), point.text);
     return point;

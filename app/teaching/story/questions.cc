@@ -22,9 +22,9 @@ Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
   // If no time passes, the screen already shows the answer.
   if (span.to.at - span.from.at >= sim::ticks(1)) {
     RAFT_TRY(ask_who_leads(asker));
-    ask_about_a_vote(asker);
     ask_about_a_candidate(asker);
   }
+  if (span.to.at > span.from.at) ask_about_a_vote(asker);
   std::vector<Question> found = std::move(asker).questions();
   std::stable_sort(found.begin(), found.end(),
                    [](const Question& a, const Question& b) { return a.worth > b.worth; });

@@ -232,6 +232,8 @@ Result<Theme> theme_of(Played& played) {
                                              {Matter::kSnapshot, Matter::kCrash},
                                              {Matter::kSnapshot, Matter::kCut},
                                              {Matter::kPreVote, Matter::kCut},
+                                             {Matter::kOutdatedCandidate, Matter::kCrash},
+                                             {Matter::kOutdatedCandidate, Matter::kLeaderCrash},
                                              {Matter::kCheckQuorum, Matter::kLeaderCutOff},
                                              {Matter::kNoMajority, Matter::kManyCrashes},
                                              {Matter::kNoMajority, Matter::kCrash},
