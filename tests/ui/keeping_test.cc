@@ -111,11 +111,16 @@ TEST_F(Keeping, SavingFromAFieldLeavesTheFieldAsItIs) {
 }
 
 TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
-  edit_lesson("mine.md");
-  Storytelling& story = w.app().story();
-  for (std::size_t step = 0; step < document().steps() && story.proposals().empty(); ++step)
-    story.choose(step);
+  ASSERT_TRUE(files::write_file(
+      w.folder() + "mine.md",
+      "---\ntitle: Mine\ngoal: A write\nminutes: 1\n---\n\n## One\n\n```raft\ncampaign n1\n"
+      "until converged\ncrash n2\n```\n\nA crash.\n\n## Two\n\n```raft\nput x 1\ntick 6\n```\n\nA "
+      "write.\n"));
+  ASSERT_TRUE(w.app().open_file(w.folder() + "mine.md"));
   w.play();
+  keys('4', true);
+  Storytelling& story = w.app().story();
+  ASSERT_FALSE(story.proposals().empty());
   EXPECT_FALSE(story.file().is_unsaved());
   clicks({"story.option:1"});
   w.key('A', true);

@@ -233,7 +233,7 @@ class Cases:
 
     def test_share_links_the_download_and_exercises_are_written(self) -> None:
         user = self.user
-        self.start("?lang=en")
+        self.start("?play&lang=en")
         self.pause()
         self.line("campaign n1")
         self.line("tick 5")
