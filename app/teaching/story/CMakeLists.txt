@@ -26,6 +26,7 @@ raftarium_library(story COLD
   outline.cc
   own_question.cc
   passage.cc
+  picking.cc
   played.cc
   proof_draft.cc
   questions.cc

@@ -13,6 +13,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/cutting.h"
+#include "app/teaching/story/picking.h"
 #include "app/teaching/story/questions.h"
 #include "app/teaching/story/telling.h"
 #include "app/teaching/story/theme.h"
@@ -73,7 +74,7 @@ class Drafter {
   }
 
   Status fill(std::size_t questions) {
-    std::vector<std::vector<Question>> offers(steps_.size());
+    Offers offers(steps_.size());
     std::vector<Told> told(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       RAFT_TRY_ASSIGN(told[i], tell(played_, shown_span(i)));
@@ -81,12 +82,7 @@ class Drafter {
       const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_};
       RAFT_TRY_ASSIGN(offers[i], questions_of(played_, next));
     }
-    // Whoever wants only a few questions gets no easy one, unless the run has no other.
-    constexpr std::size_t kFew = 5;
-    const bool picky = questions <= kFew;
-    for (; questions > 0 && take_best(offers); --questions) {
-      if (picky) drop_easy(offers);
-    }
+    pick_questions(std::move(offers), questions, steps_);
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told[i]);
     return ok();
   }
@@ -282,64 +278,6 @@ class Drafter {
     };
     if (!has_end_in(violation->at, climax->span.to)) step_ending(climax->span.to);
     if (!has_end_in({}, climax->span.from)) step_ending(climax->span.from);
-  }
-
-  // Two questions are the same if their words are, or the reason of their right option.
-  static bool is_same_question(const Question& one, const Question& other) {
-    const auto reason = [](const Question& question) {
-      const auto right = std::find_if(question.choices.begin(), question.choices.end(),
-                                      [](const Choice& choice) { return choice.right; });
-      // The last sentence has the rule.
-      const words::Phrase& words = right->reason;
-      return words.key() == "{1} {2}" ? words.arguments().back().key() : words.key();
-    };
-    return one.text == other.text || (one.topic == other.topic && one.topic != Topic::kViolation &&
-                                      reason(one) == reason(other));
-  }
-
-  // A question must be worth more if it is the second in its step, or if the run has a great one.
-  void drop_easy(std::vector<std::vector<Question>>& offers) const {
-    constexpr int kFair = 3, kGood = 6, kVeryGood = 8, kGreat = 9;
-    int least_first = kFair;
-    for (const DraftStep& step : steps_) {
-      for (const Question& asked : step.questions) {
-        if (asked.worth >= kGreat) least_first = kGood;
-      }
-    }
-    for (std::size_t i = 0; i < offers.size(); ++i) {
-      const int least = steps_[i].questions.empty() ? least_first : kVeryGood;
-      std::erase_if(offers[i], [least](const Question& one) { return one.worth < least; });
-    }
-  }
-
-  // Prefers topics and steps that have no question yet.
-  bool take_best(std::vector<std::vector<Question>>& offers) {
-    constexpr int kSameTopic = 4, kSameStep = 8;
-    const auto worth = [this](std::size_t step, const Question& offer) {
-      int left = offer.worth - kSameStep * static_cast<int>(steps_[step].questions.size());
-      for (const DraftStep& other : steps_) {
-        for (const Question& asked : other.questions)
-          left -= asked.topic == offer.topic ? kSameTopic : 0;
-      }
-      return left;
-    };
-    Question* best = nullptr;
-    std::size_t step = 0;
-    for (std::size_t i = 0; i < offers.size(); ++i) {
-      for (Question& offer : offers[i]) {
-        if (best != nullptr && worth(i, offer) <= worth(step, *best)) continue;
-        best = &offer;
-        step = i;
-      }
-    }
-    if (best == nullptr) return false;
-    // A question about the present goes first, because its block would decide the open ones.
-    std::vector<Question>& asked = steps_[step].questions;
-    asked.insert(best->decided_by.empty() ? asked.end() : asked.begin(), *best);
-    const Question taken = *best;
-    for (std::vector<Question>& others : offers)
-      std::erase_if(others, [&](const Question& other) { return is_same_question(taken, other); });
-    return true;
   }
 
   Status add_trims(std::size_t step, std::vector<Insertion>& insertions) {

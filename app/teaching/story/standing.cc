@@ -59,16 +59,6 @@ Point broken_promise_point(const Passage& passage, const Headline& violation) {
   return point;
 }
 
-// Tells the last request that still waits.
-Phrase waiting_words(const Moment& now) {
-  for (std::size_t i = now.view.requests.size(); i-- > 0;) {
-    const sim::RequestView& request = now.view.requests[i];
-    if (request.client < sim::kFirstWorkloadClient && request.outcome == sim::Outcome::kPending)
-      return outcome_words(request);
-  }
-  return {};
-}
-
 }  // namespace
 
 Point standing_point(const Passage& passage) {
@@ -134,8 +124,7 @@ Point ending_point(const Passage& passage, const Theme& theme) {
                       : phrase("In the end, {1} leads without a majority", leader->id);
     return point;
   }
-  if (!theme.answer.empty())
-    return {theme.answer, then(theme.because, waiting_words(now)), {}, plain_focus()};
+  if (!theme.answer.empty()) return {theme.answer, theme.because, {}, plain_focus()};
   return {phrase("In the end, {1} leads term {2}", leader->id, leader->term),
           phrase("Despite the mistake, this run has violated no property."),
           {},

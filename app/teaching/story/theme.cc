@@ -251,7 +251,12 @@ Result<Theme> theme_of(Played& played) {
     theme = {phrase("{1} and {2}", theme.title, second->second.title),
              then(theme.question, second->second.question)};
   }
-  auto [answer, because] = moral_of(themes.begin()->first);
+  // These morals speak of entries, which a run without writes does not show.
+  const Matter first = themes.begin()->first;
+  const bool needs_writes =
+      first == Matter::kCut || first == Matter::kLeaderCutOff || first == Matter::kLeaderCrash;
+  auto [answer, because] =
+      moral_of(needs_writes && !themes.contains(Matter::kWrite) ? Matter::kElection : first);
   return Theme{phrase("Raft: {1}", theme.title), theme.question, std::move(answer),
                std::move(because)};
 }
