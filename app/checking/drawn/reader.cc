@@ -11,6 +11,7 @@
 #include "app/checking/drawn/text/row_values.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/lines.h"
+#include "raft/node_name.h"
 
 namespace drawn {
 namespace {

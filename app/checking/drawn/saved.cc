@@ -5,6 +5,7 @@
 #include "app/checking/drawn/reader.h"
 #include "app/simulation/cluster/config.h"
 #include "app/support/characters/lines.h"
+#include "raft/node_name.h"
 
 namespace drawn {
 
