@@ -191,24 +191,30 @@ void add_moral_claims(StoryBook& book) {
   book.states_nothing(
       {"So the logs stay short, and a node that was away can still catch up.",
        "Without it, that leader would keep taking requests that it cannot commit.",
-       "Without it, that node would come back with a higher term, and the leader would have to "
-       "step down.",
-       "One change at a time is committed like a write. So the cluster never has two majorities "
-       "that decide separately.",
-       "No timer has to run out. But the new leader still needs a new term, and the votes of a "
-       "majority.",
        "So two leaders do no harm: the one that is cut off can confirm no write to a client.",
        "Without a majority it waits, but it loses nothing that was committed.",
-       "A majority has each committed entry, and a node votes for no log that is behind its own. "
-       "So each new leader has it.",
-       "The leader commits as soon as a majority has an entry. A node that was away gets what it "
-       "has missed when it is back.",
        "Only then does the leader apply it, and answer the client.",
        "A majority has that entry, and a node votes for no log that is behind its own.",
        "Sooner or later, one node asks for votes well before the others, and wins.",
-       "Each request has a number. The nodes remember each client's latest number, and skip a "
-       "repeat.",
        "Each node has one vote in a term, so a term has at most one leader."});
+  book.states_nothing(
+      {"Without it, that node would come back with a higher term, and the leader would have to "
+       "step down."});
+  book.states_nothing(
+      {"One change at a time is committed like a write. So the cluster never has two majorities "
+       "that decide separately."});
+  book.states_nothing(
+      {"No timer has to run out. But the new leader still needs a new term, and the votes of a "
+       "majority."});
+  book.states_nothing(
+      {"A majority has each committed entry, and a node votes for no log that is behind its own. "
+       "So each new leader has it."});
+  book.states_nothing(
+      {"The leader commits as soon as a majority has an entry. A node that was away gets what it "
+       "has missed when it is back."});
+  book.states_nothing(
+      {"Each request has a number. The nodes remember each client's latest number, and skip a "
+       "repeat."});
 }
 
 }  // namespace
