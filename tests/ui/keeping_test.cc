@@ -209,7 +209,7 @@ TEST_F(Keeping, DraftAgainAsksAndCanBeUndone) {
   const std::string drafted = document().text();
   EXPECT_NE(drafted, mine);
   EXPECT_EQ(w.app().story().file().path(), "") << "Ctrl+S must not put the draft into that file";
-  for (const int code : {'Z', 'Y', 'Z'}) {
+  for (const char code : {'Z', 'Y', 'Z'}) {
     keys(code, true);
     EXPECT_EQ(document().text(), code == 'Z' ? mine : drafted);
   }
