@@ -121,6 +121,24 @@ TEST(Keyboard, WhatIsLetGoDoesNotWaitForAField) {
 }
 
 // A click shorter than a frame is down in one and up in the next.
+TEST(Keyboard, AClickWaitsForTheFrameAfterTheKeysBeforeIt) {
+  Keyboard queue;
+  Keyboard::Event letter;
+  letter.character = true;
+  letter.value = 'a';
+  queue.add(letter);
+  queue.add_click(true);
+  const UiState state;
+  std::string frames;
+  for (int frame = 0; frame < 2; ++frame) {
+    queue.feed(state, true, [&frames](const Keyboard::Event& event) {
+      frames += event.click ? "click" : "key";
+    });
+    frames += ";";
+  }
+  EXPECT_EQ(frames, "key;click;");
+}
+
 TEST(Keyboard, AKeyBehindAClickIsAboutWhatItChose) {
   Harness h(with_leader());
   h.frame();
