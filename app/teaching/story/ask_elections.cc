@@ -199,6 +199,8 @@ void ask_about_a_candidate(Asker& asker) {
   if (all.size() != 1 || all.front().news != News::kNoWinner ||
       all.front().fact.core.reason != raft::Reason::kElectionTimeout)
     return;
+  // The timer may have run out before the question.
+  if (all.front().fact.event <= passage.span.from.events) return;
   const sim::NodeView* node = passage.before.view.node(all.front().fact.node);
   if (node == nullptr || node->state != sim::NodeState::kUp ||
       passage.before.reach_of(*node).majority)
