@@ -75,12 +75,8 @@ Result<std::vector<exercises::Problem>> own_problems(const Arguments& arguments,
   const auto is_node = [](exercises::Kind kind) { return kind == exercises::Kind::kNode; };
   if (arguments.has("--kind") && std::any_of(order.kinds.begin(), order.kinds.end(), is_node))
     return usage_error("--kind node needs new logs; with " + file + ", take occur, elect or entry");
-  RAFT_TRY_ASSIGN(const std::string text,
-                  or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
   std::vector<words::Phrase> remarks;
-  RAFT_TRY_ASSIGN(const drawn::Drawing drawing,
-                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
-  for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
+  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, drawing_in(file, remarks));
   auto problems = exercises::problems_about(drawing, order.kinds, order.seed);
   if (!problems) return usage_error(file + ": " + problems.error().message);
   const bool counted = arguments.has("--count");

@@ -145,12 +145,8 @@ Result<Exit> logs_command(const Arguments& arguments) {
     if (same_file(out, file)) return usage_error("--witness would overwrite " + file);
     RAFT_TRY(check_writable(out));
   }
-  RAFT_TRY_ASSIGN(const std::string text,
-                  or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
   std::vector<words::Phrase> remarks;
-  RAFT_TRY_ASSIGN(const drawn::Drawing drawing,
-                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
-  for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
+  RAFT_TRY_ASSIGN(const drawn::Drawing drawing, drawing_in(file, remarks));
   const drawn::Answers answers = drawn::answers_for(drawing);
   const drawn::Occurrence& found = answers.occurrence;
   std::string witness;

@@ -81,8 +81,8 @@ Status write_draft(const session::Recording& recording, const std::string& path,
   for (const std::string_view line : characters::lines_of(text))
     asked += line == "```predict" ? 1 : 0;
   if (asked < questions)
-    message(path + ": the run offers only " + std::to_string(asked) + " of the " +
-            std::to_string(questions) + " questions");
+    message(path + ": the draft has only " + std::to_string(asked) + " of the " +
+            std::to_string(questions) + " questions; Story may offer easier ones");
   return story::save(path, text, recording.disk_images);
 }
 

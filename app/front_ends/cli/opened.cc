@@ -99,4 +99,13 @@ Opened open_run(const std::string& file, const session::Target& target, const st
   return is_recording ? open_recording(file, target) : open_scenario(file, target, core);
 }
 
+Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {
+  RAFT_TRY_ASSIGN(const std::string text,
+                  or_file_error(files::read_text_file(file, drawn::kMostTextBytes)));
+  RAFT_TRY_ASSIGN(drawn::Drawing drawing,
+                  or_usage_error(drawn::read_drawing(text, file, &remarks)));
+  for (const words::Phrase& remark : remarks) message(file + ": " + remark.english());
+  return drawing;
+}
+
 }  // namespace cli

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "app/checking/drawn/reader.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace cli {
@@ -34,5 +35,8 @@ Status write_scenario(const std::string& path, const std::string& text,
                       const session::Recording& recording);
 // Returns the exit code for an error of Session::replay().
 session::Exit replay_exit(const Error& error);
+
+// Reads a file of drawn logs. Prints the remarks on it, and adds them to `remarks`.
+Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks);
 
 }  // namespace cli
