@@ -30,7 +30,7 @@ constexpr std::array<Row, kMistakes> kRows = {{
     {"stale-vote-counts", "a vote of an earlier term counts"},
     {"stale-append-reply-counts", "an acknowledgement of an earlier term counts"},
     {"match-may-fall", "a late acknowledgement lowers the match index"},
-    {"vote-twice", "a vote is granted without a look at the one that was given"},
+    {"vote-twice", "a node may vote again in the same term"},
     {"no-dedupe", "a request that was tried again takes effect again"},
     {"term-lost-on-restart", "a node comes back in term 0, without its vote"},
     {"snapshot-sets-term", "a snapshot sets the node's term to its own"},

@@ -50,7 +50,7 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   EXPECT_EQ(story.text_of(6),
             "n1 answers from its own store, without asking a majority. But “put balance=0” had "
             "succeeded before the read began.");
-  EXPECT_EQ(titles.back(), "This run has violated “Linearizability”");
+  EXPECT_EQ(titles.back(), "A local read asks no other node");
   EXPECT_EQ(answer_of(asked(story, "as a local read. What does the client get?")).text,
             "It reads balance=100");
 }
@@ -90,6 +90,31 @@ TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {
   EXPECT_EQ(titles, titles_of(drafted(run_of_file("retried-write.scenario"))));
 }
 
+TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
+  const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
+  EXPECT_EQ(tie.title(), "Raft: a split vote");
+  EXPECT_EQ(tie.title_of(1), "The votes of term 1 are split");
+  EXPECT_EQ(answer_of(asked(tie, "How many leaders does term 1 get?")).text, "No leader");
+  const Document twice = drafted(run_of_file("vote-twice.scenario"), 3);
+  EXPECT_EQ(twice.title_of(2), "Both n1 and n3 lead term 1");
+  EXPECT_EQ(answer_of(asked(twice, "How many leaders does term 1 get?")).text, "Two leaders");
+  EXPECT_EQ(twice.title_of(3), "One leader in a term needs one vote in a term");
+}
+
+TEST(DraftTruth, TheTitleAndTheEndingAreAboutThePointOfTheRun) {
+  const std::string runs[][3] = {
+      {"joint", "joint consensus", "While members change, both majorities must agree"},
+      {"lost-reply", "a repeated write", "A repeated write takes effect only once"},
+      {"figure-8", "an old entry on a majority",
+       "A majority of copies does not make an old entry safe"},
+      {"forgotten-vote", "a lost disk", "Raft relies on the disks of its nodes"}};
+  for (const auto& [name, title, ending] : runs) {
+    const Document story = drafted(run_of_file(name + ".scenario"), 3);
+    EXPECT_EQ(story.title(), "Raft: " + title);
+    EXPECT_EQ(titles_of(story).back(), ending);
+  }
+}
+
 TEST(DraftTruth, ARunWithASnapshotAsksAboutItFirstAndNothingTwice) {
   const session::Session run = run_of_file("snapshot.scenario");
   EXPECT_EQ(answer_of(asked(drafted(run, 1), "How does n3 catch up?")).text, "It gets a snapshot");
@@ -122,15 +147,17 @@ TEST(DraftTruth, ANodeThatReturnsDeposesTheLeaderOnlyWithoutPreVote) {
 }
 
 TEST(DraftTruth, AQuestionAboutAPropertyNeedsItsViolationInTheNextStep) {
-  const session::Session run = run_of_file("two-winners.scenario");
+  const session::Session run = run_of(
+      "nodes 3\nnetwork perfect\nmistake vote-twice on\ncut n1 n2\ncampaign n1\ncampaign n2\ntick "
+      "0.9");
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
-  ASSERT_EQ(story.title_of(3), "“One vote a term” is violated") << story.text();
-  EXPECT_EQ(answer_of(story.question(2, 0)).text, "A node votes twice in a term");
+  ASSERT_EQ(story.title_of(2), "“One vote a term” is violated") << story.text();
+  EXPECT_EQ(answer_of(story.question(1, 0)).text, "A node votes twice in a term");
   ASSERT_TRUE(story.played()->session.seek(session::AtTick{{100}}));
   ASSERT_TRUE(story.split(story.played()->session.position()));
   ASSERT_TRUE(story.has_errors());
-  EXPECT_EQ(story.problems().front().step, 2U);
+  EXPECT_EQ(story.problems().front().step, 1U);
 }
 
 }  // namespace

@@ -139,6 +139,29 @@ TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
     EXPECT_NE(document().text().find(word), std::string::npos) << word;
 }
 
+TEST_F(Keeping, UnfinishedQuestionsOfAllStepsSurviveAKillInTheNotes) {
+  edit_lesson("mine.md");
+  Storytelling& story = w.app().story();
+  const std::size_t asked =
+      lesson::parts_of<lesson::Predict>(document().played()->lesson.steps).size();
+  for (const auto& [step, words] : {std::pair(0U, "*zebra* ``` which?"), std::pair(1U, "yak")}) {
+    story.open_question(step, story::kNewQuestion);
+    w.play();
+    clicks({"story.question"});
+    w.type(words);
+    w.wait_a_second();
+  }
+  EXPECT_TRUE(story.file().is_unsaved());
+  w.restart();
+  keys(key::kEnter);
+  ASSERT_NE(w.app().story().document(), nullptr);
+  EXPECT_FALSE(document().has_errors());
+  const auto& steps = document().played()->lesson.steps;
+  EXPECT_EQ(lesson::parts_of<lesson::Predict>(steps).size(), asked);
+  EXPECT_EQ(lesson::plain(steps[0].notes.back().text), "Unfinished question: *zebra* ``` which?");
+  EXPECT_EQ(lesson::plain(steps[1].notes.back().text), "Unfinished question: yak");
+}
+
 TEST_F(Keeping, QuittingAsksAboutEachByNameAndEscTakesBackAllAnswers) {
   work_in_run();
   draw();

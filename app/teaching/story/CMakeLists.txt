@@ -10,6 +10,7 @@ raftarium_library(story COLD
   chronicle.cc
   command_words.cc
   conditions.cc
+  contest.cc
   cutting.cc
   decision.cc
   document.cc

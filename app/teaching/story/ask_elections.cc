@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/teaching/story/asker.h"
+#include "app/teaching/story/contest.h"
 #include "app/teaching/story/wording.h"
 #include "raft/node_name.h"
 #include "raft/quorum.h"
@@ -106,10 +107,10 @@ void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline
                        one_leads(rivals.slower)});
   }
   if (!rivals.outdated.empty()) {
-    choices.push_back(
-        {one_of(rivals.outdated),
-         phrase("A node votes for no log that is behind its own, so such a log gets no majority."),
-         one_leads(rivals.outdated)});
+    choices.push_back({one_of(rivals.outdated),
+                       phrase("A node refuses a candidate whose log is behind its own, so such a "
+                              "candidate gets no majority."),
+                       one_leads(rivals.outdated)});
     worth = 8;
   }
   if (old != nullptr) {
@@ -165,6 +166,48 @@ Status ask_who_leads(Asker& asker) {
   if (leaders.size() == 2 && leaders.front() == old)
     ask_about_two_leaders(asker, *old, *win, rivals.equals);
   return ok();
+}
+
+bool ask_how_many_win(Asker& asker, Topic topic, int worth, const Nodes& rivals) {
+  const Moment& after = asker.passage().after;
+  const std::string one = one_leads({rivals.front()}), other = one_leads({rivals.back()});
+  const bool both = after.leaders().size() > 1;
+  return asker.add(
+      topic, worth,
+      phrase("How many leaders does term {1} get?", after.view.node(rivals.front())->term),
+      {{phrase("No leader"),
+        both ? phrase("Neither needs the other's vote: a majority is enough.")
+             : phrase("No candidate gets the votes of a majority, so the term stays without one."),
+        "not " + one_leads(rivals)},
+       {phrase("One leader"),
+        both ? phrase("That holds only if each node keeps to one vote in a term.")
+             : phrase("A term has at most one leader, but it need not have one."),
+        one_leads(rivals) + " and not (" + one + " and " + other + ")"},
+       {phrase("Two leaders"),
+        both ? phrase("A node votes for both, so both count a majority.")
+             : phrase("A majority counts all voters, so two candidates cannot both have one."),
+        one + " and " + other}});
+}
+
+void ask_about_a_tie(Asker& asker) {
+  const Passage& passage = asker.passage();
+  const std::vector<const Headline*> lost = passage.all(News::kNoWinner);
+  if (lost.empty() || passage.after.leaders().size() > 1) return;
+  const std::optional<Tie> tie =
+      tie_of(passage.after, passage.played.chronicle, lost.back()->fact.node);
+  if (!tie || tie->votes.size() != 2) return;
+  const Nodes rivals = {tie->votes.front().first, tie->votes.back().first};
+  // Unless the links decide who votes for whom, chance does.
+  for (const sim::NodeView& voter : passage.after.view.nodes) {
+    if (passage.after.can_talk(voter.id, rivals.front()) &&
+        passage.after.can_talk(voter.id, rivals.back()))
+      return;
+  }
+  const auto starts_both = [&](const Headline& one) {
+    return starters_from(one, passage.headlines()).size() == 2;
+  };
+  if (std::any_of(passage.headlines().begin(), passage.headlines().end(), starts_both))
+    ask_how_many_win(asker, Topic::kCandidate, 9, rivals);
 }
 
 void ask_about_a_vote(Asker& asker) {

@@ -54,6 +54,8 @@ void ask_about_a_client(Asker& asker) {
        done ? phrase("A leader does not wait for all nodes, but only for a majority.")
             : phrase("The leader needs a majority before it answers, and it cannot reach one."),
        result + "pending"}};
+  if (!done && !leader->config.outgoing.empty())
+    choices.back().reason = phrase("A commit needs a majority of both lists.");
   choices.front().holds = result + "ok";
   int worth = done ? 5 : 8;
   if (done && reach.count == reach.of) {

@@ -126,6 +126,15 @@ void ask_about_a_violation(Asker& asker) {
       all.begin(), all.end(), [](const Headline& one) { return one.news == News::kViolation; });
   if (violation == all.end()) return;
   const bool first = &*violation == asker.passage().played.chronicle.first_violation();
+  // That a node votes twice is no question if the mistake says so. What follows from it is one.
+  const std::vector<raft::NodeId> twins = twin_leaders(asker.passage(), *violation);
+  const auto leads_already = [&](const sim::NodeView* old) {
+    return std::count(twins.begin(), twins.end(), old->id) > 0;
+  };
+  const std::vector<const sim::NodeView*> leaders = asker.passage().before.leaders();
+  if (first && !twins.empty() && std::none_of(leaders.begin(), leaders.end(), leads_already) &&
+      ask_how_many_win(asker, Topic::kViolation, kClimax, twins))
+    return;
   const bool asked = is_stale_read(asker.passage(), *violation) &&
                      ask_about_stale_read(asker, *violation, first ? kClimax : 7);
   // Later violations just follow from the first.

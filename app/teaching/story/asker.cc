@@ -25,7 +25,8 @@ bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vect
     // Requests that come later do not change what the first one gets.
     const bool follows =
         told != nullptr && one > told && one->news == News::kRequest && topic == Topic::kClient;
-    if (all_told && one != told && !follows) lead_in = then(lead_in, deed_words(passage_, *one));
+    if (all_told && one != told && !follows)
+      lead_in = then(lead_in, joint_deed_words(passage_, *one));
   }
   const bool foreseeable =
       lead_in.empty() || commands_.size() <= kMostForeseen || topic == Topic::kViolation;

@@ -42,6 +42,10 @@ void ask_about_members(Asker& asker);
 void ask_about_a_candidate(Asker& asker);
 // Moves the session, and moves it back. Errors: those of Session::seek().
 Status ask_who_leads(Asker& asker);
+// Asks how many of these candidates win the term. Returns false if the run does not decide it.
+bool ask_how_many_win(Asker& asker, Topic topic, int worth,
+                      const std::vector<raft::NodeId>& rivals);
+void ask_about_a_tie(Asker& asker);
 void ask_about_a_vote(Asker& asker);
 void ask_about_a_violation(Asker& asker);
 

@@ -115,9 +115,24 @@ class Grouper {
     return next.news == point && is_among(point, {kSnapshot, kMembers});
   }
 
+  // A second vote and the two leaders that it soon makes are one point.
+  bool leads_to_two_leaders(const Headline& next) const {
+    const auto second_vote = std::find_if(group_.begin(), group_.end(), [](const Headline* one) {
+      return one->news == News::kViolation && one->property == check::Property::kVoteOnce;
+    });
+    if (second_vote == group_.end()) return false;
+    for (const Headline& later :
+         run_.headlines.subspan(static_cast<std::size_t>(&next - run_.headlines.data()))) {
+      if (later.commanded || later.at.at - (*second_vote)->at.at > kRoundTrip) return false;
+      if (later.news == News::kViolation) return later.property == check::Property::kElectionSafety;
+      if (later.news != News::kLeader) return false;
+    }
+    return false;
+  }
+
   bool joins(const Headline& next) const {
     const Headline& last = *group_.back();
-    if (next.at == last.at || is_one_more_write(next)) return true;
+    if (next.at == last.at || is_one_more_write(next) || leads_to_two_leaders(next)) return true;
     if (next.commanded) return command_joins(next);
     return next.at.at - last.at.at <= kLongest && effect_joins(next);
   }
@@ -129,6 +144,7 @@ class Grouper {
         std::partition_point(run_.effects.begin(), run_.effects.end(),
                              [&](const Effect& one) { return one.at.events <= end.events; });
     for (; effect != run_.effects.end() && effect->at.events < before; ++effect) {
+      if (effect->kind == Effect::Kind::kVoteRefused) continue;
       // A commit or a second try is the next point.
       const bool other_point =
           effect->kind == Effect::Kind::kRetry ||
@@ -150,6 +166,20 @@ class Grouper {
                                                                              : *(late - 1);
   }
 
+  // A voter stores the new term first, so its refusal leaves a little after its decision.
+  sim::Position last_refusal(const Burst& burst, std::uint64_t before) const {
+    sim::Position end = burst.point;
+    auto effect =
+        std::partition_point(run_.effects.begin(), run_.effects.end(),
+                             [&](const Effect& one) { return one.at.events <= end.events; });
+    for (; effect != run_.effects.end() && effect->at.events < before &&
+           effect->at.at - burst.point.at <= sim::ticks(1);
+         ++effect) {
+      if (effect->kind == Effect::Kind::kVoteRefused) end = effect->at;
+    }
+    return end;
+  }
+
   void close(std::uint64_t before) {
     using enum News;
     const sim::Position& first = group_.front()->at;
@@ -158,6 +188,8 @@ class Grouper {
       burst.span.to = settle(burst, before);
       if (burst.news == kRequest)
         burst.span.to = std::max(burst.span.to, follow(burst, before), is_before);
+    } else if (burst.news == kNoWinner && group_.back()->refusal == raft::Reason::kLogOlder) {
+      burst.span.to = last_refusal(burst, before);
     } else if (!is_among(burst.news, {kSetting, kRestart, kCut, kCrash, kHandover, kNoWinner,
                                       kStepDown, kSnapshotSent, kViolation})) {
       burst.span.to = follow(burst, before);

@@ -150,7 +150,16 @@ void Chronicle::note_log(const sim::Fact& fact) {
 }
 
 void Chronicle::note_message(const sim::Fact& fact) {
+  const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+  if (loss != nullptr && *loss == sim::Loss::kByHand && !headlines_.empty() &&
+      headlines_.back().at.events == fact.event) {
+    headlines_.back().fact.from = fact.from;
+    headlines_.back().fact.to = fact.to;
+  }
   if (fact.kind != sim::FactKind::kSend) return;
+  if (fact.content != nullptr && fact.content->type == raft::MessageType::kVoteReply &&
+      fact.content->reject)
+    effects_.push_back({position_of(fact), Effect::Kind::kVoteRefused});
   if (fact.message_type == "timeout-now")
     orders_.push_back({News::kHandover, position_of(fact), fact});
   if (fact.message_type == "snapshot-chunk" && fact.chunk <= 1)
@@ -192,7 +201,10 @@ void Chronicle::add_violations(session::Session& session) {
     Headline headline{.news = News::kViolation,
                       .at = {violation.at, violation.event},
                       .property = violation.property};
-    headline.fact.text = violation.text.text();
+    // A story has told the faults that the report names as causes.
+    words::Phrase report = violation.text;
+    while (report.key() == "{1}; cause: {2}") report = words::Phrase(report.arguments().front());
+    headline.fact.text = report.text();
     headlines_.push_back(std::move(headline));
   }
   const sim::Requests& requests = session.view().requests;

@@ -42,7 +42,7 @@ struct Headline {
   News news = News::kSetting;
   sim::Position at{};  // after its event
   // For a violation, `text` is the report of the check. For kNoWinner it is the candidate's change
-  // of role, and for kInherited `entries` has the write.
+  // of role, and for kInherited `entries` has the write. A `drop` has the ends of its message.
   sim::Fact fact{};
   bool commanded = false;
   bool was_leader = false;
@@ -61,9 +61,9 @@ struct Burst {
   sim::Position point{};       // its last headline
 };
 
-// A change of a log or of a commit index.
+// A change of a log or of a commit index, or a message that a picture should show.
 struct Effect {
-  enum class Kind : std::uint8_t { kOther, kLeaderCommits, kRetry };
+  enum class Kind : std::uint8_t { kOther, kLeaderCommits, kRetry, kVoteRefused };
   sim::Position at{};
   Kind kind = Kind::kOther;
 };

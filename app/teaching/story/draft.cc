@@ -54,6 +54,12 @@ std::string as_one_step(const std::string& scenario) {
   return text + "```\n";
 }
 
+bool fits_a_headline(std::string_view caption) {
+  constexpr std::size_t kLongestHeadline = 64;
+  return characters::columns_of(caption) <= kLongestHeadline &&
+         caption.find('\n') == std::string_view::npos;
+}
+
 class Drafter {
  public:
   Drafter(Played& played, const sim::Position& after)
@@ -143,11 +149,16 @@ class Drafter {
   }
 
   void add_mark(const session::Mark& mark) {
+    constexpr sim::Duration kSoon{8000};
     const bool named = mark.kind == session::MarkKind::kBookmark && session::is_named(mark);
-    const bool speaks = named || mark.kind != session::MarkKind::kBookmark;
     // A step does not need two ends between which nothing new happens.
     for (const Burst& burst : played_.chronicle.bursts()) {
       const bool cuts_short = !is_before(mark.at, burst.point) && is_before(mark.at, burst.span.to);
+      // Soon after a point, a name is that point's title, and a long caption is its reason.
+      const bool late = mark.at.at - burst.span.to.at > kSoon;
+      const bool speaks = mark.kind == session::MarkKind::kBookmark
+                              ? named && late
+                              : late || fits_a_headline(mark.text);
       const bool only_waits = !speaks && !is_before(mark.at, burst.span.to) &&
                               played_.chronicle.headlines({burst.span.to, mark.at}).empty() &&
                               !played_.chronicle.stirs({burst.span.to, mark.at});
@@ -172,7 +183,10 @@ class Drafter {
     constexpr std::size_t kShortStory = 2;
     const bool rests = !steps_.empty() && steps_.back().end != after_ && !cut_short_ &&
                        !played_.chronicle.stirs({steps_.back().end, end_});
-    if (rests && steps_.back().end == end_ && is_marked(steps_.back())) return;
+    // A caption at the end is the teacher's own conclusion.
+    const bool concluded =
+        rests && (!steps_.back().caption.empty() || steps_.size() <= kShortStory);
+    if (concluded && steps_.back().end == end_ && is_marked(steps_.back())) return;
     if (rests && steps_.size() <= kShortStory && !is_marked(steps_.back())) {
       steps_.back().end = end_;
     } else if (steps_.empty() || after_ != end_) {
@@ -206,15 +220,12 @@ class Drafter {
   }
 
   void write_words(std::size_t index, const Told& told) {
-    constexpr std::size_t kLongestHeadline = 64;
     DraftStep& step = steps_[index];
     step.focus = told.focus;
     const std::string caption(lesson::trimmed(step.caption));
-    const bool is_headline = characters::columns_of(caption) <= kLongestHeadline &&
-                             caption.find('\n') == std::string::npos;
-    const bool named = !step.title.empty();
+
     step.text = told.deeds;
-    if (step.title.empty() && told.quiet && !caption.empty() && is_headline) {
+    if (step.title.empty() && told.quiet && !caption.empty() && fits_a_headline(caption)) {
       step.title = words::Phrase::as_is(caption);
       step.caption.clear();
     } else if (step.title.empty()) {
@@ -223,7 +234,7 @@ class Drafter {
       step.text = then(step.text, as_sentence(told.title));
     }
     // A caption is the teacher's own explanation, unless it may announce the next command.
-    const bool announces = !named && !told.quiet && is_followed_at_once(step.end);
+    const bool announces = !told.quiet && is_followed_at_once(step.end);
     if (caption.empty() || announces)
       step.text = then(step.text, hint_spoils(index, told.hint) ? told.discreet : told.reason);
     step.text = then(step.text, told.others);
@@ -234,6 +245,12 @@ class Drafter {
   void add_bursts() {
     std::vector<Burst> bursts = played_.chronicle.bursts();
     std::erase_if(bursts, [this](const Burst& burst) { return !is_before(after_, burst.span.to); });
+    // The kind of network that a run begins with is no point of its own.
+    std::erase_if(bursts, [this](const Burst& burst) {
+      const std::span<const Headline> all = played_.chronicle.headlines(burst.span);
+      return burst.span.to.at == sim::Instant{} && all.size() == 1 &&
+             all.front().fact.text.starts_with("network ");
+    });
     // Where there is too much to tell, a setting is told in the next step.
     const auto is_setting = [](const Burst& burst) { return burst.news == News::kSetting; };
     const auto settings = std::count_if(bursts.begin(), bursts.end(), is_setting);

@@ -2,8 +2,10 @@
 #include <algorithm>
 #include <set>
 
+#include "app/teaching/story/contest.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
+#include "raft/node_name.h"
 
 namespace story {
 namespace {
@@ -30,6 +32,20 @@ Phrase rival_words(const Passage& passage, const sim::NodeView& old, const sim::
                       old.id, winner.term, old.term);
 }
 
+// Tells why nodes with entries that the winner lacks could vote for it. Empty if there are none.
+Phrase newer_term_words(const Passage& passage, const sim::NodeView& winner) {
+  const auto& logs = passage.before.last_entries;
+  std::vector<raft::NodeId> voters;
+  for (const sim::NodeView& node : passage.after.view.nodes) {
+    if (node.term == winner.term && node.vote == winner.id && logs.contains(node.id) &&
+        logs.contains(winner.id) && logs.at(node.id).first < logs.at(winner.id).first &&
+        logs.at(node.id).second >= logs.at(winner.id).second)
+      voters.push_back(node.id);
+  }
+  if (voters.empty()) return {};
+  return phrase("{1} can vote for it, because its log ends with a newer term.", all_of(voters));
+}
+
 // Returns the nodes that have refused the candidate for this reason.
 std::vector<raft::NodeId> refusers_of(const Passage& passage, const Headline& candidacy,
                                       raft::Reason reason) {
@@ -53,6 +69,35 @@ bool is_split(const Passage& passage, raft::Term term) {
     candidates += fact.role == raft::Role::kCandidate ? 1U : 0U;
   }
   return candidates > 1;
+}
+
+Point tie_point(const Moment& now, const Tie& tie) {
+  Point point{.title = phrase("The votes of term {1} are split", tie.term),
+              .focus = "show only, show vote"};
+  std::vector<raft::NodeId> candidates;
+  bool even = true;
+  for (const auto& [candidate, votes] : tie.votes) {
+    candidates.push_back(candidate);
+    even = even && votes == tie.votes.front().second;
+    point.text = then(
+        point.text, phrase("{1} gets {2} of {3} votes.", candidate, votes, now.view.nodes.size()));
+  }
+  if (even)
+    point.text = phrase("{1} each get {2} of {3} votes.", all_of(candidates),
+                        tie.votes.front().second, now.view.nodes.size());
+  point.text =
+      then(point.text, phrase("A leader needs {1}, and no node votes twice.", now.majority));
+  return point;
+}
+
+// Returns the focus on the refusals that are on their way to the candidate.
+std::string refusal_focus(const Passage& passage, raft::NodeId candidate,
+                          const std::vector<raft::NodeId>& refusers) {
+  std::string links;
+  for (const raft::NodeId refuser : refusers)
+    links += "link " + raft::node_name(refuser) + "->" + raft::node_name(candidate) + ", ";
+  return passage.played.session.view().messages.empty() ? plain_focus(candidate)
+                                                        : links + plain_focus(candidate);
 }
 
 }  // namespace
@@ -82,10 +127,14 @@ Point win_point(const Passage& passage, const Headline& win) {
       point.title = phrase("Now there are two leaders: {1} and {2}", old.id, winner.id);
     point.text = then(point.text, rival_words(passage, old, winner));
   } else if (win.ordered) {
-    point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
+    // A command needs no second sentence.
+    if (passage.all(News::kSetting).empty())
+      point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
+    point.text = then(point.text, newer_term_words(passage, winner));
   } else {
     point.text =
         then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
+    point.text = then(point.text, newer_term_words(passage, winner));
     // If a run has writes, its pictures show this entry from now on.
     const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
     const auto writes = [](const Headline& one) { return one.fact.text.starts_with("put"); };
@@ -145,6 +194,8 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
       node.term != fact.term)
     return {};
   const bool trial = fact.role == raft::Role::kPreCandidate;
+  if (const auto tie = trial ? std::nullopt : tie_of(now, passage.played.chronicle, node.id))
+    return tie_point(now, *tie);
   const Reach reach = now.reach_of(node);
   Point point{.focus = "show only, show count"};
   if (!reach.majority && reach.of > 0) {
@@ -162,8 +213,8 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
   if (!stricter.empty()) {
     point.title = phrase("{1} is refused, because its log is behind", node.id);
     point.text = then(phrase("It gets no vote from {1}.", one_of(stricter)),
-                      phrase("A node votes for no log that is behind its own."));
-    point.focus = plain_focus(node.id);
+                      phrase("A node refuses a candidate whose log is behind its own."));
+    point.focus = refusal_focus(passage, node.id, stricter);
   } else if (!taken.empty() && !trial && is_split(passage, node.term)) {
     point.title = phrase("The votes of term {1} are split", node.term);
     point.text = phrase("{1} gets no vote from {2}, because a node has only one vote in each term.",

@@ -23,6 +23,8 @@ struct Life {
   raft::Term commit_term{};               // of the node that was the first to commit it
   bool by_leader = false;                 // a leader was the first to commit it
 
+  // True if it comes from a line `boot`. Pictures show only its term.
+  bool is_drawn() const { return first_append == 0 && client == 0; }
   bool is_committed(std::uint64_t by) const { return commit && *commit <= by; }
 };
 

@@ -82,8 +82,15 @@ Point overwrite_point(const Passage& passage, const Headline& overwrite) {
   const sim::Fact& fact = overwrite.fact;
   const Phrase rule = rule_words(fact);
   if (const OpenEntry lost = removed_write(passage); lost.entry != nullptr) {
+    const std::size_t copies = passage.before.find(*lost.entry)->holders.size();
+    const bool was_widespread = passage.before.majority > 0 && copies >= passage.before.majority;
     const Phrase fate =
-        phrase("Entry {1} of term {2} was never committed.", lost.entry->index, lost.entry->term);
+        was_widespread
+            ? phrase(
+                  "Entry {1} of term {2} was in {3} logs, a majority, but it was never committed.",
+                  lost.entry->index, lost.entry->term, copies)
+            : phrase("Entry {1} of term {2} was never committed.", lost.entry->index,
+                     lost.entry->term);
     Point point{removal_title(passage, lost),
                 survival_words(passage, *lost.entry),
                 {},
@@ -187,7 +194,9 @@ Point members_point(const Passage& passage, const Headline& change) {
       members_title(before->config, now), {}, {}, plain_focus(), settings_like(passage, "change")};
   const Phrase how = phrase("The leader has committed this change as an entry of the log.");
   if (!now.outgoing.empty()) {
-    point.text = then(how, phrase("Each decision needs a majority of both lists."));
+    point.text = phrase(
+        "Each decision now needs a majority of the old voters {1}, and also of the new voters {2}.",
+        all_of(now.outgoing), all_of(now.voters));
   } else if (now.voters == before->config.voters &&
              now.learners.size() > before->config.learners.size()) {
     point.text = phrase(

@@ -35,6 +35,14 @@ bool loses_disk(const Headline& crash) {
   return std::holds_alternative<sim::DiskLost>(crash.fact.detail);
 }
 
+bool has_lost_its_disk(const Passage& passage, const Headline& restart) {
+  bool lost = false;
+  for (const Headline& one : passage.played.chronicle.headlines({{}, restart.at})) {
+    if (one.news == News::kCrash && one.fact.node == restart.fact.node) lost = loses_disk(one);
+  }
+  return lost;
+}
+
 // Adds the headlines of the same kind whose nodes are still in this state, and returns the nodes.
 std::vector<raft::NodeId> tell_alike(const Passage& passage, const Headline& headline,
                                      sim::NodeState state, Point& point) {
@@ -150,6 +158,10 @@ Point return_point(const Passage& passage, const Headline& comeback) {
         fact.term.value == 0
             ? phrase("It starts as a follower in term 0.")
             : phrase("It reads its term and its log from its disk, and starts as a follower.");
+    if (has_lost_its_disk(passage, comeback)) {
+      point.text = then(point.text, phrase("It has forgotten its vote and its log."));
+      return point;
+    }
   }
   if (now.view.leader == raft::kNoNode) {
     const Point standing = standing_point(passage);

@@ -11,6 +11,7 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/decision.h"
 #include "app/teaching/story/document.h"
+#include "app/teaching/story/step_form.h"
 
 namespace story {
 namespace {
@@ -176,6 +177,25 @@ Status OwnQuestion::write(Document& document) const {
   question.decided_by = now.deciding_step_ || now.has_old_conditions() ? "" : kDecidedHere;
   const std::optional<std::size_t> number = now.number_in(document);
   return number ? document.reword(step_, *number, question) : document.ask(step_, question);
+}
+
+std::string with_question_in_notes(std::string text, std::size_t step, const Proposal& question) {
+  std::string typed = tr("Unfinished question: {1}", question.question);
+  for (const Option& option : question.options) {
+    for (const std::string& words : {option.text, option.comment}) {
+      if (!lesson::trimmed(words).empty()) typed += "\n" + words;
+    }
+  }
+  Source source(std::move(text));
+  const std::size_t last = std::max<std::size_t>(source.steps().size(), 1) - 1;
+  StepForm form(std::move(source), std::min(step, last));
+  for (TextField& field : form.fields) {
+    if (field.kind != FieldKind::kNotes) continue;
+    TextEditor& notes = field.editor;
+    notes.move_to(notes.end());
+    notes.type(notes.end() == TextPlace{} ? typed : "\n" + typed);
+  }
+  return form.text();
 }
 
 }  // namespace story

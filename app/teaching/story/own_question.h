@@ -62,4 +62,9 @@ class OwnQuestion {
   std::set<std::string> true_;  // the conditions of the list and of the options that hold
 };
 
+// A lesson cannot hold a question that is unfinished. This returns the lesson with the question's
+// words at the end of the step's notes, which no class sees. The last step stands in for one that
+// is gone.
+std::string with_question_in_notes(std::string text, std::size_t step, const Proposal& question);
+
 }  // namespace story

@@ -55,6 +55,11 @@ words::Phrase outcome_words(const sim::RequestView& request);
 raft::NodeId local_reader(const Passage& passage, const sim::RequestView& read);
 
 Point violation_point(const Passage& passage, const Headline& violation);
+// Returns the leaders of a term that has two, if the violation is the second vote that has made
+// them. Otherwise it returns none.
+std::vector<raft::NodeId> twin_leaders(const Passage& passage, const Headline& violation);
+// Ends a story whose run has violated a property: it says why Raft needs that property.
+Point violation_moral(const Passage& passage, const Headline& violation);
 // True if a get has returned a value that an earlier request shows to be out of date.
 bool is_stale_read(const Passage& passage, const Headline& violation);
 
@@ -62,6 +67,9 @@ bool is_stale_read(const Passage& passage, const Headline& violation);
 Point quiet_point(const Passage& passage);
 // The same at the end of the run. If all has gone well, it answers the theme's question.
 Point ending_point(const Passage& passage, const Theme& theme);
+// Tells how many of the old and of the new voters the node reaches. Empty unless its configuration
+// is joint.
+words::Phrase joint_reach_words(const Moment& now, const sim::NodeView& node);
 // Tells who leads and whom it reaches. The hint says what follows from that.
 Point standing_point(const Passage& passage);
 

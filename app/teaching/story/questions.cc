@@ -24,6 +24,7 @@ Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
     RAFT_TRY(ask_who_leads(asker));
     ask_about_a_candidate(asker);
   }
+  ask_about_a_tie(asker);
   if (span.to.at > span.from.at) ask_about_a_vote(asker);
   std::vector<Question> found = std::move(asker).questions();
   std::stable_sort(found.begin(), found.end(),

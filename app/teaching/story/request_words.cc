@@ -150,6 +150,8 @@ void explain_wait(const Passage& passage, const RequestView& request, Point& poi
     point.hint = stuck ? phrase("It reaches only {1} of {2} voters, and a commit needs {3}.",
                                 reach.count, reach.of, reach.of / 2 + 1)
                        : phrase("A leader answers a write only when it is committed.");
+    if (const Phrase joint = joint_reach_words(now, *asked); !joint.empty() && !reach.majority)
+      point.hint = then(joint, phrase("A commit needs a majority of both lists."));
     if (const raft::Term newest = now.view.led_term(); !stuck && newest > asked->term)
       point.hint =
           phrase("A majority has moved on to term {1}, and ignores the old leader.", newest);

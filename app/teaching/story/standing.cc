@@ -1,5 +1,6 @@
 // Tells how the cluster stands at the end of a step.
 #include <algorithm>
+#include <utility>
 
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
@@ -47,19 +48,19 @@ const sim::NodeView* running_leader(const Moment& now) {
   return leader != nullptr && leader->state == sim::NodeState::kUp ? leader : nullptr;
 }
 
-Point broken_promise_point(const Passage& passage, const Headline& violation) {
-  const check::PropertyWords& row = check::words_of(violation.property);
-  Point point{phrase("This run has violated “{1}”", Phrase::of_key(std::string(row.title))),
-              phrase("The promise was: {1}", Phrase::of_key(std::string(row.sentence)))};
-  const sim::RequestView* read = passage.request_of(violation);
-  if (read != nullptr && read->request.read == sim::ReadMode::kLocal)
-    point.text =
-        phrase("A local read is fast, but may be stale. A safe read first asks a majority.");
-  point.focus = plain_focus();
-  return point;
-}
-
 }  // namespace
+
+Phrase joint_reach_words(const Moment& now, const sim::NodeView& node) {
+  const auto reached = [&](const std::vector<raft::NodeId>& voters) {
+    return std::count_if(voters.begin(), voters.end(),
+                         [&](raft::NodeId id) { return now.can_talk(node.id, id); });
+  };
+  const raft::ConfState& members = node.config;
+  if (members.outgoing.empty()) return {};
+  return phrase("{1} reaches {2} of the {3} old voters, and {4} of the {5} new ones.", node.id,
+                reached(members.outgoing), members.outgoing.size(), reached(members.voters),
+                members.voters.size());
+}
 
 Point standing_point(const Passage& passage) {
   const Moment& now = passage.after;
@@ -70,6 +71,10 @@ Point standing_point(const Passage& passage) {
     point.text = !counts ? phrase("{1} leads term {2}.", leader->id, leader->term)
                          : phrase("The leader {1} reaches {2} of {3} voters, counting itself.",
                                   leader->id, reach.count, reach.of);
+    if (const Phrase joint = joint_reach_words(now, *leader); !joint.empty()) {
+      point.text = joint;
+      return point;
+    }
     point.hint = reach.majority ? phrase("It has a majority, so it can still commit.")
                                 : phrase("It has no majority, so it cannot commit new entries.");
     return point;
@@ -86,6 +91,7 @@ Point standing_point(const Passage& passage) {
   });
   point.text =
       phrase("{1} of {2} nodes are running, and none of them leads.", running, nodes.size());
+  if (std::cmp_equal(running, nodes.size())) point.text = phrase("No node leads.");
   if (running == 1)
     point.text = phrase("Only 1 of {1} nodes is running, and it does not lead.", nodes.size());
   if (running == 0) point.text = phrase("No node is running.");
@@ -115,7 +121,7 @@ Point quiet_point(const Passage& passage) {
 Point ending_point(const Passage& passage, const Theme& theme) {
   const Moment& now = passage.after;
   if (const Headline* violation = passage.played.chronicle.first_violation())
-    return broken_promise_point(passage, *violation);
+    return violation_moral(passage, *violation);
   const sim::NodeView* leader = running_leader(now);
   if (leader == nullptr || !now.reach_of(*leader).majority) {
     Point point = standing_point(passage);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/teaching/story/command_words.h"
+#include "app/teaching/story/contest.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
 #include "raft/node_name.h"
@@ -14,7 +15,23 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
+// Returns a title for a message that a command has dropped. Empty for any other command.
+Phrase loss_title(const Headline& command) {
+  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
+  if (command.news != News::kSetting || (from == raft::kNoNode && to == raft::kNoNode)) return {};
+  if (from == raft::kNoNode) return phrase("A client's request to {1} is lost", to);
+  return to == raft::kNoNode ? phrase("The reply of {1} to a client is lost", from)
+                             : phrase("A message from {1} to {2} is lost", from, to);
+}
+
 Point setting_point(const Headline& command) {
+  if (const Phrase loss = loss_title(command); !loss.empty()) {
+    return {loss,
+            phrase("Neither side is told. A sender that gets no answer can only try again."),
+            {},
+            plain_focus(),
+            {&command}};
+  }
   const CommandWords words = command_words(command.fact.text);
   Point point{words.title, words.meaning, {}, plain_focus()};
   if (words.sentence == as_sentence(words.title)) point.tells = {&command};
@@ -120,8 +137,23 @@ Phrase deed_words(const Passage& passage, const Headline& command) {
                ? phrase("A client sends “{1}”.", name)
                : phrase("A client sends “{1}” to {2}.", name, request->request.via);
   }
+  if (const Phrase loss = loss_title(command); !loss.empty()) return as_sentence(loss);
   const Phrase deed = machine_deed(passage, command);
   return deed.empty() ? command_words(command.fact.text).sentence : deed;
+}
+
+Phrase joint_deed_words(const Passage& passage, const Headline& command) {
+  std::size_t covered = 0;
+  for (const Headline& one : passage.headlines()) {
+    if (!one.commanded) continue;
+    const std::vector<raft::NodeId> starters = starters_from(one, passage.headlines());
+    if (&one == &command && covered > 0) return {};
+    if (&one == &command && starters.size() > 1)
+      return phrase("{1} are told to start an election at the same time.", all_of(starters));
+    if (covered == 0) covered = starters.size();
+    if (covered > 0) --covered;
+  }
+  return deed_words(passage, command);
 }
 
 Phrase Told::text(bool is_discreet) const {
@@ -136,7 +168,7 @@ Result<Told> tell(Played& played, const Span& span) {
     if (!one.commanded || std::count(point.tells.begin(), point.tells.end(), &one) > 0) continue;
     const sim::RequestView* request = passage.request_of(one);
     const bool over = request != nullptr && request->outcome != sim::Outcome::kPending;
-    text = then(text, over ? outcome_words(*request) : deed_words(passage, one));
+    text = then(text, over ? outcome_words(*request) : joint_deed_words(passage, one));
     if (one.refuser != raft::kNoNode) text = then(text, refusal_words(passage, one));
   }
   // In the reason, "it" is the title's request. So other requests are told after it.

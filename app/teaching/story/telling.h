@@ -30,5 +30,8 @@ Result<Told> tell(Played& played, const Span& span);
 
 // Tells a command without its outcome: "The leader n3 crashes."
 words::Phrase deed_words(const Passage& passage, const Headline& command);
+// The same, but elections that start together get one sentence. It stands for the first of their
+// commands, and the others get none.
+words::Phrase joint_deed_words(const Passage& passage, const Headline& command);
 
 }  // namespace story

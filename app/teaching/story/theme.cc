@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "app/teaching/story/contest.h"
 #include "app/teaching/story/moment.h"
 #include "app/teaching/story/wording.h"
 
@@ -16,10 +17,13 @@ using words::Phrase;
 // The weightiest first.
 enum class Matter : std::uint8_t {
   kMistake,
+  kLostDisk,
   kLocalRead,
+  kOldEntryOnMajority,
   kSnapshot,
   kCheckQuorum,
   kPreVote,
+  kJoint,
   kMembers,
   kTransfer,
   kLeaderCutOff,
@@ -83,6 +87,17 @@ void add_fault(const Headline& command, const Moment& now, bool lasts, Themes& t
   }
 }
 
+void add_overwrite(const Headline& overwrite, const Moment& eve, Themes& themes) {
+  for (const OpenEntry& open : eve.open) {
+    const raft::Event& cut = overwrite.fact.core;
+    if (open.entry->index == cut.index && open.entry->term == cut.term && eve.majority > 0 &&
+        open.holders.size() >= eve.majority)
+      themes[Matter::kOldEntryOnMajority] = {
+          phrase("an old entry on a majority"),
+          phrase("Is an entry safe once a majority has stored it?")};
+  }
+}
+
 bool is_soon_undone(const Chronicle& chronicle, const Headline& crash) {
   constexpr sim::Duration kSoon{5000};
   for (const Headline& later : chronicle.headlines({crash.at, chronicle.end()})) {
@@ -103,6 +118,11 @@ bool is_repeated(Played& played, const Headline& answer) {
                        [](const Life* life) { return life->commit.has_value(); }) > 1;
 }
 
+void add_split_vote(Themes& themes) {
+  themes[Matter::kSplitVote] = {phrase("a split vote"),
+                                phrase("What happens if several nodes ask for votes at once?")};
+}
+
 void add_news(const Headline& one, Themes& themes) {
   if (one.news == News::kRequest && one.fact.text.find("read=local") != std::string::npos)
     themes[Matter::kLocalRead] = {
@@ -113,9 +133,7 @@ void add_news(const Headline& one, Themes& themes) {
   if (one.refusal == raft::Reason::kLogOlder)
     themes[Matter::kOutdatedCandidate] = {phrase("the election restriction"),
                                           phrase("Can any node become leader?")};
-  if (one.refusal == raft::Reason::kAlreadyVoted)
-    themes[Matter::kSplitVote] = {phrase("a split vote"),
-                                  phrase("What happens if several nodes ask for votes at once?")};
+  if (one.refusal == raft::Reason::kAlreadyVoted) add_split_vote(themes);
   if (one.news == News::kCompacted)
     themes[Matter::kCompaction] = {phrase("log compaction"),
                                    phrase("How do the nodes keep their logs short?")};
@@ -130,6 +148,12 @@ void add_news(const Headline& one, Themes& themes) {
   if (one.news == News::kMembers)
     themes[Matter::kMembers] = {phrase("a change of members"),
                                 phrase("How does a running cluster change its members?")};
+  if (one.news == News::kMembers && !one.fact.config.outgoing.empty())
+    themes[Matter::kJoint] = {phrase("joint consensus"),
+                              phrase("How can a cluster change several members at once?")};
+  if (one.news == News::kCrash && std::holds_alternative<sim::DiskLost>(one.fact.detail))
+    themes[Matter::kLostDisk] = {phrase("a lost disk"),
+                                 phrase("What happens if a node forgets all that it has stored?")};
   if (one.news == News::kHandover)
     themes[Matter::kTransfer] = {phrase("a leadership transfer"),
                                  phrase("How does a leader hand over to another node?")};
@@ -140,6 +164,15 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
   switch (matter) {
     case Matter::kMistake:
       return {};
+    case Matter::kLostDisk:
+      return disk_moral();
+    case Matter::kOldEntryOnMajority:
+      return {phrase("A majority of copies does not make an old entry safe"),
+              phrase("A leader counts copies only for entries of its own term. Until it has "
+                     "committed one, another log can still win.")};
+    case Matter::kJoint:
+      return {phrase("While members change, both majorities must agree"),
+              phrase("So the old voters and the new voters can never decide separately.")};
     case Matter::kLocalRead:
       return {phrase("A local read asks no other node"),
               phrase("A local read is fast, but may be stale. A safe read first asks a majority.")};
@@ -170,9 +203,9 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
       return {phrase("The cluster works as long as a majority runs"),
               phrase("Without a majority it waits, but it loses nothing that was committed.")};
     case Matter::kOutdatedCandidate:
-      return {
-          phrase("A node that lacks a committed entry cannot become leader"),
-          phrase("A majority has that entry, and a node votes for no log that is behind its own.")};
+      return {phrase("A node that lacks a committed entry cannot become leader"),
+              phrase("A majority has that entry, and a node refuses a candidate whose log is "
+                     "behind its own.")};
     case Matter::kSplitVote:
       return {phrase("Random timeouts break a tie"),
               phrase("Sooner or later, one node asks for votes well before the others, and wins.")};
@@ -182,8 +215,8 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
                      "and skip a repeat.")};
     case Matter::kLeaderCrash:
       return {phrase("A leader's crash loses no committed write"),
-              phrase("A majority has each committed entry, and a node votes for no log that is "
-                     "behind its own. So each new leader has it.")};
+              phrase("A majority has each committed entry, and refuses a candidate that lacks it. "
+                     "So each new leader has it.")};
     case Matter::kCompaction:
       return {
           phrase("Compaction keeps the logs short"),
@@ -206,13 +239,24 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
 
 }  // namespace
 
+std::pair<Phrase, Phrase> disk_moral() {
+  return {phrase("Raft relies on the disks of its nodes"),
+          phrase("A vote or an acknowledgement is a promise. A node that forgets it can break "
+                 "Raft's guarantees.")};
+}
+
 Result<Theme> theme_of(Played& played) {
   // The start of a long run is enough.
   constexpr std::size_t kMostLooks = 24;
   Themes themes = {{Matter::kElection,
                     {phrase("leader election"), phrase("How do the nodes choose a leader?")}}};
   RAFT_TRY(played.session.seek(session::AtPosition{played.chronicle.end()}));
+  bool is_about_retry = false;
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
+    // These runs are about the second try. In others it is a detail of a fault.
+    const bool loses_reply = one.news == News::kSetting && one.fact.to.client != 0;
+    is_about_retry = is_about_retry || loses_reply ||
+                     (one.news == News::kRequest && one.fact.text.starts_with("append"));
     if (is_repeated(played, one))
       themes[Matter::kRepeatedWrite] = {phrase("a repeated write"),
                                         phrase("What happens if a client sends a write twice?")};
@@ -220,6 +264,19 @@ Result<Theme> theme_of(Played& played) {
   std::size_t looks = 0;
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
     add_news(one, themes);
+    if (one.news == News::kNoWinner && one.fact.core.reason == raft::Reason::kAskedToCampaign &&
+        ++looks <= kMostLooks) {
+      RAFT_TRY_ASSIGN(const Moment now, moment_at(played.session, one.at));
+      if (tie_of(now, played.chronicle, one.fact.node)) {
+        add_split_vote(themes);
+        // The cut has only arranged the tie.
+        themes.erase(Matter::kCut);
+      }
+    }
+    if (one.news == News::kOverwrite && ++looks <= kMostLooks) {
+      RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));
+      add_overwrite(one, eve, themes);
+    }
     const bool fault = one.news == News::kCut || one.news == News::kCrash ||
                        (one.news == News::kSetting && one.fact.text.starts_with("mistake"));
     if (!fault || ++looks > kMostLooks) continue;
@@ -244,17 +301,22 @@ Result<Theme> theme_of(Played& played) {
   for (const auto& [whole, part] : parts) {
     if (themes.contains(whole)) themes.erase(part);
   }
+  if (is_about_retry && themes.contains(Matter::kRepeatedWrite))
+    themes.erase(themes.lower_bound(Matter::kLeaderCutOff), themes.find(Matter::kRepeatedWrite));
   Theme theme = themes.begin()->second;
   const auto second = std::next(themes.begin());
-  if (second != themes.end() && second->first < Matter::kWrite &&
-      themes.begin()->first != Matter::kMistake) {
+  // Crashes and cuts only set the stage for these.
+  const Matter first = themes.begin()->first;
+  const bool stands_alone =
+      first <= Matter::kLostDisk || first == Matter::kOldEntryOnMajority || first == Matter::kJoint;
+  if (second != themes.end() && second->first < Matter::kWrite && !stands_alone) {
     theme = {phrase("{1} and {2}", theme.title, second->second.title),
              then(theme.question, second->second.question)};
   }
   // These morals speak of entries, which a run without writes does not show.
-  const Matter first = themes.begin()->first;
-  const bool needs_writes =
-      first == Matter::kCut || first == Matter::kLeaderCutOff || first == Matter::kLeaderCrash;
+  const bool needs_writes = first == Matter::kCut || first == Matter::kLeaderCutOff ||
+                            first == Matter::kLeaderCrash || first == Matter::kCrash ||
+                            first == Matter::kPause;
   auto [answer, because] =
       moral_of(needs_writes && !themes.contains(Matter::kWrite) ? Matter::kElection : first);
   return Theme{phrase("Raft: {1}", theme.title), theme.question, std::move(answer),

@@ -1,6 +1,8 @@
 // Says what a run is about, and what a class should take from it.
 #pragma once
 
+#include <utility>
+
 #include "app/support/words/phrase.h"
 #include "app/teaching/story/played.h"
 
@@ -13,5 +15,7 @@ struct Theme {
 
 // Moves the session. Errors: those of Session::seek().
 Result<Theme> theme_of(Played& played);
+// Returns the rule that a lost disk shows, and its reason.
+std::pair<words::Phrase, words::Phrase> disk_moral();
 
 }  // namespace story

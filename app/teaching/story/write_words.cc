@@ -30,7 +30,11 @@ bool has_copies(const Passage& passage, const raft::Entry& entry) {
 }
 
 Phrase drop_words(const Passage& passage, const OpenEntry& removed) {
-  const std::string& label = passage.lives().of(*removed.entry).label;
+  const Life& life = passage.lives().of(*removed.entry);
+  if (life.is_drawn())
+    return phrase("The leader's log replaces entry {1} of term {2} at {3}", removed.entry->index,
+                  removed.entry->term, all_of(removed.holders));
+  const std::string& label = life.label;
   return removed.holders.size() == 1
              ? phrase("{1} drops its copy of “{2}”", removed.holders.front(), label)
              : phrase("{1} drop their copies of “{2}”", all_of(removed.holders), label);
@@ -67,7 +71,8 @@ Phrase other_try_words(const Passage& passage, const raft::Entry& entry) {
 
 Phrase entry_name(const Passage& passage, const raft::Entry& entry, std::uint64_t by) {
   const std::string& label = passage.lives().of(entry).label;
-  if (label.empty()) return phrase("entry {1} of term {2}", entry.index, entry.term);
+  if (label.empty() || passage.lives().of(entry).is_drawn())
+    return phrase("entry {1} of term {2}", entry.index, entry.term);
   return passage.lives().shares_label(entry, by)
              ? phrase("entry {1} of term {2} (“{3}”)", entry.index, entry.term, label)
              : phrase("“{1}”", label);

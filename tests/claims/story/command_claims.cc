@@ -35,6 +35,21 @@ bool is_percent(const std::optional<sim::Ratio>& share, std::uint64_t percent) {
 void add_member_commands(StoryBook& book) {
   command<sim::Campaign>(book, {"{1} is told to run", "{1} is told to start an election."},
                          kAtNode);
+  book.claim(
+      "{1} are told to start an election at the same time.", [](const Said& said, Reading& r) {
+        std::set<sim::Instant> instants;
+        const auto is_told = [&](NodeId id) {
+          return r.tells([&](const KnownRun::Given& given) {
+            const auto* campaign = std::get_if<sim::Campaign>(&given.command);
+            if (campaign == nullptr || campaign->node != id || r.memory->told.contains(given.event))
+              return false;
+            instants.insert(
+                r.run->first(given.event, given.event, [](const Fact&) { return true; })->at);
+            return true;
+          });
+        };
+        return std::ranges::all_of(said.nodes(1), is_told) && instants.size() == 1;
+      });
   command<sim::Transfer>(
       book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}."},
       kAtNode);
@@ -143,6 +158,25 @@ void add_message_commands(StoryBook& book) {
   command<sim::Release>(book, {"Messages from {1} to {2} are no longer held back."}, kOnLink);
   command<sim::Deliver>(book, {"A message arrives", "One message is delivered at once."}, kAny);
   command<sim::Drop>(book, {"A message is lost", "The network loses one message."}, kAny);
+  // Each is the place of an end in the sentence, or 0 for a client.
+  const auto loss = [&](std::string_view key, std::size_t from, std::size_t to) {
+    book.claim(key, [from, to](const Said& said, Reading& r) {
+      const auto end = [&](std::size_t place) {
+        return place == 0 ? raft::kNoNode : said.node(place);
+      };
+      return r.tells([&](const KnownRun::Given& given) {
+        return std::holds_alternative<sim::Drop>(given.command) &&
+               r.run->first(given.event, given.event, [&](const Fact& fact) {
+                 return fact.kind == FactKind::kDrop && fact.from.node == end(from) &&
+                        fact.to.node == end(to);
+               }) != nullptr;
+      });
+    });
+  };
+  loss("A client's request to {1} is lost", 0, 1);
+  loss("The reply of {1} to a client is lost", 1, 0);
+  loss("A message from {1} to {2} is lost", 1, 2);
+  book.states_nothing({"Neither side is told. A sender that gets no answer can only try again."});
   command<sim::Duplicate>(
       book, {"A message is doubled", "The network makes a copy of one message."}, kAny);
   command<sim::DelayBy>(book, {"A message is late"}, kAny);

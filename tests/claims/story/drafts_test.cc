@@ -96,7 +96,8 @@ void check_climax(StoryBook& book, const KnownRun& run, const story::Draft& draf
     return one.end.events >= run.violations().front().event;
   });
   const std::string_view title = step->title.key();
-  if (!title.empty() && title != "“{1}” is violated" && title != "“{1}” returns a stale value")
+  if (!title.empty() && title != "“{1}” is violated" && title != "“{1}” returns a stale value" &&
+      title != "Both {1} and {2} lead term {3}")
     book.refute("the first violation is titled: " + step->title.english());
   if (step->shown_from.events >= run.violations().front().event)
     book.refute("the first violation is trimmed");

@@ -1,5 +1,7 @@
 // The claims about leaders, elections and votes.
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "tests/claims/story/reading.h"
 
@@ -85,6 +87,15 @@ void add_leader_claims(StoryBook& book) {
                  return win != nullptr && was_ordered(r, *win) == ordered;
                });
   }
+  book.claim("{1} can vote for it, because its log ends with a newer term.",
+             [](const Said& said, Reading& r) {
+               const Fact& win = last_win(r);
+               return std::ranges::all_of(said.nodes(1), [&](NodeId voter) {
+                 return r.node(voter).vote == win.node &&
+                        r.run->node(voter, r.from.events).last_entry().term <
+                            r.run->node(win.node, win.event - 1).last_entry().term;
+               });
+             });
   book.claim("A new leader begins with an empty entry.", [](const Said&, Reading& r) {
     const raft::EntryPtr first = r.node(r.leader()).entry(1);
     return first != nullptr && first->data.empty();
@@ -236,9 +247,61 @@ void add_no_winner_claims(StoryBook& book) {
   book.states_nothing(
       {"With pre-vote, a node raises its term only if a majority would vote for it.",
        "Each time that its timer runs out, it starts an election in a new term.",
-       "A node votes for no log that is behind its own.",
+       "A node refuses a candidate whose log is behind its own.",
        "Without a majority, a candidate waits for a new random timeout.",
        "A candidate needs the votes of a majority."});
+}
+
+bool gets_votes(const Reading& r, NodeId candidate, std::uint64_t votes, std::uint64_t of) {
+  const auto given = std::ranges::count_if(r.run->running(r.now()), [&](NodeId voter) {
+    return r.node(voter).term == r.node(candidate).term && r.node(voter).vote == candidate;
+  });
+  return std::cmp_equal(given, votes) && r.node(r.names(candidate)).members.voters.size() == of;
+}
+
+void add_contest_claims(StoryBook& book) {
+  for (const char* key : {"{1} gets {2} of {3} votes.", "{1} each get {2} of {3} votes."}) {
+    book.claim(key, [](const Said& said, Reading& r) {
+      return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
+        return gets_votes(r, id, said.number(2), said.number(3));
+      });
+    });
+  }
+  book.claim("A leader needs {1}, and no node votes twice.", [](const Said& said, Reading& r) {
+    return r.node(r.memory->node).members.voters.size() / 2 + 1 == said.number(1);
+  });
+  book.claim("Both {1} and {2} lead term {3}", [](const Said& said, Reading& r) {
+    return said.node(1) != said.node(2) && leads_term(r, said.node(1), said.number(3)) &&
+           leads_term(r, said.node(2), said.number(3));
+  });
+  // The winners of the term stand in the memory as the question's nodes.
+  book.claim("How many leaders does term {1} get?", [](const Said& said, Reading& r) {
+    for (const Fact& fact : r.run->facts()) {
+      if (is_win(fact) && fact.term.value == said.number(1)) r.memory->option.push_back(fact.node);
+    }
+    return true;
+  });
+  for (const auto& [key, winners] : std::map<std::string_view, std::size_t>{
+           {"No leader", 0}, {"One leader", 1}, {"Two leaders", 2}}) {
+    book.claim(key, [count = winners](const Said&, Reading& r) {
+      return r.is_marked(r.memory->option.size() == count);
+    });
+  }
+  for (const char* key :
+       {"So each of them counts a majority.", "A node votes for both, so both count a majority."}) {
+    book.claim(key, [](const Said&, Reading& r) {
+      return r.run->leaders(r.now()).size() == 2 &&
+             std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+               return r.has(one.event) && one.property == check::Property::kVoteOnce;
+             });
+    });
+  }
+  book.claim("No candidate gets the votes of a majority, so the term stays without one.",
+             [](const Said&, Reading& r) { return r.memory->option.empty(); });
+  book.states_nothing({"Neither needs the other's vote: a majority is enough.",
+                       "That holds only if each node keeps to one vote in a term.",
+                       "A term has at most one leader, but it need not have one.",
+                       "A majority counts all voters, so two candidates cannot both have one."});
 }
 
 void add_who_leads_claims(StoryBook& book) {
@@ -285,12 +348,13 @@ void add_who_leads_claims(StoryBook& book) {
              [](const Said& said, Reading& r) {
                return last_win(r).node == said.node(1) && was_ordered(r, last_win(r));
              });
-  book.claim("A node votes for no log that is behind its own, so such a log gets no majority.",
-             [](const Said&, Reading& r) {
-               return std::ranges::none_of(r.memory->option, [&](NodeId id) {
-                 return log_can_win(r, id, last_win(r).event - 1);
-               });
-             });
+  book.claim(
+      "A node refuses a candidate whose log is behind its own, so such a candidate gets no "
+      "majority.",
+      [](const Said&, Reading& r) {
+        return std::ranges::none_of(
+            r.memory->option, [&](NodeId id) { return log_can_win(r, id, last_win(r).event - 1); });
+      });
 }
 
 // A node that resumes handles many messages in one event, so an append may come just before.
@@ -348,6 +412,7 @@ void add_election_claims(StoryBook& book) {
   add_leader_claims(book);
   add_step_down_claims(book);
   add_no_winner_claims(book);
+  add_contest_claims(book);
   add_who_leads_claims(book);
   add_vote_claims(book);
 }

@@ -121,9 +121,13 @@ void add_member_claims(StoryBook& book) {
   book.claim("The voters are now {1}", [](const Said& said, Reading& r) {
     return new_members(r).voters == said.nodes(1) && new_members(r).outgoing.empty();
   });
-  for (const char* key : {"The old and the new voters decide together",
-                          "Each decision needs a majority of both lists."})
-    book.claim(key, [](const Said&, Reading& r) { return !new_members(r).outgoing.empty(); });
+  book.claim("The old and the new voters decide together",
+             [](const Said&, Reading& r) { return !new_members(r).outgoing.empty(); });
+  book.claim(
+      "Each decision now needs a majority of the old voters {1}, and also of the new voters {2}.",
+      [](const Said& said, Reading& r) {
+        return new_members(r).outgoing == said.nodes(1) && new_members(r).voters == said.nodes(2);
+      });
   book.claim("The leader has committed this change as an entry of the log.",
              [](const Said&, Reading& r) { return !new_members(r).voters.empty(); });
   for (const char* key : {"A majority is now {1} of {2} voters.",

@@ -1,5 +1,6 @@
 // The claims about how the cluster stands after a step, and about the theme of a whole run.
 #include <algorithm>
+#include <utility>
 
 #include "tests/claims/story/reading.h"
 
@@ -34,6 +35,23 @@ void add_majority_claims(StoryBook& book) {
                    : "No majority can talk, so no node can win an election.",
                [has](const Said&, Reading& r) { return can_elect(r) == has; });
   }
+  book.claim("{1} reaches {2} of the {3} old voters, and {4} of the {5} new ones.",
+             [](const Said& said, Reading& r) {
+               const auto reaches = [&](const std::vector<NodeId>& voters, std::size_t place) {
+                 const auto count = std::ranges::count_if(
+                     voters, [&](NodeId id) { return r.run->can_talk(said.node(1), id, r.now()); });
+                 return std::cmp_equal(count, said.number(place)) &&
+                        voters.size() == said.number(place + 1);
+               };
+               const raft::ConfState& members = r.node(said.node(1)).members;
+               return reaches(members.outgoing, 2) && reaches(members.voters, 4);
+             });
+  book.claim("A commit needs a majority of both lists.", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->leaders(r.from.events), [&](NodeId id) {
+      return !r.node(id).members.outgoing.empty() ||
+             !r.run->node(id, r.from.events).members.outgoing.empty();
+    });
+  });
   const auto run_without_leader = [](const Reading& r, std::uint64_t count, std::uint64_t of) {
     const std::vector<NodeId> up = r.run->running(r.now());
     return up.size() == count && r.run->nodes(r.now()).size() == of &&
@@ -46,6 +64,8 @@ void add_majority_claims(StoryBook& book) {
   book.claim(
       "Only 1 of {1} nodes is running, and it does not lead.",
       [=](const Said& said, Reading& r) { return run_without_leader(r, 1, said.number(1)); });
+  book.claim("No node leads.",
+             [](const Said&, Reading& r) { return r.run->leaders(r.now()).empty(); });
   book.claim("No node is running.",
              [](const Said&, Reading& r) { return r.run->running(r.now()).empty(); });
   for (const char* key : {"The cluster has no leader", "In the end, the cluster has no leader"})
@@ -120,6 +140,15 @@ void add_theme_claims(StoryBook& book) {
                       r.run->node(fact.node, fact.event - 1).leads() == leader;
              });
   }
+  has_command("a lost disk", {"lose=disk"});
+  has_fact("joint consensus", [](const Reading&, const Fact& fact) {
+    return fact.kind == FactKind::kConfig && !fact.config.outgoing.empty();
+  });
+  has_fact("an old entry on a majority", [](const Reading& r, const Fact& fact) {
+    return fact.kind == FactKind::kTruncate &&
+           2 * r.run->logs({{fact.core.index.value, fact.core.term.value}}, fact.event - 1) >
+               r.run->nodes(fact.event).size();
+  });
   has_fact("several crashes", [](const Reading& r, const Fact& fact) {
     return fact.kind == FactKind::kCrash &&
            r.run->running(fact.event).size() + 1 < r.run->nodes(fact.event).size();
@@ -132,12 +161,20 @@ void add_theme_claims(StoryBook& book) {
     return fact.kind == FactKind::kCrash &&
            std::ranges::none_of(r.run->running(fact.event), can_win);
   });
-  for (const auto& [key, why] : {std::pair("the election restriction", raft::Reason::kLogOlder),
-                                 std::pair("a split vote", raft::Reason::kAlreadyVoted)}) {
-    has_fact(key, [reason = why](const Reading&, const Fact& fact) {
-      return fact.kind == FactKind::kVote && fact.core.reason == reason;
-    });
-  }
+  has_fact("the election restriction", [](const Reading&, const Fact& fact) {
+    return fact.kind == FactKind::kVote && fact.core.reason == raft::Reason::kLogOlder;
+  });
+  // Across a cut, two candidates share the votes without any refusal.
+  has_fact("a split vote", [](const Reading& r, const Fact& fact) {
+    if (fact.kind == FactKind::kVote) return fact.core.reason == raft::Reason::kAlreadyVoted;
+    const auto in_term = [&](raft::Role role) {
+      return std::ranges::count_if(r.run->facts(), [&](const Fact& one) {
+        return one.kind == FactKind::kRole && one.role == role && one.term == fact.term;
+      });
+    };
+    return fact.kind == FactKind::kRole && in_term(raft::Role::kCandidate) > 1 &&
+           in_term(raft::Role::kLeader) == 0;
+  });
   book.claim("a repeated write", [](const Said&, Reading& r) {
     return std::ranges::any_of(r.run->requests(), [&](const sim::RequestView& one) {
       return r.run->entries_of(one).size() > 1;
@@ -154,6 +191,9 @@ void add_theme_claims(StoryBook& book) {
   });
   book.states_nothing({"Raft: {1}",
                        "leader election",
+                       "How can a cluster change several members at once?",
+                       "What happens if a node forgets all that it has stored?",
+                       "Is an entry safe once a majority has stored it?",
                        "Can any node become leader?",
                        "What happens if several nodes ask for votes at once?",
                        "What happens if a client sends a write twice?",
@@ -177,8 +217,7 @@ void add_theme_claims(StoryBook& book) {
 // A draft ends with a rule of Raft, so its run must not have broken one.
 void add_moral_claims(StoryBook& book) {
   for (const char* key :
-       {"A local read asks no other node",
-        "A node that lacks a committed entry cannot become leader", "Random timeouts break a tie",
+       {"A node that lacks a committed entry cannot become leader", "Random timeouts break a tie",
         "A repeated write takes effect only once", "A snapshot stands in for compacted entries",
         "With check-quorum, a leader without a majority gives up",
         "With pre-vote, a node that cannot win disturbs nobody",
@@ -186,15 +225,34 @@ void add_moral_claims(StoryBook& book) {
         "Only the side with a majority can commit", "The cluster works as long as a majority runs",
         "A leader's crash loses no committed write", "Compaction keeps the logs short",
         "A majority does not wait for the rest", "A write counts once a majority has stored it",
-        "A leader needs the votes of a majority"})
+        "A leader needs the votes of a majority",
+        "A majority of copies does not make an old entry safe",
+        "While members change, both majorities must agree"})
     book.claim(key, [](const Said&, Reading& r) { return r.run->violations().empty(); });
+  book.claim("Raft relies on the disks of its nodes", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->facts(), [](const Fact& fact) {
+      return std::holds_alternative<sim::DiskLost>(fact.detail);
+    });
+  });
+  book.states_nothing(
+      {"A vote or an acknowledgement is a promise. A node that forgets it can break Raft's "
+       "guarantees.",
+       "So the old voters and the new voters can never decide separately."});
+  book.states_nothing(
+      {"A leader counts copies only for entries of its own term. Until it has committed one, "
+       "another log can still win."});
+  book.claim("A local read asks no other node", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
+      return one.request.read == sim::ReadMode::kLocal;
+    });
+  });
   book.states_nothing(
       {"So the logs stay short, and a node that was away can still catch up.",
        "Without it, that leader would keep taking requests that it cannot commit.",
        "So two leaders do no harm: the one that is cut off can confirm no write to a client.",
        "Without a majority it waits, but it loses nothing that was committed.",
        "Only then does the leader apply it, and answer the client.",
-       "A majority has that entry, and a node votes for no log that is behind its own.",
+       "A majority has that entry, and a node refuses a candidate whose log is behind its own.",
        "Sooner or later, one node asks for votes well before the others, and wins.",
        "Each node has one vote in a term, so a term has at most one leader."});
   book.states_nothing(
@@ -207,8 +265,8 @@ void add_moral_claims(StoryBook& book) {
       {"No timer has to run out. But the new leader still needs a new term, and the votes of a "
        "majority."});
   book.states_nothing(
-      {"A majority has each committed entry, and a node votes for no log that is behind its own. "
-       "So each new leader has it."});
+      {"A majority has each committed entry, and refuses a candidate that lacks it. So each new "
+       "leader has it."});
   book.states_nothing(
       {"The leader commits as soon as a majority has an entry. A node that was away gets what it "
        "has missed when it is back."});

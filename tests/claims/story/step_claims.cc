@@ -62,6 +62,12 @@ void add_node_claims(StoryBook& book) {
   book.states_nothing({"It keeps its memory, but does nothing.",
                        "It goes on with all that it had in memory.",
                        "a node always starts as a follower"});
+  book.claim("It has forgotten its vote and its log.", [](const Said&, Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kRestart && fact.node == r.memory->node &&
+             fact.vote == raft::kNoNode && fact.entries.empty();
+    });
+  });
   for (const bool empty : {false, true}) {
     book.claim(empty ? "It starts as a follower in term 0."
                      : "It reads its term and its log from its disk, and starts as a follower.",
@@ -214,6 +220,33 @@ void add_violation_claims(StoryBook& book) {
       return check::words_of(one.property).title == said.text(1);
     });
   });
+  // A moral names the promise that the run has broken first.
+  const auto moral = [&](std::string_view key, std::string_view because,
+                         const std::set<check::Property>& properties) {
+    book.claim(key, [properties](const Said&, Reading& r) {
+      return !r.run->violations().empty() &&
+             properties.contains(r.run->violations().front().property);
+    });
+    book.states_nothing({because});
+  };
+  using enum check::Property;
+  moral("One leader in a term needs one vote in a term",
+        "Any two majorities share a node. If each node has only one vote that counts, only one "
+        "candidate can win.",
+        {kVoteOnce, kElectionSafety});
+  moral("Each new leader must have all committed entries",
+        "A leader makes the other logs equal to its own. So what it lacks gets lost, even if a "
+        "client was told “done”.",
+        {kLeaderCompleteness});
+  moral("All nodes must apply the same entries",
+        "Otherwise their stores differ, and an answer depends on which node gives it.",
+        {kStateMachineSafety});
+  moral("A node must store first, and then answer",
+        "The others rely on its answer, and a crash loses what is not on the disk.",
+        {kDurableBeforeAck});
+  moral("Clients must see the cluster as one store",
+        "Each request must take effect once, at some moment between its call and its answer.",
+        {kLinearizability});
   const auto was_broken = [](const Said& said, const Reading& r) {
     return std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
       return one.event <= r.now() && check::words_of(one.property).sentence == said.text(1);
@@ -259,11 +292,12 @@ void add_step_claims(StoryBook& book) {
   book.states_nothing({"{1} and {2}", "The story skips a part of the run."});
   // A sentence without a template must be the report of a violation.
   book.claim("{1}.", [](const Said& said, Reading& r) {
-    return !said.clause(1).key().empty() ||
-           r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); }) ||
-           std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
-             return r.has(one.event) && one.text.english() == said.text(1);
-           });
+    return !said.clause(1).key().empty() || r.tells([&](const KnownRun::Given& given) {
+      return shows(said.text(1), given.line);
+    }) || std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+      return r.has(one.event) && (one.text.english() == said.text(1) ||
+                                  one.text.english().starts_with(said.text(1) + "; cause: "));
+    });
   });
   // This joins two sentences, or a node and what it does.
   book.claim("{1} {2}", [](const Said& said, Reading& r) {

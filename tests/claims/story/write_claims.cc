@@ -85,6 +85,16 @@ void add_removal_claims(StoryBook& book) {
   });
   for (const char* key : {"{1} drops its copy of “{2}”", "{1} drop their copies of “{2}”"})
     book.claim(key, [](const Said& said, Reading& r) { return drops_copy(said, r); });
+  book.claim("The leader's log replaces entry {1} of term {2} at {3}",
+             [](const Said& said, Reading& r) {
+               return is_replaced_at(r, {said.number(1), said.number(2)}, said.nodes(3));
+             });
+  book.claim("Entry {1} of term {2} was in {3} logs, a majority, but it was never committed.",
+             [](const Said& said, Reading& r) {
+               r.memory->it = {{said.number(1), said.number(2)}};
+               return r.run->logs(r.memory->it, r.from.events) == said.number(3) &&
+                      2 * said.number(3) > r.run->nodes(r.from.events).size() && !is_committed(r);
+             });
   book.claim("Entry {1} of term {2} was never committed.", [](const Said& said, Reading& r) {
     r.memory->it = {{said.number(1), said.number(2)}};
     return r.run->logs(r.memory->it, r.from.events) > 0 && !is_committed(r);

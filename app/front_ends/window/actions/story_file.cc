@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/state/soft_lines.h"
@@ -20,30 +21,39 @@ void unwrap_question(story::Proposal& question) {
   for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
 }
 
-// Returns the story's text with the question whose words the user is changing. Returns nullopt if
-// there is none, or if a lesson cannot hold it yet.
-std::optional<std::string> with_open_question(Storytelling& telling) {
-  const story::Document& document = *telling.document();
-  const auto written = [&](const auto& write) -> std::optional<std::string> {
-    story::Document copy(document.text(), document.file(), document.images());
-    return write(copy) ? std::optional(copy.text()) : std::nullopt;
-  };
-  if (const QuestionForm* form = telling.form()) {
-    if (!form->is_changed()) return std::nullopt;
-    story::OwnQuestion own = form->question;
-    unwrap_question(own.words);
-    return written([&](story::Document& copy) { return own.write(copy); });
-  }
-  if (!telling.opened) return std::nullopt;
+// Returns the offered question whose words the user has changed, if there is one.
+std::optional<story::Proposal> reworded_offer(Storytelling& telling) {
+  if (!telling.opened || telling.form() != nullptr) return std::nullopt;
   const story::Proposal& offered = telling.proposals()[*telling.opened];
   story::Proposal question = telling.reworded;
   unwrap_question(question);
   const auto same = [](const auto& one, const auto& other) { return one.text == other.text; };
-  if (question.question == offered.question &&
-      std::equal(question.options.begin(), question.options.end(), offered.options.begin(),
-                 offered.options.end(), same))
-    return std::nullopt;
-  return written([&](story::Document& copy) { return copy.ask(telling.step(), question); });
+  const bool unchanged = question.question == offered.question &&
+                         std::equal(question.options.begin(), question.options.end(),
+                                    offered.options.begin(), offered.options.end(), same);
+  return unchanged ? std::nullopt : std::optional(question);
+}
+
+// Returns the story's text with the questions whose words the user is changing.
+std::string with_open_questions(Storytelling& telling) {
+  const story::Document& document = *telling.document();
+  std::optional<story::Document> copy;
+  const auto edited = [&]() -> story::Document& {
+    return copy ? *copy : copy.emplace(document.text(), document.file(), document.images());
+  };
+  std::vector<std::pair<std::size_t, story::Proposal>> unfinished;
+  for (const auto& [step, form] : telling.forms()) {
+    if (!form.is_changed()) continue;
+    story::OwnQuestion own = form.question;
+    unwrap_question(own.words);
+    if (!own.write(edited())) unfinished.emplace_back(step, own.words);
+  }
+  if (const auto offer = reworded_offer(telling); offer && !edited().ask(telling.step(), *offer))
+    unfinished.emplace_back(telling.step(), *offer);
+  std::string text = copy ? copy->text() : document.text();
+  for (const auto& [step, question] : unfinished)
+    text = story::with_question_in_notes(std::move(text), step, question);
+  return text;
 }
 
 }  // namespace
@@ -57,7 +67,7 @@ std::string StoryFile::name() const {
 
 std::string StoryFile::text() const {
   if (telling_.document() == nullptr) return "";
-  return with_open_question(telling_).value_or(telling_.document()->text());
+  return with_open_questions(telling_);
 }
 
 void StoryFile::catch_up() {

@@ -99,6 +99,8 @@ class Storytelling {
   // The question that the user writes or changes at the chosen step, or null. It waits there while
   // other steps are chosen.
   QuestionForm* form();
+  // The open forms of all steps.
+  const std::map<std::size_t, QuestionForm>& forms() const { return forms_; }
   // `question` may be story::kNewQuestion.
   void open_question(std::size_t step, std::size_t question);
   // Writes the form, or else `reworded`, into the lesson.

@@ -1,0 +1,28 @@
+// Several candidates in one term: how the votes fall, and whether they are split.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "app/teaching/story/chronicle.h"
+#include "app/teaching/story/moment.h"
+
+namespace story {
+
+struct Tie {
+  raft::Term term{};
+  std::vector<std::pair<raft::NodeId, std::size_t>> votes{};  // given to each candidate
+};
+
+// Returns the tie in which this candidate stands. In a tie, a majority has voted, but not for one
+// candidate, and the term never gets a leader.
+std::optional<Tie> tie_of(const Moment& now, const Chronicle& chronicle, raft::NodeId candidate);
+
+// Returns the nodes that commands tell to start an election at the instant of `first`, from it on.
+// Empty if `first` is another command.
+std::vector<raft::NodeId> starters_from(const Headline& first, std::span<const Headline> all);
+
+}  // namespace story
