@@ -112,12 +112,15 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
   return out;
 }
 
-void add_network(const sim::ClusterView& view, Content& content) {
+void add_network(const Stage& stage, Content& content) {
+  const sim::ClusterView& view = stage.view();
   for (std::vector<raft::NodeId>& nodes : scene::islands_of(view)) {
     const scene::Strength strength = scene::strength_of(view, nodes);
     class_picture::Island island{std::move(nodes), strength.here,
                                  strength.of_too == 0 ? strength.of : 0};
-    if (!scene::covers_majority(view)) island.majority = strength.majority;
+    // With two lists of voters, this verdict is what a question asks for.
+    const bool answers = strength.of_too != 0 && stage.covers().hides(lesson::Coverable::kForecast);
+    if (!scene::covers_majority(view) && !answers) island.majority = strength.majority;
     content.islands.push_back(std::move(island));
   }
   for (const sim::LinkView& link : view.links) {
@@ -180,6 +183,8 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
       out.note = {node.vote == raft::kNoNode
                       ? phrase("has not voted")
                       : phrase("voted for {1}", lesson::name_of_node(node.vote, subject.names))};
+      if (node.vote != raft::kNoNode && !node.unknown.term && node.term < view.term)
+        out.note = {phrase("voted in term {1}", node.term)};
     }
     if (!subject.match || leader == nullptr) continue;
     for (const sim::ProgressView& row : leader->progress) {
@@ -238,7 +243,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
   KnownCommands known;
   for (const sim::NodeView& node : view.nodes)
     content.nodes.push_back(node_of(stage, node, subject, known));
-  add_network(view, content);
+  add_network(stage, content);
   add_highlights(subject, content);
   add_notes(view, subject, content);
   const std::optional<check::Violation>& alarm = stage.alarm();

@@ -151,8 +151,11 @@ void Chronicle::note_log(const sim::Fact& fact) {
 
 void Chronicle::note_message(const sim::Fact& fact) {
   const auto* loss = std::get_if<sim::Loss>(&fact.detail);
-  if (loss != nullptr && *loss == sim::Loss::kByHand && !headlines_.empty() &&
-      headlines_.back().at.events == fact.event) {
+  const bool by_hand =
+      (loss != nullptr && *loss == sim::Loss::kByHand) || fact.kind == sim::FactKind::kReceive;
+  if (by_hand && !headlines_.empty() && headlines_.back().at.events == fact.event &&
+      headlines_.back().news == News::kSetting) {
+    headlines_.back().fact.message_type = fact.message_type;
     headlines_.back().fact.from = fact.from;
     headlines_.back().fact.to = fact.to;
   }

@@ -42,7 +42,7 @@ struct Headline {
   News news = News::kSetting;
   sim::Position at{};  // after its event
   // For a violation, `text` is the report of the check. For kNoWinner it is the candidate's change
-  // of role, and for kInherited `entries` has the write. A `drop` has the ends of its message.
+  // of role, and for kInherited `entries` has the write. `drop` and `deliver` name their message.
   sim::Fact fact{};
   bool commanded = false;
   bool was_leader = false;

@@ -74,7 +74,8 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
     Headline headline{News::kNoWinner, {lost->last->at, lost->last->event}, start};
     // A command that comes in between is the reason, and no rule.
     const bool disturbed = std::any_of(next, headlines.end(), [&](const Headline& one) {
-      return one.commanded && one.news != News::kRequest && one.at.events <= headline.at.events;
+      const bool steers = one.news == News::kRequest || one.fact.text.starts_with("deliver ");
+      return one.commanded && !steers && one.at.events <= headline.at.events;
     });
     if (disturbed) continue;
     if (lost->outdated || lost->split) {

@@ -65,9 +65,9 @@ class Outliner {
     // a wall text has chosen its picture.
     bool asks_later = false;
     for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
+      asks_later = asks_later || scene->kind == SceneKind::kQuestion;
       if (asks_later && lesson.steps[scene->step].wall.empty())
         scene->covers.add({lesson::Coverable::kForecast, {}});
-      asks_later = asks_later || scene->kind == SceneKind::kQuestion;
     }
     return {lesson.title, lesson.goal, std::move(scenes_), played_.trimmed, lesson.names};
   }

@@ -49,6 +49,8 @@ Point members_point(const Passage& passage, const Headline& change);
 
 // The headline is a request or its answer.
 Point request_point(const Passage& passage, const Headline& headline);
+// Names the kind of a read that asks for one. Empty for any other request.
+words::Phrase read_kind_words(const sim::RequestView& request);
 // Tells how the request stands, in a short sentence.
 words::Phrase outcome_words(const sim::RequestView& request);
 // Returns the node that has answered, if it has used only its own store. Otherwise no node.

@@ -81,7 +81,7 @@ void explain_write(const Passage& passage, const RequestView& request, Point& po
         "as entry {1}.",
         life.entry->index);
     point.focus = entry_focus(life.entry->index) + ", " + entry_focus(lives[1]->entry->index) +
-                  ", " + plain_focus(request.answered);
+                  ", " + plain_focus(request.answered) + ", panel store";
     return;
   }
   const Phrase why = commit_words(passage, life);
@@ -207,6 +207,11 @@ Point writes_point(const Passage& passage) {
 
 Phrase outcome_words(const RequestView& request) { return as_sentence(request_title(request)); }
 
+Phrase read_kind_words(const RequestView& request) {
+  if (request.request.read == sim::ReadMode::kLocal) return phrase("This is a local read.");
+  return request.request.read == sim::ReadMode::kIndex ? phrase("This is a safe read.") : Phrase();
+}
+
 raft::NodeId local_reader(const Passage& passage, const RequestView& read) {
   const sim::NodeView* node = passage.after.view.node(read.answered);
   const sim::NodeView* earlier = passage.before.view.node(read.answered);
@@ -241,6 +246,7 @@ Point request_point(const Passage& passage, const Headline& headline) {
   } else {
     explain_write(passage, *request, point);
   }
+  if (!point.tells.empty()) point.text = then(read_kind_words(*request), point.text);
   return point;
 }
 

@@ -15,16 +15,36 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
+// Returns a title for a message between nodes that a command has delivered. Empty for any other
+// command.
+Phrase delivery_title(const Headline& command) {
+  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
+  if (!command.fact.text.starts_with("deliver ") || from == raft::kNoNode || to == raft::kNoNode)
+    return {};
+  return command.fact.message_type == "vote" ? phrase("{2} gets the vote request of {1}", from, to)
+                                             : phrase("{2} gets a message from {1}", from, to);
+}
+
 // Returns a title for a message that a command has dropped. Empty for any other command.
 Phrase loss_title(const Headline& command) {
   const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
-  if (command.news != News::kSetting || (from == raft::kNoNode && to == raft::kNoNode)) return {};
+  if (!command.fact.text.starts_with("drop ") || (from == raft::kNoNode && to == raft::kNoNode))
+    return {};
   if (from == raft::kNoNode) return phrase("A client's request to {1} is lost", to);
   return to == raft::kNoNode ? phrase("The reply of {1} to a client is lost", from)
                              : phrase("A message from {1} to {2} is lost", from, to);
 }
 
 Point setting_point(const Headline& command) {
+  if (const Phrase delivery = delivery_title(command); !delivery.empty()) {
+    const bool asks = command.fact.message_type == "vote";
+    return {
+        delivery,
+        asks ? phrase("A node gives its vote to the first fitting candidate that asks.") : Phrase(),
+        {},
+        asks ? "show only, show vote" : plain_focus(command.fact.to.node),
+        {&command}};
+  }
   if (const Phrase loss = loss_title(command); !loss.empty()) {
     return {loss,
             phrase("Neither side is told. A sender that gets no answer can only try again."),
@@ -138,6 +158,8 @@ Phrase deed_words(const Passage& passage, const Headline& command) {
                : phrase("A client sends “{1}” to {2}.", name, request->request.via);
   }
   if (const Phrase loss = loss_title(command); !loss.empty()) return as_sentence(loss);
+  if (const Phrase delivery = delivery_title(command); !delivery.empty())
+    return as_sentence(delivery);
   const Phrase deed = machine_deed(passage, command);
   return deed.empty() ? command_words(command.fact.text).sentence : deed;
 }

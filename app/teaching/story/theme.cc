@@ -290,6 +290,7 @@ Result<Theme> theme_of(Played& played) {
                                              {Matter::kSnapshot, Matter::kCut},
                                              {Matter::kPreVote, Matter::kCut},
                                              {Matter::kOutdatedCandidate, Matter::kCrash},
+                                             {Matter::kOutdatedCandidate, Matter::kSplitVote},
                                              {Matter::kOutdatedCandidate, Matter::kLeaderCrash},
                                              {Matter::kCheckQuorum, Matter::kLeaderCutOff},
                                              {Matter::kNoMajority, Matter::kManyCrashes},

@@ -117,6 +117,7 @@ Point violation_point(const Passage& passage, const Headline& violation) {
                ? outcome_words(*request)
                : phrase("{1} answers from its own store, without asking a majority.", reader),
            staleness_words(passage.after.view.requests[newer]));
+  point.text = then(read_kind_words(*request), point.text);
   return point;
 }
 

@@ -146,6 +146,9 @@ void add_notes(Book<M>& book) {
   });
   book.claim("has not voted", [](const Said&, M& m) { return own(m).vote == raft::kNoNode; });
   book.claim("voted for {1}", [](const Said& s, M& m) { return own(m).vote == s.node(1); });
+  book.claim("voted in term {1}", [](const Said& s, M& m) {
+    return own(m).vote != raft::kNoNode && own(m).term == s.number(1);
+  });
   const auto refused = [](bool longer) {
     return [longer](const Said& s, M& m) {
       const Fact* vote = m.record->last(0, m.now, [&](const Fact& fact) {

@@ -37,18 +37,15 @@ void add_member_commands(StoryBook& book) {
                          kAtNode);
   book.claim(
       "{1} are told to start an election at the same time.", [](const Said& said, Reading& r) {
-        std::set<sim::Instant> instants;
-        const auto is_told = [&](NodeId id) {
-          return r.tells([&](const KnownRun::Given& given) {
-            const auto* campaign = std::get_if<sim::Campaign>(&given.command);
-            if (campaign == nullptr || campaign->node != id || r.memory->told.contains(given.event))
-              return false;
-            instants.insert(
-                r.run->first(given.event, given.event, [](const Fact&) { return true; })->at);
-            return true;
-          });
+        const auto are_told_at = [&](const KnownRun::Given& first) {
+          return r.has(first.event) && std::ranges::all_of(said.nodes(1), [&](NodeId id) {
+                   return r.tells([&](const KnownRun::Given& given) {
+                     const auto* campaign = std::get_if<sim::Campaign>(&given.command);
+                     return campaign != nullptr && campaign->node == id && given.at == first.at;
+                   });
+                 });
         };
-        return std::ranges::all_of(said.nodes(1), is_told) && instants.size() == 1;
+        return std::ranges::count_if(r.run->given(), are_told_at) > 0;
       });
   command<sim::Transfer>(
       book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}."},
@@ -173,6 +170,20 @@ void add_message_commands(StoryBook& book) {
       });
     });
   };
+  for (const bool vote : {true, false}) {
+    book.claim(vote ? "{2} gets the vote request of {1}" : "{2} gets a message from {1}",
+               [vote](const Said& said, Reading& r) {
+                 return r.tells([&](const KnownRun::Given& given) {
+                   return std::holds_alternative<sim::Deliver>(given.command) &&
+                          r.run->first(given.event, given.event, [&](const Fact& fact) {
+                            return fact.kind == FactKind::kReceive &&
+                                   fact.from.node == said.node(1) && fact.node == said.node(2) &&
+                                   (fact.message_type == "vote") == vote;
+                          }) != nullptr;
+                 });
+               });
+  }
+  book.states_nothing({"A node gives its vote to the first fitting candidate that asks."});
   loss("A client's request to {1} is lost", 0, 1);
   loss("The reply of {1} to a client is lost", 1, 0);
   loss("A message from {1} to {2} is lost", 1, 2);

@@ -11,7 +11,8 @@ namespace claims {
 KnownRun::KnownRun(const session::Recording& recording) : Record(recording) {
   for (const session::RecordedCommand& one : commands()) {
     given_.push_back({one.at.events + 1, one.line,
-                      std::get<sim::Command>(scenario::parse_statement(one.line)->what)});
+                      std::get<sim::Command>(scenario::parse_statement(one.line)->what),
+                      one.at.at});
     follow_links(given_.back());
   }
   const auto see = [this](const raft::EntryPtr& entry, Event event) {

@@ -19,6 +19,7 @@ class KnownRun : public Record {
     Event event = 0;
     std::string line;
     sim::Command command;
+    sim::Instant at;
   };
 
   explicit KnownRun(const session::Recording& recording);

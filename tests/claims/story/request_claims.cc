@@ -205,6 +205,11 @@ void add_read_claims(StoryBook& book) {
   answer("{1} refuses it, because it does not lead.", [](const Reading& r, const RequestView& one) {
     return is_refused(r, one) && one.reason == "not-leader";
   });
+  for (const auto& [key, mode] : {std::pair("This is a local read.", sim::ReadMode::kLocal),
+                                  std::pair("This is a safe read.", sim::ReadMode::kIndex)}) {
+    book.claim(
+        key, [asked = mode](const Said&, Reading& r) { return r.request().request.read == asked; });
+  }
   book.claim("{1} may answer only when a majority confirms that it still leads.",
              [](const Said& said, Reading& r) {
                r.memory->node = said.node(1);
