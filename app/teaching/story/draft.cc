@@ -174,7 +174,12 @@ class Drafter {
     DraftStep& step = step_ending(mark.at);
     kept_.insert(mark.at.events);
     if (is_outside(mark.at)) step.shown_from = mark.at;
-    if (named) step.title = words::Phrase::as_is(mark.text).capitalised();
+    // A first word of one letter may be a key.
+    const words::Phrase name = words::Phrase::as_is(mark.text);
+    if (named)
+      step.title = mark.text.find_first_of(" =") == 1 && mark.text.front() != 'a'
+                       ? name
+                       : name.capitalised();
     if (mark.kind != session::MarkKind::kBookmark) step.caption += mark.text + "\n";
   }
 

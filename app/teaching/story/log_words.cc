@@ -60,6 +60,15 @@ Phrase compacted_words(raft::NodeId node) {
       node);
 }
 
+// A snapshot is made when it is needed, so it may reach beyond the compacted entries.
+Phrase extent_words(const Passage& passage, const sim::Fact& send) {
+  for (const sim::MessageView& one : passage.played.session.view().messages) {
+    if (one.id == send.message && one.snapshot != nullptr)
+      return phrase("By now, that store includes all entries up to {1}.", one.snapshot->index);
+  }
+  return {};
+}
+
 Phrase members_title(const raft::ConfState& old, const raft::ConfState& now) {
   if (!now.outgoing.empty()) return phrase("The old and the new voters decide together");
   std::vector<Phrase> changes;
@@ -138,8 +147,10 @@ Point inherited_point(const Passage& passage, const Headline& commit) {
 Point catch_up_point(const Passage& passage, const Headline& append) {
   const std::vector<raft::NodeId> nodes = nodes_with(passage, News::kCaughtUp);
   raft::Index first = append.fact.core.index;
-  for (const Headline* one : passage.all(News::kCaughtUp))
-    first = std::min(first, one->fact.core.index);
+  // A node that resumes may have appends of several leaders.
+  for (const Headline* one : passage.all(News::kCaughtUp)) {
+    if (one->fact.core.peer == append.fact.core.peer) first = std::min(first, one->fact.core.index);
+  }
   const bool one = nodes.size() == 1;
   Phrase more = passage.all(News::kHeal).empty() ? Phrase() : reunion_words(passage);
   if (more.empty() && !passage.has_had(News::kCaughtUp))
@@ -166,7 +177,7 @@ Point sending_point(const Passage& passage, const Headline& snapshot) {
   const std::string focus = message_focus(passage, snapshot.fact);
   if (focus.empty()) return {};
   return {phrase("{1} sends {2} a snapshot", snapshot.fact.from.node, snapshot.fact.to.node),
-          compacted_words(snapshot.fact.to.node),
+          then(compacted_words(snapshot.fact.to.node), extent_words(passage, snapshot.fact)),
           {},
           focus};
 }
@@ -192,11 +203,15 @@ Point members_point(const Passage& passage, const Headline& change) {
     return {};
   Point point{
       members_title(before->config, now), {}, {}, plain_focus(), settings_like(passage, "change")};
-  const Phrase how = phrase("The leader has committed this change as an entry of the log.");
+  const Phrase how =
+      before->config.outgoing.empty()
+          ? phrase("The leader has committed this change as an entry of the log.")
+          : phrase("A second entry, C-new, ends the joint phase: now only the new voters count.");
   if (!now.outgoing.empty()) {
     point.text = phrase(
         "Each decision now needs a majority of the old voters {1}, and also of the new voters {2}.",
         all_of(now.outgoing), all_of(now.voters));
+    point.text = then(phrase("The voters change in two steps."), point.text);
   } else if (now.voters == before->config.voters &&
              now.learners.size() > before->config.learners.size()) {
     point.text = phrase(

@@ -35,15 +35,31 @@ Phrase loss_title(const Headline& command) {
                              : phrase("A message from {1} to {2} is lost", from, to);
 }
 
-Point setting_point(const Headline& command) {
+Point setting_point(const Passage& passage, const Headline& command) {
+  const std::vector<const Headline*> settings = passage.all(News::kSetting);
+  const auto is_candidate = [&](raft::NodeId id) {
+    return passage.after.view.node(id)->role == sim::RoleName::kCandidate;
+  };
+  if (const auto starters = starters_from(*settings.front(), passage.headlines());
+      starters.size() > 1 && starters.size() == settings.size() &&
+      std::all_of(starters.begin(), starters.end(), is_candidate))
+    return {phrase("{1} ask for votes at the same time", all_of(starters)),
+            {},
+            {},
+            "show only, show vote"};
   if (const Phrase delivery = delivery_title(command); !delivery.empty()) {
     const bool asks = command.fact.message_type == "vote";
-    return {
-        delivery,
-        asks ? phrase("A node gives its vote to the first fitting candidate that asks.") : Phrase(),
-        {},
-        asks ? "show only, show vote" : plain_focus(command.fact.to.node),
-        {&command}};
+    Point point{.title = delivery, .focus = plain_focus(command.fact.to.node), .tells = {&command}};
+    if (asks) {
+      point.text =
+          phrase("A node votes for the first candidate that asks, unless that log is behind.");
+      point.focus = "show only, show vote";
+    }
+    if (settings.size() > 1 && !delivery_title(*settings.front()).empty()) {
+      point.title = phrase("Messages arrive");
+      point.tells.clear();
+    }
+    return point;
   }
   if (const Phrase loss = loss_title(command); !loss.empty()) {
     return {loss,
@@ -74,7 +90,7 @@ Phrase refusal_words(const Passage& passage, const Headline& command) {
 Point point_of(const Passage& passage, const Headline& headline) {
   switch (headline.news) {
     case News::kSetting:
-      return setting_point(headline);
+      return setting_point(passage, headline);
     case News::kRequest:
     case News::kAnswer:
       return request_point(passage, headline);

@@ -195,9 +195,9 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
               phrase("No timer has to run out. But the new leader still needs a new term, and the "
                      "votes of a majority.")};
     case Matter::kLeaderCutOff:
-      return {phrase("Only the side with a majority can commit"),
-              phrase("So two leaders do no harm: the one that is cut off can confirm no write to a "
-                     "client.")};
+      return {
+          phrase("Only the side with a majority can commit"),
+          phrase("So two leaders do no harm to writes: the one that is cut off can confirm none.")};
     case Matter::kNoMajority:
     case Matter::kManyCrashes:
       return {phrase("The cluster works as long as a majority runs"),

@@ -47,6 +47,12 @@ void add_member_commands(StoryBook& book) {
         };
         return std::ranges::count_if(r.run->given(), are_told_at) > 0;
       });
+  book.claim("{1} ask for votes at the same time", [](const Said& said, Reading& r) {
+    return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
+      return r.node(id).role == sim::RoleName::kCandidate ||
+             r.node(id).role == sim::RoleName::kPreCandidate;
+    });
+  });
   command<sim::Transfer>(
       book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}."},
       kAtNode);
@@ -153,7 +159,8 @@ void add_message_commands(StoryBook& book) {
   command<sim::Hold>(book, {"Messages from {1} to {2} are held back."}, kOnLink);
   command<sim::Release>(book, {"Messages travel again"}, kAny);
   command<sim::Release>(book, {"Messages from {1} to {2} are no longer held back."}, kOnLink);
-  command<sim::Deliver>(book, {"A message arrives", "One message is delivered at once."}, kAny);
+  command<sim::Deliver>(
+      book, {"A message arrives", "Messages arrive", "One message is delivered at once."}, kAny);
   command<sim::Drop>(book, {"A message is lost", "The network loses one message."}, kAny);
   // Each is the place of an end in the sentence, or 0 for a client.
   const auto loss = [&](std::string_view key, std::size_t from, std::size_t to) {
@@ -183,7 +190,8 @@ void add_message_commands(StoryBook& book) {
                  });
                });
   }
-  book.states_nothing({"A node gives its vote to the first fitting candidate that asks."});
+  book.states_nothing(
+      {"A node votes for the first candidate that asks, unless that log is behind."});
   loss("A client's request to {1} is lost", 0, 1);
   loss("The reply of {1} to a client is lost", 1, 0);
   loss("A message from {1} to {2} is lost", 1, 2);

@@ -128,6 +128,23 @@ void add_member_claims(StoryBook& book) {
       [](const Said& said, Reading& r) {
         return new_members(r).outgoing == said.nodes(1) && new_members(r).voters == said.nodes(2);
       });
+  book.claim("The voters change in two steps.",
+             [](const Said&, Reading& r) { return !new_members(r).outgoing.empty(); });
+  book.claim("A second entry, C-new, ends the joint phase: now only the new voters count.",
+             [](const Said&, Reading& r) {
+               return new_members(r).outgoing.empty() &&
+                      std::ranges::any_of(r.run->running(r.from.events), [&](NodeId id) {
+                        return !r.run->node(id, r.from.events).members.outgoing.empty();
+                      });
+             });
+  book.claim("By now, that store includes all entries up to {1}.",
+             [](const Said& said, Reading& r) {
+               const Fact* send = r.fact([](const Fact& fact) {
+                 return fact.kind == FactKind::kSend && fact.message_type == "snapshot-chunk";
+               });
+               return send != nullptr && r.node(send->node).applied >= said.number(1) &&
+                      r.node(send->node).first <= said.number(1) + 1;
+             });
   book.claim("The leader has committed this change as an entry of the log.",
              [](const Said&, Reading& r) { return !new_members(r).voters.empty(); });
   for (const char* key : {"A majority is now {1} of {2} voters.",

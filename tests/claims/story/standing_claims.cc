@@ -249,7 +249,7 @@ void add_moral_claims(StoryBook& book) {
   book.states_nothing(
       {"So the logs stay short, and a node that was away can still catch up.",
        "Without it, that leader would keep taking requests that it cannot commit.",
-       "So two leaders do no harm: the one that is cut off can confirm no write to a client.",
+       "So two leaders do no harm to writes: the one that is cut off can confirm none.",
        "Without a majority it waits, but it loses nothing that was committed.",
        "Only then does the leader apply it, and answer the client.",
        "A majority has that entry, and a node refuses a candidate whose log is behind its own.",
