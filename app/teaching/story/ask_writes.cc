@@ -25,13 +25,20 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   // An earlier step has told what happens to such an entry.
   if (!commits && passage.has_had(News::kOverwrite)) return;
   const bool inherited = commits && life.commit_term != entry.term;
+  // Only a broken rule commits an old entry by its own copies.
+  const sim::NodeView* leader = passage.after.view.node(passage.after.view.leader);
+  if (inherited && (leader == nullptr || !leader->mistakes.empty())) return;
   // If a majority has it already, the picture gives the answer.
   const bool is_plain = passage.all(News::kAnswer).empty() || open.disks >= passage.before.majority;
   if (commits && !inherited && is_plain) return;
   const std::string committed = "committed " + open.id(), disks = "disks " + open.id();
+  const Phrase commit_reason =
+      inherited
+          ? phrase("The leader commits an entry of its own term, and with it all earlier ones.")
+          : phrase("The leader has it, and now reaches a majority.");
   std::vector<Choice> choices = {
       {phrase("It gets committed"),
-       commits ? phrase("The leader has it, and now reaches a majority.")
+       commits ? commit_reason
                : phrase("A leader commits only entries of its own log, and the new leader lacks "
                         "this one."),
        committed},

@@ -87,7 +87,14 @@ void Chronicle::note_election(const sim::Fact& fact) {
       add(News::kLeader, fact);
       leaders_.insert(fact.node);
     } else if (leaders_.erase(fact.node) > 0) {
-      add(News::kStepDown, fact);
+      // No picture shows a leader that gives up in the event of its win.
+      const Headline& last = headlines_.back();
+      if (last.news == News::kLeader && last.fact.node == fact.node &&
+          last.at.events == fact.event) {
+        headlines_.pop_back();
+      } else {
+        add(News::kStepDown, fact);
+      }
     }
   }
   // The term of a pre-vote has not begun.

@@ -219,6 +219,14 @@ class Drafter {
     return false;
   }
 
+  // The answer to a question about a stale read is worked out from the stores.
+  bool asks_about_a_store(std::size_t step) const {
+    if (step + 1 == steps_.size() || steps_[step].questions.empty()) return false;
+    const std::span<const Headline> next = played_.chronicle.headlines(span_of(step + 1));
+    return std::any_of(next.begin(), next.end(),
+                       [](const Headline& one) { return one.newer != 0; });
+  }
+
   bool is_followed_at_once(const sim::Position& at) const {
     const std::span<const Headline> later = played_.chronicle.headlines({at, end_});
     return !later.empty() && later.front().commanded && later.front().at.at == at.at;
@@ -227,6 +235,7 @@ class Drafter {
   void write_words(std::size_t index, const Told& told) {
     DraftStep& step = steps_[index];
     step.focus = told.focus;
+    if (!step.focus.empty() && asks_about_a_store(index)) step.focus += ", panel store";
     const std::string caption(lesson::trimmed(step.caption));
 
     step.text = told.deeds;

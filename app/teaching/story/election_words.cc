@@ -54,7 +54,7 @@ std::vector<raft::NodeId> refusers_of(const Passage& passage, const Headline& ca
   for (const sim::Fact& vote :
        passage.played.chronicle.ballots({{start.at, start.event}, candidacy.at})) {
     if (vote.kind == sim::FactKind::kVote && vote.core.peer == start.node &&
-        vote.core.reason == reason)
+        vote.core.reason == reason && (vote.core.pre_vote || vote.term == start.term))
       nodes.insert(vote.node);
   }
   return {nodes.begin(), nodes.end()};
@@ -71,9 +71,22 @@ bool is_split(const Passage& passage, raft::Term term) {
   return candidates > 1;
 }
 
-Point tie_point(const Moment& now, const Tie& tie) {
+bool has_writes(const Passage& passage) {
+  const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
+  return std::any_of(all.begin(), all.end(), [](const Headline& one) {
+    return one.fact.text.starts_with("put") || one.fact.text.starts_with("append");
+  });
+}
+
+// Beside logs, the votes would take the room of the commands.
+std::string vote_focus(const Passage& passage) {
+  return has_writes(passage) ? "show only, show count" : "show only, show vote";
+}
+
+Point tie_point(const Passage& passage, const Tie& tie) {
+  const Moment& now = passage.after;
   Point point{.title = phrase("The votes of term {1} are split", tie.term),
-              .focus = "show only, show vote"};
+              .focus = vote_focus(passage)};
   std::vector<raft::NodeId> candidates;
   bool even = true;
   for (const auto& [candidate, votes] : tie.votes) {
@@ -136,10 +149,7 @@ Point win_point(const Passage& passage, const Headline& win) {
         then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
     point.text = then(point.text, newer_term_words(passage, winner));
     // If a run has writes, its pictures show this entry from now on.
-    const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
-    const auto writes = [](const Headline& one) { return one.fact.text.starts_with("put"); };
-    if (fact.term.value == 1 && winner.last.value == 1 &&
-        std::any_of(all.begin(), all.end(), writes))
+    if (fact.term.value == 1 && winner.last.value == 1 && has_writes(passage))
       point.text = then(point.text, phrase("A new leader begins with an empty entry."));
   }
   return point;
@@ -195,7 +205,7 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
     return {};
   const bool trial = fact.role == raft::Role::kPreCandidate;
   if (const auto tie = trial ? std::nullopt : tie_of(now, passage.played.chronicle, node.id))
-    return tie_point(now, *tie);
+    return tie_point(passage, *tie);
   const Reach reach = now.reach_of(node);
   Point point{.focus = "show only, show count"};
   if (!reach.majority && reach.of > 0) {
@@ -221,7 +231,7 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
                         node.id, one_of(taken));
     point.text =
         then(point.text, phrase("Without a majority, a candidate waits for a new random timeout."));
-    point.focus = "show only, show vote";
+    point.focus = vote_focus(passage);
   } else {
     point.title = phrase("{1} asks for votes, but has no majority", node.id);
     point.text = phrase("A candidate needs the votes of a majority.");

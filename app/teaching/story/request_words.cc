@@ -81,7 +81,7 @@ void explain_write(const Passage& passage, const RequestView& request, Point& po
         "as entry {1}.",
         life.entry->index);
     point.focus = entry_focus(life.entry->index) + ", " + entry_focus(lives[1]->entry->index) +
-                  ", " + plain_focus(request.answered) + ", panel store";
+                  ", " + plain_focus(request.answered);
     return;
   }
   const Phrase why = commit_words(passage, life);

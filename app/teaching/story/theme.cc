@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "app/teaching/story/contest.h"
@@ -27,6 +28,7 @@ enum class Matter : std::uint8_t {
   kMembers,
   kTransfer,
   kLeaderCutOff,
+  kDisruption,
   kOutdatedCandidate,
   kNoMajority,
   kManyCrashes,
@@ -96,6 +98,14 @@ void add_overwrite(const Headline& overwrite, const Moment& eve, Themes& themes)
           phrase("an old entry on a majority"),
           phrase("Is an entry safe once a majority has stored it?")};
   }
+}
+
+void add_step_down(const Headline& step_down, const Moment& eve, Themes& themes) {
+  if (step_down.fact.core.reason == raft::Reason::kHigherTermSeen && eve.leaders().size() == 1 &&
+      eve.reach_of(*eve.leaders().front()).majority)
+    themes[Matter::kDisruption] = {
+        phrase("a node that returns"),
+        phrase("What does a node that was cut off do to a healthy leader?")};
 }
 
 bool is_soon_undone(const Chronicle& chronicle, const Headline& crash) {
@@ -170,6 +180,10 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
       return {phrase("A majority of copies does not make an old entry safe"),
               phrase("A leader counts copies only for entries of its own term. Until it has "
                      "committed one, another log can still win.")};
+    case Matter::kDisruption:
+      return {phrase("A node that returns can depose a healthy leader"),
+              phrase("Its term has risen while it was cut off. That costs a needless election, "
+                     "which pre-vote would prevent.")};
     case Matter::kJoint:
       return {phrase("While members change, both majorities must agree"),
               phrase("So the old voters and the new voters can never decide separately.")};
@@ -262,6 +276,7 @@ Result<Theme> theme_of(Played& played) {
                                         phrase("What happens if a client sends a write twice?")};
   }
   std::size_t looks = 0;
+  std::set<raft::NodeId> lonely;  // they have started an election that nobody answered
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
     add_news(one, themes);
     if (one.news == News::kNoWinner && one.fact.core.reason == raft::Reason::kAskedToCampaign &&
@@ -276,6 +291,12 @@ Result<Theme> theme_of(Played& played) {
     if (one.news == News::kOverwrite && ++looks <= kMostLooks) {
       RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));
       add_overwrite(one, eve, themes);
+    }
+    if (one.news == News::kNoWinner && !one.refusal) lonely.insert(one.fact.node);
+    if (one.news == News::kStepDown && lonely.contains(one.fact.core.peer) &&
+        ++looks <= kMostLooks) {
+      RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));
+      add_step_down(one, eve, themes);
     }
     const bool fault = one.news == News::kCut || one.news == News::kCrash ||
                        (one.news == News::kSetting && one.fact.text.starts_with("mistake"));
@@ -308,8 +329,8 @@ Result<Theme> theme_of(Played& played) {
   const auto second = std::next(themes.begin());
   // Crashes and cuts only set the stage for these.
   const Matter first = themes.begin()->first;
-  const bool stands_alone =
-      first <= Matter::kLostDisk || first == Matter::kOldEntryOnMajority || first == Matter::kJoint;
+  const bool stands_alone = first <= Matter::kLostDisk || first == Matter::kOldEntryOnMajority ||
+                            first == Matter::kJoint || first == Matter::kDisruption;
   if (second != themes.end() && second->first < Matter::kWrite && !stands_alone) {
     theme = {phrase("{1} and {2}", theme.title, second->second.title),
              then(theme.question, second->second.question)};

@@ -149,6 +149,11 @@ void add_theme_claims(StoryBook& book) {
            2 * r.run->logs({{fact.core.index.value, fact.core.term.value}}, fact.event - 1) >
                r.run->nodes(fact.event).size();
   });
+  has_fact("a node that returns", [](const Reading& r, const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.core.reason == raft::Reason::kHigherTermSeen &&
+           r.run->node(fact.node, fact.event - 1).leads() &&
+           r.reaches_majority(fact.node, fact.event - 1);
+  });
   has_fact("several crashes", [](const Reading& r, const Fact& fact) {
     return fact.kind == FactKind::kCrash &&
            r.run->running(fact.event).size() + 1 < r.run->nodes(fact.event).size();
@@ -191,6 +196,7 @@ void add_theme_claims(StoryBook& book) {
   });
   book.states_nothing({"Raft: {1}",
                        "leader election",
+                       "What does a node that was cut off do to a healthy leader?",
                        "How can a cluster change several members at once?",
                        "What happens if a node forgets all that it has stored?",
                        "Is an entry safe once a majority has stored it?",
@@ -227,7 +233,8 @@ void add_moral_claims(StoryBook& book) {
         "A majority does not wait for the rest", "A write counts once a majority has stored it",
         "A leader needs the votes of a majority",
         "A majority of copies does not make an old entry safe",
-        "While members change, both majorities must agree"})
+        "While members change, both majorities must agree",
+        "A node that returns can depose a healthy leader"})
     book.claim(key, [](const Said&, Reading& r) { return r.run->violations().empty(); });
   book.claim("Raft relies on the disks of its nodes", [](const Said&, Reading& r) {
     return std::ranges::any_of(r.run->facts(), [](const Fact& fact) {
@@ -241,6 +248,9 @@ void add_moral_claims(StoryBook& book) {
   book.states_nothing(
       {"A leader counts copies only for entries of its own term. Until it has committed one, "
        "another log can still win."});
+  book.states_nothing(
+      {"Its term has risen while it was cut off. That costs a needless election, which pre-vote "
+       "would prevent."});
   book.claim("A local read asks no other node", [](const Said&, Reading& r) {
     return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
       return one.request.read == sim::ReadMode::kLocal;

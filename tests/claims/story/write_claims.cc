@@ -257,8 +257,17 @@ void add_fate_claims(StoryBook& book) {
   });
   book.claim("The leader has it, and now reaches a majority.", [](const Said&, Reading& r) {
     const std::optional<Commit> commit = r.run->commit(r.memory->it.at(0), r.now());
-    return commit && r.run->node(commit->node, commit->event - 1).leads();
+    return commit && r.run->node(commit->node, commit->event - 1).leads() &&
+           r.run->node(commit->node, commit->event - 1).term == r.memory->it.at(0).term;
   });
+  book.claim("The leader commits an entry of its own term, and with it all earlier ones.",
+             [](const Said&, Reading& r) {
+               const std::optional<Commit> commit = r.run->commit(r.memory->it.at(0), r.now());
+               if (!commit) return false;
+               const NodeState& leader = r.run->node(commit->node, commit->event);
+               const raft::EntryPtr newest = leader.entry(leader.commit);
+               return newest == nullptr || newest->term.value == leader.term;
+             });
   for (const char* key :
        {"A leader commits only entries of its own log, and the new leader lacks this one.",
         "It was never committed, so nothing protects it from a newer leader."})
