@@ -111,7 +111,7 @@ void ask_about_one_leader(Asker& asker, const sim::NodeView* old, const Headline
                        phrase("A node refuses a candidate whose log is behind its own, so such a "
                               "candidate gets no majority."),
                        one_leads(rivals.outdated)});
-    worth = 8;
+    worth = win.ordered ? 1 : 8;
   }
   if (old != nullptr) {
     choices.push_back(

@@ -27,6 +27,7 @@ void ask_about_a_client(Asker& asker) {
   const std::vector<const Headline*> sent = passage.all(News::kRequest);
   const sim::RequestView* request = sent.empty() ? nullptr : passage.request_of(*sent.front());
   if (request == nullptr || is_failed_cas(*request) || !passage.all(News::kViolation).empty() ||
+      passage.has_had(News::kViolation) ||
       request->request.operation == sim::Operation::kReadIndex ||
       request->request.read > sim::ReadMode::kIndex)
     return;
@@ -56,6 +57,11 @@ void ask_about_a_client(Asker& asker) {
        result + "pending"}};
   if (!done && !leader->config.outgoing.empty())
     choices.back().reason = phrase("A commit needs a majority of both lists.");
+  if (done && !leader->config.outgoing.empty()) {
+    choices.front().reason =
+        phrase("The leader reaches a majority of the old voters, and also of the new ones.");
+    choices.back().reason = phrase("A commit needs a majority of both lists.");
+  }
   choices.front().holds = result + "ok";
   int worth = done ? 5 : 8;
   if (done && reach.count == reach.of) {

@@ -141,7 +141,8 @@ void Chronicle::note_log(const sim::Fact& fact) {
     add(News::kMembers, fact);
   }
   if (fact.kind == kAppend && !leads && !fact.entries.empty() && fact.entries.front() != nullptr &&
-      lives_.of(*fact.entries.front()).first_append < std::max(last_heal_, returns_[fact.node]))
+      lives_.of(*fact.entries.front()).first_append <
+          std::max({last_heal_, returns_[fact.node], std::uint64_t{1}}))
     add(News::kCaughtUp, fact);
   if (const Life* old = fact.kind == kCommit && leads ? lives_.inherited(fact) : nullptr) {
     add(News::kInherited, fact);

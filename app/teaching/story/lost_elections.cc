@@ -13,7 +13,8 @@ constexpr sim::Duration kElection{4000};
 
 struct Candidacy {
   const sim::Fact* start = nullptr;
-  const sim::Fact* last = nullptr;  // the last answer, or else the start
+  const sim::Fact* last = nullptr;       // the last answer, or else the start
+  const sim::Fact* last_vote = nullptr;  // the last vote of the term, for any candidate
   bool outdated = false, split = false;
 };
 
@@ -39,6 +40,9 @@ std::optional<Candidacy> lost_candidacy(std::span<const sim::Fact> ballots) {
     if (own && open && fact.core.reason != raft::Reason::kLostElection && !late)
       return std::nullopt;
     open = open && !own;
+    if (!late && !trial && fact.kind == sim::FactKind::kVote && fact.core.granted &&
+        fact.term == start.term)
+      lost.last_vote = &fact;
     if (late || fact.kind != sim::FactKind::kVote || fact.core.peer != start.node ||
         fact.node == start.node || fact.core.pre_vote != trial)
       continue;
@@ -78,6 +82,17 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
       return one.commanded && !steers && one.at.events <= headline.at.events;
     });
     if (disturbed) continue;
+    // A tie is told when all its votes are given.
+    const sim::Fact* vote = lost->last_vote;
+    const auto comes_before_vote = [vote](const Headline& one) {
+      return one.at.events <= vote->event;
+    };
+    if (lost->split && vote != nullptr && vote->event > headline.at.events &&
+        std::none_of(
+            std::find_if(next, headlines.end(),
+                         [&](const Headline& one) { return one.at.events > headline.at.events; }),
+            headlines.end(), comes_before_vote))
+      headline.at = {vote->at, vote->event};
     if (lost->outdated || lost->split) {
       headline.refusal = lost->outdated ? raft::Reason::kLogOlder : raft::Reason::kAlreadyVoted;
       const bool told =

@@ -35,7 +35,10 @@ Phrase commit_words(const Passage& passage, const Life& life) {
   const raft::Entry& entry = *life.entry;
   const sim::ClusterView& view = passage.played.session.view();
   const raft::ConfState* members = view.members();
-  if (life.commit_term != entry.term || members == nullptr || !members->outgoing.empty())
+  if (life.commit_term == entry.term && members != nullptr && !members->outgoing.empty())
+    return then(phrase("It is committed as entry {1}.", entry.index),
+                phrase("A commit needs a majority of both lists."));
+  if (life.commit_term != entry.term || members == nullptr)
     return phrase("It is committed as entry {1}.", entry.index);
   const auto stores = [&](raft::NodeId id) {
     const sim::NodeView* node = view.node(id);

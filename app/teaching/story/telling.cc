@@ -1,6 +1,7 @@
 #include "app/teaching/story/telling.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "app/teaching/story/command_words.h"
@@ -182,12 +183,17 @@ Phrase deed_words(const Passage& passage, const Headline& command) {
 
 Phrase joint_deed_words(const Passage& passage, const Headline& command) {
   std::size_t covered = 0;
+  std::set<raft::NodeId> started;
   for (const Headline& one : passage.headlines()) {
     if (!one.commanded) continue;
     const std::vector<raft::NodeId> starters = starters_from(one, passage.headlines());
     if (&one == &command && covered > 0) return {};
     if (&one == &command && starters.size() > 1)
       return phrase("{1} are told to start an election at the same time.", all_of(starters));
+    if (&one == &command && starters.size() == 1 && !started.insert(starters.front()).second)
+      return phrase("{1} is told to start another election.", starters.front());
+    if (&one == &command) break;
+    if (!starters.empty()) started.insert(starters.front());
     if (covered == 0) covered = starters.size();
     if (covered > 0) --covered;
   }

@@ -282,11 +282,7 @@ Result<Theme> theme_of(Played& played) {
     if (one.news == News::kNoWinner && one.fact.core.reason == raft::Reason::kAskedToCampaign &&
         ++looks <= kMostLooks) {
       RAFT_TRY_ASSIGN(const Moment now, moment_at(played.session, one.at));
-      if (tie_of(now, played.chronicle, one.fact.node)) {
-        add_split_vote(themes);
-        // The cut has only arranged the tie.
-        themes.erase(Matter::kCut);
-      }
+      if (tie_of(now, played.chronicle, one.fact.node)) add_split_vote(themes);
     }
     if (one.news == News::kOverwrite && ++looks <= kMostLooks) {
       RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));
@@ -323,6 +319,9 @@ Result<Theme> theme_of(Played& played) {
   for (const auto& [whole, part] : parts) {
     if (themes.contains(whole)) themes.erase(part);
   }
+  // Without writes, a cut has only arranged the tie.
+  if (themes.contains(Matter::kSplitVote) && !themes.contains(Matter::kWrite))
+    themes.erase(Matter::kCut);
   if (is_about_retry && themes.contains(Matter::kRepeatedWrite))
     themes.erase(themes.lower_bound(Matter::kLeaderCutOff), themes.find(Matter::kRepeatedWrite));
   Theme theme = themes.begin()->second;

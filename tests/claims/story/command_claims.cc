@@ -33,7 +33,9 @@ bool is_percent(const std::optional<sim::Ratio>& share, std::uint64_t percent) {
 }
 
 void add_member_commands(StoryBook& book) {
-  command<sim::Campaign>(book, {"{1} is told to run", "{1} is told to start an election."},
+  command<sim::Campaign>(book,
+                         {"{1} is told to run", "{1} is told to start an election.",
+                          "{1} is told to start another election."},
                          kAtNode);
   book.claim(
       "{1} are told to start an election at the same time.", [](const Said& said, Reading& r) {

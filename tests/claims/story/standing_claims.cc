@@ -47,11 +47,18 @@ void add_majority_claims(StoryBook& book) {
                return reaches(members.outgoing, 2) && reaches(members.voters, 4);
              });
   book.claim("A commit needs a majority of both lists.", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->leaders(r.from.events), [&](NodeId id) {
+    return std::ranges::any_of(r.run->running(r.from.events), [&](NodeId id) {
       return !r.node(id).members.outgoing.empty() ||
              !r.run->node(id, r.from.events).members.outgoing.empty();
     });
   });
+  book.claim("The leader reaches a majority of the old voters, and also of the new ones.",
+             [](const Said&, Reading& r) {
+               return std::ranges::any_of(r.run->leaders(r.from.events), [&](NodeId id) {
+                 return !r.run->node(id, r.from.events).members.outgoing.empty() &&
+                        r.reaches_majority(id, r.from.events);
+               });
+             });
   const auto run_without_leader = [](const Reading& r, std::uint64_t count, std::uint64_t of) {
     const std::vector<NodeId> up = r.run->running(r.now());
     return up.size() == count && r.run->nodes(r.now()).size() == of &&
