@@ -44,6 +44,12 @@ struct Field {
   Value value;
 };
 
+// Another event that the user can go to.
+struct Link {
+  sim::Position at{};  // just after it
+  words::Phrase text{};
+};
+
 struct Input {
   enum class Kind : std::uint8_t { kMessage, kRequest, kTimer, kWrite, kCommand, kLine };
   Kind kind = Kind::kCommand;
@@ -53,6 +59,10 @@ struct Input {
   std::uint64_t message = 0;
   std::string type = {};
   sim::Endpoint from = {}, to = {};
+  // For an own core or a trace: the fields that the sender wrote, under its own names.
+  std::vector<Field> written = {};
+  std::optional<Link> sent = {};     // "n3 in event 146"
+  std::optional<Link> answers = {};  // for a reply: "m43, the append after entry 2"
 };
 std::string_view kind_name(Input::Kind kind);
 
@@ -99,6 +109,20 @@ struct Marker {      // NOLINT(*-member-init): always built with all its fields
 // Returns the markers that are known, from snapshot to last.
 std::vector<Marker> markers_of(const LogState& log);
 
+// A message that the event makes. It may leave later, when a write is durable.
+struct Outgoing {
+  std::uint64_t message = 0;       // 0: it does not leave within the run
+  words::Phrase title = {};        // "append m47 to n3"
+  std::vector<Field> fields = {};  // as its sender wrote them
+  std::optional<Link> end = {};    // "arrives in event 160", or its loss
+};
+
+// What a leader notes about another node. A value is missing if it is not reported.
+struct PeerState {
+  raft::NodeId node;
+  std::optional<raft::Index> match, next;
+};
+
 struct NodeAccount {
   raft::NodeId node;
   std::vector<CheckedRule> rules = {};
@@ -106,6 +130,11 @@ struct NodeAccount {
   std::vector<TakenReady> readies = {};
   std::vector<storage::Transaction> transactions = {};
   LogState log = {};
+  std::vector<Outgoing> outgoing = {};
+  // After the event: role, term, vote and commit, as far as they are reported.
+  std::vector<Field> state = {};
+  std::vector<PeerState> progress = {};
+  std::vector<std::string> printed = {};  // by an own core
 };
 
 // What the built-in core would do with the input of an own core or a trace.

@@ -59,6 +59,10 @@ constexpr std::array<StopKind, kStopKinds> kKinds = {{
      [](const Fact& fact) { return fact.kind == FactKind::kDrop && !scene::is_heartbeat_type(fact.message_type); }},
     {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),
      [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
+    {"violation", tr_later("a property is violated"), tr_later("a property is violated"),
+     [](const Fact&) { return false; }},
+    {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"),
+     [](const Fact&) { return false; }},
 }};
 // clang-format on
 

@@ -10,7 +10,12 @@
 
 #include "app/explaining/step/rerun.h"
 #include "app/explaining/step/stop_kinds.h"
+#include "app/simulation/checks/differences.h"
 #include "app/support/words/phrase.h"
+
+namespace explain {
+class TraceRun;
+}
 
 namespace step {
 
@@ -37,6 +42,12 @@ class HitFinder {
   // Goes on while `more` returns true. Starts again if the branch or the predicates have changed.
   void follow(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
               const std::function<bool()>& more);
+  // The same for a trace, which stays where it is. Always use it with the same trace.
+  void follow(const explain::TraceRun& trace, const std::function<bool()>& more);
+  // False if the run's source does not tell such events. Then no count says anything.
+  bool is_reported(std::size_t stop) const { return !unreported_[stop]; }
+  // Those of the part that has been searched, ordered by their events.
+  const std::vector<check::Difference>& differences() const { return differences_.found(); }
   // How much of the branch has been searched, in thousandths.
   std::uint64_t permille() const { return permille_; }
   bool done() const { return permille_ == 1000; }
@@ -65,6 +76,8 @@ class HitFinder {
   std::vector<std::string> texts_;
   std::vector<bool> held_;
   std::vector<Hit> hits_;
+  check::DifferenceFinder differences_;
+  std::bitset<kStopKinds> unreported_;
   std::uint64_t permille_ = 0;
   bool failed_ = false;
 };

@@ -1,6 +1,7 @@
 raftarium_library(check
   answers_in_turn.cc
   checker_set.cc
+  differences.cc
   durability.cc
   elections.cc
   entry_matcher.cc

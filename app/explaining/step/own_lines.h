@@ -1,0 +1,87 @@
+// The student's own source with the lines that ran in one event, and the way to that event in a
+// debugger (docs/own-core.md). Source files are read for the screen only, and are stored nowhere.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "app/simulation/session/session.h"
+#include "app/support/words/phrase.h"
+
+namespace explain {
+class TraceRun;
+}
+
+namespace step {
+
+struct ListedLine {
+  enum class Kind : std::uint8_t {
+    kHead,  // the first line of a function. It begins a new block
+    kRan,
+    kIdle,  // it did not run, or that is not known
+    kFold,  // it stands for `folded`, and has only a remark: "11 more lines ran here"
+  };
+  Kind kind = Kind::kIdle;
+  std::size_t number = 0;
+  std::string text{};      // without the indentation of its function
+  words::Phrase remark{};  // "step() ended here"
+  std::vector<ListedLine> folded{};
+};
+
+struct Listing {
+  std::string file{};       // below the chosen folder: "my_raft.py"
+  words::Phrase caption{};  // "The lit lines ran in this event"
+  std::vector<ListedLine> lines{};
+};
+
+// Why an event has no listing.
+enum class NoLines : std::uint8_t {
+  kHasLines,
+  kNeedsCommand,  // the run is a recording, and the user has not given the program's command
+  kNeedsFolder,   // the lines lie outside the chosen folder, or none is chosen
+  kNone,          // no call in this event, or the core names no lines
+};
+
+struct OwnLines {
+  NoLines lack = NoLines::kNone;
+  words::Phrase why{};   // a sentence about the lack
+  std::string folder{};  // for kNeedsFolder: the folder to offer; may be empty
+  Listing listing{};
+};
+
+// It may keep a process of the user's program between calls. Always use it with the same run.
+class LineFinder {
+ public:
+  LineFinder();
+  LineFinder(LineFinder&&) noexcept;
+  LineFinder& operator=(LineFinder&&) noexcept;
+  ~LineFinder();
+
+  // These are about the latest event. They read only files below `folder`, and fold the listing to
+  // about `rows` lines. They start a process only if the user has given its command.
+  OwnLines latest(const session::Session& session, raft::NodeId node, const std::string& folder,
+                  std::size_t rows);
+  OwnLines latest(const explain::TraceRun& trace, const std::string& folder, std::size_t rows);
+
+ private:
+  struct State;
+  std::unique_ptr<State> state_;
+};
+
+// Returns the calls that the node's process has got, from its `start` to the latest event, one on
+// a line. The last has "stop":true. Errors: kNotFound if the event has made no call at the node.
+Result<std::string> calls_until_latest(const session::Session& session, raft::NodeId node);
+
+struct DebuggerWay {
+  std::string debugger{};  // "pdb", "Delve" or "gdb"
+  std::string command{};   // for a terminal
+  std::string vs_code{};   // the text of a launch.json; may be empty
+  words::Phrase hint{};    // what the user will see, or must do first
+};
+// `command` starts the core, and `calls` is the path of its file of calls.
+DebuggerWay way_to_debugger(const std::string& command, const std::string& calls);
+
+}  // namespace step
