@@ -20,6 +20,7 @@ The same calls must have the same answers each time. So time is what tick() coun
 
 import base64
 import json
+import os
 import sys
 from dataclasses import dataclass
 from enum import IntEnum
@@ -389,6 +390,10 @@ class Raft:
         self.messages = []
         return ready
 
+    def advance(self) -> None:
+        """All that the last Ready asked for is done."""
+        pass  # ready() has counted on it
+
     def status(self) -> Json:
         status: Json = {"term": self.term, "vote": self.vote, "leader": self.leader, "role": self.role,
                         "commit": self.commit}
@@ -399,48 +404,123 @@ class Raft:
         return status
 
 
-def call(raft: Raft, request: Json) -> None:
+# The frame: it reads the calls, and writes the answers. It needs no change.
+
+# Each call is a method of Raft, and these fields are its arguments.
+CALLS = {"tick": [], "step": ["message"], "propose": ["data"], "campaign": [], "transfer": ["to"], "change": ["change"],
+         "apply_change": ["change"], "compact": ["snapshot"], "advance": []}
+LIBRARY = ("<", os.path.dirname(os.__file__))
+
+
+class Lines:
+    """Notes the lines that run in one call. Step asks for them, in a process of its own."""
+
+    def __init__(self) -> None:
+        self.functions: dict[Any, Json] = {}  # by their code, in the order of their last calls
+        self.open: list[list[int]] = []  # the lines of each function that has not returned yet
+
+    def run(self, function: Any, *arguments: Any) -> Any:
+        sys.settrace(self.enter)
+        try:
+            return function(*arguments)
+        finally:
+            sys.settrace(None)
+
+    def enter(self, frame: Any, *_: Any) -> Any:
+        code = frame.f_code
+        if code.co_filename.startswith(LIBRARY) or "-packages" in code.co_filename:
+            return None
+        if code.co_name.startswith("<") and self.open:  # a comprehension or a lambda is part of its function
+            self.open.append(self.functions.get(frame.f_back.f_code, {}).get("ran", []))
+            return self.note
+        ran = self.functions.pop(code, {}).get("ran", [])
+        self.functions[code] = {"file": code.co_filename, "function": code.co_name, "line": code.co_firstlineno,
+                                "depth": len(self.open), "called_at": frame.f_back.f_lineno, "ran": ran}
+        self.open.append(ran)
+        return self.note
+
+    def note(self, frame: Any, event: str, _: Any) -> Any:
+        if event == "line":
+            self.open[-1].append(frame.f_lineno)
+            if len(self.open[-1]) > 2_000_000:
+                raise TimeoutError("this call does not end")
+        elif event == "return":
+            self.open.pop()
+        return self.note
+
+    def report(self, error: Any = None) -> list[Json]:
+        innermost, link = {}, error and error.__traceback__
+        while link:
+            innermost, link = self.functions.get(link.tb_frame.f_code, innermost), link.tb_next
+        innermost["raised"] = type(error).__name__
+        return [{**function, "ran": list(dict.fromkeys(function["ran"][::-1]))[::-1]} for function in self.functions.values()]
+
+
+def run_plainly(function: Any, *arguments: Any) -> Any:
+    return function(*arguments)
+
+
+def run_in_debugger(function: Any, *arguments: Any) -> Any:
+    if "pydevd" in sys.modules:  # VS Code or PyCharm
+        breakpoint()
+        return function(*arguments)  # step into this call
+    import pdb
+    sys.stdout = sys.__stdout__
+    result = pdb.Pdb().runcall(function, *arguments)
+    if function is Raft and result is None:  # you have quit
+        sys.exit()
+    return result
+
+
+def carry_out(raft: Any, request: Json, run: Any) -> tuple[Raft, Json]:
     name = request["call"]
-    if name == "tick":
-        raft.tick()
-    elif name == "step":
-        raft.step(request["message"])
-    elif name == "propose":
-        raft.propose(request["data"])
-    elif name == "campaign":
-        raft.campaign()
-    elif name == "transfer":
-        raft.transfer(request["to"])
-    elif name == "change":
-        raft.change(request["change"])
-    elif name == "apply_change":
-        raft.apply_change(request["change"])
-    elif name == "compact":
-        raft.compact(request["snapshot"])
-    elif name == "advance":
-        pass  # ready() has counted on it
+    answer: Json = {}
+    if name == "start":
+        raft = run(Raft, request)
     else:
-        raise Refused(f"there is no call {name}")
+        try:
+            if name not in CALLS:
+                raise Refused(f"there is no call {name}")
+            run(getattr(raft, name), *[request[field] for field in CALLS[name]])
+        except Refused as refusal:
+            answer["error"] = str(refusal)
+    if name != "apply_change":
+        answer["ready"] = raft.ready()
+    answer["status"] = raft.status()
+    return raft, {key: part for key, part in answer.items() if part}
+
+
+def is_file_of_calls(word: str) -> bool:
+    if not os.path.isfile(word):
+        return word.endswith(".calls")
+    with open(word, "rb") as file:
+        return b'"call"' in file.readline()
 
 
 def main() -> None:
+    """Plays standard input, or a file from `raftarium core calls`. With --debug, pdb stops at the file's last call."""
+    files = [word for word in sys.argv[1:] if is_file_of_calls(word)]
+    debugging = "--debug" in sys.argv or "bdb" in sys.modules or "pydevd" in sys.modules
     answers, sys.stdout = sys.stdout, sys.stderr
-    raft = Raft(json.loads(sys.stdin.readline()))
-    answer: Json = {"ready": raft.ready(), "status": raft.status()}
-    while True:
-        print(json.dumps({name: part for name, part in answer.items() if part}), file=answers, flush=True)
-        line = sys.stdin.readline()
-        if not line:
-            return
+    raft = None
+    calls = open(files[-1], encoding="utf-8") if files else sys.stdin
+    while line := calls.readline():
         request = json.loads(line)
-        answer = {}
-        try:
-            call(raft, request)
-        except Refused as refusal:
-            answer["error"] = str(refusal)
-        if request["call"] != "apply_change":
-            answer["ready"] = raft.ready()
-        answer["status"] = raft.status()
+        if request.pop("lines", False):
+            lines = Lines()
+            try:
+                raft, answer = carry_out(raft, request, run_plainly if request["call"] == "advance" else lines.run)
+            except Exception as error:
+                print(json.dumps({"failed": type(error).__name__, "lines": lines.report(error)}), file=answers, flush=True)
+                raise
+            answer["lines"] = lines.report()
+        elif request.pop("stop", False) and debugging:
+            raft, answer = carry_out(raft, request, run_in_debugger)
+        else:
+            raft, answer = carry_out(raft, request, run_plainly)
+            if files and debugging:
+                continue  # thousands of earlier answers would only fill the terminal
+        print(json.dumps(answer), file=answers, flush=True)
 
 
 if __name__ == "__main__":

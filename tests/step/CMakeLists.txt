@@ -3,3 +3,4 @@ raftarium_test(step_tests
   campaigns_test.cc
   stops_test.cc
   LIBS step fuzz storage SQLite3::SQLite3)
+raftarium_test(own_lines_tests own_lines_test.cc LIBS step own)

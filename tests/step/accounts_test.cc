@@ -53,7 +53,7 @@ TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
     EXPECT_TRUE(source.function.starts_with("Raft::") || source.function.starts_with("Server::"))
         << source.function;
     EXPECT_EQ(line.find("does(") != std::string::npos,
-              info.listing == Listing::kDeed || info.listing == Listing::kIfMistaken)
+              info.listing == RuleListing::kDeed || info.listing == RuleListing::kIfMistaken)
         << name;
     std::size_t uses = 0;
     for (const files::Embedded& one : source_files()) {

@@ -2,7 +2,12 @@ raftarium_library(step COLD
   PRECOMPILED app/simulation/session/session.h
   account.cc
   changes.cc
+  debugger_way.cc
   input.cc
+  own_calls.cc
+  own_functions.cc
+  own_lines.cc
+  own_listing.cc
   ready_words.cc
   recorder.cc
   reference.cc
@@ -12,10 +17,11 @@ raftarium_library(step COLD
   rules.cc
   script.cc
   source.cc
+  source_folder.cc
   stops.cc
   ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc
 )
-target_link_libraries(step PUBLIC explain words session scenario sim)
+target_link_libraries(step PUBLIC explain words session scenario sim PRIVATE os own)
 
 # The files that check rules become a part of the program, so that Step can show them.
 set(shown

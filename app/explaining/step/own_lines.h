@@ -2,6 +2,7 @@
 // debugger (docs/own-core.md). Source files are read for the screen only, and are stored nowhere.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -26,15 +27,25 @@ struct ListedLine {
   };
   Kind kind = Kind::kIdle;
   std::size_t number = 0;
-  std::string text{};      // without the indentation of its function
-  words::Phrase remark{};  // "step() ended here"
-  std::vector<ListedLine> folded{};
+  std::string text{};                // without the indentation of its function
+  words::Phrase remark{};            // "step() ended here"
+  std::vector<ListedLine> folded{};  // they have no folds, but may have heads
+  std::string file{};                // for a head: its file, below the chosen folder
+};
+
+struct RanFunction {
+  std::string file{};
+  std::string name{};
+  std::size_t line = 0;            // its head
+  std::vector<std::size_t> ran{};  // ascending
 };
 
 struct Listing {
   std::string file{};       // below the chosen folder: "my_raft.py"
   words::Phrase caption{};  // "The lit lines ran in this event"
   std::vector<ListedLine> lines{};
+  std::vector<RanFunction> functions{};  // all that are listed, folded or not
+  bool complete = true;                  // false: more lines may have run than are lit
 };
 
 // Why an event has no listing.
@@ -50,6 +61,7 @@ struct OwnLines {
   words::Phrase why{};   // a sentence about the lack
   std::string folder{};  // for kNeedsFolder: the folder to offer; may be empty
   Listing listing{};
+  bool pending = false;  // with kNone: the time of wait_at_most() was too short, so ask again
 };
 
 // It may keep a process of the user's program between calls. Always use it with the same run.
@@ -66,10 +78,20 @@ class LineFinder {
                   std::size_t rows);
   OwnLines latest(const explain::TraceRun& trace, const std::string& folder, std::size_t rows);
 
+  // The first lines of a node take as long as repeating its calls. A window should therefore call
+  // look_ahead() in each frame, and draw another frame while it returns true. It does not wait, and
+  // lets the program repeat the whole run meanwhile.
+  bool look_ahead(const session::Session& session);
+  // Limits how long latest() waits for the program. See OwnLines::pending.
+  void wait_at_most(std::chrono::milliseconds most);
+
  private:
   struct State;
   std::unique_ptr<State> state_;
 };
+
+// Returns the nodes whose programs the latest event has called.
+Result<std::vector<raft::NodeId>> nodes_called(const session::Session& session);
 
 // Returns the calls that the node's process has got, from its `start` to the latest event, one on
 // a line. The last has "stop":true. Errors: kNotFound if the event has made no call at the node.

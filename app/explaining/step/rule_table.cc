@@ -27,7 +27,7 @@ constexpr std::string_view kFigure2 = "figure 2";
 // 7 on for whatever ends the handling.
 // clang-format off
 constexpr auto kRules = [] {
-  using enum Listing;
+  using enum RuleListing;
   return std::to_array<RuleInfo>({
     {OF_CORE(kImpossibleMessage), kIfYes, tr_later("From a stranger, or contradictory? Then drop it."), ignores(7)},
     {OF_CORE(kAnyMessageResetsTimer), kIfYes, tr_later("Reset the election timer on any message."), kGoesOn},

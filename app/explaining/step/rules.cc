@@ -39,7 +39,7 @@ std::string_view outcome_name(Outcome outcome) {
 
 words::Phrase CheckedRule::answer_words() const {
   if (!answer) return words::phrase("not reached");
-  if (info->listing == Listing::kDeed || info->listing == Listing::kIfMistaken) return {};
+  if (info->listing == RuleListing::kDeed || info->listing == RuleListing::kIfMistaken) return {};
   const words::Phrase word = *answer ? words::phrase("yes") : words::phrase("no");
   return values.brief.empty() || decides ? word : words::phrase("{1}, {2}", values.brief, word);
 }
@@ -65,8 +65,9 @@ CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet&
   for (const raft::Mistake mistake : mistakes.list()) {
     if (rule_broken_by(mistake) == rule) checked.mistakes.push_back(mistake);
   }
-  const Listing listing = checked.info->listing;
-  const bool hidden = listing == Listing::kIfMistaken || (listing == Listing::kIfYes && !answer);
+  const RuleListing listing = checked.info->listing;
+  const bool hidden =
+      listing == RuleListing::kIfMistaken || (listing == RuleListing::kIfYes && !answer);
   if (hidden && checked.mistakes.empty()) return nullptr;
   return &rules_.emplace_back(std::move(checked));
 }

@@ -27,7 +27,7 @@ struct Effect {
 };
 
 // How a rule is listed.
-enum class Listing : std::uint8_t {
+enum class RuleListing : std::uint8_t {
   kAlways,
   kIfYes,  // most inputs pass it, so it is left out unless it applies or a mistake changes it
   kDeed,   // it is no question, and its answer is always yes
@@ -38,7 +38,7 @@ enum class Listing : std::uint8_t {
 struct RuleInfo {
   AnyRule rule;
   std::string_view name;  // as in the code
-  Listing listing;
+  RuleListing listing;
   const char* text;  // in English
   Effect yes, no = {};
   std::string_view cite = {};     // "figure 2", "§7" or "thesis 6.4"; empty: the rule is our own

@@ -1,13 +1,15 @@
 if(EMSCRIPTEN)
-  set(process process_js.cc)
+  set(process pipeline_js.cc process_js.cc)
 else()
-  set(process process.cc)
+  set(process pipeline.cc process.cc)
 endif()
 raftarium_library(own
   answer.cc
   base64.cc
   compare_with.cc
   core.cc
+  line_replay.cc
+  line_report.cc
   output_summary.cc
   ${process}
   program.cc

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/own_core/call_watch.h"
 #include "app/simulation/own_core/output_summary.h"
 
 namespace own {
@@ -119,7 +120,7 @@ Result<Program::Live*> Program::live_at(raft::NodeId node, const Step* before, S
 }
 
 const Step* Program::ask(raft::NodeId node, const Step* before, std::string call) {
-  if (const Step* known = find(node, before, call)) return known;
+  if (const Step* known = find(node, before, call)) return CallWatch::note(known);
   if (!may_run()) {
     static const Step kNothing = no_program();
     return &kNothing;

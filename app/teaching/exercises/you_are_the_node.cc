@@ -74,7 +74,7 @@ Judged judge(const drawn::Node& node, const raft::Message& message) {
 Phrase explanation(const std::vector<step::CheckedRule>& rules) {
   Phrase values;
   for (const step::CheckedRule& rule : rules) {
-    if (rule.info->listing != step::Listing::kDeed && !rule.values.sentence.empty())
+    if (rule.info->listing != step::RuleListing::kDeed && !rule.values.sentence.empty())
       values = rule.values.sentence;
     if (rule.decides) return phrase("{1} Figure 2: {2}", values, rule.text());
   }
