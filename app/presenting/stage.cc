@@ -34,9 +34,7 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
 }
 
 void Stage::show(const explain::TraceRun& trace) {
-  // The position counts lines, but facts and violations have the trace's own event numbers.
-  std::uint64_t event = trace.facts().empty() ? 0 : trace.facts().back().event;
-  if (trace.at_end()) event = UINT64_MAX;
+  const std::uint64_t event = trace.position();
   show({trace.view(), trace.facts(), trace.milestones(), trace.report().violations, event}, {}, {});
 }
 

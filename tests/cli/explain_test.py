@@ -89,6 +89,51 @@ class Explain(CliCase):
         self.assertEqual((account["rules"], account["sql"], account["log"]["snapshot"]), ([], [], None))
         self.assertEqual([rule["outcome"] for rule in account["reference"] if rule["decides"]], ["refuses"])
 
+    def changed_core_run(self, scenario, old, new):
+        """Returns the recording and the trace of a run with a changed raft.py."""
+        with open(os.path.join(ROOT, "assets", "cores", "raft.py"), encoding="utf-8") as file:
+            code = file.read()
+        self.assertIn(old, code)
+        core = shlex.join([sys.executable, self.write("core.py", code.replace(old, new))])
+        self.run_cli("run", self.write("own.scenario", scenario), "--core", core, "--record", self.path("x.raftrec"), "--trace", self.path("x.jsonl"))
+        return self.path("x.raftrec"), self.path("x.jsonl")
+
+    def test_a_refusal_has_the_cores_own_fields_and_leads_to_its_append(self):
+        scenario = "nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\ncut n1 n3\nput x 1\ntick 3\nheal\ntick 30\n"
+        for file in self.changed_core_run(scenario, 'progress.next = max(progress.match, m["index"]) + 1', "return"):
+            hits = self.account(file, "--hits", "append-refused")["hits"]
+            self.assertEqual(len(hits), 28)
+            [refusal] = self.account(file, "--at", f"event:{hits[0]['event']}")["outgoing"]
+            at = ("--at", f"event:{refusal['end']['event']}")
+            account = self.account(file, *at)
+            self.assertEqual(account["input"]["written"], {"msg_type": 4, "from": 3, "to": 1, "term": 1, "reject": True, "index": 1})
+            self.assertEqual(account["state"], {"role": "leader", "term": 1, "vote": 1, "commit": 2})
+            text = self.run_cli("explain", file, *at).out
+            self.assertRegex(text, r"n1 receives a refusal from n3\n(.*\n)+  msg_type 4  from 3  to 1  term 1  reject true  index 1\n"
+                                   r"  sent by n3 in event \d+\n  answers m\d+, the append after entry 2")
+            self.assertNotRegex(text, "Not known|conflictIndex|prevLogIndex")
+
+    def test_view_and_explain_give_a_violation_the_same_number(self):
+        scenario = "boot n1 log=1,1,1 term=2\nboot n2 log=1,2 term=2 commit=2\nboot n3 log=1,2 term=2 commit=2\nnetwork perfect\ncampaign n1\ntick 5\n"
+        recording, trace = self.changed_core_run(scenario, '(m["log_term"], m["index"]) >= (self.term_at(self.last), self.last)', 'm["index"] >= self.last')
+        for stop in ("violation", "difference"):
+            hit = self.account(recording, "--hits", stop)["hits"][0]
+            self.assertTrue(self.account(recording, "--at", f"event:{hit['event']}")[stop + "s"])
+            self.assertRegex(self.run_cli("explain", recording, "--at", f"event:{hit['event']}").out, "\n(violated|difference): ")
+        found = re.search(r'violated: (\S+) at tick \S+ event (\d+): .* \(line (\d+), where "event" is (\d+)\)', self.run_cli("view", "--check", trace).out)
+        account = self.account(trace, "--at", f"event:{found[2]}")
+        self.assertEqual((account["violations"][0]["property"], account["line"], account["line_event"]), (found[1], int(found[3]), int(found[4])))
+        self.assertEqual(self.account(trace, "--hits", "violation")["hits"][0]["event"], int(found[2]))
+
+    def test_a_stop_that_a_trace_cannot_show_is_not_reported(self):
+        trace = os.path.join(ROOT, "assets", "own-raft.jsonl")
+        result = self.run_cli("explain", trace, "--hits", "snapshot")
+        self.assertEqual((result.exit, result.out), (0, ""))
+        self.assertIn("not reported", result.err)
+        self.assertEqual(self.account(trace, "--hits", "snapshot"), {"hits": [], "reported": False})
+        self.assertIn("never hit", self.run_cli("explain", trace, "--hits", "append-refused").err)
+        self.assertIn("a predicate needs a recording", self.run_cli("explain", trace, "--hits", "no leader").err)
+
     def lesson_with(self, lines):
         with open(os.path.join(ROOT, "tests", "lesson", "lessons", "01-tiny.md"), "rb") as tiny:
             self.write("01-inside.md", tiny.read() + f"\n```raft step\n{lines}\nLook.\n```\n".encode())
@@ -135,7 +180,7 @@ class Explain(CliCase):
 
     def test_the_help_names_stops_that_exist(self):
         listed = self.run_cli("explain", "--help").out.split("\nstops\n")[1].split(", or a predicate")[0].split()
-        self.assertEqual(len(listed), 12)
+        self.assertEqual(len(listed), 14)
         for name in listed:
             self.assertIn("hits", self.account(OLD_LEADER, "--hits", name))
 

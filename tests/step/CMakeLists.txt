@@ -1,6 +1,7 @@
 raftarium_test(step_tests
   accounts_test.cc
   campaigns_test.cc
+  sources_test.cc
   stops_test.cc
   LIBS step fuzz storage SQLite3::SQLite3)
 raftarium_test(own_lines_tests own_lines_test.cc LIBS step own)

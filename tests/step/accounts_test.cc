@@ -85,7 +85,9 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
   EXPECT_EQ(deciding(node.rules)->source().function, "Raft::handle_append");
   std::string answers;
   for (const CheckedRule& rule : node.rules) answers += rule.answer_words().english() + "; ";
-  EXPECT_EQ(answers, "3 > 1, yes; 3 = 3, no; yes; not reached; not reached; not reached; ");
+  EXPECT_EQ(answers,
+            "term 3 > own term 1, yes; term 3 = own term 3, no; yes; not reached; not reached; not "
+            "reached; ");
   ASSERT_EQ(node.readies.size(), 1U);
   EXPECT_EQ(ready_times(node.readies[0]).at(0).english(), "durable at tick 13.227");
   EXPECT_EQ(stored_sql(node).size(), 4U);

@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cstring>
 #include <iostream>
 #include <map>
@@ -225,6 +226,8 @@ class Audit : public session::Listener {
               part.rules.empty() ? 0 : 1);
     for (const CheckedRule& rule : part.rules) {
       if (rule.answer) counts_.rules.insert(rule.info);
+      const std::string compared = rule.values.brief.english();
+      EXPECT_TRUE(compared.empty() || std::isalpha(compared.front()) != 0) << compared;
     }
     if (known_.contains(node.id))
       expect_difference(known_[node.id].state, state_of(node), part.changes);

@@ -33,6 +33,7 @@ raftarium_library(readers
   trace_split.cc
   trace_terms.cc
   trace_write.cc
+  written_fields.cc
 )
 target_link_libraries(readers PUBLIC characters check PRIVATE nlohmann_json::nlohmann_json ${re2})
 target_include_directories(readers SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})

@@ -1,5 +1,6 @@
 
 #include "app/checking/readers/trace_file.h"
+#include "app/checking/readers/written_fields.h"
 #include "app/simulation/checks/model.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/support/characters/json_writer.h"
@@ -93,6 +94,17 @@ void write_request(const raft::Message& message, json::Object& line) {
   if (appends && !list.empty()) line.add("entries", list);
 }
 
+void write_own_fields(const raft::Message& message, json::Object& line) {
+  json::Object written;
+  for (const WrittenField& field : written_fields(message)) {
+    const bool is_text = field.kind == JsonValue::Kind::kText;
+    const bool is_number = field.kind == JsonValue::Kind::kNumber;
+    const std::string plain = is_number ? field.text : shown_value({field.kind, {}, {}, {}});
+    written.add(field.name, is_text ? json::Value(field.text) : json::raw(plain));
+  }
+  if (!written.empty()) line.add("written", written);
+}
+
 void write_message(const sim::Fact& fact, json::Object& line) {
   line.add("message", fact.message);
   line.add("type", fact.message_type);
@@ -168,6 +180,7 @@ json::Object trace_line(const sim::Fact& fact) {
     case FactKind::kDrop:
     case FactKind::kDuplicate:
       write_message(fact, line);
+      if (fact.kind == FactKind::kSend && fact.content) write_own_fields(*fact.content, line);
       break;
     case FactKind::kConfig:
       write_config(fact, line);

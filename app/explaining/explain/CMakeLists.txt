@@ -20,9 +20,11 @@ raftarium_library(explain
   run_figures.cc
   run_words.cc
   sentences.cc
+  trace_links.cc
   trace_node.cc
   trace_run.cc
   trace_words.cc
+  violation_lines.cc
   wire_fields.cc
 )
 target_link_libraries(explain PUBLIC readers words scene session scenario check sim

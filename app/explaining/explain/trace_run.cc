@@ -7,6 +7,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/trace_node.h"
 #include "app/explaining/explain/trace_words.h"
+#include "app/explaining/explain/violation_lines.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/milestones.h"
 #include "app/support/files/text_file.h"
@@ -73,6 +74,7 @@ struct TraceRun::State {
   std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
   std::map<std::size_t, const check::TraceCuts*> cuts;  // by the record that states them
   std::optional<std::uint64_t> first_server;
+  std::vector<LineLinks> links;  // found when they are first needed
 
   std::size_t done = 0;
   sim::Instant now;
@@ -127,7 +129,7 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   sim::Fact fact;
   fact.id = place + 1;
   fact.cause = causes[place];
-  fact.event = record.event.value_or(record.line);
+  fact.event = place + 1;
   fact.at = record.at;
   fact.node = record.node;
   fact.kind = record.known.value_or(FactKind::kNote);
@@ -232,7 +234,8 @@ void TraceRun::State::add_actions_of_tester() {
   using session::MilestoneKind;
   const auto of_servers = static_cast<std::ptrdiff_t>(milestones.size());
   std::set<check::TraceCuts::value_type> cut;
-  for (const TraceRecord& record : records) {
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    const TraceRecord& record = records[i];
     if (!record.of_tester) continue;
     MilestoneKind kind = record.bookmark ? MilestoneKind::kBookmark : MilestoneKind::kWrite;
     if (const auto& now_cut = record.cuts) {
@@ -241,7 +244,7 @@ void TraceRun::State::add_actions_of_tester() {
       kind = more ? MilestoneKind::kCut : MilestoneKind::kHeal;
       cut = {now_cut->begin(), now_cut->end()};
     }
-    milestones.push_back({kind, {record.at, record.line}, {}, {}, record.reason});
+    milestones.push_back({kind, {record.at, i + 1}, {}, {}, record.reason});
   }
   std::inplace_merge(milestones.begin(), milestones.begin() + of_servers, milestones.end(),
                      [](const auto& a, const auto& b) { return session::is_before(a.at, b.at); });
@@ -264,10 +267,16 @@ void TraceRun::State::name_facts() {
     const auto found = ours.find(note.id);
     note.id = found == ours.end() ? 0 : found->second;
   };
-  for (check::Violation& violation : report.violations) {
+  ViolationLines lines(report.violations);
+  for (const TraceRecord& record : records) lines.see(record);
+  for (std::size_t i = 0; i < report.violations.size(); ++i) {
+    check::Violation& violation = report.violations[i];
     name_of(violation.earlier);
-    name_of(violation.later);
+    violation.event = lines.of(i).event;
+    if (violation.later.id != 0) violation.later.id = violation.event;
   }
+  std::stable_sort(report.violations.begin(), report.violations.end(),
+                   [](const auto& a, const auto& b) { return a.event < b.event; });
 }
 
 void TraceRun::State::apply(std::size_t place) {
@@ -388,8 +397,8 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
                                         " runs; raftarium view --run N shows another");
   }
   state->find_links();
-  state->find_milestones();
   state->name_facts();
+  state->find_milestones();
   // Show every node from the start, although nothing is known about it before its first line.
   for (const TraceRecord& record : state->records) {
     if (record.node.value != 0) state->nodes[record.node];
@@ -491,6 +500,16 @@ const sim::Fact* TraceRun::fact(std::uint64_t id) const {
   const auto [place, added] = s.old_facts.try_emplace(id);
   if (added) place->second = s.fact_of(static_cast<std::size_t>(id - 1));
   return &place->second;
+}
+
+const TraceRecord& TraceRun::line(std::size_t number) const {
+  return state_->records.at(number - 1);
+}
+
+const LineLinks& TraceRun::links(std::size_t number) const {
+  State& s = *state_;
+  if (s.links.empty()) s.links = link_lines(s.records, s.causes);
+  return s.links.at(number - 1);
 }
 
 const MessageKnowledge* TraceRun::knowledge(std::uint64_t message) const {

@@ -13,6 +13,7 @@
 
 #include "app/explaining/explain/forecast.h"
 #include "app/explaining/explain/knowledge.h"
+#include "app/explaining/explain/trace_links.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/fact_words/narrate.h"
@@ -46,14 +47,17 @@ class TraceRun {
   sim::Instant now() const;
   sim::Instant end() const;
 
-  // The latest facts up to the current position, oldest first. A fact's id is the number of its
-  // record, counted from 1.
+  // The latest facts up to the current position, oldest first. A fact's id and its event are the
+  // number of its record, counted from 1.
   const std::deque<sim::Fact>& facts() const;
   // Returns any fact up to the current position, however old, or null. It stays valid.
   const sim::Fact* fact(std::uint64_t id) const;
   // Returns null unless the message has been sent from one server to another. The result is valid
   // until the next call.
   const MessageKnowledge* knowledge(std::uint64_t message) const;
+  // These two are about any line from 1 to lines(), also after the current position.
+  const check::TraceRecord& line(std::size_t number) const;
+  const LineLinks& links(std::size_t number) const;
   // See words::ServerNumbers.
   std::optional<std::uint64_t> first_server() const;
   const std::vector<session::Milestone>& milestones() const;

@@ -4,6 +4,8 @@ raftarium_library(step COLD
   changes.cc
   debugger_way.cc
   input.cc
+  links.cc
+  outgoing.cc
   own_calls.cc
   own_functions.cc
   own_lines.cc
@@ -18,7 +20,10 @@ raftarium_library(step COLD
   script.cc
   source.cc
   source_folder.cc
+  stop_kinds.cc
   stops.cc
+  trace_account.cc
+  trace_stops.cc
   ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc
 )
 target_link_libraries(step PUBLIC explain words session scenario sim PRIVATE os own)

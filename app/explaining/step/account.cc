@@ -14,14 +14,51 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// Runs on until each part of the event's Readies is done, or for so many events.
-void look_ahead(const session::Session& session, sim::Cluster& copy, Recorder& recorder) {
-  constexpr int kMostEvents = 2000;
-  for (int i = 0; i < kMostEvents && recorder.waits() && may_play_next(session, copy); ++i) {
+// Runs on while `waits` returns true, but not far beyond the event.
+template <class Waits>
+void look_ahead(const session::Session& session, sim::Cluster& copy, Recorder& recorder,
+                const Waits& waits) {
+  constexpr std::uint64_t kMostEvents = 2000;
+  const std::uint64_t last = session.position().events + kMostEvents;
+  while (copy.position().events < last && waits() && may_play_next(session, copy)) {
     if (session.command_at(copy.position().events + 1) == nullptr && copy.has_next())
       recorder.expect(copy.due());
     if (!play_next(session, copy)) return;
   }
+}
+
+// Gives each outgoing message its end, if that has been seen. Returns true if one is missing.
+bool awaits_ends(const Recorder& recorder, std::vector<NodeAccount>& nodes) {
+  bool waits = false;
+  for (NodeAccount& node : nodes) {
+    for (Outgoing& out : node.outgoing) {
+      if (out.message != 0 && !out.end) out.end = recorder.end_of(out.message);
+      waits = waits || (out.message != 0 && !out.end);
+    }
+  }
+  return waits;
+}
+
+const kv::Note* printed_note(const sim::Fact& fact) {
+  const auto* const note = std::get_if<kv::Note>(&fact.detail);
+  return note != nullptr && note->kind == kv::NoteKind::kPrinted ? note : nullptr;
+}
+
+std::vector<std::string> printed_by(raft::NodeId node, const std::deque<sim::Fact>& facts) {
+  std::vector<std::string> lines;
+  for (const sim::Fact& fact : facts) {
+    const kv::Note* const note = fact.node == node ? printed_note(fact) : nullptr;
+    if (note == nullptr) continue;
+    lines.emplace_back();
+    for (const char c : note->why) {
+      if (c == '\n') {
+        lines.emplace_back();
+      } else {
+        lines.back() += c;
+      }
+    }
+  }
+  return lines;
 }
 
 // Returns the message that `deliver` has handed to its receiver, or null.
@@ -42,7 +79,7 @@ raft::NodeId receiver_of(const Input& input, const std::optional<sim::Due>& due)
 
 bool is_involved(const NodeAccount& node) {
   return !node.rules.empty() || !node.changes.empty() || !node.readies.empty() ||
-         !node.transactions.empty();
+         !node.transactions.empty() || !node.outgoing.empty() || !node.printed.empty();
 }
 
 // Names the messages that leave in the event, or returns an empty phrase.
@@ -72,7 +109,10 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
                          : phrase("{1}'s clock ticks", node->node);
   } else if (!facts.empty()) {
     const words::Narration told = explain::plain_words(facts.front());
-    account.what = told.what;
+    const sim::Fact& first = facts.front();
+    if (first.kind == sim::FactKind::kReceive && first.content)
+      account.what = arrival_words(input, first.content->reject);
+    if (account.what.empty()) account.what = told.what;
     if (!told.reason.empty()) account.why = told.reason;
     if (const Phrase sent = leaving(facts);
         facts.front().kind == sim::FactKind::kDurable && !sent.empty())
@@ -105,7 +145,8 @@ void tell_event(Account& account, const session::Session& session,
 std::vector<words::Narration> reported_by(raft::NodeId node, const std::deque<sim::Fact>& facts) {
   std::vector<words::Narration> reported;
   for (const sim::Fact& fact : facts) {
-    const bool decides = fact.kind != sim::FactKind::kReceive && fact.kind != sim::FactKind::kSend;
+    const bool decides = fact.kind != sim::FactKind::kReceive &&
+                         fact.kind != sim::FactKind::kSend && printed_note(fact) == nullptr;
     if (fact.node == node && decides) reported.push_back(explain::plain_words(fact));
   }
   return reported;
@@ -139,26 +180,34 @@ Result<Account> Accountant::latest(const session::Session& session) {
     account.input = message_input(*handed);
   const sim::MessageView* const message = message_in(before, account.input.message);
   const raft::NodeId receiver = receiver_of(account.input, due);
+  if (message != nullptr) link_input(session, at_send_, message->cause, account.input);
   // The view does not survive the look ahead, which completes the Readies.
-  std::vector<NodeAccount> states;
-  for (const sim::NodeView& node : copy.view().nodes) {
-    NodeAccount& state = states.emplace_back(NodeAccount{node.id});
-    state.changes = changes_between(before.node(node.id), node);
-    state.log = log_of(node, state.changes);
+  std::vector<NodeAccount> nodes;
+  std::vector<Input> flying;
+  {
+    const sim::ClusterView after = copy.view();
+    for (const sim::NodeView& node : after.nodes)
+      nodes.push_back(state_of(node, changes_between(before.node(node.id), node)));
+    for (const sim::MessageView& one : after.messages) {
+      if (one.message == nullptr && one.sent == after.position.at)
+        flying.push_back(message_input(one));
+    }
   }
-  look_ahead(session, copy, *recorder);
+  look_ahead(session, copy, *recorder, [&] { return recorder->waits(); });
 
   const bool own_core = before.config.program != nullptr;
-  for (NodeAccount& state : states) {
-    const bool receives = state.node == receiver;
-    NodeAccount node = recorder->account_of(
-        state.node, receives && message != nullptr && !own_core ? message->message : nullptr);
-    node.changes = std::move(state.changes);
-    node.log = std::move(state.log);
+  for (NodeAccount& node : nodes) {
+    const bool receives = node.node == receiver;
+    recorder->complete(node,
+                       receives && message != nullptr && !own_core ? message->message : nullptr);
+    node.outgoing = outgoing_of(node, *recorder, flying);
+    node.printed = printed_by(node.node, recorder->facts());
     if (!receives && !is_involved(node)) continue;
     const bool first = receives || (receiver == raft::kNoNode && !node.readies.empty());
     account.nodes.insert(first ? account.nodes.begin() : account.nodes.end(), std::move(node));
   }
+  look_ahead(session, copy, *recorder, [&] { return awaits_ends(*recorder, account.nodes); });
+  awaits_ends(*recorder, account.nodes);
   tell_event(account, session, due, recorder->facts());
   if (own_core && !account.nodes.empty()) {
     account.reported = reported_by(account.nodes.front().node, recorder->facts());

@@ -111,10 +111,11 @@ std::vector<Marker> markers_of(const LogState& log);
 
 // A message that the event makes. It may leave later, when a write is durable.
 struct Outgoing {
-  std::uint64_t message = 0;       // 0: it does not leave within the run
+  std::uint64_t message = 0;       // 0: it does not leave, or not soon
   words::Phrase title = {};        // "append m47 to n3"
   std::vector<Field> fields = {};  // as its sender wrote them
-  std::optional<Link> end = {};    // "arrives in event 160", or its loss
+  // "arrives in event 160", or its loss. With the built-in core, that may be after the run's end.
+  std::optional<Link> end = {};
 };
 
 // What a leader notes about another node. A value is missing if it is not reported.
@@ -163,6 +164,7 @@ class Accountant {
 
  private:
   Rerun before_;
+  Rerun at_send_;  // for the event in which a message has left
 };
 
 // Accounts for the trace's latest line. The trace moves back by one line and then returns. Errors:

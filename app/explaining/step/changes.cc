@@ -8,6 +8,7 @@ namespace {
 
 // The names of the values that the log's picture shows.
 constexpr std::string_view kLogNames[] = {"snapshot", "applied", "commit", "stabled", "last"};
+constexpr std::string_view kStateNames[] = {"role", "term", "vote", "commit"};
 
 Value nodes_value(const std::vector<raft::NodeId>& nodes) {
   return nodes.empty() ? Value{} : Value::as_is(words::names(nodes));
@@ -67,6 +68,36 @@ void compare_keys(const kv::Rows& before, const kv::Rows& after, std::vector<Cha
 // RaftLog moves this marker to a snapshot at once, before the snapshot is on the disk.
 raft::Index stabled_of(const sim::NodeView& node) {
   return std::max(node.durable, node.snapshot_index);
+}
+
+LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
+  constexpr std::uint64_t kMostEntries = 100;
+  const auto told = [](raft::Index index, bool unknown) {
+    return unknown ? std::nullopt : std::optional(index);
+  };
+  const sim::Unknown& unknown = node.unknown;
+  LogState log{node.snapshot_index,
+               node.snapshot_term,
+               told(node.applied, unknown.applied),
+               told(node.commit, unknown.commit),
+               told(stabled_of(node), unknown.durable),
+               told(node.last, unknown.last),
+               {},
+               false};
+  for (raft::Index at = node.last;
+       node.log != nullptr && at >= node.first && log.entries.size() < kMostEntries;
+       at = raft::previous_index(at)) {
+    raft::EntryPtr entry = node.log->entry(at);
+    if (entry == nullptr) break;  // a trace has not reported it
+    log.entries.push_back(std::move(entry));
+  }
+  std::reverse(log.entries.begin(), log.entries.end());
+  log.changed = std::any_of(changes.begin(), changes.end(), [](const Change& change) {
+    return change.name.starts_with("term of entry") ||
+           std::find(std::begin(kLogNames), std::end(kLogNames), change.name) !=
+               std::end(kLogNames);
+  });
+  return log;
 }
 
 }  // namespace
@@ -142,34 +173,22 @@ std::vector<Marker> markers_of(const LogState& log) {
   return known;
 }
 
-LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
-  constexpr std::uint64_t kMostEntries = 100;
-  const auto told = [](raft::Index index, bool unknown) {
-    return unknown ? std::nullopt : std::optional(index);
-  };
-  const sim::Unknown& unknown = node.unknown;
-  LogState log{node.snapshot_index,
-               node.snapshot_term,
-               told(node.applied, unknown.applied),
-               told(node.commit, unknown.commit),
-               told(stabled_of(node), unknown.durable),
-               told(node.last, unknown.last),
-               {},
-               false};
-  for (raft::Index at = node.last;
-       node.log != nullptr && at >= node.first && log.entries.size() < kMostEntries;
-       at = raft::previous_index(at)) {
-    raft::EntryPtr entry = node.log->entry(at);
-    if (entry == nullptr) break;  // a trace has not reported it
-    log.entries.push_back(std::move(entry));
+NodeAccount state_of(const sim::NodeView& node, std::vector<Change> changes) {
+  NodeAccount account{node.id};
+  account.log = log_of(node, changes);
+  account.changes = std::move(changes);
+  for (Field& field : values_of(node).main) {
+    if (std::count(std::begin(kStateNames), std::end(kStateNames), field.name) > 0)
+      account.state.push_back(std::move(field));
   }
-  std::reverse(log.entries.begin(), log.entries.end());
-  log.changed = std::any_of(changes.begin(), changes.end(), [](const Change& change) {
-    return change.name.starts_with("term of entry") ||
-           std::find(std::begin(kLogNames), std::end(kLogNames), change.name) !=
-               std::end(kLogNames);
-  });
-  return log;
+  for (const sim::ProgressView& peer : node.progress) {
+    PeerState& state = account.progress.emplace_back(PeerState{peer.node, {}, {}});
+    // No nextIndex is 0, so an own core has left it out.
+    const bool has_next = peer.progress.next.value > 0;
+    if (has_next) state.next = peer.progress.next;
+    if (has_next || peer.progress.match.value > 0) state.match = peer.progress.match;
+  }
+  return account;
 }
 
 }  // namespace step

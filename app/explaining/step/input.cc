@@ -32,8 +32,11 @@ void add_snapshot(std::vector<Field>& fields, const raft::Snapshot& snapshot) {
 
 void add_reply(std::vector<Field>& fields, const raft::Message& reply) {
   fields.push_back({"success", Value::flag(!reply.reject)});
+  // An own core need not give an index, and has its own names for any hints.
+  const bool own = check::is_of_own_core(reply);
+  if (own && reply.index.value == 0) return;
   fields.push_back({reply.reject ? "prevLogIndex" : "matchIndex", Value::of(reply.index)});
-  if (!reply.reject) return;
+  if (!reply.reject || own) return;
   fields.push_back({"conflictIndex", Value::of(reply.reject_hint)});
   fields.push_back({"conflictTerm", Value::of(reply.log_term)});
 }
@@ -63,7 +66,7 @@ std::vector<Field> fields_of(const raft::Message& message) {
   if (type == kTransferLeader) fields.push_back({"target", Value::of(message.from)});
   if (type == kPropose) fields.push_back({"entries", Value::of(message.entries.size())});
   if (message.snapshot) add_snapshot(fields, *message.snapshot);
-  if (!message.context.empty()) {
+  if (!message.context.empty() && !check::is_of_own_core(message)) {
     const std::uint64_t number = raft::read_number(message.context);
     const std::string_view text = message.context;
     fields.push_back({"context", number > 0 ? Value::of(number) : Value::as_is(std::string(text))});
@@ -127,6 +130,24 @@ const sim::MessageView* message_in(const sim::ClusterView& view, std::uint64_t i
   return found == view.messages.end() ? nullptr : &*found;
 }
 
+std::vector<Field> as_fields(const std::vector<check::WrittenField>& written) {
+  using Kind = check::JsonValue::Kind;
+  std::vector<Field> fields;
+  for (const auto& [name, kind, text] : written) {
+    Value value = kind == Kind::kNull ? Value{} : Value::as_is(text);
+    if (kind == Kind::kTrue || kind == Kind::kFalse) value = Value::flag(kind == Kind::kTrue);
+    if (const auto number = check::scaled_number(text, 0, true); number && kind == Kind::kNumber)
+      value = Value::of(*number);
+    fields.push_back({name, std::move(value)});
+  }
+  return fields;
+}
+
+std::vector<Field> sent_fields(const raft::Message& message) {
+  return check::is_of_own_core(message) ? as_fields(check::written_fields(message))
+                                        : fields_of(message);
+}
+
 Input message_input(const sim::MessageView& message) {
   Input input{message.from.client != 0 ? Input::Kind::kRequest : Input::Kind::kMessage,
               phrase("{1} m{2} from {3} to {4}", message.type, message.id,
@@ -139,6 +160,7 @@ Input message_input(const sim::MessageView& message) {
   std::vector<Field>& fields = input.fields;
   if (message.message != nullptr && !message.answer_unknown) {
     fields = fields_of(*message.message);
+    input.written = as_fields(check::written_fields(*message.message));
   } else if (message.term.value != 0) {
     fields.push_back({"term", Value::of(message.term)});
   }

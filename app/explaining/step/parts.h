@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 
+#include "app/checking/readers/written_fields.h"
 #include "app/explaining/step/account.h"
 #include "app/simulation/cluster/watchers.h"
 
@@ -11,6 +12,9 @@ namespace step {
 
 // --- input.cc
 Input message_input(const sim::MessageView& message);
+std::vector<Field> as_fields(const std::vector<check::WrittenField>& written);
+// Returns the fields that an own core wrote, or else those of the paper.
+std::vector<Field> sent_fields(const raft::Message& message);
 // `command` is the event's scenario line. If it is null, the event is the queue's next item.
 Input input_of(const sim::Cluster& before, const sim::ClusterView& view,
                const session::RecordedCommand* command);
@@ -26,10 +30,35 @@ NodeValues values_of(const sim::NodeView& node);
 std::vector<Change> changes_between(const NodeValues& before, const NodeValues& after);
 // Also compares the logs' entries and the keys. `before` is null for a new node.
 std::vector<Change> changes_between(const sim::NodeView* before, const sim::NodeView& after);
-LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes);
+// Returns the node's changes, its log, its state and its progress.
+NodeAccount state_of(const sim::NodeView& node, std::vector<Change> changes);
 
 // --- reference.cc
-Reference reference_for(const sim::ClusterView& before, const sim::MessageView& message);
+// Returns nothing for an input that a follower's rules do not cover.
+std::optional<Reference> reference_for(const sim::ClusterView& before,
+                                       const sim::MessageView& message);
+
+// --- links.cc: the words of links, for all sources
+// `left` is the event in which the message left, after `made`.
+Link sent_link(const sim::Endpoint& sender, const sim::Position& made, std::uint64_t left);
+// `previous` is the entry before those of an append, if that is known.
+words::Phrase request_words(std::string_view type, std::uint64_t message,
+                            std::optional<raft::Index> previous);
+Link end_link(const sim::Position& at, bool lost, bool expected = false);
+words::Phrase outgoing_title(std::string_view type, std::uint64_t message, const sim::Endpoint& to);
+// Returns a headline for a reply that arrives, or an empty phrase for any other message.
+words::Phrase arrival_words(const Input& input, std::optional<bool> refusal);
+// Sets Input::sent and Input::answers from the latest facts. `cause` is that of the message.
+void link_input(const session::Session& session, Rerun& rerun, std::uint64_t cause, Input& input);
+
+// --- outgoing.cc
+class Recorder;
+// True if the kSend fact could be that of the message.
+bool carries(const sim::Fact& send, const raft::Message& message);
+// Returns the messages that the node makes or sends in the event, without their ends. `flying` has
+// those that are in flight after the event.
+std::vector<Outgoing> outgoing_of(const NodeAccount& node, const Recorder& recorder,
+                                  const std::vector<Input>& flying);
 
 // --- recorder.cc
 // Watches one event of a cluster. Afterwards it only follows what becomes of that event's Readies.
@@ -49,8 +78,12 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
   bool waits() const;
 
   const std::deque<sim::Fact>& facts() const { return facts_; }
-  // Returns the rules, Readies and transactions of a node. `input` may be null.
-  NodeAccount account_of(raft::NodeId node, const raft::Message* input) const;
+  // The messages and finished writes of the later events.
+  const std::deque<sim::Fact>& later_facts() const { return later_; }
+  // Returns the arrival or loss of a message, if it has been seen.
+  std::optional<Link> end_of(std::uint64_t message) const;
+  // Adds the node's rules, Readies and transactions. `input` may be null.
+  void complete(NodeAccount& node, const raft::Message* input) const;
 
  private:
   struct Node final : sim::NodeWatcher {
@@ -75,7 +108,8 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
   std::uint64_t end_;
   bool closed_ = false;
   std::map<raft::NodeId, Node> nodes_;
-  std::deque<sim::Fact> facts_;
+  std::deque<sim::Fact> facts_, later_;
+  std::map<std::uint64_t, std::pair<sim::Position, bool>> ends_;  // by message; true: it is lost
 };
 
 }  // namespace step

@@ -45,9 +45,13 @@ void Recorder::settle(When& when, const sim::Position& at) const {
 void Recorder::on_fact(const sim::Fact& fact) {
   using sim::FactKind;
   if (!closed_) facts_.push_back(fact);
+  if (closed_ && (fact.kind == FactKind::kSend || fact.kind == FactKind::kDurable))
+    later_.push_back(fact);
+  const sim::Position at{fact.at, fact.event};
+  if (fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop)
+    ends_.try_emplace(fact.message, at, fact.kind == FactKind::kDrop);
   const auto node = nodes_.find(fact.node);
   if (node == nodes_.end()) return;
-  const sim::Position at{fact.at, fact.event};
   for (TakenReady& taken : node->second.readies) {
     if (sends_one_of(fact, taken.ready.messages)) settle(taken.sent, at);
     // A node can still stop between the end of its write and sending.
@@ -86,11 +90,19 @@ bool Recorder::waits() const {
   return false;
 }
 
-NodeAccount Recorder::account_of(raft::NodeId id, const raft::Message* input) const {
-  const auto found = nodes_.find(id);
-  if (found == nodes_.end()) return {id};
-  const Node& node = found->second;
-  return {id, node.rules.finished(input), {}, node.readies, node.transactions};
+std::optional<Link> Recorder::end_of(std::uint64_t message) const {
+  const auto found = ends_.find(message);
+  if (found == ends_.end()) return std::nullopt;
+  const auto& [at, lost] = found->second;
+  return end_link(at, lost, at.events > end_);
+}
+
+void Recorder::complete(NodeAccount& node, const raft::Message* input) const {
+  const auto found = nodes_.find(node.node);
+  if (found == nodes_.end()) return;
+  node.rules = found->second.rules.finished(input);
+  node.readies = found->second.readies;
+  node.transactions = found->second.transactions;
 }
 
 void Recorder::Node::checked(const raft::RuleCheck& check) {

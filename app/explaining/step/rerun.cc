@@ -1,22 +1,36 @@
 #include "app/explaining/step/rerun.h"
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/world.h"
 #include "app/support/words/tr.h"
 
 namespace step {
+namespace {
 
-bool play_next(const session::Session& session, sim::Cluster& copy) {
+// `cluster` is that of the copy.
+template <class Copy>
+bool play_next_on(const session::Session& session, Copy& copy, const sim::Cluster& cluster) {
   const session::RecordedCommand* const recorded = session.command_at(copy.position().events + 1);
   if (recorded == nullptr) {
-    if (!copy.has_next()) return false;
+    if (!cluster.has_next()) return false;
     copy.step();
     return true;
   }
   // Only a damaged recording has a command after an event that it lacks.
-  if (copy.has_next() && copy.next_instant() < recorded->at.at) return false;
+  if (cluster.has_next() && cluster.next_instant() < recorded->at.at) return false;
   const auto command = scenario::parse_command(recorded->line);
   copy.advance_clock(recorded->at.at);
   return command && copy.execute(*command);
+}
+
+}  // namespace
+
+bool play_next(const session::Session& session, sim::Cluster& copy) {
+  return play_next_on(session, copy, copy);
+}
+
+bool play_next(const session::Session& session, session::World& copy) {
+  return play_next_on(session, copy, copy.cluster());
 }
 
 bool may_play_next(const session::Session& session, const sim::Cluster& copy) {

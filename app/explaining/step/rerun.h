@@ -6,11 +6,16 @@
 
 #include "app/simulation/session/session.h"
 
+namespace session {
+class World;
+}
+
 namespace step {
 
 // Runs the event that follows on the session's branch. After the branch's end, that is the next
 // item of the queue. Returns false if there is none.
 bool play_next(const session::Session& session, sim::Cluster& copy);
+bool play_next(const session::Session& session, session::World& copy);
 
 // False if the copy is at the end of the branch, and only the user's own program could go on. Such
 // a call would not be part of the run.

@@ -12,10 +12,24 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-std::string compared(std::uint64_t left, std::uint64_t right) {
-  const char* const sign = left < right ? " < " : left > right ? " > " : " = ";
-  return std::to_string(left) + sign + std::to_string(right);
+// One side of a comparison: "term 3".
+struct Named {
+  Phrase name;
+  std::uint64_t value;
+};
+
+Phrase compared(const Named& left, const Named& right) {
+  std::string_view sign = "=";
+  if (left.value != right.value) sign = left.value < right.value ? "<" : ">";
+  return phrase("{1} {2} {3} {4} {5}", left.name, left.value, sign, right.name, right.value);
 }
+
+// The paper's names are not translated.
+Named in_paper(const char* name, raft::Index index) { return {Phrase::as_is(name), index.value}; }
+Named commit_index(raft::Index index) { return in_paper("commitIndex", index); }
+Named match_index(raft::Index index) { return in_paper("matchIndex", index); }
+Named last_applied(raft::Index index) { return in_paper("lastApplied", index); }
+Named own_term(raft::Term term) { return {phrase("own term"), term.value}; }
 
 // The parts of a check, under short names.
 struct Seen {
@@ -40,13 +54,13 @@ struct Seen {
 Values terms(const Seen& seen) {
   const raft::Term own = seen.core.term(), theirs = seen.message->term;
   return {phrase("The message has term {1}. {2} has term {3}.", theirs, seen.node, own),
-          compared(theirs.value, own.value)};
+          compared({phrase("term"), theirs.value}, own_term(own))};
 }
 
 Values election_timer(const Seen& seen) {
   const raft::Timer timer = seen.core.status().timer;
   return {phrase("{1} has waited {2} of {3} ticks.", seen.node, timer.elapsed, timer.limit),
-          compared(timer.elapsed, timer.limit)};
+          compared({phrase("waited"), timer.elapsed}, {phrase("timeout"), timer.limit})};
 }
 
 Values why_may_not_lead(const Seen& seen) {
@@ -84,8 +98,10 @@ Values last_entries(const Seen& seen) {
   return {
       phrase("{1}'s log ends with index {2}, term {3}. {4}'s ends with index {5}, term {6}.",
              request.from, request.index, request.log_term, seen.node, seen.log.last_index(), term),
-      request.log_term != term ? compared(request.log_term.value, term.value)
-                               : compared(request.index.value, seen.log.last_index().value)};
+      request.log_term != term ? compared({Phrase::as_is("lastLogTerm"), request.log_term.value},
+                                          {phrase("own last term"), term.value})
+                               : compared(in_paper("lastLogIndex", request.index),
+                                          {phrase("own last index"), seen.log.last_index().value})};
 }
 
 Values tally(const Seen& seen, bool granted) {
@@ -100,7 +116,8 @@ Values tally(const Seen& seen, bool granted) {
   if (!members.outgoing.empty())
     return {phrase("Votes: {1}. It needs a majority of the old and of the new voters.", names)};
   const std::uint64_t needed = raft::majority_of(members.voters.size());
-  return {phrase("Votes: {1}. It needs {2}.", names, needed), compared(voters.size(), needed)};
+  return {phrase("Votes: {1}. It needs {2}.", names, needed),
+          compared({phrase("votes"), voters.size()}, {phrase("majority"), needed})};
 }
 
 Values previous_entry(const Seen& seen) {
@@ -113,7 +130,8 @@ Values previous_entry(const Seen& seen) {
   const raft::Term own = seen.log.term_or_zero(append.index);
   return {phrase("{1} expects term {2} at index {3}. {4} has term {5} there.", append.from,
                  append.log_term, append.index, seen.node, own),
-          compared(append.log_term.value, own.value)};
+          compared({Phrase::as_is("prevLogTerm"), append.log_term.value},
+                   {phrase("own entry's term"), own.value})};
 }
 
 // Returns the append's first entry that the log lacks, or null.
@@ -146,7 +164,7 @@ Values acknowledged(const Seen& seen) {
   const raft::Index match = seen.match_of(reply.from);
   return {
       phrase("{1} holds the log up to {2}. Its matchIndex is {3}.", reply.from, reply.index, match),
-      compared(reply.index.value, match.value)};
+      compared({phrase("acknowledged"), reply.index.value}, match_index(match))};
 }
 
 Values majority(const Seen& seen) {
@@ -158,25 +176,26 @@ Values majority(const Seen& seen) {
   }
   return {phrase("matchIndex: {1}. A majority holds {2}, and the commit index is {3}.", matches,
                  seen.number, seen.log.committed()),
-          compared(seen.number, seen.log.committed().value)};
+          compared({phrase("on a majority"), seen.number}, commit_index(seen.log.committed()))};
 }
 
 Values term_of_entry(const Seen& seen, raft::Index index) {
   const raft::Term term = seen.log.term_or_zero(index), current = seen.core.term();
   return {phrase("Entry {1} has term {2}. The current term is {3}.", index, term, current),
-          compared(term.value, current.value)};
+          compared({phrase("entry's term"), term.value}, own_term(current))};
 }
 
 Values peer_and_last(const Seen& seen) {
   const raft::NodeId peer{seen.number};
   return {phrase("{1}'s matchIndex is {2}. The log ends at {3}.", peer, seen.match_of(peer),
                  seen.log.last_index()),
-          compared(seen.match_of(peer).value, seen.log.last_index().value)};
+          compared(match_index(seen.match_of(peer)),
+                   {phrase("own last index"), seen.log.last_index().value})};
 }
 
 Values snapshot_and_commit(raft::NodeId node, std::uint64_t snapshot, raft::Index commit) {
   return {phrase("The snapshot ends at {1}. {2}'s commit index is {3}.", snapshot, node, commit),
-          compared(snapshot, commit.value)};
+          compared({phrase("snapshot"), snapshot}, commit_index(commit))};
 }
 
 Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
@@ -209,7 +228,8 @@ Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
     case kHeartbeatDue:
       return {phrase("{1} has waited {2} of {3} ticks.", seen.node, seen.number,
                      core.config().heartbeat_tick),
-              compared(seen.number, core.config().heartbeat_tick)};
+              compared({phrase("waited"), seen.number},
+                       {phrase("interval"), core.config().heartbeat_tick})};
     case kStartsPreVote:
     case kStartsElection:
       return {phrase("The election is for term {1}.", core.term().value + 1)};
@@ -235,7 +255,7 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
     case kBelowCommit:
       return {phrase("prevLogIndex is {1}. {2}'s commit index is {3}.", message->index, seen.node,
                      commit),
-              compared(message->index.value, commit.value)};
+              compared(in_paper("prevLogIndex", message->index), commit_index(commit))};
     case kPreviousDiffers:
       return previous_entry(seen);
     case kConflict:
@@ -245,7 +265,7 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
     case kLeaderCommit:
       return {phrase("The message allows {1}. {2}'s commit index is {3}.", seen.number, seen.node,
                      commit),
-              compared(seen.number, commit.value)};
+              compared({phrase("allowed"), seen.number}, commit_index(commit))};
     case kAcknowledges:
       return {phrase("The logs match up to {1}.", message->index.value + message->entries.size())};
     case kCommitBeyondLog:
@@ -280,7 +300,8 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
     case kTooMuchUncommitted:
       return {phrase("{1} bytes would wait. The limit is {2}.", seen.number,
                      core.config().max_uncommitted_size),
-              compared(seen.number, core.config().max_uncommitted_size)};
+              compared({phrase("bytes"), seen.number},
+                       {phrase("limit"), core.config().max_uncommitted_size})};
     case kAppendsOwn:
       return {phrase("It becomes entry {1}, of term {2}.", seen.number, core.term())};
     case kMatchRises:
@@ -310,7 +331,7 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
                      seen.log.applied()),
-              compared(seen.number, seen.log.applied().value)};
+              compared({phrase("entry"), seen.number}, last_applied(seen.log.applied()))};
     case kSwitchesMembers:
       return {phrase("The voters are {1}.", words::node_list(voter_ids(core.members())))};
     case kTargetNoVoter:
@@ -357,14 +378,14 @@ Values values_of(const kv::RuleCheck& check) {
     case kStaleHeader:
     case kChunkStale:
       return {phrase("The message has term {1}. {2} has term {3}.", first, core.id(), core.term()),
-              compared(first, core.term().value)};
+              compared({phrase("term"), first}, own_term(core.term()))};
     case kOtherConfig:
       return {phrase("The request names version {1} of the members. The current one is {2}.", first,
                      check.server.store().conf_version())};
     case kReadIndexApplied:
       return {phrase("The read index is {1}. The log is applied up to {2}.", first,
                      check.server.applied()),
-              compared(first, check.server.applied().value)};
+              compared({phrase("read index"), first}, last_applied(check.server.applied()))};
     case kApplies:
       if (first == second) return {phrase("That is entry {1}.", first)};
       return {phrase("These are entries {1} to {2}.", first, second)};
@@ -385,7 +406,7 @@ Values values_of(const kv::RuleCheck& check) {
       return {phrase("It is chunk {1} of {2}.", first, second)};
     case kSnapshotWhole:
       return {phrase("The disk has {1} of {2} chunks without a gap.", first, second),
-              compared(first, second)};
+              compared({phrase("stored"), first}, {phrase("chunks"), second})};
     default:
       return {};
   }

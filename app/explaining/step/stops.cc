@@ -1,10 +1,13 @@
 #include "app/explaining/step/stops.h"
 
 #include <algorithm>
-#include <array>
+#include <utility>
 
+#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/step/hit_parts.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/impossible.h"
+#include "app/simulation/session/world.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -12,83 +15,6 @@ namespace {
 
 using sim::Fact;
 using sim::FactKind;
-using words::tr_later;
-
-bool is_core(const Fact& fact, raft::EventKind kind) {
-  return fact.has_core && fact.core.kind == kind;
-}
-
-bool becomes(const Fact& fact, raft::Role role) {
-  return fact.kind == FactKind::kRole && fact.role == role;
-}
-
-bool is_note(const Fact& fact, kv::NoteKind kind) {
-  const auto* const note = std::get_if<kv::Note>(&fact.detail);
-  return note != nullptr && note->kind == kind;
-}
-
-// An own core reports no refusals, so those are found among its messages.
-bool sends_refusal(const Fact& fact, raft::MessageType type) {
-  return fact.kind == FactKind::kSend && fact.content && fact.content->type == type &&
-         fact.content->reject;
-}
-
-// clang-format off
-constexpr std::array<StopKind, kStopKinds> kKinds = {{
-    {"append-refused", tr_later("an append is refused"), tr_later("{1} refuses"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kAppendRefused); }},
-    {"entries-removed", tr_later("entries are removed"), tr_later("{1} removes entries"),
-     [](const Fact& fact) { return fact.kind == FactKind::kTruncate; }},
-    {"election", tr_later("an election starts"), tr_later("{1} campaigns"),
-     [](const Fact& fact) { return becomes(fact, raft::Role::kCandidate); }},
-    {"leader", tr_later("a leader is elected"), tr_later("{1} wins"),
-     [](const Fact& fact) { return becomes(fact, raft::Role::kLeader); }},
-    {"snapshot", tr_later("a snapshot arrives"), tr_later("{1} installs"),
-     [](const Fact& fact) { return is_note(fact, kv::NoteKind::kPlacedSnapshot); }},
-    {"vote-refused", tr_later("a vote is refused"), tr_later("{1} refuses a vote"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kVoteRefused); }},
-    {"refusal-sent", tr_later("a refusal is sent"), tr_later("{1} sends a refusal"),
-     [](const Fact& fact) { return sends_refusal(fact, raft::MessageType::kAppendReply) || sends_refusal(fact, raft::MessageType::kVoteReply); }},
-    {"term", tr_later("a term rises"), tr_later("{1}'s term rises"),
-     [](const Fact& fact) { return fact.kind == FactKind::kTerm; }},
-    {"commit", tr_later("a leader commits"), tr_later("{1} commits"),
-     [](const Fact& fact) { return fact.kind == FactKind::kCommit && fact.role == raft::Role::kLeader; }},
-    {"commit-held", tr_later("a leader may not commit"), tr_later("{1} holds back"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kCommitHeld); }},
-    {"message-lost", tr_later("a message is lost"), tr_later("lost on the way to {1}"),
-     [](const Fact& fact) { return fact.kind == FactKind::kDrop && !scene::is_heartbeat_type(fact.message_type); }},
-    {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),
-     [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
-    {"violation", tr_later("a property is violated"), tr_later("a property is violated"),
-     [](const Fact&) { return false; }},
-    {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"),
-     [](const Fact&) { return false; }},
-}};
-// clang-format on
-
-// A lost message belongs to its receiver, or to its sender if it was meant for a client.
-raft::NodeId node_of(const Fact& fact) {
-  if (fact.kind != FactKind::kDrop) return fact.node;
-  return fact.to.node != raft::kNoNode ? fact.to.node : fact.from.node;
-}
-
-// Adds at most one hit for each event, kind and node.
-void add_hits(const Fact& fact, std::vector<Hit>& hits) {
-  for (std::size_t stop = 0; stop < kStopKinds; ++stop) {
-    if (!kKinds[stop].matches(fact)) continue;
-    const Hit hit{{fact.at, fact.event}, stop, node_of(fact)};
-    bool known = false;
-    for (auto one = hits.rbegin(); one != hits.rend() && one->at == hit.at; ++one)
-      known = known || (one->stop == stop && one->node == hit.node);
-    if (!known) hits.push_back(hit);
-  }
-}
-
-struct HitSink final : sim::FactSink {
-  explicit HitSink(std::vector<Hit>& into) : hits(into) {}
-  void on_fact(const Fact& fact) override { add_hits(fact, hits); }
-  std::vector<Hit>& hits;
-};
 
 // True if `test` holds for a fact of this event.
 template <class Test>
@@ -100,13 +26,52 @@ bool any_fact(const session::Session& session, std::uint64_t event, const Test& 
   return false;
 }
 
-}  // namespace
+// The checks of a run do not find these. The session knows them once somebody has asked for them.
+std::vector<Hit> linearizability_hits(const session::Session& session) {
+  std::vector<Hit> hits;
+  for (const session::Milestone& milestone : session.milestones()) {
+    if (milestone.kind == session::MilestoneKind::kViolation &&
+        milestone.text == check::property_name(check::Property::kLinearizability))
+      hits.push_back({milestone.at, kViolationStop, milestone.node});
+  }
+  return hits;
+}
 
-std::span<const StopKind, kStopKinds> stop_kinds() { return kKinds; }
+std::vector<Hit> hits_of(const std::vector<check::Violation>& violations,
+                         const std::vector<check::Difference>& differences) {
+  std::vector<Hit> hits;
+  hits.reserve(violations.size() + differences.size());
+  for (const check::Violation& violation : violations) hits.push_back(hit_of(violation));
+  for (const check::Difference& difference : differences)
+    hits.push_back({difference.at, kDifferenceStop, difference.node});
+  return hits;
+}
+
+// Adds the hits of the violations in one event.
+void add_violations(const std::vector<check::Violation>& all, std::uint64_t event,
+                    std::vector<Hit>& hits) {
+  for (auto one = all.rbegin(); one != all.rend() && one->event >= event; ++one) {
+    if (one->event == event) hits.push_back(hit_of(*one));
+  }
+}
+
+// Returns the first difference that counts and lies in this event. An event that has never run
+// before may also prove one in an earlier event.
+std::optional<Hit> difference_reached(const HitFinder& finder, const Stops& stops,
+                                      std::uint64_t event, bool is_new) {
+  for (const check::Difference& difference : finder.differences()) {
+    const Hit hit{difference.at, kDifferenceStop, difference.node};
+    const bool reached = hit.at.events == event || (is_new && difference.evidence.events == event);
+    if (reached && hit.counts_for(stops)) return hit;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
 
 Result<NamedStop> find_stop(std::string_view text) {
   NamedStop stop;
-  for (std::size_t i = 0; i < kStopKinds; ++i) stop.stops.kinds[i] = kKinds[i].name == text;
+  for (std::size_t i = 0; i < kStopKinds; ++i) stop.stops.kinds[i] = stop_kinds()[i].name == text;
   if (stop.stops.kinds.any()) return stop;
   RAFT_TRY_ASSIGN(stop.predicates.emplace_back(), scenario::parse_goal(text));
   return stop;
@@ -117,32 +82,78 @@ bool Hit::counts_for(const Stops& stops) const {
   return stops.kinds[stop] && (stops.node == raft::kNoNode || stops.node == node);
 }
 
-void HitFinder::start(const session::Session& session) {
-  hits_.clear();
-  held_.clear();
-  copy_.reset();
+// A copy of the run, with its checks.
+struct HitFinder::Search final : sim::FactSink {
+  void on_fact(const Fact& fact) override {
+    add_hits(fact, *hits);
+    if (compares) differences.on_fact(fact);
+  }
+
+  // Runs one event, and adds the hits of its facts and of the predicates.
+  bool play(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
+            std::vector<Hit>& into) {
+    hits = &into;
+    world->set_observer(this);
+    if (!play_next(session, *world)) return false;
+    if (predicates.empty() && !differences.wants_view()) return true;
+    const sim::ClusterView view = world->cluster().view();
+    if (differences.wants_view()) differences.after_event(view);
+    for (std::size_t i = 0; i < predicates.size(); ++i) {
+      const bool holds = scenario::evaluate(predicates[i], view);
+      if (holds && !held[i]) into.push_back({world->position(), kStopKinds + i, {}});
+      held[i] = holds;
+    }
+    return true;
+  }
+
+  std::unique_ptr<session::World> world;
+  std::vector<bool> held;  // the predicates that held after the last event
+  bool compares = false;   // only an own core can differ
+  check::DifferenceFinder differences;
+  std::vector<Hit>* hits = nullptr;
+};
+
+HitFinder::HitFinder() = default;
+HitFinder::HitFinder(HitFinder&&) noexcept = default;
+HitFinder& HitFinder::operator=(HitFinder&&) noexcept = default;
+HitFinder::~HitFinder() = default;
+
+const std::vector<check::Difference>& HitFinder::differences() const {
+  return search_ ? search_->differences.found() : trace_differences_;
+}
+
+void HitFinder::start(const session::Session& session,
+                      std::vector<scenario::Predicate> predicates) {
+  *this = {};
+  branch_ = active_branch(session);
+  predicates_ = std::move(predicates);
+  for (const scenario::Predicate& predicate : predicates_)
+    texts_.push_back(scenario::print(predicate));
   const sim::Cluster* const boot = session.checkpoint(0);
   failed_ = boot == nullptr;
   if (failed_) return;
-  copy_ = boot->clone();
+  search_ = std::make_unique<Search>();
+  search_->world = std::make_unique<session::World>(boot->clone());
+  search_->compares = boot->config().program != nullptr;
+  unreported_[kDifferenceStop] = !search_->compares;
+  const sim::Cluster& copy = search_->world->cluster();
+  for (const Fact& fact : session::start_facts(copy)) {
+    if (search_->compares) search_->differences.on_fact(fact);
+  }
   for (const scenario::Predicate& predicate : predicates_)
-    held_.push_back(scenario::evaluate(predicate, copy_->view()));
+    search_->held.push_back(scenario::evaluate(predicate, copy.view()));
 }
 
-bool HitFinder::search_event(const session::Session& session, sim::Cluster& copy,
-                             std::vector<bool>& held, std::vector<Hit>& hits) const {
-  HitSink sink(hits);
-  copy.set_fact_sink(&sink);
-  const bool played = play_next(session, copy);
-  copy.set_fact_sink(nullptr);
-  if (!played || predicates_.empty()) return played;
-  const sim::ClusterView view = copy.view();
-  for (std::size_t i = 0; i < predicates_.size(); ++i) {
-    const bool holds = scenario::evaluate(predicates_[i], view);
-    if (holds && !held[i]) hits.push_back({copy.position(), kStopKinds + i, {}});
-    held[i] = holds;
-  }
-  return true;
+void HitFinder::set_late_hits(std::vector<Hit> late) {
+  late = in_order(std::move(late));
+  if (late == late_) return;
+  late_ = std::move(late);
+  std::erase_if(hits_, [](const Hit& hit) {
+    return hit.stop == kViolationStop || hit.stop == kDifferenceStop;
+  });
+  const auto first = hits_.insert(hits_.end(), late_.begin(), late_.end());
+  std::inplace_merge(hits_.begin(), first, hits_.end(),
+                     [](const Hit& a, const Hit& b) { return a.at.events < b.at.events; });
 }
 
 void HitFinder::follow(const session::Session& session,
@@ -152,20 +163,34 @@ void HitFinder::follow(const session::Session& session,
   std::vector<std::string> texts;
   for (const scenario::Predicate& predicate : predicates)
     texts.push_back(scenario::print(predicate));
-  const BranchId branch = active_branch(session);
   const std::uint64_t end = session.tip().events;
-  if ((!copy_ && !failed_) || branch != branch_ || texts != texts_ ||
-      (copy_ && copy_->position().events > end)) {
-    branch_ = branch;
-    texts_ = std::move(texts);
-    predicates_ = predicates;
-    start(session);
+  if ((!search_ && !failed_) || active_branch(session) != branch_ || texts != texts_ ||
+      (search_ && search_->world->position().events > end))
+    start(session, predicates);
+  permille_ = 1000;
+  if (!search_) return;
+  const session::World& world = *search_->world;
+  while (!failed_ && world.position().events < end) {
+    failed_ = !search_->play(session, predicates_, hits_);
+    if (world.position().events % kEventsPerAsk == 0 && !more()) break;
   }
-  while (!failed_ && copy_->position().events < end) {
-    failed_ = !search_event(session, *copy_, held_, hits_);
-    if (copy_->position().events % kEventsPerAsk == 0 && !more()) break;
+  if (!failed_ && end > 0) permille_ = world.position().events * 1000 / end;
+  std::vector<Hit> late = hits_of(world.checkers().violations(), differences());
+  if (done()) {
+    for (const Hit& hit : linearizability_hits(session)) late.push_back(hit);
   }
-  permille_ = failed_ || end == 0 ? 1000 : copy_->position().events * 1000 / end;
+  set_late_hits(std::move(late));
+}
+
+// Even a long trace is searched at once, because nothing has to be played again.
+void HitFinder::follow(const explain::TraceRun& trace, const std::function<bool()>& /*more*/) {
+  if (done()) return;
+  TraceHits found = hits_in(trace);
+  hits_ = std::move(found.hits);
+  unreported_ = ~found.reported;
+  set_late_hits(hits_of(trace.report().violations, trace_differences_));
+  for (const Hit& hit : hits_) unreported_[hit.stop] = false;
+  permille_ = 1000;
 }
 
 std::size_t HitFinder::count(std::size_t stop, raft::NodeId node) const {
@@ -176,7 +201,7 @@ std::size_t HitFinder::count(std::size_t stop, raft::NodeId node) const {
 
 std::string HitFinder::words(const Hit& hit) const {
   if (hit.stop >= kStopKinds) return texts_[hit.stop - kStopKinds];
-  return words::tr(kKinds[hit.stop].mark, scene::node_label(hit.node));
+  return words::tr(stop_kinds()[hit.stop].mark, scene::node_label(hit.node));
 }
 
 std::optional<Hit> HitFinder::previous(const Stops& stops, std::uint64_t event) const {
@@ -196,14 +221,19 @@ std::optional<Hit> HitFinder::next(const Stops& stops, std::uint64_t event) cons
 std::optional<Hit> HitFinder::after_end(const session::Session& session, const Stops& stops) const {
   // A workload has many events in a tick. This limit keeps the search well below a second.
   constexpr int kMostEvents = 20'000;
-  if (failed_) return std::nullopt;
-  sim::Cluster copy = copy_->clone();
-  std::vector<bool> held = held_;
+  if (failed_ || !search_) return std::nullopt;
+  Search ahead;
+  ahead.world = search_->world->clone();
+  ahead.held = search_->held;
+  const session::World& world = *ahead.world;
   const sim::Instant until = session.tip().at + kLookedAhead;
-  for (int i = 0; i < kMostEvents && copy.position().at < until && may_play_next(session, copy);
+  std::vector<Hit> hits;
+  for (int i = 0;
+       i < kMostEvents && world.position().at < until && may_play_next(session, world.cluster());
        ++i) {
-    std::vector<Hit> hits;
-    if (!search_event(session, copy, held, hits)) break;
+    hits.clear();
+    if (!ahead.play(session, predicates_, hits)) break;
+    add_violations(world.checkers().violations(), world.position().events, hits);
     for (const Hit& hit : hits) {
       if (hit.counts_for(stops)) return hit;
     }
@@ -212,26 +242,47 @@ std::optional<Hit> HitFinder::after_end(const session::Session& session, const S
 }
 
 std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops& stops,
-                                         sim::Instant at) {
+                                         sim::Instant at, HitFinder* finder) {
   const std::vector<scenario::Predicate>& predicates = session.breakpoints();
   const auto typed = [&](std::size_t i) {
     return words::Phrase::as_is(scenario::print(predicates[i]));
+  };
+  const auto named = [](std::size_t stop) {
+    return words::Phrase::of_key(stop_kinds()[stop].text);
   };
   if (stops.kinds.none()) {
     const std::optional<std::size_t> hit = session.run(at);
     return hit ? std::optional(typed(*hit)) : std::nullopt;
   }
+  HitFinder own;
+  if (finder == nullptr) finder = &own;
+  const bool compares = stops.kinds[kDifferenceStop] && session.cluster().config().program;
+  if (compares) finder->follow(session, predicates, [] { return true; });
+  const std::vector<Hit> unexplained = linearizability_hits(session);
   std::vector<bool> held;
   for (const scenario::Predicate& predicate : predicates) held.push_back(session.holds(predicate));
   for (auto next = session.next_instant(); next && *next < at; next = session.next_instant()) {
+    const bool is_new = session.position().events >= session.tip().events;
     if (!session.step_event()) return std::nullopt;
+    const std::uint64_t event = session.position().events;
+    if (compares && is_new) finder->follow(session, predicates, [] { return true; });
+    const auto differs =
+        compares ? difference_reached(*finder, stops, event, is_new) : std::nullopt;
     std::vector<Hit> hits;
-    any_fact(session, session.position().events, [&](const Fact& fact) {
+    if (differs) hits.push_back(*differs);
+    add_violations(session.violations(), event, hits);
+    for (const Hit& hit : unexplained) {
+      if (hit.at.events == event) hits.push_back(hit);
+    }
+    any_fact(session, event, [&](const Fact& fact) {
       add_hits(fact, hits);
       return false;
     });
     for (const Hit& hit : hits) {
-      if (hit.counts_for(stops)) return words::Phrase::of_key(kKinds[hit.stop].text);
+      if (!hit.counts_for(stops)) continue;
+      if (hit.at.events < event && session.seek(session::AtEvent{hit.at.events}))
+        return words::phrase("{1}, as event {2} shows", named(hit.stop), event);
+      return named(hit.stop);
     }
     for (std::size_t i = 0; i < predicates.size(); ++i) {
       const bool before = held[i];

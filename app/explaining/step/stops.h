@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@ struct Hit {
   raft::NodeId node;
 
   bool counts_for(const Stops& stops) const;
+  bool operator==(const Hit&) const = default;
 };
 
 // One stop, as a user writes it: the name of a kind, or else a predicate.
@@ -36,9 +38,15 @@ struct NamedStop {
 Result<NamedStop> find_stop(std::string_view text);
 
 // Finds all hits of all kinds and predicates on the active branch, a slice at a time. Always use it
-// with the same session.
+// with the same session. Later evidence adds differences at earlier events, so next(), previous()
+// and count() are right only when done().
 class HitFinder {
  public:
+  HitFinder();
+  HitFinder(HitFinder&&) noexcept;
+  HitFinder& operator=(HitFinder&&) noexcept;
+  ~HitFinder();
+
   // Goes on while `more` returns true. Starts again if the branch or the predicates have changed.
   void follow(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
               const std::function<bool()>& more);
@@ -47,12 +55,13 @@ class HitFinder {
   // False if the run's source does not tell such events. Then no count says anything.
   bool is_reported(std::size_t stop) const { return !unreported_[stop]; }
   // Those of the part that has been searched, ordered by their events.
-  const std::vector<check::Difference>& differences() const { return differences_.found(); }
+  const std::vector<check::Difference>& differences() const;
   // How much of the branch has been searched, in thousandths.
   std::uint64_t permille() const { return permille_; }
   bool done() const { return permille_ == 1000; }
   // True if the run cannot be played again, so that nothing is known about its hits.
   bool failed() const { return failed_; }
+  // Ordered by their events.
   const std::vector<Hit>& hits() const { return hits_; }
   std::size_t count(std::size_t stop, raft::NodeId node) const;
   // Returns a few words for the hit's mark on the tape.
@@ -65,31 +74,39 @@ class HitFinder {
   static constexpr sim::Duration kLookedAhead = sim::ticks(500);
 
  private:
-  // Runs one event of the copy, and adds its hits. `held` says which predicates held before it.
-  bool search_event(const session::Session& session, sim::Cluster& copy, std::vector<bool>& held,
-                    std::vector<Hit>& hits) const;
-  void start(const session::Session& session);
+  struct Search;
+  void start(const session::Session& session, std::vector<scenario::Predicate> predicates);
+  // Replaces the hits of the stops `violation` and `difference`.
+  void set_late_hits(std::vector<Hit> late);
 
-  std::optional<sim::Cluster> copy_;
+  std::unique_ptr<Search> search_;  // null for a trace
   BranchId branch_;
   std::vector<scenario::Predicate> predicates_;
   std::vector<std::string> texts_;
-  std::vector<bool> held_;
-  std::vector<Hit> hits_;
-  check::DifferenceFinder differences_;
+  std::vector<Hit> hits_, late_;
+  std::vector<check::Difference> trace_differences_;
   std::bitset<kStopKinds> unreported_;
   std::uint64_t permille_ = 0;
   bool failed_ = false;
 };
 
-// Runs the session until `at`, or until a stop is hit. Returns the stop's text then.
+// Runs the session until `at`, or until a stop is hit. Returns the stop's text then. If new events
+// prove a difference at an earlier one, the session goes back there. Pass the session's `finder`,
+// or else each call searches an own core's run from its start.
 std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops& stops,
-                                         sim::Instant at);
+                                         sim::Instant at, HitFinder* finder = nullptr);
 
 // False for an event that only moves a timer or a disk on, and for a heartbeat's reply that has no
 // effect. `event` must not lie after the session's position.
 bool changes_something(const session::Session& session, std::uint64_t event);
 // True if the session's latest event has a fact at the node.
 bool happens_at(const session::Session& session, raft::NodeId node);
+
+// The same for a trace. These return the nearest such event after or before `event`, if there is
+// one.
+std::optional<std::size_t> next_change(const explain::TraceRun& trace, std::size_t event);
+std::optional<std::size_t> previous_change(const explain::TraceRun& trace, std::size_t event);
+std::optional<std::size_t> next_change_at(const explain::TraceRun& trace, std::size_t event,
+                                          raft::NodeId node);
 
 }  // namespace step

@@ -6,6 +6,8 @@ endif()
 
 raftarium_library(raftarium_cli COLD
   PRECOMPILED app/simulation/session/session.h
+  account_json.cc
+  account_text.cc
   arguments.cc
   cli.cc
   cmd_branches.cc

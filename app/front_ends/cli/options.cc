@@ -63,8 +63,8 @@ constexpr std::array kBranchesOptions = {
 constexpr std::string_view kStopNames =
     "stops\n"
     "  append-refused  entries-removed  election  leader  snapshot  vote-refused  refusal-sent\n"
-    "  term  commit  commit-held  message-lost  node-stops, or a predicate such as \"commit n1 > "
-    "3\"\n";
+    "  term  commit  commit-held  message-lost  node-stops  violation  difference, or a predicate\n"
+    "  such as \"commit n1 > 3\"\n";
 
 constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},

@@ -1,7 +1,6 @@
 #include "app/front_ends/cli/trace_report.h"
 
-#include <map>
-
+#include "app/explaining/explain/violation_lines.h"
 #include "app/front_ends/cli/output.h"
 #include "os/system.h"
 
@@ -31,16 +30,15 @@ void print_folded_properties(const check::TraceReport& report) {
 }
 
 void print_violations(const check::PackedRun& run, const check::TraceReport& report) {
-  std::map<std::uint64_t, std::string> places;  // by line, if the trace has several files
-  for (const check::Violation& violation : report.violations) places[violation.event];
-  if (!places.empty() && run.records.front().file != nullptr) {
-    run.records.look([&](const check::TraceRecord& record) {
-      const auto place = places.find(record.line);
-      if (place != places.end()) place->second = " (" + place_of(record) + ")";
-    });
-  }
-  for (const check::Violation& violation : report.violations) {
-    print_one_line("violated: " + session::violation_text(violation) + places[violation.event]);
+  if (report.violations.empty()) return;
+  explain::ViolationLines lines(report.violations);
+  run.records.look([&](const check::TraceRecord& record) { lines.see(record); });
+  for (std::size_t i = 0; i < report.violations.size(); ++i) {
+    const auto& [event, others] = lines.of(i);
+    check::Violation violation = report.violations[i];
+    violation.event = event;
+    print_one_line("violated: " + session::violation_text(violation) +
+                   (others.empty() ? "" : " (" + others + ")"));
   }
 }
 

@@ -34,6 +34,9 @@ std::string message_words(const sim::MessageView& message) {
     const std::string last = std::to_string(core->entries.back()->index.value);
     return first == last ? tr("entry {1}", first) : tr("entries {1}–{2}", first, last);
   }
+  // A refusal of an older term is about no entry.
+  if (type == "append-reply" && message.refusal && (core == nullptr || core->index.value == 0))
+    return tr("refused");
   if (type == "append-reply" && core != nullptr) {
     return message.refusal ? tr("refused: entry {1} does not fit", core->index.value)
                            : tr("{1} holds {2}", node_label(core->from), core->index.value);

@@ -19,6 +19,20 @@ void count_vote(const raft::Message& message, NodeData::Votes& votes) {
   votes.voters = static_cast<std::uint16_t>(votes.voters | 1u << (message.from.value - 1));
 }
 
+// Sets InFlight::shown for a message of a user's program.
+void show_refused_append(InFlight& flight, std::shared_ptr<const raft::Message>& unanswered) {
+  const raft::Message& reply = *flight.message;
+  if (reply.type != raft::MessageType::kAppendReply) return;
+  std::shared_ptr<const raft::Message> asked;
+  if (unanswered && unanswered->from == reply.to) asked.swap(unanswered);
+  if (!reply.reject) return;
+  const bool of_entry =
+      asked && asked->type == raft::MessageType::kAppend && asked->term >= reply.term;
+  raft::Message shown = reply;
+  shown.index = of_entry ? asked->index : raft::Index{};
+  flight.shown = std::make_shared<const raft::Message>(std::move(shown));
+}
+
 }  // namespace
 
 Link& Cluster::State::link(Endpoint from, Endpoint to) {
@@ -144,6 +158,7 @@ void Cluster::State::send_synced(NodeSlot& slot) {
                   true);
     }
     InFlight flight = flight_of(slot.id, std::move(waited.message), write->second);
+    if (config.program) show_refused_append(flight, slot.unanswered);
     const auto from = waited.round <= slot.last_asks_round ? messages.begin() : messages.end();
     const auto shown = std::find_if(from, messages.end(), [&](const auto& entry) {
       return entry.second.unwritten_round == waited.round && entry.second.from == flight.from &&
@@ -258,6 +273,7 @@ void Cluster::State::hand_over_late(NodeSlot& slot) {
 void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
   if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node.value] = now;
   count_vote(*message.message, slot.votes_arrived);
+  if (config.program) slot.unanswered = message.message;
   // Ignore the result. The core reports a refusal as a fact, and drain() checks whether it halted.
   if (!message.wire) return (void)slot.server->raft().step(*message.message);
   const Result<raft::Message> read = raft::decode_message(*message.wire);

@@ -530,6 +530,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.tickets.clear();
   slot.open_tries.clear();
   slot.last_answers = {};
+  slot.unanswered.reset();
   slot.last_fact = 0;
   ++slot.tick_stamp;
   ++slot.sync_stamp;

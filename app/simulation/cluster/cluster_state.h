@@ -58,6 +58,9 @@ struct InFlight {
   // With `set wire on`, the bytes that travel; otherwise null. The receiver decodes them itself,
   // and `message` holds a decoded copy for observers.
   std::shared_ptr<const std::string> wire;
+  // For a refusal from a user's program: the copy that views show. Its `index` is that of the
+  // refused append, as in the built-in core, or 0 if the refusal is about no entry.
+  std::shared_ptr<const raft::Message> shown;
   std::shared_ptr<const ClientTraffic> traffic;  // between a client and a node
   kv::ChunkPtr chunk;                            // a chunk of a snapshot
   kv::ReplyPtr chunk_reply;                      // the reply to a chunk
@@ -202,6 +205,8 @@ struct NodeData {
   Votes votes_arrived;  // the votes that other nodes sent in this node's latest election
   // When the leader last got a reply from each peer, by the peer's id.
   std::array<std::optional<Instant>, kMaxNodes + 1> last_answers;
+  // The last message that the user's program got, unless it has answered that append.
+  std::shared_ptr<const raft::Message> unanswered;
   std::uint64_t last_fact = 0;  // the core's newest fact in this event
   kv::Core::Votes told_votes;   // the votes that the user's program sent before it last stopped
   std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts

@@ -231,7 +231,7 @@ MessageView view_message(const InFlight& message, const Cluster::State& state) {
   view.bytes = message.bytes;
   view.cause = message.cause;
   if (message.message) {
-    view.message = message.message.get();
+    view.message = message.shown ? message.shown.get() : message.message.get();
     view.wire = message.wire.get();
     view.term = message.message->term;
     view.refusal = message.message->reject;

@@ -156,6 +156,10 @@ class OwnCore final : public kv::Core, private OwnState {
   void tell_role(raft::Role before, const raft::Message* message) const;
   void tell_commit(raft::Index before, const Answer& answer, const raft::Message* message) const;
   void tell_votes(const OwnReady& ready) const;
+  void tell_refusals(const OwnReady& ready, const raft::Message* message) const;
+  // Returns the highest index that a majority has acknowledged in this term.
+  raft::Index acknowledged_by_majority() const;
+  void tell_held_commit(raft::Index majority_before) const;
   void tell(const raft::Event& event) const;
 
   // --- Comparison with Raft's rules (reference.h)

@@ -1,5 +1,6 @@
 // Turns an answer of the user's program into the node's visible state and into events.
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "app/simulation/own_core/core.h"
@@ -141,6 +142,8 @@ void OwnCore::take_over(const Answer& answer, const raft::Message* message) {
     progress_ = status.progress;
   }
   const bool new_term = hard_state_.term != hard_before.term;
+  const bool acknowledges = message != nullptr && !new_term && raft::is_reply(message->type);
+  const raft::Index majority_before = acknowledges ? acknowledged_by_majority() : raft::Index{};
   if (message != nullptr && !new_term) {
     count(*message, soft_before.role == raft::Role::kCandidate);
   }
@@ -164,10 +167,14 @@ void OwnCore::take_over(const Answer& answer, const raft::Message* message) {
           .peer = heard ? from : raft::kNoNode,
           .term = hard_state_.term});
   }
+  if (ready != nullptr) tell_refusals(*ready, message);
   const bool kept = ready == nullptr || take_over_log(*ready, message);
-  if (soft_state_ != soft_before) tell_role(soft_before.role, message);
+  const bool campaigns_again = new_term && soft_state_.role == raft::Role::kCandidate &&
+                               hard_state_.vote == id_ && message == nullptr;
+  if (soft_state_ != soft_before || campaigns_again) tell_role(soft_before.role, message);
   if (ready != nullptr) tell_votes(*ready);
   if (commit_ != commit_before) tell_commit(commit_before, answer, message);
+  if (acknowledges) tell_held_commit(majority_before);
   if (!kept) {
     halt(
         "its program replaces entries of its log that it has applied already, with its answer to " +
@@ -277,6 +284,65 @@ void OwnCore::tell_votes(const OwnReady& ready) const {
           .pre_vote = pre_vote,
           .term = hard_state_.term});
   }
+}
+
+// The `index` of a refusal means something else to each program, so the event describes the append.
+// It has a reason only if Raft has one.
+void OwnCore::tell_refusals(const OwnReady& ready, const raft::Message* message) const {
+  for (const raft::Message& reply : ready.messages) {
+    if (reply.type != raft::MessageType::kAppendReply || !reply.reject) continue;
+    raft::Event event{.kind = raft::EventKind::kAppendRefused, .peer = reply.to};
+    const bool answers = message != nullptr && message->from == reply.to;
+    if (answers && message->term < hard_state_.term) {
+      event.reason = raft::Reason::kTermOlder;
+      event.term = message->term;
+      event.other_term = hard_state_.term;
+      event.request = true;
+    } else if (answers && message->type == raft::MessageType::kAppend) {
+      const Result<raft::Term> own = term_at(message->index);
+      event.term = message->log_term;
+      event.index = message->index;
+      event.other_term = own ? *own : raft::Term{};
+      event.other_index = log_.last_index();
+      if (own && *own != message->log_term) event.reason = raft::Reason::kPreviousDiffers;
+      if (message->index > log_.last_index()) event.reason = raft::Reason::kPreviousMissing;
+    } else if (answers && message->type == raft::MessageType::kSnapshot) {
+      continue;
+    }
+    tell(event);
+  }
+}
+
+raft::Index OwnCore::acknowledged_by_majority() const {
+  if (soft_state_.role != raft::Role::kLeader || config_.voters.empty()) return {};
+  std::vector<raft::Index> held;
+  for (const raft::NodeId voter : config_.voters) {
+    const auto known = acknowledged_.find(voter);
+    const raft::Index index = known == acknowledged_.end() ? raft::Index{} : known->second;
+    held.push_back(voter == id_ ? log_.last_index() : index);
+  }
+  std::sort(held.begin(), held.end(), std::greater<>());
+  return held[held.size() / 2];
+}
+
+// Reports an entry of an earlier term that has just reached a majority and is not committed.
+void OwnCore::tell_held_commit(raft::Index majority_before) const {
+  const raft::Index majority = acknowledged_by_majority();
+  if (majority <= std::max(majority_before, commit_) || !log_.contains(majority)) return;
+  const raft::Term term = log_.at(majority)->term;
+  if (term == hard_state_.term) return;
+  raft::Event event{.kind = raft::EventKind::kCommitHeld,
+                    .reason = raft::Reason::kOldTermNotCounted,
+                    .term = term,
+                    .index = majority,
+                    .other_term = hard_state_.term,
+                    .other_index = commit_};
+  for (const raft::NodeId voter : config_.voters) {
+    const auto known = acknowledged_.find(voter);
+    if (voter == id_ || (known != acknowledged_.end() && known->second >= majority))
+      event.members.push_back(voter);
+  }
+  tell(event);
 }
 
 }  // namespace own

@@ -1,0 +1,41 @@
+// What the files of this folder share to find the hits of stops.
+#pragma once
+
+#include <bitset>
+#include <vector>
+
+#include "app/explaining/step/stops.h"
+
+namespace step {
+
+// --- stop_kinds.cc
+// The places in stop_kinds(), before kViolationStop.
+enum StopPlace : std::uint8_t {
+  kAppendRefusedStop,
+  kEntriesRemovedStop,
+  kElectionStop,
+  kLeaderStop,
+  kSnapshotStop,
+  kVoteRefusedStop,
+  kRefusalSentStop,
+  kTermStop,
+  kCommitStop,
+  kCommitHeldStop,
+  kMessageLostStop,
+  kNodeStopsStop,
+};
+// Appends the hit, unless the last event has it already.
+void add_hit(const Hit& hit, std::vector<Hit>& hits);
+void add_hits(const sim::Fact& fact, std::vector<Hit>& hits);
+Hit hit_of(const check::Violation& violation);
+// Sorts the hits by their events, and leaves at most one for each event, stop and node.
+std::vector<Hit> in_order(std::vector<Hit> hits);
+
+// --- trace_stops.cc
+struct TraceHits {
+  std::vector<Hit> hits;  // in order, without violations and differences
+  std::bitset<kStopKinds> reported;
+};
+TraceHits hits_in(const explain::TraceRun& trace);
+
+}  // namespace step

@@ -1,0 +1,23 @@
+// Prints what `raftarium explain` knows about one event, as text or as JSON (docs/step.md).
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/explaining/step/account.h"
+#include "app/simulation/checks/differences.h"
+#include "app/simulation/checks/trace.h"
+
+namespace cli {
+
+struct Explained {
+  step::Account account;
+  std::vector<check::Violation> violations{};
+  std::optional<std::vector<check::Difference>> differences{};  // empty: they are not reported
+  const check::TraceRecord* line = nullptr;                     // only for a trace
+};
+
+void print_account_text(const Explained& event);  // account_text.cc
+void print_account_json(const Explained& event);  // account_json.cc
+
+}  // namespace cli
