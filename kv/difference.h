@@ -36,6 +36,7 @@ struct Difference {
   // kDurable, which the reference core never reports.
   raft::Event reference{.kind = raft::EventKind::kDurable};
   raft::Role role = raft::Role::kFollower;
+  raft::Index before{};  // before the call: the last index for kLogEndsAt, else the commit index
 };
 
 }  // namespace kv

@@ -7,6 +7,7 @@
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace core_check {
@@ -41,6 +42,14 @@ class Watcher : public session::Listener {
   std::optional<Trouble> first;
   std::string refusal;
 };
+
+std::optional<Trouble> first_difference(const session::Session& session, bool suspicion) {
+  for (const check::Difference& found : session::differences_of(session)) {
+    if (found.suspicion != suspicion) continue;
+    return Trouble{found.text.english() + " (" + std::string(found.cite) + ")", found.at.events};
+  }
+  return std::nullopt;
+}
 
 // Returns the first violation if it came before `trouble`. If both are in the same event, `trouble`
 // wins, because it names the broken rule and so explains more.
@@ -87,12 +96,17 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   session.set_listener(nullptr);
 
   std::optional<Trouble> trouble = watcher.first;
+  // The watcher's sentence about the same event also gives the reference core's reason.
+  const std::optional<Trouble> proven = first_difference(session, false);
+  const bool differs = proven && (!trouble || proven->event < trouble->event);
+  if (differs) trouble = proven;
   const std::optional<Trouble> violated = earlier_violation(session, trouble);
   if (violated) trouble = violated;
+  if (const auto suspected = first_difference(session, true)) out.suspicion = suspected->why;
   if (trouble) {
     out.cause = trouble->why;
     // The property says what broke, and the scenario's comment says where to look.
-    if (violated && failed && out.checked) trouble->why += "; " + failed->why;
+    if ((violated || differs) && failed && out.checked) trouble->why += "; " + failed->why;
     out.breaks_rule = true;
     out.timed_out = false;
     out.checked = true;

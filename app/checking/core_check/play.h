@@ -21,6 +21,7 @@ struct Outcome {
   // empty if the behaviour holds.
   std::string why;
   std::string cause;         // the part of `why` that does not depend on the behaviour, if any
+  std::string suspicion;     // the first difference that rests on waiting; it fails nothing
   bool breaks_rule = false;  // the core took a wrong step; otherwise something did not happen
   bool timed_out = false;    // nothing is wrong but that the scenario has waited in vain
   std::uint64_t event = 0;   // the event at which that happened

@@ -105,6 +105,15 @@ void write_own_fields(const raft::Message& message, json::Object& line) {
   if (!written.empty()) line.add("written", written);
 }
 
+// A snapshot travels in chunks, which do not say what it covers. The note before them does.
+void write_transfer(const sim::Fact& fact, json::Object& line) {
+  const auto* const note = std::get_if<kv::Note>(&fact.detail);
+  if (note == nullptr || note->kind != kv::NoteKind::kSendsSnapshot) return;
+  line.add("type", "snapshot");
+  line.add("to", note->peer.value);
+  line.add("index", note->entry.value);
+}
+
 void write_message(const sim::Fact& fact, json::Object& line) {
   line.add("message", fact.message);
   line.add("type", fact.message_type);
@@ -162,6 +171,7 @@ json::Object trace_line(const sim::Fact& fact) {
       break;
     case FactKind::kNote:
       if (counts_vote(fact)) line.add("counted", fact.core.peer.value);
+      write_transfer(fact, line);
       break;
     case FactKind::kTruncate:
       line.add("from", fact.core.index.value);

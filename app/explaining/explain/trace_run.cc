@@ -9,6 +9,7 @@
 #include "app/explaining/explain/trace_words.h"
 #include "app/explaining/explain/violation_lines.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/session/milestones.h"
 #include "app/support/files/text_file.h"
 
@@ -67,6 +68,7 @@ struct TraceRun::State {
   std::set<std::string> types;                         // owns the strings that facts point to
   std::vector<session::Milestone> milestones, passed;  // `passed` has only those up to `now`
   check::TraceReport report;
+  std::vector<check::Difference> differences;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
   bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
@@ -387,7 +389,7 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
   check::ToldRun& run = runs.back();
   auto state = std::make_unique<State>();
   state->name = name;
-  state->report = check::check_trace(run.records);
+  state->report = check::check_trace(run.records, state->differences);
   state->records = std::move(run.records);
   state->first_server = check::first_server_of(state->records);
   auto& remarks = state->report.remarks;
@@ -539,6 +541,7 @@ const std::vector<session::Milestone>& TraceRun::milestones() const {
   return state_->passed;
 }
 const check::TraceReport& TraceRun::report() const { return state_->report; }
+const std::vector<check::Difference>& TraceRun::differences() const { return state_->differences; }
 const std::string& TraceRun::name() const { return state_->name; }
 
 const sim::ClusterView& TraceRun::view() const {

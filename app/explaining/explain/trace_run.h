@@ -14,6 +14,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/explaining/explain/knowledge.h"
 #include "app/explaining/explain/trace_links.h"
+#include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/fact_words/narrate.h"
@@ -66,6 +67,8 @@ class TraceRun {
   const Forecast& forecast(const sim::MessageView& message) const;
   // The check results for the whole trace. They refer to facts by the ids that facts() uses.
   const check::TraceReport& report() const;
+  // The differences of the whole trace, ordered by `at`. Their `events` count like position().
+  const std::vector<check::Difference>& differences() const;
   // Describes a fact of this trace in words.
   words::Narration words(const sim::Fact& fact) const;
   const std::string& name() const;

@@ -42,6 +42,7 @@ std::string json_line(const Row& row) {
                     {"recording", json::text_or_null(row.recording)}};
   if (!outcome.holds && !row.fails()) line.add("checked", false);
   if (row.fails() && outcome.timed_out) line.add("timed_out", true);
+  if (!outcome.suspicion.empty()) line.add("suspicion", outcome.suspicion);
   return line.text();
 }
 
@@ -52,9 +53,11 @@ std::string plain_line(const Row& row) {
   out += part;
   out.append(part.size() < 5 ? 5 - part.size() : 1, ' ');
   out += row.behaviour.title;
-  if (row.outcome.holds) return out;
+  const std::string suspicion =
+      row.outcome.suspicion.empty() ? "" : "; a suspicion: " + row.outcome.suspicion;
+  if (row.outcome.holds) return out + suspicion;
   if (row.stopped_by) return out + ": not checked";
-  out += ": " + row.outcome.why;
+  out += ": " + row.outcome.why + suspicion;
   if (row.recording.empty()) return out;
   return out + "; see it: raftarium " + row.recording +
          " --at event:" + std::to_string(row.outcome.event);

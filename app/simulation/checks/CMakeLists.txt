@@ -1,10 +1,12 @@
 raftarium_library(check
+  acknowledgements.cc
   answers_in_turn.cc
   checker_set.cc
   differences.cc
   durability.cc
   elections.cc
   entry_matcher.cc
+  exchanges.cc
   fingerprint.cc
   history.cc
   history_watch.cc
@@ -13,19 +15,25 @@ raftarium_library(check
   linearizability.cc
   liveness.cc
   logs.cc
+  majorities.cc
   membership.cc
   model.cc
+  needless_elections.cc
   newer.cc
   order_search.cc
   outcomes.cc
   packed_trace.cc
   progress.cc
+  reference_differences.cc
+  refusals.cc
   register_zones.cc
+  rule_watch.cc
   smallest.cc
   state_machine.cc
   told_logs.cc
   trace_causes.cc
   trace_check.cc
+  trace_differences.cc
   trace_holders.cc
   trace_old_leaders.cc
   trace_doubts.cc

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,19 +35,36 @@ struct Difference {
   std::optional<ComparedValue> value{};
 };
 
-// Give it all facts of a run from its start. Later evidence adds differences at earlier events.
+class RuleWatch;
+
+// Finds the differences of an own core. Give it all facts of the run from its start. Later evidence
+// adds differences at earlier events, and may change or withdraw some. A trace's differences come
+// from the same rules: see trace_differences.h.
 class DifferenceFinder {
  public:
+  DifferenceFinder();
+  DifferenceFinder(const DifferenceFinder& other);
+  DifferenceFinder(DifferenceFinder&& other) noexcept;
+  DifferenceFinder& operator=(const DifferenceFinder& other);
+  DifferenceFinder& operator=(DifferenceFinder&& other) noexcept;
+  ~DifferenceFinder();
+
   void on_fact(const sim::Fact& fact);
-  // Call it after each event, or each line of a trace, for which wants_view() is true.
+  // Call it after each event for which wants_view() is true. Cluster::nodes_view() is enough.
   void after_event(const sim::ClusterView& view);
-  bool wants_view() const { return wants_view_; }
-  // Ordered by `at`.
-  const std::vector<Difference>& found() const { return found_; }
+  // From the first fact on each event counts, since a command or a tick may leave no fact.
+  bool wants_view() const { return watch_ != nullptr; }
+  // Rises whenever found() changes. Unlike found(), it costs nothing.
+  std::uint64_t changes() const;
+  // Ordered by `at`. The list is made anew after each change.
+  const std::vector<Difference>& found() const;
 
  private:
-  std::vector<Difference> found_;
-  bool wants_view_ = false;
+  RuleWatch& watch();
+
+  std::unique_ptr<RuleWatch> watch_;  // null until it is needed
+  mutable std::vector<Difference> found_;
+  mutable std::uint64_t listed_ = 0;  // changes() when `found_` was made
 };
 
 }  // namespace check

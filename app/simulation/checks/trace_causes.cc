@@ -8,11 +8,6 @@ using words::Phrase;
 
 namespace {
 
-// How often a leader may repeat a refused append. Some repeats are normal, because messages cross
-// and can be duplicated. kMostSeen applies if the trace shows that the leader received the
-// refusals. Otherwise kMostSent applies, which is higher because refusals may be lost.
-constexpr std::uint64_t kMostSeen = 5;
-constexpr std::uint64_t kMostSent = 10;
 // A program that commits one entry at a time reports the entries of older terms first. We accept
 // that if the leader commits an entry of its own term within this time (one tick).
 constexpr std::uint64_t kSameMoment = 1000;
@@ -24,13 +19,15 @@ TraceCauses::TraceCauses(const Seen& seen, CheckerSet& checkers)
       model_(checkers.model()),
       findings_(checkers.findings()),
       seen_(seen),
-      holders_(seen, logs_, checkers),
-      old_leaders_(seen, checkers) {}
+      differences_(seen, logs_, checkers.model(), checkers.findings()),
+      holders_(seen, logs_, checkers.model(), differences_),
+      old_leaders_(seen, checkers.model(), differences_) {}
 
 void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
   settle_commit(fact);
   settle_vote(fact);
   logs_.look(record, fact, model_);
+  differences_.look(record, fact);
   holders_.look(record, fact);
   old_leaders_.look(record, fact);
   if (record.role == "leader" && is_term_certain(record)) leads_[fact.node] = fact.term;
@@ -48,11 +45,6 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
       return see_commit(fact);
     case FactKind::kSend:
       if (record.type == "vote") see_candidacy(record, fact);
-      if (record.type == "append") see_append(record, fact);
-      if (is_append_reply(record)) see_answer(record, fact);
-      return;
-    case FactKind::kReceive:
-      if (is_append_reply(record)) see_answer(record, fact);
       return;
     default:
       return;
@@ -61,8 +53,9 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
 
 void TraceCauses::finish() {
   holders_.finish();
-  for (auto& [link, stall] : stalls_) findings_.add(std::move(stall.violation));
-  for (auto& [node, commit] : old_commits_) findings_.add(std::move(commit.violation));
+  differences_.finish();
+  for (auto& [node, commit] : old_commits_)
+    differences_.report(BrokenRule::kCommitsOldTerm, std::move(commit.violation));
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
 }
 
@@ -114,7 +107,7 @@ void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
   const LogEnd& theirs = asked->second.end;
   const Phrase what = entry_name(own->index, own->term);
   const NodeLog& log = model_.node(fact.node).log;
-  findings_.add(
+  Violation violation = violation_at(
       Property::kLeaderCompleteness, fact,
       theirs.index.value == 0
           ? phrase("{1} votes in term {2} for {3}, whose log is empty; its own ends with {4}",
@@ -124,6 +117,7 @@ void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
                    fact.node, fact.term, candidate, entry_name(theirs.index, theirs.term), what),
       log.has(own->index) ? holds_note(fact.node, log, own->index) : FactNote{},
       {fact.node, candidate});
+  differences_.report(BrokenRule::kOlderLog, std::move(violation));
 }
 
 void TraceCauses::settle_vote(const sim::Fact& fact) {
@@ -177,64 +171,9 @@ void TraceCauses::settle_commit(const sim::Fact& fact) {
     const Term reached = model_.node(fact.node).log.term_at(fact.commit);
     if (fact.kind != FactKind::kCommit || reached < commit.term) return;
   } else {
-    findings_.add(std::move(commit.violation));
+    differences_.report(BrokenRule::kCommitsOldTerm, std::move(commit.violation));
   }
   old_commits_.erase(waiting);
-}
-
-void TraceCauses::Walk::begin(Term in, std::optional<Index> entry) {
-  *this = {in, entry, false, 0, {}, open, open};
-}
-
-void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
-  const bool arrives = fact.kind == FactKind::kReceive;
-  if (!arrives && record.reject == true && record.message) refusals_.insert(*record.message);
-  if (arrives != seen_.answer_arrives) return;
-  const NodeId other = (arrives ? record.from : record.to).value_or(sim::Endpoint{}).node;
-  const NodeId leader = arrives ? fact.node : other;
-  const NodeId follower = arrives ? other : fact.node;
-  const bool refuses = record.reject.value_or(refusals_.contains(record.message.value_or(0)));
-  Walk& walk = walks_[{leader, follower}];
-  const bool late = walk.late > 0;
-  if (late) --walk.late;
-  if (walk.open > 0) --walk.open;
-  if (!refuses) {
-    walk.begin({}, {});
-    const auto stall = stalls_.find({leader, follower});
-    if (stall != stalls_.end() && stall->second.term == fact.term) stalls_.erase(stall);
-  } else if (seen_.append_has_index) {
-    const bool of_this = !record.index || record.index == walk.before;
-    walk.refused = walk.refused || (of_this && !late);
-  } else if (record.index) {
-    // The reply itself says which entry is missing.
-    if (walk.before != record.index || walk.term != fact.term) walk.begin(fact.term, record.index);
-    refused_again(walk, leader, follower, *record.index, fact);
-  }
-}
-
-void TraceCauses::see_append(const TraceRecord& record, const sim::Fact& fact) {
-  if (!record.to || !record.index) return;
-  Walk& walk = walks_[{fact.node, record.to->node}];
-  if (walk.before != record.index || walk.term != fact.term) {
-    walk.begin(fact.term, record.index);
-  } else if (std::exchange(walk.refused, false)) {
-    refused_again(walk, fact.node, record.to->node, *record.index, fact);
-  }
-  ++walk.open;
-}
-
-void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Index before,
-                                const sim::Fact& fact) {
-  if (walk.times++ == 0) walk.first = source_of(fact);
-  if (walk.times != (seen_.answer_arrives ? kMostSeen : kMostSent)) return;
-  Violation violation = violation_at(
-      Property::kLiveness, fact,
-      phrase("{1} has refused {2} times what follows entry {3}, and {4}, leader of term {5}, does "
-             "not go back to an earlier one",
-             follower, walk.times, before, leader, fact.term),
-      note_of(walk.first, phrase("{1} refuses what follows entry {2}", follower, before)),
-      {leader, follower});
-  stalls_.try_emplace({leader, follower}, Pending{std::move(violation), fact.term});
 }
 
 }  // namespace check

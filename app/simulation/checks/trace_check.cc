@@ -8,6 +8,7 @@
 #include "app/simulation/checks/packed_trace.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/checks/trace_causes.h"
+#include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/checks/trace_doubts.h"
 #include "app/simulation/checks/trace_seen.h"
 #include "app/support/words/server_names.h"
@@ -45,7 +46,10 @@ class Adapter {
     checkers_.without_replay();
   }
 
+  const TraceDifferences& differences() { return causes_.differences(); }
+
   void take(const TraceRecord& record) {
+    causes_.differences().count(record);
     if (!record.known || record.node == raft::kNoNode) return;
     see_whether_it_runs(record);
     Node& node = nodes_[record.node];
@@ -456,9 +460,10 @@ class Adapter {
   bool past_unknown_ = false;  // some node's first line is no start
 };
 
-// look(each) must call `each` with every line, in order.
-template <class Look>
-TraceReport check_lines(const Look& look) {
+// look(each) must call `each` with every line, in order. `judged` gets the differences and the
+// violations, unless the order of the lines is in doubt.
+template <class Look, class Judged>
+TraceReport check_lines(const Look& look, const Judged& judged) {
   Seen seen;
   TraceDoubts doubts;
   look([&](const TraceRecord& record) {
@@ -472,6 +477,7 @@ TraceReport check_lines(const Look& look) {
   report.violations = adapter.finish();
   say_what_was_checked(seen, report);
   doubts.withdraw(report);
+  if (!doubts.any()) judged(adapter.differences(), report.violations);
   if (seen.server && !seen.term) {
     report.remarks.emplace_back("no line gives a term: nothing that depends on terms was checked");
   } else if (seen.server && !seen.commit) {
@@ -501,11 +507,20 @@ std::string place_of(const TraceRecord& record) {
 }
 
 TraceReport check_trace(const std::vector<TraceRecord>& trace) {
-  return check_lines([&](const auto& each) { std::for_each(trace.begin(), trace.end(), each); });
+  return check_lines([&](const auto& each) { std::for_each(trace.begin(), trace.end(), each); },
+                     [](const auto&, const auto&) {});
+}
+
+TraceReport check_trace(const std::vector<TraceRecord>& trace,
+                        std::vector<Difference>& differences) {
+  return check_lines([&](const auto& each) { std::for_each(trace.begin(), trace.end(), each); },
+                     [&](const TraceDifferences& found, const std::vector<Violation>& violations) {
+                       differences = found.list(trace, violations);
+                     });
 }
 
 TraceReport check_trace(const PackedTrace& trace) {
-  return check_lines([&](const auto& each) { trace.look(each); });
+  return check_lines([&](const auto& each) { trace.look(each); }, [](const auto&, const auto&) {});
 }
 
 }  // namespace check

@@ -18,6 +18,7 @@ class TraceDoubts {
   void add(const TraceRecord& record);
   // Withdraws the violations that rest on a guess. Their properties then count as not checked.
   void withdraw(TraceReport& report) const;
+  bool any() const { return !order_.empty() || !run_.empty(); }
 
  private:
   std::string order_, run_;

@@ -8,10 +8,11 @@ namespace check {
 using sim::FactKind;
 using words::phrase;
 
-TraceHolders::TraceHolders(const Seen& seen, const ToldLogs& logs, CheckerSet& checkers)
-    : model_(checkers.model()),
+TraceHolders::TraceHolders(const Seen& seen, const ToldLogs& logs, const Model& model,
+                           TraceDifferences& differences)
+    : model_(model),
       logs_(logs),
-      findings_(checkers.findings()),
+      differences_(differences),
       peers_(seen.peers),
       // With several files, clock skew may put a commit before the appends that it relies on.
       counts_(!seen.config && !seen.several_files) {}
@@ -94,7 +95,7 @@ void TraceHolders::settle_removal_at_crash(NodeId node) {
   Removal& removal = waiting->second;
   if (removal.committed.value > 0 &&
       !model_.node(node).log.holds(removal.committed, removal.committed_term)) {
-    findings_.add(std::move(removal.violation));
+    differences_.report(BrokenRule::kRemovesEntry, std::move(removal.violation));
   }
   removals_.erase(waiting);
 }
@@ -107,7 +108,7 @@ void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
   Removal& removal = waiting->second;
   const bool is_there =
       model_.node(node).log.holds(removal.index, removal.term) || (last && *last >= removal.index);
-  if (!is_there) findings_.add(std::move(removal.violation));
+  if (!is_there) differences_.report(BrokenRule::kRemovesEntry, std::move(removal.violation));
   removals_.erase(waiting);
   if (!is_there) promises_.erase(node);
 }
@@ -130,10 +131,12 @@ void TraceHolders::see_commit(const sim::Fact& fact) {
   if (2 * (servers - lacking) > servers) return;
   const auto [reported, first] = reported_.try_emplace(fact.node, fact.term);
   if (!first && std::exchange(reported->second, fact.term) == fact.term) return;
-  findings_.add(Property::kLeaderCompleteness, fact,
-                phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
-                       fact.node, fact.term, entry_name(fact.commit, term), lacking, servers),
-                holds_note(fact.node, leader.log, fact.commit), {fact.node});
+  Violation violation = violation_at(
+      Property::kLeaderCompleteness, fact,
+      phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
+             fact.node, fact.term, entry_name(fact.commit, term), lacking, servers),
+      holds_note(fact.node, leader.log, fact.commit), {fact.node});
+  differences_.report(BrokenRule::kCommitsWithoutMajority, std::move(violation));
 }
 
 }  // namespace check

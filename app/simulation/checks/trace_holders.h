@@ -6,15 +6,16 @@
 #include <optional>
 #include <set>
 
-#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/checks/told_logs.h"
+#include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/checks/trace_seen.h"
 
 namespace check {
 
 class TraceHolders {
  public:
-  TraceHolders(const Seen& seen, const ToldLogs& logs, CheckerSet& checkers);
+  TraceHolders(const Seen& seen, const ToldLogs& logs, const Model& model,
+               TraceDifferences& differences);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -43,7 +44,7 @@ class TraceHolders {
 
   const Model& model_;
   const ToldLogs& logs_;
-  Findings& findings_;
+  TraceDifferences& differences_;
   const std::map<NodeId, std::set<NodeId>>& peers_;  // see Seen::peers
   // True if the members are fixed and the lines are in order, so an entry's copies can be counted.
   bool counts_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace check {
 
@@ -19,9 +20,10 @@ bool acknowledges(const TraceRecord& reply) {
 
 }  // namespace
 
-TraceOldLeaders::TraceOldLeaders(const Seen& seen, CheckerSet& checkers)
-    : model_(checkers.model()),
-      findings_(checkers.findings()),
+TraceOldLeaders::TraceOldLeaders(const Seen& seen, const Model& model,
+                                 TraceDifferences& differences)
+    : model_(model),
+      differences_(differences),
       leaderships_(seen.leaderships),
       knows_leaders_(seen.termless_leader.empty()) {}
 
@@ -95,13 +97,15 @@ bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const 
 void TraceOldLeaders::report(const sim::Fact& fact, NodeId leader, Term old_term) {
   if (!reported_.emplace(fact.node, fact.term).second) return;
   const NodeModel& node = model_.node(fact.node);
-  findings_.add(Property::kLeaderCompleteness, fact,
-                phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
-                       "of the older term {4}: it has to reject it",
-                       fact.node, fact.term, leader, old_term),
-                note_of(node.term == fact.term ? node.term_source : source_of(fact),
-                        phrase("the term of {1} was {2}", fact.node, fact.term)),
-                {fact.node, leader});
+  Violation violation =
+      violation_at(Property::kLeaderCompleteness, fact,
+                   phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
+                          "of the older term {4}: it has to reject it",
+                          fact.node, fact.term, leader, old_term),
+                   note_of(node.term == fact.term ? node.term_source : source_of(fact),
+                           phrase("the term of {1} was {2}", fact.node, fact.term)),
+                   {fact.node, leader});
+  differences_.report(BrokenRule::kOldLeader, std::move(violation));
 }
 
 }  // namespace check

@@ -9,15 +9,15 @@
 #include <set>
 #include <utility>
 
-#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/checks/trace.h"
+#include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/checks/trace_seen.h"
 
 namespace check {
 
 class TraceOldLeaders {
  public:
-  TraceOldLeaders(const Seen& seen, CheckerSet& checkers);
+  TraceOldLeaders(const Seen& seen, const Model& model, TraceDifferences& differences);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -43,7 +43,7 @@ class TraceOldLeaders {
   void report(const sim::Fact& fact, NodeId leader, Term old_term);
 
   const Model& model_;
-  Findings& findings_;
+  TraceDifferences& differences_;
   const std::set<std::pair<NodeId, Term>>&
       leaderships_;                  // every leader and term in the whole trace
   bool knows_leaders_;               // each leader's term is known

@@ -65,11 +65,16 @@ void Seen::add(const TraceRecord& record) {
   leader_commit = leader_commit || (record.known == FactKind::kCommit && record.commit.has_value());
   answer_arrives =
       answer_arrives || (record.known == FactKind::kReceive && is_append_reply(record));
+  append_arrives =
+      append_arrives || (record.known == FactKind::kReceive && record.type == "append");
+  of_lab = of_lab || (record.first_server && record.id && record.role);
   several_files = several_files || record.file != nullptr;
   if (!first_server) first_server = record.first_server;
   if (const auto led = term_led(record)) leaderships.insert({record.node, *led});
   if (record.known != FactKind::kSend) return;
   const std::string_view type = record.type;
+  simulated = simulated || (record.id && record.event && record.cause && record.from &&
+                            record.role && record.applied);
   append_has_index = append_has_index || (type == "append" && record.index);
   any_vote_reply = any_vote_reply || type == "vote-reply";
   if (record.to && record.to->client == 0 && (type == "append" || type == "vote")) {

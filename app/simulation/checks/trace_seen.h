@@ -20,10 +20,13 @@ struct Seen {
   bool config = false;
   bool server = false;            // some server has a line, not counting notes in term 0
   bool answer_arrives = false;    // a receive line of an append-reply
+  bool append_arrives = false;    // a receive line of an append
   bool append_has_index = false;  // an append states the index before its entries
   bool any_vote_reply = false;    // a send line of a vote-reply, even without a receiver
   bool several_files = false;
-  bool term = false;  // some line of a server has a certain term
+  bool simulated = false;  // Raftarium has written the trace
+  bool of_lab = false;     // lab.go has written it, for a lab of 6.5840
+  bool term = false;       // some line of a server has a certain term
   // The first line of each sort whose term is uncertain, such as "line 7". Empty if there is none.
   std::string termless_leader, termless_vote, termless_durable, termless_entry;
   std::optional<std::uint64_t> first_server;

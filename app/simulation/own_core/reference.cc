@@ -116,6 +116,7 @@ DifferencePtr compare_log(const Expected& expected, const raft::Message& message
   found.kind = DifferenceKind::kLogEndsAt;
   found.index = after.log->last_index();
   found.other = last;
+  found.before = expected.last;
   return difference(std::move(found));
 }
 
@@ -179,6 +180,7 @@ std::optional<Expected> expect(const Standing& before, const raft::Message& mess
   if (core->halted() != nullptr) return std::nullopt;
   raft::Ready ready = core->ready();
   expected.last = before.log->last_index();
+  expected.commit_before = before.commit;
   expected.commit = core->commit();
   expected.entries = std::move(ready.entries);
   expected.events = std::move(decisions.events);
@@ -228,6 +230,7 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
   found.term = after.term;
   found.index = after.commit;
   found.other = expected.commit;
+  found.before = expected.commit_before;
   return difference(std::move(found));
 }
 
@@ -259,6 +262,7 @@ DifferencePtr check_leader(const Standing& before, const Standing& after, const 
   }
   if (after.commit <= before.commit || !after.log->contains(after.commit)) return nullptr;
   found.index = after.commit;
+  found.before = before.commit;
   found.members.push_back(after.id);
   for (const auto& [node, index] : heard.acknowledged) {
     if (index >= after.commit && node != after.id) found.members.push_back(node);

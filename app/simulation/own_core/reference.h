@@ -32,7 +32,7 @@ struct Standing {
 
 // What the reference core does with the message.
 struct Expected {
-  raft::Index last;  // the last index before the call
+  raft::Index last, commit_before;  // the last index and the commit index before the call
   raft::Index commit;
   // True if the append starts before the commit index. A core may then ignore its entries, as etcd
   // does, or accept them, as the paper does.

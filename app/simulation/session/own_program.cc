@@ -2,8 +2,13 @@
 
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/session_state.h"
 
 namespace session {
+
+const std::vector<check::Difference>& differences_of(const Session& session) {
+  return current_world(session).differences().found();
+}
 
 Result<Session> play_into_new_build(const Session& session, const sim::Position& at,
                                     const Progress& progress,

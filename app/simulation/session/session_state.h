@@ -53,8 +53,14 @@ struct MarkChange {
   std::size_t later_commands = 0;  // undo() takes these back first
 };
 
+inline const World& current_world(const Session& session);
+
 struct Session::State : sim::FactSink {
   State(DiskImages images, sim::Cluster booted);
+
+  // Lets this folder's free functions read the world at the session's position.
+  static const State& of(const Session& session) { return *session.state_; }
+  friend const World& current_world(const Session& session) { return of(session).walk->world(); }
 
   void on_fact(const sim::Fact& fact) override;
   // Handles the results of the last event, and takes a checkpoint if one is due.

@@ -36,22 +36,26 @@ std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
   return facts;
 }
 
-World::World(sim::Cluster booted) : World(std::move(booted), {}) {
+World::World(sim::Cluster booted) : World(std::move(booted), {}, {}) {
   for (const sim::Fact& fact : start_facts(cluster_)) World::on_fact(fact);
   check_halts();
 }
 
-World::World(sim::Cluster cluster, check::CheckerSet checkers)
-    : cluster_(std::move(cluster)), checkers_(std::move(checkers)) {
+World::World(sim::Cluster cluster, check::CheckerSet checkers, check::DifferenceFinder differences)
+    : cluster_(std::move(cluster)),
+      checkers_(std::move(checkers)),
+      differences_(std::move(differences)),
+      has_program_(cluster_.config().program != nullptr) {
   cluster_.set_fact_sink(this);
 }
 
 std::unique_ptr<World> World::clone() const {
-  return std::unique_ptr<World>(new World(cluster_.clone(), checkers_));
+  return std::unique_ptr<World>(new World(cluster_.clone(), checkers_, differences_));
 }
 
 void World::on_fact(const sim::Fact& fact) {
   checkers_.on_fact(fact);
+  if (has_program_) differences_.on_fact(fact);
   if (fact.kind == sim::FactKind::kHalt) halts_.push_back(fact);
   if (observer_) observer_->on_fact(fact);
 }
@@ -64,17 +68,22 @@ void World::check_halts() {
   halts_.clear();
 }
 
+void World::check_event() {
+  const sim::ClusterView& view = cluster_.nodes_view();
+  checkers_.after_event(view);
+  if (has_program_) differences_.after_event(view);
+  check_halts();
+}
+
 Status World::execute(const sim::Command& command) {
   RAFT_TRY(cluster_.execute(command));
-  checkers_.after_event(cluster_.nodes_view());
-  check_halts();
+  check_event();
   return ok();
 }
 
 void World::step() {
   cluster_.step();
-  checkers_.after_event(cluster_.nodes_view());
-  check_halts();
+  check_event();
 }
 
 std::uint64_t World::bytes_beyond(const World& before) const {

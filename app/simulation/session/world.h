@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/simulation/checks/checker_set.h"
+#include "app/simulation/checks/differences.h"
 #include "app/simulation/cluster/cluster.h"
 
 namespace session {
@@ -34,17 +35,22 @@ class World : private sim::FactSink {
   sim::Position position() const { return cluster_.position(); }
   check::CheckerSet& checkers() { return checkers_; }
   const check::CheckerSet& checkers() const { return checkers_; }
+  // Empty for the built-in core.
+  const check::DifferenceFinder& differences() const { return differences_; }
   void share_equal_parts() { cluster_.share_equal_parts(); }
   // Estimates the memory that this world does not share with `before`, an earlier state of the run.
   std::uint64_t bytes_beyond(const World& before) const;
 
  private:
-  World(sim::Cluster cluster, check::CheckerSet checkers);
+  World(sim::Cluster cluster, check::CheckerSet checkers, check::DifferenceFinder differences);
   void on_fact(const sim::Fact& fact) override;
   void check_halts();
+  void check_event();
 
   sim::Cluster cluster_;
   check::CheckerSet checkers_;
+  check::DifferenceFinder differences_;
+  bool has_program_;
   std::vector<sim::Fact> halts_;  // those of the current event
   sim::FactSink* observer_ = nullptr;
 };
