@@ -1,8 +1,10 @@
 // Measures the account of an event in a run of 100,000 ticks with clients, and the search for
-// stops.
+// stops. Then it does the same for a trace of 100,000 lines.
 #include <algorithm>
 #include <cstdio>
 
+#include "app/checking/readers/trace_file.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
 #include "app/simulation/session/run_scenario.h"
@@ -13,13 +15,12 @@ namespace {
 
 // Prints the median and the worst time of a move and its account.
 template <class Move>
-bool measure(const char* name, session::Session& session, step::Accountant& accountant,
-             const Move& move) {
+bool measure(const char* name, const Move& move) {
   constexpr std::size_t kTimes = 200;
   std::vector<std::int64_t> times;
   while (times.size() < kTimes) {
     const std::int64_t start = cpu_microseconds();
-    if (!move() || !accountant.latest(session)) return false;
+    if (!move()) return false;
     times.push_back(cpu_microseconds() - start);
   }
   std::sort(times.begin(), times.end());
@@ -28,6 +29,41 @@ bool measure(const char* name, session::Session& session, step::Accountant& acco
                 .text()
                 .c_str());
   return true;
+}
+
+bool measure_trace(const session::Session& session) {
+  constexpr std::size_t kLines = 100'000;
+  struct Writer final : sim::FactSink {
+    void on_fact(const sim::Fact& fact) override {
+      if (lines++ < kLines) text += check::write_trace(fact) + "\n";
+    }
+    std::string text;
+    std::size_t lines = 0;
+  } writer;
+  sim::Cluster copy = session.checkpoint(0)->clone();
+  copy.set_fact_sink(&writer);
+  while (writer.lines < kLines) {
+    if (!step::play_next(session, copy)) return false;
+  }
+  std::int64_t start = cpu_microseconds();
+  Result<explain::TraceRun> trace = explain::TraceRun::read(writer.text, "step_bench");
+  if (!trace) return false;
+  const std::int64_t read = cpu_microseconds() - start;
+  start = cpu_microseconds();
+  step::HitFinder finder;
+  finder.follow(*trace, [] { return true; });
+  std::puts(
+      json::Object{{"trace_read_cpu_us", read}, {"trace_stops_cpu_us", cpu_microseconds() - start}}
+          .text()
+          .c_str());
+  const auto go_to = [&](std::optional<std::size_t> line) {
+    if (line) trace->seek(*line);
+    return line && step::latest_line(*trace);
+  };
+  return measure("back in a trace",
+                 [&] { return go_to(step::previous_change(*trace, trace->position())); }) &&
+         measure("forward in a trace",
+                 [&] { return go_to(step::next_change(*trace, trace->position())); });
 }
 
 }  // namespace
@@ -40,13 +76,11 @@ int main() {
   const std::int64_t played = cpu_microseconds() - start;
   session::Session& session = *run.session;
   step::Accountant accountant;
-  const auto forward = [&] { return session.step_event(); };
-  const auto back = [&] { return session.back().has_value(); };
-  if (!measure("forward at the end", session, accountant, forward) ||
-      !measure("back at the end", session, accountant, back) ||
+  const auto forward = [&] { return session.step_event() && accountant.latest(session); };
+  const auto back = [&] { return session.back() && accountant.latest(session); };
+  if (!measure("forward at the end", forward) || !measure("back at the end", back) ||
       !session.seek(session::AtEvent{session.position().events / 2}) ||
-      !measure("forward in the middle", session, accountant, forward) ||
-      !measure("back in the middle", session, accountant, back))
+      !measure("forward in the middle", forward) || !measure("back in the middle", back))
     return 1;
   start = cpu_microseconds();
   step::HitFinder finder;
@@ -54,5 +88,5 @@ int main() {
   std::puts(json::Object{{"run_cpu_us", played}, {"stops_cpu_us", cpu_microseconds() - start}}
                 .text()
                 .c_str());
-  return 0;
+  return measure_trace(session) ? 0 : 1;
 }

@@ -95,9 +95,9 @@ struct HitFinder::Search final : sim::FactSink {
     hits = &into;
     world->set_observer(this);
     if (!play_next(session, *world)) return false;
-    if (predicates.empty() && !differences.wants_view()) return true;
+    if (differences.wants_view()) differences.after_event(world->cluster().nodes_view());
+    if (predicates.empty()) return true;
     const sim::ClusterView view = world->cluster().view();
-    if (differences.wants_view()) differences.after_event(view);
     for (std::size_t i = 0; i < predicates.size(); ++i) {
       const bool holds = scenario::evaluate(predicates[i], view);
       if (holds && !held[i]) into.push_back({world->position(), kStopKinds + i, {}});
