@@ -60,6 +60,7 @@ bool measure_trace(const session::Session& session) {
     if (line) trace->seek(*line);
     return line && step::latest_line(*trace);
   };
+  trace->seek(kLines - 1000);
   return measure("back in a trace",
                  [&] { return go_to(step::previous_change(*trace, trace->position())); }) &&
          measure("forward in a trace",

@@ -315,6 +315,45 @@ TEST(Sources, ALabsTraceSaysWhatItDoesNotReport) {
   EXPECT_FALSE(next_change_at(trace, 5, {1}) || next_change(trace, 8) || previous_change(trace, 1));
 }
 
+TEST(Sources, AStepBackInALongTraceShowsWhatPlayingShowed) {
+  explain::TraceRun trace = trace_of(run_of("campaign n1\nclients 2\ntick 60"));
+  ASSERT_GT(trace.lines(), 2000U);
+  const auto shown = [&trace] {
+    std::string text;
+    for (const sim::NodeView& node : trace.view().nodes)
+      text += std::to_string(node.last.value) + "," + std::to_string(node.commit.value) + " ";
+    for (const sim::MessageView& message : trace.view().messages)
+      text += " m" + std::to_string(message.id);
+    return text;
+  };
+  std::vector<std::string> played;
+  for (std::size_t line = 0; line <= trace.lines(); ++line) {
+    trace.seek(line);
+    played.push_back(shown());
+  }
+  for (std::size_t line = played.size(); line-- > 0;) {
+    trace.seek(line);
+    ASSERT_EQ(shown(), played[line]) << line;
+  }
+}
+
+TEST(Sources, EachElectionOfATraceIsOneHit) {
+  const explain::TraceRun trace = trace_of({
+      R"(1 0 role "role":"candidate")",
+      R"(1 1 send "type":"vote","to":2)",
+      R"(1 1 send "type":"vote","to":3)",
+      R"(1 2 send "type":"vote","to":2)",
+      R"(1 2 send "type":"vote","to":3,"message_term":1)",
+      R"(1 2 role "role":"leader")",
+      R"(1 2 receive "type":"append-reply","from":2,"commit":1)",
+      R"(1 2 commit "commit":1)",
+  });
+  EXPECT_EQ(events_of(all_hits(trace), "election"), "1 4");
+  EXPECT_EQ(events_of(all_hits(trace), "commit"), "8");
+  EXPECT_EQ(events_of(all_hits(trace_of({R"(1 2 role "role":"leader")"})), "election"),
+            "not reported");
+}
+
 TEST(Sources, AReplyToOneOfSeveralRequestsNamesNone) {
   explain::TraceRun trace = trace_of({
       R"(2 1 receive "type":"append","from":1,"index":4)",

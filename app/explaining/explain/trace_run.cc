@@ -1,7 +1,6 @@
 #include "app/explaining/explain/trace_run.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "app/checking/readers/trace_runs.h"
 #include "app/explaining/explain/causes.h"
@@ -22,6 +21,14 @@ using Nodes = std::map<raft::NodeId, TraceNode>;
 
 // The number of evenly spaced copies of the state. A seek replays from the nearest copy.
 constexpr std::size_t kCheckpoints = 16;
+
+// The state after so many lines.
+struct Checkpoint {
+  std::size_t done = 0;
+  Nodes nodes;
+  sim::CommittedTerms committed;
+  std::map<std::uint64_t, std::size_t> flying;
+};
 
 std::optional<raft::Role> core_role(const TraceRecord& record) {
   if (!record.role) return std::nullopt;
@@ -70,7 +77,7 @@ struct TraceRun::State {
   check::TraceReport report;
   std::vector<check::Difference> differences;
   std::size_t every = 1;  // lines between checkpoints
-  std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
+  std::vector<Checkpoint> checkpoints;
   bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
   std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
   std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
@@ -83,6 +90,7 @@ struct TraceRun::State {
   Nodes nodes;
   sim::CommittedTerms committed;
   std::map<std::uint64_t, std::size_t> flying;  // message id -> its send record
+  std::optional<Checkpoint> recent;  // shortly before the last seek back, since steps back repeat
   std::deque<sim::Fact> facts;
   std::optional<sim::ClusterView> view;
   std::map<std::uint64_t, raft::Message> contents;  // the view's messages, rebuilt from records
@@ -254,7 +262,7 @@ void TraceRun::State::add_actions_of_tester() {
 
 Knowledge TraceRun::State::known_before(std::size_t place, raft::NodeId id) const {
   const std::size_t checkpoint = place / every;
-  TraceNode node = checkpoints[checkpoint].first.at(id);
+  TraceNode node = checkpoints[checkpoint].nodes.at(id);
   for (std::size_t i = checkpoint * every; i < place; ++i) {
     if (records[i].node == id) node.take(records[i]);
   }
@@ -411,7 +419,8 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
   const std::size_t lines = state->records.size();
   state->every = std::max<std::size_t>(1000, lines / kCheckpoints + 1);
   for (std::size_t i = 0; i < lines; ++i) {
-    if (i % state->every == 0) state->checkpoints.emplace_back(state->nodes, state->committed);
+    if (i % state->every == 0)
+      state->checkpoints.push_back({i, state->nodes, state->committed, state->flying});
     state->apply(i);
     ++state->done;
   }
@@ -439,16 +448,16 @@ void TraceRun::seek(std::size_t lines) {
   lines = std::min(lines, s.records.size());
   s.view.reset();
   if (lines < s.done || lines / s.every > s.done / s.every) {
-    const std::size_t place = std::min(lines / s.every, s.checkpoints.size() - 1);
-    std::tie(s.nodes, s.committed) = s.checkpoints[place];
-    s.done = place * s.every;
-    s.flying.clear();
-    for (std::size_t i = 0; i < s.done; ++i) {
-      const TraceRecord& record = s.records[i];
-      if (record.known != FactKind::kSend || !record.message) continue;
-      const auto end = s.arrivals.find(*record.message);
-      if (end != s.arrivals.end() && end->second >= s.done && end->second > i)
-        s.flying[*record.message] = i;
+    constexpr std::size_t kRecentLines = 200;
+    const Checkpoint* from = &s.checkpoints[std::min(lines / s.every, s.checkpoints.size() - 1)];
+    if (s.recent && s.recent->done > from->done && s.recent->done <= lines) from = &*s.recent;
+    s.done = from->done;
+    s.nodes = from->nodes;
+    s.committed = from->committed;
+    s.flying = from->flying;
+    if (lines > s.done + 2 * kRecentLines) {
+      for (; s.done + kRecentLines < lines; ++s.done) s.apply(s.done);
+      s.recent = {s.done, s.nodes, s.committed, s.flying};
     }
   }
   // run_until() may have stopped between two lines. Go back to the time of the last played line.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <bitset>
+#include <cstdint>
 #include <vector>
 
 #include "app/explaining/step/stops.h"
@@ -33,8 +34,8 @@ std::vector<Hit> in_order(std::vector<Hit> hits);
 
 // --- trace_stops.cc
 struct TraceHits {
-  std::vector<Hit> hits;  // in order, without violations and differences
-  std::bitset<kStopKinds> reported;
+  std::vector<Hit> hits;             // in order, without violations and differences
+  std::bitset<kStopKinds> reported;  // the stops of which no hit would mean "never"
 };
 TraceHits hits_in(const explain::TraceRun& trace);
 

@@ -105,7 +105,10 @@ Result<Account> latest_line(explain::TraceRun& trace) {
     const sim::MessageView message = flying != nullptr ? *flying : message_of(fact);
     const words::Phrase of_line = account.input.title;
     account.input = message_input(message);
-    if (message.id == 0) account.input.title = of_line;
+    if (message.id == 0) {
+      account.input.kind = Input::Kind::kLine;
+      account.input.title = of_line;
+    }
     const std::optional<bool> refusal = add_from_lines(trace, line, account.input);
     if (words::Phrase what = arrival_words(account.input, refusal); !what.empty())
       account.what = std::move(what);

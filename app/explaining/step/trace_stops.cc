@@ -1,6 +1,7 @@
 // Derives the hits of stops from the lines of a trace, and finds the lines worth a step.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -15,6 +16,12 @@ namespace {
 using check::TraceRecord;
 using sim::FactKind;
 
+// Returns the term of the line's message or node, if it is certain.
+std::optional<raft::Term> term_of(const TraceRecord& record) {
+  if (record.message_term) return record.message_term;
+  return check::is_term_certain(record) ? std::optional(record.term) : std::nullopt;
+}
+
 class TraceSearch {
  public:
   explicit TraceSearch(const explain::TraceRun& trace) : trace_(trace) {}
@@ -25,16 +32,17 @@ class TraceSearch {
       if (record.known == FactKind::kDrop) see_loss(record);
       if (record.node == raft::kNoNode) continue;
       Node& node = nodes_[record.node];
-      const std::uint64_t commit = node.told.commit.value_or(0);
       if (record.known) see_log(record, node.told);
       see_term(record, node);
       node.told.take(record);
       if (!record.known) continue;
-      see_role(record, node);
-      see_commit(record, node, commit);
+      see_leader(record, node);
+      see_election(record, node);
+      see_commit(record, node);
       see_refusal(record, node);
     }
     const check::TraceReport& report = trace_.report();
+    reported_[kCommitStop] = tells_commits_ && reported_[kLeaderStop];
     reported_[kViolationStop] = !report.checked.empty();
     // Raftarium's own traces leave nothing out, so a line that they lack has not happened.
     const TraceRecord& first = trace_.line(1);
@@ -50,7 +58,9 @@ class TraceSearch {
     explain::TraceNode told;
     std::optional<raft::Term> term;             // the last one that was certain
     std::optional<raft::Term> campaigned, led;  // the terms of its last such hits
-    std::set<raft::NodeId> refused;             // candidates whose refusal is not sent yet
+    bool announced = false;          // it has become a candidate, and has not asked for votes yet
+    raft::Index commit;              // of its last `commit` line
+    std::set<raft::NodeId> refused;  // candidates whose refusal is not sent yet
   };
 
   void hit(std::size_t stop, raft::NodeId node, std::size_t line) {
@@ -94,31 +104,38 @@ class TraceSearch {
     if (starts || !node.term || rises) node.term = record.term;
   }
 
-  // Without `role` lines, a request for votes shows a candidate, and an append a leader.
-  void see_role(const TraceRecord& record, Node& node) {
+  // Without `role` lines, an append shows a leader.
+  void see_leader(const TraceRecord& record, Node& node) {
     const bool changes = record.known == FactKind::kRole && record.role;
-    const bool sends = record.known == FactKind::kSend && !node.told.role;
-    const bool campaigns = changes ? record.role == "candidate" : sends && record.type == "vote";
-    const bool leads = changes ? record.role == "leader"
-                               : sends && (record.type == "append" || record.type == "heartbeat");
-    if (changes || campaigns) reported_[kElectionStop] = true;
-    if (changes || leads) reported_[kLeaderStop] = true;
-    if (!campaigns && !leads) return;
-    const raft::Term term = changes ? record.term : record.message_term.value_or(record.term);
-    const bool certain = check::is_term_certain(record) || (sends && record.message_term);
-    std::optional<raft::Term>& last = campaigns ? node.campaigned : node.led;
-    if (certain ? std::exchange(last, term) != term : changes)
-      hit(campaigns ? kElectionStop : kLeaderStop, record.node);
+    const bool appends = record.known == FactKind::kSend && !node.told.role &&
+                         (record.type == "append" || record.type == "heartbeat");
+    if (changes || appends) reported_[kLeaderStop] = true;
+    if (changes ? record.role != "leader" : !appends) return;
+    const std::optional<raft::Term> term = term_of(record);
+    if (term ? std::exchange(node.led, term) != term : changes) hit(kLeaderStop, record.node);
   }
 
-  void see_commit(const TraceRecord& record, const Node& node, std::uint64_t before) {
-    const bool rises = record.commit && record.commit->value > before;
-    const bool commits = record.known == FactKind::kCommit && (rises || !record.commit);
-    if (commits) tells_commits_ = true;
+  // A request for votes in a new term shows an election that no `role` line has announced.
+  void see_election(const TraceRecord& record, Node& node) {
+    const bool announces = record.known == FactKind::kRole && record.role == "candidate";
+    if (!announces && (record.known != FactKind::kSend || record.type != "vote")) return;
+    const std::optional<raft::Term> term = term_of(record);
+    const bool announced = std::exchange(node.announced, announces);
+    const bool is_new = announces ? !term || term != node.campaigned : term > node.campaigned;
+    if (is_new && (announces || !announced)) hit(kElectionStop, record.node);
+    if (is_new && term) node.campaigned = term;
+  }
+
+  void see_commit(const TraceRecord& record, Node& node) {
+    if (record.known == FactKind::kStart || record.known == FactKind::kRestart)
+      node.commit = record.commit.value_or(raft::Index{});
+    if (record.known != FactKind::kCommit) return;
+    tells_commits_ = true;
+    const bool rises =
+        !record.commit || *record.commit > std::exchange(node.commit, *record.commit);
     const bool leads =
         node.told.role ? node.told.role == sim::RoleName::kLeader : node.led == record.term;
-    if (commits && leads) hit(kCommitStop, record.node);
-    reported_[kCommitStop] = tells_commits_ && reported_[kLeaderStop];
+    if (rises && leads) hit(kCommitStop, record.node);
   }
 
   // A refusal is a hit where its request arrives, if the trace shows that.
