@@ -25,9 +25,8 @@ constexpr const char* kLongerLog =
 
 using Edits = std::vector<std::pair<std::string, std::string>>;
 
-// Runs a scenario with a changed copy of raft.py. The result is its recording, which has no
-// program.
-session::Session own_run(const std::string& scenario, const Edits& edits = {}) {
+// Runs a scenario with a changed copy of raft.py.
+session::Session live_run(const std::string& scenario, const Edits& edits = {}) {
   std::stringstream whole;
   whole << std::ifstream(in_source_tree("assets/cores/raft.py")).rdbuf();
   std::string code = whole.str();
@@ -37,8 +36,12 @@ session::Session own_run(const std::string& scenario, const Edits& edits = {}) {
   std::ofstream(path) << code;
   session::RunOptions options;
   options.core = "python3 '" + path + "'";
-  const session::RunOutcome outcome = session::run_scenario_text(scenario, "test", options);
-  return *session::Session::replay(outcome.session.value().recording());
+  return session::run_scenario_text(scenario, "test", options).session.value();
+}
+
+// Returns the recording of such a run, which has no program.
+session::Session own_run(const std::string& scenario, const Edits& edits = {}) {
+  return *session::Session::replay(live_run(scenario, edits).recording());
 }
 
 session::Session never_goes_back() {
@@ -149,6 +152,7 @@ Account expect_refusal_of_entry_2(Run& run) {
             "m" + std::to_string(refusing.input.message) + ", the append after entry 2");
   EXPECT_EQ(told.input.answers.value().at, refusing.input.sent.value().at);
   EXPECT_EQ(values_text(told.nodes.at(0).state), "role=leader term=1 vote=n1 commit=2");
+  EXPECT_EQ(std::stoull(events_of(finder, "difference")), told.at.events);
   EXPECT_FALSE(told.reference) << "nothing says 'Not known' at a leader";
   return told;
 }
@@ -225,6 +229,22 @@ TEST(Sources, PlayingHaltsAtEachViolationAndDifference) {
     ASSERT_EQ(session.position(), hit->at);
   }
   EXPECT_FALSE(run_to_stop(session, stops, end, &kept));
+}
+
+TEST(Sources, PlayingGoesBackToADifferenceThatNewEventsProve) {
+  const std::string scenario = kLagging;
+  session::Session session =
+      live_run(scenario.substr(0, scenario.rfind("tick")),
+               {{"progress.next = max(progress.match, m[\"index\"]) + 1", "return"}});
+  Stops stops;
+  stops.kinds[kDifferenceStop] = true;
+  HitFinder finder;
+  const auto text = run_to_stop(session, stops, session.position().at + sim::ticks(30), &finder);
+  EXPECT_EQ(text.value().english(), "a core differs from Raft's rules, as event " +
+                                        std::to_string(session.tip().events) + " shows");
+  EXPECT_EQ(session.position(), finder.differences().at(0).at);
+  ASSERT_TRUE(run_to_stop(session, stops, session.position().at + sim::ticks(30), &finder));
+  EXPECT_EQ(session.position(), finder.differences().at(1).at);
 }
 
 TEST(Sources, AWrongAnswerIsAViolationOnceTheSessionKnowsIt) {
@@ -316,7 +336,7 @@ TEST(Sources, ALabsTraceSaysWhatItDoesNotReport) {
 }
 
 TEST(Sources, AStepBackInALongTraceShowsWhatPlayingShowed) {
-  explain::TraceRun trace = trace_of(run_of("campaign n1\nclients 2\ntick 60"));
+  explain::TraceRun trace = trace_of(run_of("campaign n1\nclients 2\ntick 120"));
   ASSERT_GT(trace.lines(), 2000U);
   const auto shown = [&trace] {
     std::string text;

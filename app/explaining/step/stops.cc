@@ -84,10 +84,7 @@ bool Hit::counts_for(const Stops& stops) const {
 
 // A copy of the run, with its checks.
 struct HitFinder::Search final : sim::FactSink {
-  void on_fact(const Fact& fact) override {
-    add_hits(fact, *hits);
-    if (compares) differences.on_fact(fact);
-  }
+  void on_fact(const Fact& fact) override { add_hits(fact, *hits); }
 
   // Runs one event, and adds the hits of its facts and of the predicates.
   bool play(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
@@ -95,7 +92,6 @@ struct HitFinder::Search final : sim::FactSink {
     hits = &into;
     world->set_observer(this);
     if (!play_next(session, *world)) return false;
-    if (differences.wants_view()) differences.after_event(world->cluster().nodes_view());
     if (predicates.empty()) return true;
     const sim::ClusterView view = world->cluster().view();
     for (std::size_t i = 0; i < predicates.size(); ++i) {
@@ -108,8 +104,6 @@ struct HitFinder::Search final : sim::FactSink {
 
   std::unique_ptr<session::World> world;
   std::vector<bool> held;  // the predicates that held after the last event
-  bool compares = false;   // only an own core can differ
-  check::DifferenceFinder differences;
   std::vector<Hit>* hits = nullptr;
 };
 
@@ -119,7 +113,7 @@ HitFinder& HitFinder::operator=(HitFinder&&) noexcept = default;
 HitFinder::~HitFinder() = default;
 
 const std::vector<check::Difference>& HitFinder::differences() const {
-  return search_ ? search_->differences.found() : trace_differences_;
+  return search_ ? search_->world->differences().found() : trace_differences_;
 }
 
 void HitFinder::start(const session::Session& session,
@@ -134,12 +128,8 @@ void HitFinder::start(const session::Session& session,
   if (failed_) return;
   search_ = std::make_unique<Search>();
   search_->world = std::make_unique<session::World>(boot->clone());
-  search_->compares = boot->config().program != nullptr;
-  unreported_[kDifferenceStop] = !search_->compares;
+  unreported_[kDifferenceStop] = boot->config().program == nullptr;
   const sim::Cluster& copy = search_->world->cluster();
-  for (const Fact& fact : session::start_facts(copy)) {
-    if (search_->compares) search_->differences.on_fact(fact);
-  }
   for (const scenario::Predicate& predicate : predicates_)
     search_->held.push_back(scenario::evaluate(predicate, copy.view()));
 }
@@ -188,6 +178,7 @@ void HitFinder::follow(const explain::TraceRun& trace, const std::function<bool(
   TraceHits found = hits_in(trace);
   hits_ = std::move(found.hits);
   unreported_ = ~found.reported;
+  trace_differences_ = trace.differences();
   set_late_hits(hits_of(trace.report().violations, trace_differences_));
   for (const Hit& hit : hits_) unreported_[hit.stop] = false;
   permille_ = 1000;

@@ -9,6 +9,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/hit_parts.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/trace_doubts.h"
 
 namespace step {
 namespace {
@@ -27,8 +28,10 @@ class TraceSearch {
   explicit TraceSearch(const explain::TraceRun& trace) : trace_(trace) {}
 
   TraceHits search() && {
+    check::TraceDoubts doubts;
     for (line_ = 1; line_ <= trace_.lines(); ++line_) {
       const TraceRecord& record = trace_.line(line_);
+      doubts.add(record);
       if (record.known == FactKind::kDrop) see_loss(record);
       if (record.node == raft::kNoNode) continue;
       Node& node = nodes_[record.node];
@@ -43,6 +46,7 @@ class TraceSearch {
     }
     const check::TraceReport& report = trace_.report();
     reported_[kCommitStop] = tells_commits_ && reported_[kLeaderStop];
+    if (doubts.any()) reported_[kDifferenceStop] = false;
     reported_[kViolationStop] = !report.checked.empty();
     // Raftarium's own traces leave nothing out, so a line that they lack has not happened.
     const TraceRecord& first = trace_.line(1);
