@@ -14,16 +14,17 @@ import (
 
 const coreDir = "lab_core"
 
-func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
+func parseCoreOptions(args []string, messages io.Writer) (program string, debug bool, err error) {
 	flags := newFlags("core", messages)
 	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
+	flags.BoolVar(&debug, "debug", false, "build it for Delve: with symbols, and without optimisation")
 	if err := flags.Parse(args); err != nil {
-		return "", err
+		return "", false, err
 	}
 	if flags.NArg() > 0 {
-		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+		return "", false, fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
 	}
-	return program, nil
+	return program, debug, nil
 }
 
 func (o *overlay) addCore() error {
@@ -35,25 +36,29 @@ func (o *overlay) addCore() error {
 		return err
 	}
 	o.put("labrpc/lab_relay.go", "labrpc/relay.go")
-	for _, name := range []string{"protocol", "server", "places", "storage", "network", "ready"} {
+	for _, name := range []string{"protocol", "server", "places", "lines", "storage", "network", "ready"} {
 		o.put(coreDir+"/"+name+".go", "core/"+name+".go")
 	}
 	o.texts[o.lab.path(coreDir+"/names.go")] = insideFile("../names.go")
 	return o.save()
 }
 
-func (o *overlay) buildCore(ctx context.Context, program string) error {
+func (o *overlay) buildCore(ctx context.Context, program string, debug bool) error {
 	if err := o.addCore(); err != nil {
 		return err
 	}
-	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
+	how := "-ldflags=-s -w"
+	if debug {
+		how = "-gcflags=./...=-N -l"
+	}
+	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", how, "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
 		return o.buildError(o.lab.raft, output)
 	}
 	return nil
 }
 
 func buildCore(ctx context.Context, args []string, out *console) error {
-	program, err := parseCoreOptions(args, os.Stderr)
+	program, debug, err := parseCoreOptions(args, os.Stderr)
 	if err != nil {
 		return err
 	}
@@ -70,7 +75,7 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	}
 	defer os.RemoveAll(o.work)
 	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
-	if err := o.buildCore(ctx, path); err != nil {
+	if err := o.buildCore(ctx, path, debug); err != nil {
 		return err
 	}
 	if !strings.Contains(program, "/") {

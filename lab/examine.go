@@ -142,7 +142,7 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	default:
 		e.out.progress("building your Raft as a core")
 		core := filepath.Join(e.overlay.work, "my-raft")
-		err := e.overlay.buildCore(ctx, core)
+		err := e.overlay.buildCore(ctx, core, false)
 		if core = shellWord(core); err == nil {
 			err = e.check(ctx, core, parts)
 		}

@@ -301,7 +301,8 @@ func TestTheTraceTellsWhatTheTestDidAndWhichLineSent(t *testing.T) {
 	trace := string(p.lab.traceOf(must(p.play(context.Background(), 1, detailed)).retelling.events))
 	for _, want := range []string{`The test cuts off server \d`, `The test connects`, `The test waits for agreement on \d+"`, `The test waits for a leader`,
 		`"type":"vote",.*"source":"raft1/raft.go:\d+ \(campaign\)","id":\d+,"cause"`, `"type":"append-reply",.*"source":"raft1/raft.go:\d+ \(AppendEntries\)"`,
-		`"role":"leader","vote":\d,"id":\d+,"cause"`, `"kind":"commit",.*"cause"`, `"kind":"send".*\n.*"kind":"drop"`} {
+		`"role":"leader","vote":\d,"id":\d+,"cause"`, `"kind":"commit",.*"cause"`, `"kind":"durable",.*"source":"raft1/raft.go:\d+ `,
+		`"kind":"send".*\n.*"kind":"drop"`} {
 		if !regexp.MustCompile(want).MatchString(trace) {
 			t.Errorf("no line matches %s", want)
 		}

@@ -238,7 +238,8 @@ func (t *teller) settle(s *server) {
 			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Count > len(s.state.whole) {
 				last = s.log.last()
 			}
-			t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
+			id := t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
+			t.setSource(id, clue{stack: r.Stack})
 		}
 	}
 	s.waiting = nil

@@ -17,7 +17,7 @@ type event struct {
 	group     string
 	fields    []any // names and values in turn
 	id, cause int   // 0: none
-	source    *clue // for a send
+	source    *clue // for a send or a save
 }
 
 // A tick of the trace is 10 ms.

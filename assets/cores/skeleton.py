@@ -317,8 +317,8 @@ class Raft:
 # The frame: it reads the calls, and writes the answers. It needs no change.
 
 # Each call is a method of Raft, and these fields are its arguments.
-CALLS = {"tick": [], "step": ["message"], "propose": ["data"], "campaign": [], "transfer": ["to"], "change": ["change"],
-         "apply_change": ["change"], "compact": ["snapshot"], "advance": []}
+CALLS: Json = {"tick": [], "step": ["message"], "propose": ["data"], "campaign": [], "transfer": ["to"], "change": ["change"],
+               "apply_change": ["change"], "compact": ["snapshot"], "advance": []}
 LIBRARY = ("<", os.path.dirname(os.__file__))
 
 
@@ -359,7 +359,8 @@ class Lines:
         return self.note
 
     def report(self, error: Any = None) -> list[Json]:
-        innermost, link = {}, error and error.__traceback__
+        innermost: Json = {}
+        link = error and error.__traceback__
         while link:
             innermost, link = self.functions.get(link.tb_frame.f_code, innermost), link.tb_next
         innermost["raised"] = type(error).__name__
@@ -376,10 +377,9 @@ def run_in_debugger(function: Any, *arguments: Any) -> Any:
         return function(*arguments)  # step into this call
     import pdb
     sys.stdout = sys.__stdout__
-    result = pdb.Pdb().runcall(function, *arguments)
-    if function is Raft and result is None:  # you have quit
-        sys.exit()
-    return result
+    debugger: Any = pdb.Pdb()
+    debugger.set_quit = sys.exit  # otherwise half a call would get an answer
+    return debugger.runcall(function, *arguments)
 
 
 def carry_out(raft: Any, request: Json, run: Any) -> tuple[Raft, Json]:

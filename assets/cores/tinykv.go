@@ -17,10 +17,13 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"io/ioutil"
 	"log"
 	"math/rand"
 	"os"
 	"reflect"
+	"runtime"
+	"strings"
 	"unsafe"
 
 	pb "github.com/pingcap-incubator/tinykv/proto/pkg/eraftpb"
@@ -29,7 +32,9 @@ import (
 
 // A call is a line of standard input. Each kind of call fills some of the fields.
 type call struct {
-	Call string `json:"call"`
+	Call  string `json:"call"`
+	Lines bool   `json:"lines"` // Step asks for the lines that run
+	Stop  bool   `json:"stop"`  // a debugger should stop here
 
 	// start
 	ID            uint64       `json:"id"`
@@ -70,9 +75,10 @@ type status struct {
 }
 
 type answer struct {
-	Ready  *ready  `json:"ready,omitempty"`
-	Status *status `json:"status,omitempty"`
-	Error  string  `json:"error,omitempty"`
+	Ready  *ready   `json:"ready,omitempty"`
+	Status *status  `json:"status,omitempty"`
+	Error  string   `json:"error,omitempty"`
+	Lines  *[]place `json:"lines,omitempty"`
 }
 
 // The lab's storage in memory. Raftarium has the disk; this is what the core reads of it.
@@ -219,12 +225,65 @@ func (n *node) status() *status {
 	return s
 }
 
+// A place is a line that is known to have run. Step asks for them, in a process of its own.
+type place struct {
+	File string `json:"file"`
+	Ran  []int  `json:"ran"`
+	Did  string `json:"did,omitempty"`
+}
+
+// A logWatch passes on what is logged. While `places` is set, it adds the lines that led to it.
+type logWatch struct{ places *[]place }
+
+func (w *logWatch) Write(text []byte) (int, error) {
+	if w.places != nil {
+		var stack [32]uintptr
+		var found []place
+		frames, did := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), "printed"
+		for more := true; more; {
+			var frame runtime.Frame
+			frame, more = frames.Next()
+			if strings.Contains(frame.Function, "/raft.") && !strings.Contains(frame.Function, "Logger)") {
+				found, did = append([]place{{frame.File, []int{frame.Line}, did}}, found...), ""
+			}
+		}
+		*w.places = append(*w.places, found...)
+	}
+	return os.Stderr.Write(text)
+}
+
+var logged logWatch
+
+// input returns standard input, or the file from `raftarium core calls` that the arguments name.
+func input() *os.File {
+	for _, word := range os.Args[1:] {
+		if !strings.HasPrefix(word, "-") {
+			file, err := os.Open(word)
+			if err != nil {
+				log.Fatalln("the file of calls cannot be read:", err)
+			}
+			return file
+		}
+	}
+	return os.Stdin
+}
+
+// inDebugger asks Linux. On other systems, the last argument --debug says so.
+func inDebugger() bool {
+	if status, err := ioutil.ReadFile("/proc/self/status"); err == nil {
+		return !strings.Contains(string(status), "TracerPid:\t0\n")
+	}
+	return os.Args[len(os.Args)-1] == "--debug"
+}
+
 func main() {
 	// Standard output has the answers alone: what the core prints goes to standard error.
-	calls, answers := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	calls, answers := json.NewDecoder(input()), json.NewEncoder(os.Stdout)
 	os.Stdout = os.Stderr
 	log.SetFlags(0) // the same run prints the same lines
+	log.SetOutput(&logged)
 
+	debugging := inDebugger()
 	var n *node
 	for {
 		var c call
@@ -235,6 +294,13 @@ func main() {
 		}
 		var a answer
 		var err error
+		if c.Lines {
+			a.Lines = &[]place{}
+		}
+		logged.places = a.Lines
+		if c.Stop && debugging {
+			runtime.Breakpoint() // the call comes next: set a breakpoint in Raft's code, and continue
+		}
 		if c.Call == "start" {
 			n, err = start(c)
 		} else {
@@ -250,6 +316,9 @@ func main() {
 		}
 		if n != nil {
 			a.Status = n.status()
+		}
+		if debugging && len(os.Args) > 1 && !c.Stop {
+			continue // thousands of earlier answers would only fill the terminal
 		}
 		if err := answers.Encode(a); err != nil {
 			return

@@ -727,16 +727,17 @@ func oneLine(text string) string {
 
 const coreDir = "lab_core"
 
-func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
+func parseCoreOptions(args []string, messages io.Writer) (program string, debug bool, err error) {
 	flags := newFlags("core", messages)
 	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
+	flags.BoolVar(&debug, "debug", false, "build it for Delve: with symbols, and without optimisation")
 	if err := flags.Parse(args); err != nil {
-		return "", err
+		return "", false, err
 	}
 	if flags.NArg() > 0 {
-		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+		return "", false, fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
 	}
-	return program, nil
+	return program, debug, nil
 }
 
 func (o *overlay) addCore() error {
@@ -748,25 +749,29 @@ func (o *overlay) addCore() error {
 		return err
 	}
 	o.put("labrpc/lab_relay.go", "labrpc/relay.go")
-	for _, name := range []string{"protocol", "server", "places", "storage", "network", "ready"} {
+	for _, name := range []string{"protocol", "server", "places", "lines", "storage", "network", "ready"} {
 		o.put(coreDir+"/"+name+".go", "core/"+name+".go")
 	}
 	o.texts[o.lab.path(coreDir+"/names.go")] = insideFile("../names.go")
 	return o.save()
 }
 
-func (o *overlay) buildCore(ctx context.Context, program string) error {
+func (o *overlay) buildCore(ctx context.Context, program string, debug bool) error {
 	if err := o.addCore(); err != nil {
 		return err
 	}
-	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
+	how := "-ldflags=-s -w"
+	if debug {
+		how = "-gcflags=./...=-N -l"
+	}
+	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", how, "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
 		return o.buildError(o.lab.raft, output)
 	}
 	return nil
 }
 
 func buildCore(ctx context.Context, args []string, out *console) error {
-	program, err := parseCoreOptions(args, os.Stderr)
+	program, debug, err := parseCoreOptions(args, os.Stderr)
 	if err != nil {
 		return err
 	}
@@ -783,7 +788,7 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	}
 	defer os.RemoveAll(o.work)
 	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
-	if err := o.buildCore(ctx, path); err != nil {
+	if err := o.buildCore(ctx, path, debug); err != nil {
 		return err
 	}
 	if !strings.Contains(program, "/") {
@@ -925,7 +930,7 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	default:
 		e.out.progress("building your Raft as a core")
 		core := filepath.Join(e.overlay.work, "my-raft")
-		err := e.overlay.buildCore(ctx, core)
+		err := e.overlay.buildCore(ctx, core, false)
 		if core = shellWord(core); err == nil {
 			err = e.check(ctx, core, parts)
 		}
@@ -4095,7 +4100,8 @@ func (t *teller) settle(s *server) {
 			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Count > len(s.state.whole) {
 				last = s.log.last()
 			}
-			t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
+			id := t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
+			t.setSource(id, clue{stack: r.Stack})
 		}
 	}
 	s.waiting = nil
@@ -6055,7 +6061,7 @@ type event struct {
 	group     string
 	fields    []any // names and values in turn
 	id, cause int   // 0: none
-	source    *clue // for a send
+	source    *clue // for a send or a save
 }
 
 // A tick of the trace is 10 ms.
@@ -6684,6 +6690,79 @@ func recordWrite(changes []change) {
 	})
 }
 `,
+	"core/lines.go": `//` + `go:build lab && go1.21
+
+package main
+
+// Names the student's lines that send, save or take the lock in one call, and stops a debugger there.
+
+import (
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// A place is a line that is known to have run. Step asks for them, in a process of its own.
+type place struct {
+	File string ` + "`" + `json:"file"` + "`" + `
+	Ran  []int  ` + "`" + `json:"ran"` + "`" + `
+	Did  string ` + "`" + `json:"did,omitempty"` + "`" + `
+}
+
+var (
+	places   *[]place // set during a call that asks for its lines
+	stopping bool     // a debugger should stop when the student's code takes its lock
+)
+
+// notePlaces adds the student's lines on the stack. The innermost one has done ` + "`" + `did` + "`" + `.
+func notePlaces(did string) {
+	if places == nil {
+		return
+	}
+	var stack [32]uintptr
+	frames := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])])
+	for more := true; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		// GetState runs only because we ask.
+		if strings.HasSuffix(frame.Function, ").GetState") {
+			return
+		}
+		if strings.HasPrefix(frame.Function, "MODULE/RAFT"+".") && !strings.Contains(frame.Function, "(*Persister)") {
+			if !slices.ContainsFunc(*places, func(p place) bool { return p.File == frame.File && p.Ran[0] == frame.Line }) {
+				*places = append(*places, place{frame.File, []int{frame.Line}, did})
+			}
+			did = ""
+		}
+	}
+}
+
+// answerWithLines puts the place last that Step should open at: for a message, its handler.
+func (s *server) answerWithLines(c call) answer {
+	if places, stopping = nil, c.Stop && inDebugger(); c.Lines {
+		places = &[]place{}
+	}
+	a := s.answer(c)
+	a.Lines, places = places, nil
+	if c.Lines && c.Call == "step" {
+		slices.Reverse(*a.Lines)
+	} else if c.Lines {
+		// Loops that only poll take the lock, too.
+		locks := slices.DeleteFunc(slices.Clone(*a.Lines), func(p place) bool { return p.Did != "locked" })
+		*a.Lines = append(locks, slices.DeleteFunc(*a.Lines, func(p place) bool { return p.Did == "locked" })...)
+	}
+	return a
+}
+
+// inDebugger asks Linux. On other systems, the last argument --debug says so.
+func inDebugger() bool {
+	if status, err := os.ReadFile("/proc/self/status"); err == nil {
+		return !strings.Contains(string(status), "TracerPid:\t0\n")
+	}
+	return os.Args[len(os.Args)-1] == "--debug"
+}
+`,
 	"core/network.go": `//` + `go:build lab && go1.21
 
 package main
@@ -6741,6 +6820,7 @@ func (s *server) send(to int, method string, args, reply any) bool {
 		labrpc.Unmarshall(answer, reply)
 		return true
 	}
+	notePlaces("sent")
 	s.calls++
 	id, back := s.calls, make(chan []byte, 1)
 	m := s.describe(method, args, request)
@@ -6957,7 +7037,15 @@ func (w *lockWatch) Locking() {
 	}
 }
 
-func (w *lockWatch) Locked()    { runtime.Callers(2, w.takenAt[:]) }
+func (w *lockWatch) Locked() {
+	runtime.Callers(2, w.takenAt[:])
+	notePlaces("locked")
+	if stopping {
+		stopping = false
+		runtime.Breakpoint() // step out twice, and you are in your code
+	}
+}
+
 func (w *lockWatch) Unlocking() {}
 
 func placeIn(stack []uintptr) string {
@@ -7038,6 +7126,7 @@ type call struct {
 	Snapshot     snapshot
 	Disk, Data   []byte
 	Message      message
+	Lines, Stop  bool
 }
 
 type ready struct {
@@ -7063,9 +7152,10 @@ type status struct {
 }
 
 type answer struct {
-	Ready  *ready  ` + "`" + `json:"ready,omitempty"` + "`" + `
-	Status *status ` + "`" + `json:"status,omitempty"` + "`" + `
-	Error  string  ` + "`" + `json:"error,omitempty"` + "`" + `
+	Ready  *ready   ` + "`" + `json:"ready,omitempty"` + "`" + `
+	Status *status  ` + "`" + `json:"status,omitempty"` + "`" + `
+	Error  string   ` + "`" + `json:"error,omitempty"` + "`" + `
+	Lines  *[]place ` + "`" + `json:"lines,omitempty"` + "`" + `
 }
 
 // stop ends the process. Raftarium then halts the node, and shows this sentence.
@@ -7107,9 +7197,14 @@ func (s *server) answer(c call) answer {
 func main() {
 	const callsPerCollection = 500
 	in, out, s := json.NewDecoder(labrpc.Calls), json.NewEncoder(labrpc.Answers), new(server)
+	labrpc.AfterSave = func() { notePlaces("wrote") }
+	quiet := len(os.Args) > 1 && inDebugger() // thousands of earlier answers would only fill the terminal
 	for calls := 1; ; calls++ {
 		var c call
-		if in.Decode(&c) != nil || out.Encode(s.answer(c)) != nil {
+		if in.Decode(&c) != nil {
+			return
+		}
+		if a := s.answerWithLines(c); (c.Stop || !quiet) && out.Encode(a) != nil {
 			return
 		}
 		if calls%callsPerCollection == 0 {
@@ -8357,9 +8452,13 @@ func travel(bytes int) {
 	Spend(machine.latency/2 + upTo(machine.latency) + time.Duration(bytes)*timePerByte)
 }
 
+// AfterSave is set by a core.
+var AfterSave = func() {}
+
 // Saved is called at the end of each Save of the lab's Persister.
 func Saved(persister any, state []byte) {
 	recordSave(persister, state)
+	AfterSave()
 	Spend(time.Duration(len(state)) * timePerByte)
 }
 
@@ -8809,10 +8908,28 @@ var (
 	Answers io.Writer
 )
 
+// input returns standard input, or the file from ` + "`" + `raftarium core calls` + "`" + ` that the first argument names.
+func input() *os.File {
+	if len(os.Args) == 1 {
+		return os.Stdin
+	}
+	file, err := os.Open(os.Args[1])
+	if err != nil {
+		refuse()
+	}
+	return file
+}
+
+func refuse() {
+	fmt.Fprintln(os.Stderr, "This is your Raft as a core. Run: raftarium --core", os.Args[0])
+	fmt.Fprintln(os.Stderr, "It also plays a file from ` + "`" + `raftarium core calls` + "`" + `, if you name one that exists.")
+	os.Exit(2)
+}
+
 // takeSeed reads the seed from the first call. Many students seed their random numbers with the time
 // while their package is initialised, so the clock must differ from server to server by then.
 func takeSeed() {
-	in := bufio.NewReader(os.Stdin)
+	in := bufio.NewReader(input())
 	line, _ := in.ReadBytes('\n')
 	var start struct{ Seed uint32 }
 	_ = json.Unmarshal(line, &start)
@@ -8830,9 +8947,8 @@ func init() {
 		takeSeed()
 		return
 	}
-	if info, err := os.Stdin.Stat(); len(os.Args) > 1 || err == nil && info.Mode()&os.ModeCharDevice != 0 {
-		fmt.Fprintln(os.Stderr, "This is your Raft as a core. Run: raftarium --core", os.Args[0])
-		os.Exit(2)
+	if info, err := os.Stdin.Stat(); len(os.Args) == 1 && err == nil && info.Mode()&os.ModeCharDevice != 0 {
+		refuse()
 	}
 	program, err := os.Executable()
 	if err != nil {

@@ -1,5 +1,5 @@
-// Measures a step with the student's lines in a run of 1,000 ticks of raft.py. The times are wall
-// times, because the lines come from another process.
+// Measures a step with the student's lines in a run of 1,000 ticks of raft.py. The wall time
+// includes the wait for the program's process, and the CPU time does not.
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
@@ -12,6 +12,7 @@
 #include "app/explaining/step/own_lines.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
+#include "tests/bench/cpu_time.h"
 #include "tests/source_tree.h"
 
 namespace {
@@ -20,17 +21,23 @@ namespace {
 template <class Work>
 bool measure(const char* name, std::size_t count, const Work& work) {
   using Clock = std::chrono::steady_clock;
-  std::vector<std::int64_t> times;
+  std::vector<std::int64_t> times, cpu_times;
   while (times.size() < count) {
     const Clock::time_point start = Clock::now();
+    const std::int64_t cpu_start = cpu_microseconds();
     if (!work()) return false;
+    cpu_times.push_back(cpu_microseconds() - cpu_start);
     times.push_back((Clock::now() - start) / std::chrono::microseconds(1));
   }
   std::sort(times.begin(), times.end());
-  std::puts(
-      json::Object{{"move", name}, {"median_us", times[count / 2]}, {"worst_us", times.back()}}
-          .text()
-          .c_str());
+  std::sort(cpu_times.begin(), cpu_times.end());
+  std::puts(json::Object{{"move", name},
+                         {"median_us", times[count / 2]},
+                         {"worst_us", times.back()},
+                         {"median_cpu_us", cpu_times[count / 2]},
+                         {"worst_cpu_us", cpu_times.back()}}
+                .text()
+                .c_str());
   return true;
 }
 
@@ -58,10 +65,12 @@ int main() {
   const auto forward = [&] { return session.step_event() && show(); };
   const std::uint64_t events = session.position().events;
   std::uint64_t target = 0;
-  const auto jump = [&] {
-    target = (target + events * 37 / 100) % (events - 500);
-    return session.seek(session::AtEvent{target + 300}) && show();
+  const auto seek = [&] {
+    target = (target + events * 37 / 100) % (events - 600);
+    return session.seek(session::AtEvent{target + 300}).has_value();
   };
+  const auto jump = [&] { return seek() && show(); };
+  const auto jump_without_lines = [&] { return seek() && accountant.latest(session); };
   // The window looks ahead once in each frame.
   const auto look_ahead = [&] {
     while (finder.look_ahead(session)) std::this_thread::sleep_for(std::chrono::milliseconds(16));
@@ -70,6 +79,7 @@ int main() {
   const bool cold = measure("back at the end, without looking ahead", 20, back);
   finder = {};
   const bool done = cold && measure("looking ahead", 1, look_ahead) && measure("jump", 20, jump) &&
+                    measure("jump without lines", 20, jump_without_lines) &&
                     measure("back", 250, back) && measure("forward", 250, forward);
   return done && listings > 0 ? 0 : 1;
 }

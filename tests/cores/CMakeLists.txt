@@ -12,3 +12,9 @@ set_tests_properties(cores.tinykv PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME cores.trace
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/trace_test.py $<TARGET_FILE:raftarium>)
 set_tests_properties(cores.trace PROPERTIES SKIP_RETURN_CODE 77)
+foreach(name Python Delve Gdb)
+  string(TOLOWER cores.debugger_${name} test)
+  add_test(NAME ${test}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/debugger_test.py $<TARGET_FILE:raftarium> ${name})
+  set_tests_properties(${test} PROPERTIES SKIP_RETURN_CODE 77)
+endforeach()

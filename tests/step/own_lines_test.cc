@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -141,7 +142,12 @@ TEST_F(OwnLinesTest, DeeperFunctionsAreInAFoldOrHaveABlock) {
 TEST_F(OwnLinesTest, EachEventFitsItsRowsAndHasNothingOfTheFrame) {
   write_core();
   play(std::string(kLagging) + "crash n2\nrestart n2\ntransfer n3\ntick 4\n");
-  const std::string before = session::link_fragment(session_->recording(), session_->position());
+  const auto stored = [this] {
+    EXPECT_TRUE(session_->save(path("a.raftrec")));
+    return *files::read_file(path("a.raftrec"), 1 << 24) +
+           session::link_fragment(session_->recording(), session_->position());
+  };
+  const std::string before = stored();
   std::size_t listed = 0;
   while (session_->position().events > 0 && session_->back()) {
     for (std::uint64_t node = 1; node <= 3; ++node) {
@@ -159,8 +165,7 @@ TEST_F(OwnLinesTest, EachEventFitsItsRowsAndHasNothingOfTheFrame) {
   }
   EXPECT_GT(listed, 100U);
   ASSERT_TRUE(session_->seek(session::AtEnd{}));
-  EXPECT_EQ(session::link_fragment(session_->recording(), session_->position()), before)
-      << "neither lines nor source may enter the recording";
+  EXPECT_TRUE(stored() == before) << "neither lines nor source may enter the recording";
 }
 
 TEST_F(OwnLinesTest, ACallThatRaisesOpensWhereItDid) {
@@ -186,6 +191,7 @@ TEST_F(OwnLinesTest, AnEditLightsNothingFalse) {
   write_core(kGoesBack, "            # Two more\n            # lines.\n");
   const Listing moved = lines(1).listing;
   EXPECT_THAT(moved.functions.at(1).ran, ElementsAre(head + 1, head + 2, head + 5));
+  EXPECT_THAT(moved.caption.english(), HasSubstr("Edited since"));
 
   for (const std::string_view edit : {kGoesBack, std::string_view("  (\n")}) {
     write_core(kGoesBack, edit);
@@ -292,6 +298,26 @@ TEST_F(OwnLinesTest, ATraceShowsTheLineThatSent) {
   EXPECT_EQ(lines_of_trace("../raft1/raft.go:6", path("out")).lack, NoLines::kNeedsFolder);
 }
 
+TEST_F(OwnLinesTest, AnArrivalInATraceShowsWhatItLeadsTo) {
+  write("raft.go", "func ask() {\n\tsend()\n}\n\nfunc vote() {\n\tpersist()\n\tother()\n}\n");
+  const std::string first =
+      R"({"tick":1,"node":1,"kind":"send","term":1,"type":"vote","to":2,"message":1,"source":"raft.go:2"}
+{"tick":2,"node":2,"kind":"receive","term":1,"message":1,"id":7}
+{"tick":2,"node":2,"kind":"durable","term":1,"source":"raft.go:7"}
+)";
+  const auto rows_at_arrival = [this](const std::string& text) {
+    explain::TraceRun trace = *explain::TraceRun::read(text, "t.jsonl");
+    trace.seek(2);
+    return rows_of(finder_.latest(trace, folder_, 20).listing.lines);
+  };
+  EXPECT_THAT(rows_at_arrival(first), Contains("* send() <it sent a message here>"));
+  EXPECT_THAT(
+      rows_at_arrival(
+          first +
+          R"({"tick":2,"node":2,"kind":"durable","term":1,"cause":7,"source":"raft.go:6"})"),
+      ElementsAre("func vote() {", "* persist() <it wrote to its disk here>", "other()", "}"));
+}
+
 TEST(PrintedLinesTest, AGoPanicAndALoggerNameTheirLines) {
   own::Step call;
   call.printed = {"2026/01/02 raft.go:12: [info] votes",
@@ -302,7 +328,7 @@ TEST(PrintedLinesTest, AGoPanicAndALoggerNameTheirLines) {
                   "goroutine 2 [sleep]:",
                   "\t/my lab/raft/raft.go:99 +0x2"};
   std::vector<std::string> places;
-  for (const own::ReportedFunction& one : own::printed_lines(call))
+  for (const own::ReportedFunction& one : own::printed_lines(call.printed))
     places.push_back(one.file + ":" + std::to_string(one.ran.at(0)) + " " + one.did);
   EXPECT_THAT(places, ElementsAre("raft.go:12 printed", "/my lab/raft/raft.go:7 failed",
                                   "/my lab/raft/log.go:41 failed"));

@@ -311,7 +311,7 @@ void read_display_fields(const MemberIndex& object, TraceRecord& record) {
     return object[key].is(Kind::kText) ? object[key].text : std::string();
   };
   if (record.known == FactKind::kStart) record.first_server = small_number(object["first_server"]);
-  if (record.known == FactKind::kSend) record.source = text("source");
+  record.source = text("source");
   record.of_tester = record.kind == "tester" && record.node.value == 0;
   if (!record.of_tester) return;
   record.reason = text("reason");

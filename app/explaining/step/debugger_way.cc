@@ -112,11 +112,12 @@ DebuggerWay way_with_delve(const char* mode, const std::string& program, Command
                            const std::string& calls, bool of_lab) {
   DebuggerWay way{"Delve"};
   // The core stops in its frame. From there, these commands lead into the student's code.
+  const std::string break_at_entries =
+      R"(break /raft\.(newRaft|NewRawNode|.*[Rr]aft.\.(Step|tick.*))"
+      R"(|.*\.(Advance|ApplyConfChange|CreateSnapshot))$/)";
   const CommandWords script =
       of_lab ? CommandWords{"continue", "stepout", "stepout"}
-             : CommandWords{"continue", R"(break /raft\.(\(\*[Rr]aft\)\.([Ss]tep|tick)|newRaft)$/)",
-                            R"(break /raft\.\(\*RawNode\)\.(Advance|ApplyConfChange)$/)",
-                            "continue", "clearall"};
+             : CommandWords{"continue", break_at_entries, "continue", "clearall"};
   const std::string script_file = calls + ".dlv";
   if (on_windows()) {
     for (const std::string& line : script) way.command += "echo \"" + line + "\"; ";

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdint>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -20,12 +22,16 @@ OwnLines without_lines(words::Phrase why, NoLines lack = NoLines::kNone) {
   return {.lack = lack, .why = std::move(why)};
 }
 
+OwnLines lines_pending() {
+  return {.why = words::phrase("Your program is repeating the earlier calls…"), .pending = true};
+}
+
 words::Phrase remark_on_known_line(const std::string& did) {
   if (did == "sent") return words::phrase("it sent a message here");
   if (did == "wrote") return words::phrase("it wrote to its disk here");
   if (did == "printed") return words::phrase("it printed here");
   if (did == "failed") return words::phrase("it failed here");
-  if (did == "received") return words::phrase("it received the message here");
+  if (did == "locked") return words::phrase("it took the lock here");
   return {};
 }
 
@@ -126,7 +132,8 @@ OwnLines with_listing(Listing listing, words::Phrase caption) {
 }
 
 // Reads a place such as "raft1/raft.go:221 (campaign)".
-std::optional<own::ReportedFunction> place_in_trace(std::string_view text) {
+std::optional<own::ReportedFunction> place_in_trace(const check::TraceRecord& record) {
+  std::string_view text = record.source;
   own::ReportedFunction place;
   if (const std::size_t open = text.rfind(" ("); open != text.npos && text.ends_with(')')) {
     place.name = text.substr(open + 2, text.size() - open - 3);
@@ -135,10 +142,32 @@ std::optional<own::ReportedFunction> place_in_trace(std::string_view text) {
   const std::size_t colon = text.rfind(':');
   std::size_t line = 0;
   if (colon != text.npos) std::from_chars(text.data() + colon + 1, text.data() + text.size(), line);
-  if (line == 0) return std::nullopt;
+  // Some traces mean an address by `source`, such as 10.0.0.1:80.
+  if (line == 0 || colon == 0 || (text[colon - 1] >= '0' && text[colon - 1] <= '9'))
+    return std::nullopt;
   place.file = text.substr(0, colon);
   place.ran = {line};
+  if (record.known == sim::FactKind::kSend) place.did = "sent";
+  if (record.known == sim::FactKind::kDurable) place.did = "wrote";
   return place;
+}
+
+// Returns the places of the trace's later lines that the node has written because of this one.
+own::LineReport places_caused_by(const explain::TraceRun& trace, std::size_t number) {
+  constexpr std::size_t kMostLines = 200;
+  const check::TraceRecord& cause = trace.line(number);
+  std::vector<std::optional<std::uint64_t>> ids{cause.id};
+  own::LineReport places;
+  for (std::size_t at = number + 1; at <= std::min(trace.lines(), number + kMostLines); ++at) {
+    const check::TraceRecord& later = trace.line(at);
+    const bool follows =
+        trace.links(at).input == number ||
+        (later.cause && std::find(ids.begin(), ids.end(), later.cause) != ids.end());
+    if (later.node != cause.node || !follows) continue;
+    ids.push_back(later.id);
+    if (auto place = place_in_trace(later)) places.push_back(*std::move(place));
+  }
+  return places;
 }
 
 }  // namespace
@@ -146,7 +175,10 @@ std::optional<own::ReportedFunction> place_in_trace(std::string_view text) {
 struct LineFinder::State {
   // Returns null if the user has given no command.
   own::LineReplay* replay_for(const std::shared_ptr<own::Program>& wanted) {
-    if (wanted != program) calls = {};
+    if (wanted != program) {
+      calls = {};
+      edited = false;
+    }
     if (wanted != program || wanted->command() != command) replay.reset();
     program = wanted;
     command = wanted->command();
@@ -161,6 +193,7 @@ struct LineFinder::State {
   CallFinder calls;
   std::optional<own::LineReplay> replay;
   std::optional<std::chrono::milliseconds> patience;
+  bool edited = false;  // the program has changed since it was first asked
 };
 
 OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folder,
@@ -171,12 +204,15 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
   const own::Step& call = main_call(made);
   for (const own::Step* one : made) {
     if (own::kind_of_call(*one) == "advance" && one != &call) continue;
-    if (replay->lines_of(*one, deadline) != nullptr) continue;
-    OwnLines out = without_lines(words::phrase("Your program is repeating the earlier calls…"));
-    out.pending = true;
-    return out;
+    if (replay->lines_of(*one, deadline) == nullptr) return lines_pending();
   }
-  const own::CallLines& lines = *replay->lines_of(call, deadline);
+  const own::CallLines* found = replay->lines_of(call, deadline);
+  const bool silent = found->kind == Kind::kNotReported ||
+                      (found->kind == Kind::kReported && found->report.empty());
+  if (silent && !own::printed_lines(call.printed).empty())
+    found = replay->lines_printed_in(call, deadline);
+  if (found == nullptr) return lines_pending();
+  const own::CallLines& lines = *found;
   if (lines.kind == Kind::kNoProcess)
     return without_lines(words::phrase("Your program cannot be started: {1}", lines.why));
   if (lines.kind == Kind::kDiffers) {
@@ -185,7 +221,7 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
         "edited it, play the run again.",
         lines.differs->number, call.node));
   }
-  const own::LineReport report = lines.report.empty() ? own::printed_lines(call) : lines.report;
+  const own::LineReport& report = lines.report;
   if (report.empty())
     return without_lines(words::phrase("Your core names no lines in this event."));
 
@@ -210,9 +246,10 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
   }
   if (functions.empty()) return reader.lack();
   Listing listing = listing_of(std::move(functions), other, rows);
-  const words::Phrase caption = listing.complete
-                                    ? words::phrase("The lit lines ran in this event")
-                                    : words::phrase("The lit lines ran; others are not reported");
+  words::Phrase caption = listing.complete
+                              ? words::phrase("The lit lines ran in this event")
+                              : words::phrase("The lit lines ran; others are not reported");
+  if (edited) caption = words::phrase("Edited since the run; the lit lines give the same answer");
   return with_listing(std::move(listing), caption);
 }
 
@@ -246,32 +283,41 @@ OwnLines LineFinder::latest(const session::Session& session, raft::NodeId node,
         words::phrase("A recording starts no program. Give its command to see the lines that ran."),
         NoLines::kNeedsCommand);
   }
-  replay->refresh();
+  if (replay->refresh()) state_->edited = true;
   return state_->lines_of(*calls, folder, rows);
 }
 
 OwnLines LineFinder::latest(const explain::TraceRun& trace, const std::string& folder,
                             std::size_t rows) {
-  const sim::Fact* const fact = trace.facts().empty() ? nullptr : &trace.facts().back();
-  const explain::MessageKnowledge* const known =
-      fact == nullptr || fact->message == 0 ? nullptr : trace.knowledge(fact->message);
-  std::optional<own::ReportedFunction> place;
-  if (known != nullptr) place = place_in_trace(known->source);
-  if (!place) return without_lines(words::phrase("The trace names no line for this event."));
-  const raft::NodeId sender = known->sender.node.id;
+  const std::size_t number = trace.position();
+  own::LineReport places;
+  words::Phrase caption = words::phrase("The trace names the lit line");
+  if (number > 0) {
+    const std::size_t send = trace.links(number).send;
+    if (auto place = place_in_trace(trace.line(number))) {
+      places = {*std::move(place)};
+    } else if (places = places_caused_by(trace, number); !places.empty()) {
+      caption = words::phrase("This event leads to the lit lines");
+    } else if (auto sent = send == 0 ? std::nullopt : place_in_trace(trace.line(send))) {
+      places = {*std::move(sent)};
+      caption = words::phrase("{1} sent this message here", trace.line(send).node);
+    }
+  }
+  if (places.empty())
+    return without_lines(words::phrase("The trace names no line for this event."));
 
-  ReportReader reader(folder, std::filesystem::path(trace.name()).parent_path().generic_string() +
-                                  (trace.name().find('/') == std::string::npos ? "." : ""));
-  std::vector<SourceFunction> functions = reader.functions_of({*place});
+  const std::string near = std::filesystem::path(trace.name()).parent_path().generic_string();
+  ReportReader reader(folder, near.empty() ? "." : near);
+  std::vector<SourceFunction> functions = reader.functions_of(places);
   if (!reader.changed().empty()) {
     return without_lines(words::phrase(
         "{1} has changed since the trace was written, so no lines are shown.", reader.changed()));
   }
   if (functions.empty()) return reader.lack();
-  // The labs name the handler that has made a reply.
-  const bool whole = functions[0].lines[0].ran;
-  words::Phrase caption = whole ? words::phrase("{1} made this message in this function", sender)
-                                : words::phrase("{1} sent this message at the lit line", sender);
+  // For a reply, the labs name only the handler's first line.
+  FunctionLine& head = functions.back().lines.front();
+  if (head.ran) head.remark = words::phrase("this function made the message");
+  if (head.ran && places.size() == 1) caption = words::phrase("The trace names only the function");
   if (!reader.newer_than(trace.name()).empty())
     caption = words::phrase("{1}, unless you have edited the file since", caption);
   return with_listing(listing_of(std::move(functions), {}, rows), caption);

@@ -14,6 +14,7 @@ raftarium_library(raftarium_cli COLD
   cmd_check.cc
   cmd_class.cc
   cmd_core.cc
+  cmd_core_calls.cc
   cmd_disk.cc
   cmd_examples.cc
   cmd_exercises.cc
@@ -31,6 +32,7 @@ raftarium_library(raftarium_cli COLD
   cmd_run.cc
   cmd_view.cc
   cmd_why.cc
+  explain_source.cc
   generate.cc
   inputs.cc
   opened.cc

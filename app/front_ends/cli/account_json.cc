@@ -214,6 +214,7 @@ void print_account_json(const Explained& event) {
                              ? json::Value(json::list_of(*event.differences, difference_json))
                              : nullptr);
   if (event.line != nullptr) out.add("line", event.line->line).add("line_event", event.line->event);
+  if (event.source) out.add("source", source_json(*event.source));
   print_line(out.text());
 }
 

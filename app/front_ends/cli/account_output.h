@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/explaining/step/account.h"
+#include "app/front_ends/cli/explain_source.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 
@@ -15,6 +16,7 @@ struct Explained {
   std::vector<check::Violation> violations{};
   std::optional<std::vector<check::Difference>> differences{};  // empty: they are not reported
   const check::TraceRecord* line = nullptr;                     // only for a trace
+  Sourced source{};
 };
 
 void print_account_text(const Explained& event);  // account_text.cc

@@ -157,6 +157,7 @@ void print_account_text(const Explained& event) {
       print_line("\nwhat the reference would check\n  " + reference->unknown.english());
   }
   for (const step::NodeAccount& node : account.nodes) print_node_account(node);
+  if (event.source) print_source(*event.source);
 }
 
 }  // namespace cli

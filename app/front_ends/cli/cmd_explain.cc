@@ -81,7 +81,8 @@ Result<Exit> list_hits_of_run(const Arguments& arguments, session::Session& sess
 // `finder` has searched the whole run, or is null if the run has no differences to find.
 Result<Exit> show_account(const Arguments& arguments, Result<step::Account> account,
                           const std::vector<check::Violation>& violations,
-                          const step::HitFinder* finder, const explain::TraceRun* trace) {
+                          const step::HitFinder* finder, const explain::TraceRun* trace,
+                          Sourced source) {
   if (!account) {
     const Error& error = account.error();
     return fail(error.code == Code::kNotFound ? Exit::kUsage : Exit::kReplay, error);
@@ -95,6 +96,7 @@ Result<Exit> show_account(const Arguments& arguments, Result<step::Account> acco
     std::copy_if(all.begin(), all.end(), std::back_inserter(explained.differences.emplace()),
                  [event](const check::Difference& one) { return one.at.events == event; });
   }
+  explained.source = std::move(source);
   if (trace != nullptr) explained.line = &trace->line(trace->position());
   (arguments.has("--json") ? print_account_json : print_account_text)(explained);
   return Exit::kOk;
@@ -120,8 +122,9 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
         arguments, finder, named->stops,
         "no line of this trace shows such events; docs/trace-your-own.md says what to print");
   }
+  RAFT_TRY_ASSIGN(Sourced source, source_asked_for(arguments, trace));
   return show_account(arguments, step::latest_line(trace), trace.report().violations, &finder,
-                      &trace);
+                      &trace, std::move(source));
 }
 
 Result<Exit> explain_run(const Arguments& arguments, session::Session& session) {
@@ -132,8 +135,10 @@ Result<Exit> explain_run(const Arguments& arguments, session::Session& session) 
   if (account && account->input.to.client != 0) (void)session.check_linearizability();
   std::optional<step::HitFinder> finder;
   if (account && session.cluster().config().program) finder = searched_run(session, {});
+  RAFT_TRY_ASSIGN(Sourced source,
+                  account ? source_asked_for(arguments, session, *account) : Sourced());
   return show_account(arguments, std::move(account), session.violations(),
-                      finder ? &*finder : nullptr, nullptr);
+                      finder ? &*finder : nullptr, nullptr, std::move(source));
 }
 
 // Without a position, it explains the event that the lesson's block `raft step` names.

@@ -70,7 +70,8 @@ constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},
     OptionSpec{"--json", "", "print the result as JSON (docs/step.md)"},
     OptionSpec{"--hits", "STOP", "instead, list all events that this stop hits"},
-    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
+    OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and reports its lines"},
+    OptionSpec{"--source", "DIR", "also print the lines of your source in this folder that ran"},
 };
 
 constexpr std::string_view kQuestions =
@@ -249,6 +250,15 @@ constexpr std::array kCoreCheckOptions = {
     OptionSpec{"--json", "", "print a line of JSON per behaviour"},
 };
 
+constexpr std::array kCoreCallsOptions = {
+    OptionSpec{"--at", "POS", "the last event up to a tick, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--out", "OUT.calls", "where to write the calls (default: n1.calls for n1)"},
+    OptionSpec{"--node", "nX", "the node, if the event calls several"},
+    OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and is the one to debug"},
+    OptionSpec{"--vs-code", "", "also print a configuration for VS Code"},
+    OptionSpec{"--json", "", "print the result as JSON"},
+};
+
 constexpr std::array kLessonListOptions = {
     OptionSpec{"--lang", "L", "the language: en (default) or zh"},
     OptionSpec{"--json", "", "print a line of JSON per lesson"},
@@ -382,6 +392,9 @@ constexpr std::array kCommands = {
     CommandSpec{"core check", "CMD", "test your own core against Raft's rules",
                 "raftarium core check \"python3 my_raft.py\" --out failures", kCoreCheckOptions, 1,
                 100, core_check_command},
+    CommandSpec{"core calls", "FILE", "write the calls to your core up to an event, for a debugger",
+                "raftarium core calls my.raftrec --at event:151 --out n1.calls", kCoreCallsOptions,
+                1, 1, core_calls_command},
     CommandSpec{"lab",
                 "test|core|class [OPTIONS]",
                 "find mistakes in your lab of 6.5840 or TinyKV",

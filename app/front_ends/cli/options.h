@@ -80,6 +80,7 @@ Result<Exit> room_command(const Arguments& arguments);
 Result<Exit> fuzz_command(const Arguments& arguments);
 Result<Exit> explore_command(const Arguments& arguments);
 Result<Exit> shrink_command(const Arguments& arguments);
+Result<Exit> core_calls_command(const Arguments& arguments);
 Result<Exit> core_check_command(const Arguments& arguments);
 Result<Exit> lab_command(const Arguments& arguments);
 Result<Exit> menu_command(const Arguments& arguments);

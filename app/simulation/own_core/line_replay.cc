@@ -45,6 +45,8 @@ bool LineReplay::refresh() {
   reports_.clear();
   lacks_.clear();
   for_all_ = nullptr;
+  printing_.clear();
+  printed_.clear();
   return true;
 }
 
@@ -145,6 +147,36 @@ const CallLines* LineReplay::lines_of(const Step& step, Deadline deadline) {
     work(replay, kWait);
   } while (known(step) == nullptr && !(deadline && std::chrono::steady_clock::now() > *deadline));
   return known(step);
+}
+
+const CallLines* LineReplay::lines_printed_in(const Step& step, Deadline deadline) {
+  if (const auto found = printed_.find(&step); found != printed_.end()) return &found->second;
+  Printing& printing = printing_[step.node];
+  std::vector<const Step*> rest;
+  const Step* shared = &step;
+  for (; shared != nullptr && shared != printing.at; shared = shared->before)
+    rest.push_back(shared);
+  if (shared == nullptr) {
+    printing.at = nullptr;
+    Result<Process> started = Process::start(words_);
+    if (!started)
+      return &(
+          printed_[&step] = {.kind = CallLines::Kind::kNoProcess, .why = started.error().message});
+    printing.process.emplace(*std::move(started));
+  }
+  for (auto next = rest.rbegin(); next != rest.rend() && printing.process; ++next) {
+    const Process::Reply reply = printing.process->ask((*next)->call, {});
+    if (reply.line != (*next)->answer || reply.failure.empty() != (*next)->failure.empty()) {
+      printing.at = nullptr;
+      return &(printed_[&step] = {.kind = CallLines::Kind::kDiffers, .differs = *next});
+    }
+    printing.at = *next;
+    LineReport report = printed_lines(reply.printed);
+    for (const ReportedFunction& function : report) watch_file(function.file);
+    if (!report.empty() || *next == &step) printed_[*next].report = std::move(report);
+    if (*next != &step && deadline && std::chrono::steady_clock::now() > *deadline) return nullptr;
+  }
+  return &printed_[&step];
 }
 
 bool LineReplay::look_ahead() {

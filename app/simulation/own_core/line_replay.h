@@ -42,6 +42,9 @@ class LineReplay {
   // Returns null if the deadline passes first. The work then goes on with the next call. The result
   // is valid until refresh().
   const CallLines* lines_of(const Step& step, Deadline deadline);
+  // The same for the lines that the program names on standard error. Those in the recording may be
+  // of an older build, so this repeats the calls, too.
+  const CallLines* lines_printed_in(const Step& step, Deadline deadline);
   // Works a little on the calls whose lines are not known yet. Returns false if there are none.
   bool look_ahead();
   // Forgets all lines if the program or one of its source files has changed. Returns true if so.
@@ -76,6 +79,13 @@ class LineReplay {
   std::deque<CallLines> lacks_;
   const CallLines* for_all_ = nullptr;  // set if the core names no lines at all
   std::map<std::string, Stamp> stamps_;
+
+  struct Printing {
+    std::optional<Process> process;
+    const Step* at = nullptr;  // the last call that it has answered
+  };
+  std::map<raft::NodeId, Printing> printing_;
+  std::map<const Step*, CallLines> printed_;
 };
 
 }  // namespace own

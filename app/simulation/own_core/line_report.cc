@@ -105,12 +105,12 @@ LineReport read_line_report(std::string_view lines) {
   return report;
 }
 
-LineReport printed_lines(const Step& step) {
+LineReport printed_lines(const std::vector<std::string>& printed) {
   constexpr std::size_t kMostPlaces = 50;
   constexpr std::string_view kEnding = ".go:";
   LineReport report;
   bool in_stack = false;
-  for (const std::string& text : step.printed) {
+  for (const std::string& text : printed) {
     // Only the first goroutine of a panic has run.
     if (text.starts_with("goroutine ") && std::exchange(in_stack, true)) break;
     const std::size_t ending = text.find(kEnding);

@@ -20,7 +20,7 @@ struct ReportedFunction {
   std::size_t depth = 0;           // 0: the frame has called it
   std::size_t called_at = 0;       // the line of its last call, in its caller
   std::string raised{};            // the error that began here and ended the process
-  std::string did{};               // what the last line did: "sent", "wrote", "printed" or "failed"
+  std::string did{};               // what the last line did, such as "sent" or "wrote"
 };
 // The functions are in the order of their last calls.
 using LineReport = std::vector<ReportedFunction>;
@@ -36,7 +36,7 @@ std::optional<std::string> lines_in_answer(const Step& step, std::string_view an
 // Leaves out what it cannot understand.
 LineReport read_line_report(std::string_view lines);
 
-// Returns the lines of Go files that a panic or a logger has named during the call.
-LineReport printed_lines(const Step& step);
+// Returns the lines of Go files that a panic or a logger has named in this output.
+LineReport printed_lines(const std::vector<std::string>& printed);
 
 }  // namespace own

@@ -55,6 +55,7 @@ func (s *server) send(to int, method string, args, reply any) bool {
 		labrpc.Unmarshall(answer, reply)
 		return true
 	}
+	notePlaces("sent")
 	s.calls++
 	id, back := s.calls, make(chan []byte, 1)
 	m := s.describe(method, args, request)

@@ -67,6 +67,7 @@ type call struct {
 	Snapshot     snapshot
 	Disk, Data   []byte
 	Message      message
+	Lines, Stop  bool
 }
 
 type ready struct {
@@ -92,9 +93,10 @@ type status struct {
 }
 
 type answer struct {
-	Ready  *ready  `json:"ready,omitempty"`
-	Status *status `json:"status,omitempty"`
-	Error  string  `json:"error,omitempty"`
+	Ready  *ready   `json:"ready,omitempty"`
+	Status *status  `json:"status,omitempty"`
+	Error  string   `json:"error,omitempty"`
+	Lines  *[]place `json:"lines,omitempty"`
 }
 
 // stop ends the process. Raftarium then halts the node, and shows this sentence.
@@ -136,9 +138,14 @@ func (s *server) answer(c call) answer {
 func main() {
 	const callsPerCollection = 500
 	in, out, s := json.NewDecoder(labrpc.Calls), json.NewEncoder(labrpc.Answers), new(server)
+	labrpc.AfterSave = func() { notePlaces("wrote") }
+	quiet := len(os.Args) > 1 && inDebugger() // thousands of earlier answers would only fill the terminal
 	for calls := 1; ; calls++ {
 		var c call
-		if in.Decode(&c) != nil || out.Encode(s.answer(c)) != nil {
+		if in.Decode(&c) != nil {
+			return
+		}
+		if a := s.answerWithLines(c); (c.Stop || !quiet) && out.Encode(a) != nil {
 			return
 		}
 		if calls%callsPerCollection == 0 {

@@ -46,9 +46,13 @@ func travel(bytes int) {
 	Spend(machine.latency/2 + upTo(machine.latency) + time.Duration(bytes)*timePerByte)
 }
 
+// AfterSave is set by a core.
+var AfterSave = func() {}
+
 // Saved is called at the end of each Save of the lab's Persister.
 func Saved(persister any, state []byte) {
 	recordSave(persister, state)
+	AfterSave()
 	Spend(time.Duration(len(state)) * timePerByte)
 }
 

@@ -82,10 +82,28 @@ var (
 	Answers io.Writer
 )
 
+// input returns standard input, or the file from `raftarium core calls` that the first argument names.
+func input() *os.File {
+	if len(os.Args) == 1 {
+		return os.Stdin
+	}
+	file, err := os.Open(os.Args[1])
+	if err != nil {
+		refuse()
+	}
+	return file
+}
+
+func refuse() {
+	fmt.Fprintln(os.Stderr, "This is your Raft as a core. Run: raftarium --core", os.Args[0])
+	fmt.Fprintln(os.Stderr, "It also plays a file from `raftarium core calls`, if you name one that exists.")
+	os.Exit(2)
+}
+
 // takeSeed reads the seed from the first call. Many students seed their random numbers with the time
 // while their package is initialised, so the clock must differ from server to server by then.
 func takeSeed() {
-	in := bufio.NewReader(os.Stdin)
+	in := bufio.NewReader(input())
 	line, _ := in.ReadBytes('\n')
 	var start struct{ Seed uint32 }
 	_ = json.Unmarshal(line, &start)
@@ -103,9 +121,8 @@ func init() {
 		takeSeed()
 		return
 	}
-	if info, err := os.Stdin.Stat(); len(os.Args) > 1 || err == nil && info.Mode()&os.ModeCharDevice != 0 {
-		fmt.Fprintln(os.Stderr, "This is your Raft as a core. Run: raftarium --core", os.Args[0])
-		os.Exit(2)
+	if info, err := os.Stdin.Stat(); len(os.Args) == 1 && err == nil && info.Mode()&os.ModeCharDevice != 0 {
+		refuse()
 	}
 	program, err := os.Executable()
 	if err != nil {
