@@ -150,6 +150,24 @@ func TestACampaignSparesCorrectCodeAndFindsAMistake(t *testing.T) {
 	}
 }
 
+func TestCorrectCodeHasNoDifferenceAsACoreOrAsATrace(t *testing.T) {
+	const tests = "../build/dev/differences_tests"
+	if _, err := os.Stat(tests); err != nil || testing.Short() {
+		t.Skip("it runs at night, once differences_tests is built")
+	}
+	traces := t.TempDir()
+	record := exec.Command(command(), "test", "-seed", "1", "-trace", traces)
+	record.Dir = minilabPath
+	if output, err := record.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+	check := exec.Command(tests, "--gtest_filter=CorrectCode.ACore*")
+	check.Env = append(os.Environ(), "RAFTARIUM_CORE="+minilabCore(), "RAFTARIUM_TRACES="+traces, "RAFTARIUM_SEEDS=5")
+	if output, err := check.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, output)
+	}
+}
+
 func TestALockThatIsNeverReleasedHaltsTheCore(t *testing.T) {
 	core := coreOf(copyOfMinilab(t, func(_, text string) string {
 		return strings.Replace(text, "\tdefer rf.mu.Unlock()\n\tif rf.state == leader {", "\tif rf.state == leader {", 1)

@@ -39,6 +39,8 @@ PARTS = [
     random_tests("random asan", "asan", 15),
     Part("why", 1500, shell("build dev why_tests why_claims_tests; RAFTARIUM_SEEDS=100 build/dev/why_tests --gtest_filter='WhyInCampaigns.*'; "
                             "RAFTARIUM_SEEDS=2000 build/dev/why_claims_tests")),
+    Part("differences", 600, shell("build dev differences_tests; build/dev/differences_tests --gtest_filter='CorrectCode.*'"),
+         environment={"RAFTARIUM_SEEDS": "40"}),
     Part("step", 1500, shell("build dev step_tests; build/dev/step_tests --gtest_filter='StepInCampaigns.*'"),
          environment={"RAFTARIUM_SEEDS": "200"}),
     Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),
@@ -55,7 +57,7 @@ PARTS = [
            excuses=[NO_ROOT]) for where, kills in (("windows", "100"), ("linux", "3"), ("bookworm", "3"), ("trixie", "3"))),
     Part("browser", 1800, ["scripts/checks/web-test", "--night"]),
     Part("npm", 1800, ["scripts/checks/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
-    Part("lab", 1800, ["scripts/checks/lab", "--night", "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA]),
+    Part("lab", 1800, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], excuses=[NO_MICROMAMBA]),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
 ]
 

@@ -42,6 +42,13 @@ class Etcd(CoreCase):
         self.assertRegex(run.stdout, r"\n(\d+) of \1 behaviours hold\n$")
 
     @at_night
+    def test_campaigns_show_no_difference(self) -> None:
+        tests = Path(RAFTARIUM).with_name("differences_tests")
+        environment = {**os.environ, "RAFTARIUM_CORE": self.command[0], "RAFTARIUM_SEEDS": "10"}
+        run = subprocess.run([tests, "--gtest_filter=CorrectCode.ACore*"], env=environment, stdout=subprocess.PIPE, text=True)
+        self.assertEqual(run.returncode, 0, run.stdout)
+
+    @at_night
     def test_ten_thousand_writes_in_the_program(self) -> None:
         """Five nodes, their disks and all checks, in the program itself."""
         history = f"{self.folder.name}/history.jsonl"

@@ -103,7 +103,7 @@ TEST(Refusals, EachIsADifferenceAtTheLeader) {
   EXPECT_EQ(value_of(trace.differences().front()), "none");
   const sim::Fact& line = *trace.fact(trace.differences().front().at.events);
   EXPECT_EQ(line.kind, sim::FactKind::kReceive);
-  EXPECT_EQ(line.event, found.front().at.events);
+  EXPECT_EQ(line.at, found.front().at.at);
   ASSERT_EQ(trace.report().violations.size(), 1U);
   EXPECT_EQ(trace.report().violations.front().text.english(),
             "n3 has refused 5 times what follows entry 2, and n1, leader of term 1, does not go "

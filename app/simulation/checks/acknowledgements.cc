@@ -72,6 +72,13 @@ void Acknowledgements::sent_snapshot(const WatchedNode& leader, NodeId to, Index
       .cite = "§7"}));
 }
 
+bool Acknowledgements::begins_beyond_log(const sim::NodeView& leader) const {
+  const auto is_beyond = [&leader](const sim::ProgressView& view) {
+    return view.progress.match > leader.last;
+  };
+  return term_.value == 0 && std::any_of(leader.progress.begin(), leader.progress.end(), is_beyond);
+}
+
 void Acknowledgements::see(const sim::NodeView& leader, const sim::Position& at,
                            Differences& found) {
   using words::phrase;

@@ -19,6 +19,9 @@ class Acknowledgements {
                std::optional<Index> surely);
   void sent_snapshot(const WatchedNode& leader, NodeId to, Index index, const sim::Position& at,
                      Differences& found);
+  // True if a new leader's `match` lies beyond its own log. Then it means something else than in
+  // the paper, such as a length.
+  bool begins_beyond_log(const sim::NodeView& leader) const;
   void see(const sim::NodeView& leader, const sim::Position& at, Differences& found);
 
  private:

@@ -26,7 +26,7 @@ Difference difference_of(const Refusals::Stall& stall, const Refusals::Refusal& 
                                       stall.follower, count + 1, stall.leader)
                              : phrase("{1} has refused {2} appends, and {3} has not gone back",
                                       stall.follower, count, stall.leader);
-  out.deed = phrase("Yours does not go back before entry {1}. {2} will refuse again.",
+  out.deed = phrase("Yours does not go back before entry {1}, so {2} will refuse again.",
                     refusal.previous, stall.follower);
   if (!refusal.next_before || !refusal.next_after) return out;
   // A core that lowers `next`, and still sends the same append, has its mistake elsewhere.

@@ -257,7 +257,8 @@ void RuleWatch::after_event(const sim::ClusterView& view) {
     node.majorities.wait(state, view.position, 0, found_);
     if (!state.leads) continue;
     refusals_.see(shown, view.position);
-    node.acknowledgements.see(shown, view.position, found_);
+    match_misleads_ = match_misleads_ || node.acknowledgements.begins_beyond_log(shown);
+    if (!match_misleads_) node.acknowledgements.see(shown, view.position, found_);
   }
 }
 

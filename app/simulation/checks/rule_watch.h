@@ -64,6 +64,7 @@ class RuleWatch {
   std::map<NodeId, Node> nodes_;
   Differences found_;
   bool members_vary_ = false;    // a node has changed its members
+  bool match_misleads_ = false;  // the program's `match` is not that of the paper
   bool client_acted_ = false;    // in this event
   sim::Duration longest_quiet_;  // in a trace: before a node started an election
 };

@@ -2,7 +2,7 @@
 // - a vote for a candidate with an older log (paper 5.4.1);
 // - an entry of an older term that is committed by counting replicas (5.4.2, figure 8);
 // - a vote that is lost in a restart;
-// - a leader that never backs up to where a follower's log matches its own (5.3).
+// - a leader that never backs up to where a follower's log matches its own (5.3; refusals.h).
 // Each mistake is reported under the property that it would break. Where information is missing,
 // the checks assume that the nodes behaved correctly.
 #pragma once

@@ -20,7 +20,7 @@ Reported reported_by(const Seen& seen) {
                .append_arrivals = seen.append_arrives,
                .reply_arrivals = seen.answer_arrives,
                .append_indexes = seen.append_has_index,
-               .commits = seen.leader_commit || seen.simulated,
+               .commits = seen.leader_commit || seen.simulated || (seen.of_lab && seen.commit),
                .writes = seen.durable,
                .only_timers_campaign = seen.of_lab};
   if (seen.config) return out;
