@@ -1,7 +1,10 @@
-// Measures answers and their searches at the end of a run of 100,000 ticks with clients.
+// Measures answers and their searches at the end of a run of 100,000 ticks with clients, and
+// answers at the end of a trace of 100,000 lines.
 #include <cstdio>
 #include <string>
 
+#include "app/checking/readers/trace_file.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
@@ -18,9 +21,43 @@ put x 1 via n1
 tick 3
 )";
 
+constexpr std::uint64_t kTraceLines = 100000;
+
+struct TraceWriter : session::Listener {
+  void on_fact(const sim::Fact& fact) override {
+    if (lines++ < kTraceLines) text += check::write_trace(fact) + "\n";
+  }
+  void on_begin(const scenario::Statement& /*statement*/, const sim::Position& /*at*/) override {}
+  void on_done(const scenario::Statement& /*statement*/, const sim::Position& /*at*/,
+               bool /*done*/) override {}
+
+  std::uint64_t lines = 0;
+  std::string text;
+};
+
+bool measure_trace() {
+  TraceWriter writer;
+  session::run_scenario_text("campaign n1\nclients 2\ntick 20\ncut n1 n3\ntick 5000\n", "why_bench",
+                             {std::nullopt, &writer});
+  std::int64_t start = cpu_microseconds();
+  const Result<explain::TraceRun> trace = explain::TraceRun::read(writer.text, "why_bench");
+  if (!trace || trace->lines() != kTraceLines) return false;
+  std::puts(json::Object{{"trace_read_cpu_us", cpu_microseconds() - start}}.text().c_str());
+  for (const std::string text : {"behind n3", "not applied n3 200", "not committed 9", "no leader",
+                                 "not leader n3", "term n2", "commit n2"}) {
+    start = cpu_microseconds();
+    if (!why::answer(*trace, *why::parse_question(text))) return false;
+    std::puts(json::Object{{"trace_question", text}, {"answer_cpu_us", cpu_microseconds() - start}}
+                  .text()
+                  .c_str());
+  }
+  return true;
+}
+
 }  // namespace
 
 int main() {
+  if (!measure_trace()) return 1;
   session::RunOutcome run = session::run_scenario_text(kRun, "why_bench", {});
   if (run.exit != session::Exit::kOk) {
     std::puts(run.message.c_str());

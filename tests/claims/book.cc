@@ -128,15 +128,17 @@ std::string Tally::outdated(const std::set<std::string>& templates) const {
   return lines;
 }
 
-std::uint64_t Tally::print_reach() const {
-  std::uint64_t reached = 0, checked = 0;
+std::uint64_t Tally::print_reach(const Tally* apart) const {
+  std::uint64_t reached = 0, checked = 0, all = 0;
   for (const auto& [key, count] : met_) {
+    if (apart != nullptr && apart->met_.contains(key)) continue;
+    ++all;
     checked += count;
     reached += count > 0 ? 1 : 0;
     if (count == 0) std::cout << "never reached: " << key << "\n";
   }
-  std::cout << checked << " claims, of " << reached << " templates out of " << met_.size() << ".\n";
-  return 100 * reached / met_.size();
+  std::cout << checked << " claims, of " << reached << " templates out of " << all << ".\n";
+  return 100 * reached / all;
 }
 
 }  // namespace claims

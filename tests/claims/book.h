@@ -59,8 +59,9 @@ class Tally {
   std::string unclaimed(const std::set<std::string>& templates) const;
   // Returns a line for each claim whose template is not among these.
   std::string outdated(const std::set<std::string>& templates) const;
-  // Returns the share of templates that were met, in percent, and prints those that were not.
-  std::uint64_t print_reach() const;
+  // Returns the share of templates that were met, in percent, and prints those that were not. The
+  // templates of `apart` do not count.
+  std::uint64_t print_reach(const Tally* apart = nullptr) const;
 
  private:
   std::map<std::string, std::uint64_t, std::less<>> met_;

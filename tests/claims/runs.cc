@@ -10,6 +10,7 @@
 #include "app/simulation/session/run_scenario.h"
 #include "raft/rng.h"
 #include "tests/seeds.h"
+#include "tests/source_tree.h"
 
 namespace claims {
 namespace {
@@ -32,7 +33,8 @@ constexpr std::array kBoots = {
 // Plays a user who tries things. A line that the cluster refuses is left out.
 class User {
  public:
-  explicit User(std::uint64_t seed) : rng_(seed, kStream), text_(header(seed)), run_(boot(text_)) {}
+  User(std::uint64_t seed, const std::string& core)
+      : rng_(seed, kStream), own_(!core.empty()), text_(header(seed)), run_(boot(text_, core)) {}
 
   Run play() {
     if (rng_.chance(2, 3))
@@ -48,7 +50,7 @@ class User {
     }
     if (rng_.chance(1, 3)) repair_everything();
     // Now the session no longer has the run's first facts.
-    if (rng_.chance(1, 100)) type("tick 1200");
+    if (rng_.chance(1, 100) && !own_) type("tick 1200");
     wait();
     return {text_, run_.recording()};
   }
@@ -69,6 +71,10 @@ class User {
     if (!sometimes(7, kBoots[seed % kBoots.size()]))
       text += std::string("nodes ") + one_of({"3", "3", "3", "5", "5", "5", "4", "2", "1"}) + "\n";
     patient_ = sometimes(4, "set election-tick 100\n");
+    if (own_) {
+      sometimes(4, "set log-gc-count 3\n");
+      return text;
+    }
     sometimes(4, "set pre-vote on\n");
     sometimes(3, "set check-quorum on\n");
     sometimes(8, "set log-gc-count 3\nset snapshot-chunk 32\n");
@@ -81,8 +87,9 @@ class User {
     return text;
   }
 
-  static session::Session boot(const std::string& header) {
-    session::RunOutcome outcome = session::run_scenario_text(header, "header", {});
+  static session::Session boot(const std::string& header, const std::string& core) {
+    session::RunOutcome outcome =
+        session::run_scenario_text(header, "header", {std::nullopt, nullptr, "", core});
     if (!outcome.session) throw std::runtime_error(outcome.message);
     return *std::move(outcome.session);
   }
@@ -291,6 +298,7 @@ class User {
       &User::elect_laggard, &User::disturb,   &User::change_members, &User::change_members};
 
   raft::Rng rng_;
+  bool own_;              // the nodes run an own core, which has fewer options
   bool patient_ = false;  // elections start only when the user says so
   std::uint64_t values_ = 0;
   std::string text_;
@@ -299,10 +307,15 @@ class User {
 
 }  // namespace
 
-Run run_of_seed(std::uint64_t seed) { return User(seed).play(); }
+Run run_of_seed(std::uint64_t seed, const std::string& core) { return User(seed, core).play(); }
 
-Run run_of_text(const std::string& scenario) {
-  const session::RunOutcome outcome = session::run_scenario_text(scenario, "scenario", {});
+std::string planted_core(const std::string& change) {
+  return "python3 -S '" + in_source_tree("tests/cores/planted.py") + "' " + change;
+}
+
+Run run_of_text(const std::string& scenario, const std::string& core) {
+  const session::RunOutcome outcome =
+      session::run_scenario_text(scenario, "scenario", {std::nullopt, nullptr, "", core});
   if (!outcome.session || outcome.exit == session::Exit::kFailed)
     throw std::runtime_error(outcome.message);
   return {scenario, outcome.session->recording()};

@@ -1,6 +1,7 @@
 // Runs as users make them, drawn from a seed: a few commands of every kind with pauses in between.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -14,9 +15,26 @@ struct Run {
   session::Recording recording;
 };
 
-Run run_of_seed(std::uint64_t seed);
+// `core` is the command of an own core, or empty for the built-in one.
+Run run_of_seed(std::uint64_t seed, const std::string& core = "");
 // Plays the scenario, which may violate properties. Throws std::runtime_error if a line fails.
-Run run_of_text(const std::string& scenario);
+Run run_of_text(const std::string& scenario, const std::string& core = "");
+// Returns the command of raft.py with one of the changes in tests/cores/planted.py.
+std::string planted_core(const std::string& change);
+inline constexpr std::array kPlantedChanges = {"none",
+                                               "quiet-leader",
+                                               "quiet",
+                                               "keeps-next",
+                                               "never-commits",
+                                               "compares-length",
+                                               "keeps-timer",
+                                               "never-resends",
+                                               "ignores-acknowledgements",
+                                               "ignores-commit",
+                                               "never-leads",
+                                               "votes-twice",
+                                               "refuses-appends",
+                                               "commits-alone"};
 
 // Returns the seeds to play: RAFTARIUM_SEEDS of them, or else `usual`, from RAFTARIUM_FIRST_SEED
 // on.

@@ -70,11 +70,31 @@ class Why(CliCase):
         self.ask(booted, "no leader", "--out", self.path("way.scenario"))
         self.passes("way.scenario", "expect leader any")
 
-    def test_an_own_core_gets_an_answer_but_no_search(self):
+    def test_an_own_core_is_searched_only_with_its_command(self):
         core = shlex.join([os.path.realpath(sys.executable), "-S", os.path.join(ROOT, "assets", "cores", "raft.py")])
-        answer = self.ask(self.write("cut.scenario", CUT), "not committed 2", "--core", core)
-        self.assertEqual((answer["holds"], answer["can_happen"]), (True, None))
+        recording = self.path("own.raftrec")
+        self.assertEqual(self.run_cli("run", self.write("cut.scenario", CUT), "--core", core, "--record", recording).exit, 0)
+        answer = self.ask(recording, "not committed 2")
+        self.assertEqual((answer["holds"], answer["can_happen"], answer["difference"]), (True, None, None))
+        self.assertIn("A recording starts no program", answer["how"])
         self.assertEqual([node["state"] for node in answer["nodes"][:2]], ["has-it", "has-it"])
+        answer = self.ask(recording, "not committed 2", "--core", core, "--out", self.path("way.scenario"))
+        self.assertIs(answer["can_happen"], True)
+        self.assertEqual(self.run_cli("run", self.path("way.scenario"), "--core", core).exit, 0)
+
+    def test_a_trace_keeps_its_names_and_says_what_it_lacks(self):
+        trace = self.write("lab.jsonl", '{"tick":0,"node":0,"kind":"start","term":0,"role":"follower","first_server":0}\n'
+                           '{"tick":0,"node":1,"kind":"start","term":0,"role":"follower"}\n'
+                           '{"tick":5,"node":1,"kind":"role","term":1,"role":"candidate"}\n')
+        for name in ("S1", "server 1", "n2"):
+            answer = self.ask(trace, "term " + name)
+            self.assertEqual(answer["answer"], "Server 1 has last reported term 1: at tick 5 it started an election.")
+            self.assertEqual([event["event"] for event in answer["events"]], [3])
+        self.assertIn("last reported term 0", self.ask(trace, "term S1", "--at", "event:2")["answer"])
+        answer = self.ask(trace, "commit S0")
+        self.assertEqual((answer["answer"], answer["reported"]), ("The trace does not report server 0's commit index.", False))
+        self.check(1, "the nodes are S0 S1", "why", trace, "behind S2")
+        self.check(1, "--core needs a recording or a scenario", "why", trace, "no leader", "--core", "x")
 
     def test_a_value_stays_text(self):
         scenario = self.write("a.scenario", 'put "a b" "\\x1b[2J{1}"\nuntil converged\n')

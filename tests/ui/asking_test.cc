@@ -1,6 +1,7 @@
 // Questions in the window: a click asks, the answer follows the run, and a branch shows the way on.
 #include <gtest/gtest.h>
 
+#include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -114,9 +115,8 @@ TEST(AskingWhy, TheConsoleNamesWhatExists) {
   EXPECT_TRUE(h.state().console.error.starts_with("column 8: expected committed"));
 }
 
-TEST(AskingWhy, LessonsPuzzlesAndTracesGiveNoAnswer) {
-  for (const char* file :
-       {"lessons/01-first-election.md", "puzzles/01-polite-voter.md", "assets/own-raft.jsonl"}) {
+TEST(AskingWhy, LessonsAndPuzzlesGiveNoAnswer) {
+  for (const char* file : {"lessons/01-first-election.md", "puzzles/01-polite-voter.md"}) {
     Harness h(asked_run());
     h.app().commands().run({"why no leader"});
     ASSERT_TRUE(h.app().open_file(in_source_tree(file))) << file;
@@ -126,6 +126,45 @@ TEST(AskingWhy, LessonsPuzzlesAndTracesGiveNoAnswer) {
     EXPECT_EQ(open_question(h), "") << file;
     EXPECT_FALSE(h.has("ask:no leader")) << file;
   }
+}
+
+TEST(AskingWhy, ATraceAnswersAndTheAnswerFollowsItsLines) {
+  Harness h(asked_run());
+  h.app().commands().run({"why no leader"});
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
+  h.frame(2);
+  EXPECT_EQ(open_question(h), "");
+  const sim::Position asked = h.app().playback().run().view().position;
+  h.app().commands().run({"why vote n3"});
+  h.frame(2);
+  const Asking::Open& open = *h.app().asking().open();
+  const std::string said = why::text_of(*open.answer).english();
+  EXPECT_NE(said.find("n3 has voted for n"), std::string::npos) << said;
+  EXPECT_FALSE(h.has("answer.show"));
+  const sim::Position first = open.answer->events[open.answer->difference ? 1 : 0].at;
+  ASSERT_TRUE(h.click("answer.event:0"));
+  h.frame(2);
+  EXPECT_EQ(h.app().playback().run().view().position, first);
+  ASSERT_TRUE(h.click("answer.back"));
+  h.frame(2);
+  EXPECT_EQ(h.app().playback().run().view().position, asked);
+  EXPECT_EQ(why::text_of(*open.answer).english(), said);
+}
+
+TEST(AskingWhy, OneClickLeadsFromTheAnswerToTheEventWithTheMistake) {
+  const std::string core =
+      "python3 -S '" + in_source_tree("tests/cores/planted.py") + "' keeps-next";
+  Harness h(
+      *session::run_scenario_text("nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and "
+                                  "converged\ncut n1 n3\nput x 1\ntick 3\nheal\ntick 12\n",
+                                  "test", {std::nullopt, nullptr, "", core})
+           .session);
+  const sim::Position mistake = session::differences_of(h.session()).at(0).at;
+  h.app().commands().run({"why behind n3"});
+  h.frame(2);
+  ASSERT_TRUE(h.click("answer.difference"));
+  ASSERT_TRUE(h.frames_until(60, [&] { return h.session().position() == mistake; }));
+  EXPECT_EQ(open_question(h), "behind n3");
 }
 
 TEST(AnswerFits, AnEntryThatIsNotCommitted) {

@@ -250,7 +250,9 @@ class RandomUser {
     const Asking::Open* open = h_.app().asking().open();
     if (open == nullptr) return "";
     if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
-    const Result<why::Answer> fresh = why::answer(h_.session(), open->question);
+    const explain::TraceRun* trace = h_.app().playback().run().trace();
+    const Result<why::Answer> fresh = trace != nullptr ? why::answer(*trace, open->question)
+                                                       : why::answer(h_.session(), open->question);
     const bool same =
         fresh ? open->answer && why::text_of(*fresh) == why::text_of(*open->answer) : !open->answer;
     return same ? "" : "the answer is about another moment";

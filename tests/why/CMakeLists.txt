@@ -2,4 +2,5 @@ raftarium_test(why_tests
   answers_test.cc
   reasons_test.cc
   campaigns_test.cc
-  LIBS why fuzz)
+  own_cores_test.cc
+  LIBS why fuzz claims)

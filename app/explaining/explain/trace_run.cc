@@ -489,6 +489,9 @@ Status TraceRun::go_to(const session::Target& target) {
   } else if (const auto* line = std::get_if<session::AtEvent>(&target)) {
     if (line->event > lines()) return no("the trace has " + std::to_string(lines()) + " lines");
     seek(static_cast<std::size_t>(line->event));
+  } else if (const auto* place = std::get_if<session::AtPosition>(&target)) {
+    seek(static_cast<std::size_t>(place->at.events));
+    state_->now = std::max(state_->now, place->at.at);
   } else if (const auto* bookmark = std::get_if<session::AtBookmark>(&target)) {
     const auto& records = state_->records;
     const auto found = std::find_if(records.begin(), records.end(), [&](const TraceRecord& one) {

@@ -2,9 +2,11 @@ raftarium_library(why COLD
   PRECOMPILED app/simulation/session/session.h
   answer.cc
   ballots.cc
+  bearing.cc
   breaches.cc
   catching_up.cc
   copies.cc
+  derived.cc
   elections.cc
   entries.cc
   last_leader.cc
@@ -12,10 +14,13 @@ raftarium_library(why COLD
   members.cc
   moment.cc
   origins.cc
+  own_search.cc
   question.cc
   repairs.cc
   requests.cc
   run_file.cc
+  trace_moment.cc
+  unreported.cc
   way_on.cc
 )
 target_link_libraries(why PUBLIC drawn explain words session scenario sim)

@@ -2,29 +2,38 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <utility>
 
+#include "app/explaining/why/bearing.h"
 #include "app/explaining/why/breaches.h"
 #include "app/explaining/why/catching_up.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/origins.h"
 #include "app/explaining/why/requests.h"
+#include "app/explaining/why/trace_moment.h"
+#include "app/explaining/why/unreported.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/own_program.h"
-#include "raft/node_name.h"
+#include "app/support/words/server_names.h"
 
 namespace why {
 namespace {
 
-Status check_names(const sim::ClusterView& view, const Question& question) {
+Status check_names(const Moment& moment, const Question& question) {
+  const sim::ClusterView& view = moment.view;
+  if (view.nodes.empty()) return Error{Code::kNotFound, "the trace names no node"};
   if (question.node != raft::kNoNode && view.node(question.node) == nullptr) {
     std::string nodes;
-    for (const NodeView& node : view.nodes) nodes += " " + raft::node_name(node.id);
-    return Error{Code::kNotFound,
-                 "there is no node " + raft::node_name(question.node) + "; the nodes are" + nodes};
+    for (const NodeView& node : view.nodes) nodes += " " + words::short_name(node.id);
+    return Error{Code::kNotFound, "there is no node " + words::short_name(question.node) +
+                                      "; the nodes are" + nodes};
   }
   const std::size_t requests = view.requests.size();
-  if (question.asks != Asks::kNotAnswered || question.request <= requests) return ok();
+  if (question.asks != Asks::kNotAnswered || moment.is_trace() || question.request <= requests)
+    return ok();
   const std::string exist = requests == 0   ? "no client has sent one yet"
                             : requests == 1 ? "the only one is r1"
                                             : "the requests are r1 to r" + std::to_string(requests);
@@ -44,6 +53,7 @@ Answer answer_to(const Moment& moment, const Question& question) {
     case Asks::kNotLeader:
       return not_leader(moment, *node);
     case Asks::kNotAnswered:
+      if (moment.is_trace()) return request_in_trace();
       return not_answered(moment, moment.view.requests[question.request - 1]);
     case Asks::kBehind:
       return behind(moment, *node);
@@ -54,15 +64,47 @@ Answer answer_to(const Moment& moment, const Question& question) {
     case Asks::kCommit:
       return origin_of_commit(moment, *node);
     case Asks::kValue:
+      if (moment.is_trace()) return value_in_trace(moment, *node, question.key);
       return origin_of_value(moment, *node, question.key);
   }
   return {};
 }
 
-void collect_events(Answer& answer) {
+// An entry that no log is known to have may be in one that the trace does not report.
+Result<Answer> answer_about_entry(const Moment& moment, Question& question) {
+  const Result<EntryId> meant = meant_entry(moment, question.entry, question.node);
+  if (meant) {
+    question.entry = *meant;
+    return answer_to(moment, question);
+  }
+  for (const NodeView& node : moment.view.nodes) {
+    if (const auto gap = unreported_entry(moment, node, question.entry.index))
+      return not_reported(*gap);
+  }
+  return meant.error();
+}
+
+Result<Answer> answer_at(const Moment& moment, Question question) {
+  RAFT_TRY(check_names(moment, question));
+  const bool names_entry =
+      question.asks == Asks::kNotCommitted || question.asks == Asks::kNotApplied;
+  RAFT_TRY_ASSIGN(Answer found, names_entry ? answer_about_entry(moment, question)
+                                            : Result<Answer>(answer_to(moment, question)));
+  found.question = std::move(question);
+  add_assumptions(moment, found);
+  return found;
+}
+
+// `describe` gives a cause the words and the position of its fact.
+void collect_events(Answer& answer, const std::function<void(Cause&)>& describe) {
   std::vector<Cause>& events = answer.events;
-  for (const NodeLine& line : answer.nodes) {
-    if (line.cause) events.push_back(*line.cause);
+  for (Cause& cause : events) {
+    if (cause.fact != 0) describe(cause);
+  }
+  for (NodeLine& line : answer.nodes) {
+    if (!line.cause) continue;
+    describe(*line.cause);
+    events.push_back(*line.cause);
   }
   std::stable_sort(events.begin(), events.end(), [](const Cause& a, const Cause& b) {
     return std::pair(a.at.events, a.fact) < std::pair(b.at.events, b.fact);
@@ -89,21 +131,33 @@ Result<Answer> answer(session::Session& session, const Question& question) {
   const bool sound = keeps_rules(session);
   const std::deque<Fact>& facts = session.facts();
   const sim::ClusterView& view = session.view();
-  // A copy of the cluster has no copy of the user's processes.
-  const sim::Cluster* boot = session::program_of(session) ? nullptr : session.checkpoint(0);
-  const Moment moment{view, facts, sound, boot != nullptr ? &boot->nodes_view() : nullptr};
-  RAFT_TRY(check_names(moment.view, question));
-  Question meant = question;
-  if (question.asks == Asks::kNotCommitted || question.asks == Asks::kNotApplied) {
-    RAFT_TRY_ASSIGN(meant.entry, meant_entry(moment, question.entry, question.node));
-  }
-  Answer found = answer_to(moment, meant);
-  found.question = std::move(meant);
+  const sim::Cluster* boot = session.checkpoint(0);
+  Moment moment{view, facts, sound, boot != nullptr ? &boot->nodes_view() : nullptr,
+                session::program_of(session) ? Source::kOwnCore : Source::kBuiltIn};
+  if (!moment.is_built_in()) moment.commands = session.commands();
+  RAFT_TRY_ASSIGN(Answer found, answer_at(moment, question));
   // Predicates know only one committed entry at each index, and not which one a node has applied.
   if (!sound && found.goal && scenario::evaluate(*found.goal, view) == found.holds)
     found.goal.reset();
   add_breaches(session, found);
-  collect_events(found);
+  collect_events(found, [&facts](Cause& cause) {
+    cause.text = words::narrate(*scene::find_fact(facts, cause.fact)).what;
+  });
+  add_difference(moment, session::differences_of(session), found);
+  return found;
+}
+
+Result<Answer> answer(const explain::TraceRun& trace, const Question& question) {
+  const TraceMoment now(trace);
+  const Moment moment = now.moment();
+  RAFT_TRY_ASSIGN(Answer found, answer_at(moment, question));
+  found.goal.reset();
+  add_breaches(trace, found);
+  collect_events(found, [&trace](Cause& cause) {
+    cause.at.events = cause.fact;
+    cause.text = trace.words(*trace.fact(cause.fact)).what;
+  });
+  add_difference(moment, trace.differences(), found);
   return found;
 }
 
@@ -113,6 +167,7 @@ Phrase text_of(const Answer& answer) {
   Phrase text = sentence(answer.reason);
   for (auto clause = answer.breaches.rbegin(); clause != answer.breaches.rend(); ++clause)
     text = phrase("{1} {2}", sentence(*clause), text);
+  if (answer.difference) text = phrase("{1} {2}", sentence(answer.difference->text), text);
   for (const Phrase& clause : answer.more) text = phrase("{1} {2}", text, sentence(clause));
   return text;
 }

@@ -11,12 +11,16 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/session.h"
 
+namespace explain {
+class TraceRun;
+}
+
 namespace why {
 
 // An event that an answer rests on. The user can go there.
 struct Cause {
   sim::Position at;
-  std::uint64_t fact = 0;  // 0 for a violation or a mistake
+  std::uint64_t fact = 0;  // 0 for a violation, a mistake or a difference
   words::Phrase text;      // what happened: "n3 crashes"
 };
 
@@ -57,6 +61,15 @@ struct Condition {
   bool holds = false;
 };
 
+// Where the user's Raft differs from Raft's rules, in a way that bears on the question.
+struct Difference {
+  std::string_view name;  // see check::Difference
+  raft::NodeId node;
+  bool suspicion = false;
+  words::Phrase text;
+  Cause cause;  // the event in which the core has acted wrongly, or not at all
+};
+
 struct Answer {
   Question question{};  // with the term of the entry that the answer is about
   bool holds = true;    // false: the question's premise is false, and `reason` says what is so
@@ -64,20 +77,25 @@ struct Answer {
   std::vector<words::Phrase> more{};
   std::vector<Condition> conditions{};
   std::vector<NodeLine> nodes{};
-  std::vector<Cause> events{};  // those of `nodes` too; oldest first
+  std::vector<Cause> events{};  // those of `nodes` too; the difference's first, then oldest first
   // It holds once the missing thing has happened. A question about a value has none. Nor has one
   // whose missing thing no predicate can name, such as a second entry committed at one index.
   std::optional<scenario::Predicate> goal{};
   bool never = false;  // no run can reach the goal, for the reason given
   // The run's first violation, and the mistakes that were switched on. They come before `reason`.
   std::vector<words::Phrase> breaches{};
+  std::optional<Difference> difference{};  // it comes before `breaches`
+  bool reported = true;          // false: a trace does not report enough, and `reason` says what
+  bool counts_majority = false;  // the reason rests on who the voters are
 };
 
 // Errors: kNotFound if the node, entry or request does not exist. The message names those that do.
 Result<Answer> answer(session::Session& session, const Question& question);
+// The same for the current line of a trace. The answer has no goal.
+Result<Answer> answer(const explain::TraceRun& trace, const Question& question);
 
 words::Phrase sentence(const words::Phrase& clause);
-// Returns `breaches`, `reason` and `more` as sentences.
+// Returns `difference`, `breaches`, `reason` and `more` as sentences.
 words::Phrase text_of(const Answer& answer);
 
 }  // namespace why

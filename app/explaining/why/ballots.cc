@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "app/explaining/why/derived.h"
+#include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/pictures/scene/fact_sign.h"
 
@@ -69,9 +71,7 @@ Election::Election(const Moment& moment, const NodeView& candidate)
     : moment_(moment),
       candidate_(candidate),
       start_(moment.latest([&](const Fact& fact) {
-        return fact.node == candidate.id && fact.kind == FactKind::kRole &&
-               (fact.core.role == raft::Role::kCandidate ||
-                fact.core.role == raft::Role::kPreCandidate);
+        return fact.node == candidate.id && starts_election(moment, fact);
       })),
       pre_vote_(start_ != nullptr ? start_->core.role == raft::Role::kPreCandidate
                                   : candidate.role == sim::RoleName::kPreCandidate),
@@ -92,12 +92,19 @@ bool Election::is_reply(const raft::Message* message) const {
              (pre_vote_ ? raft::MessageType::kPreVoteReply : raft::MessageType::kVoteReply);
 }
 
+const Fact* Election::grant(NodeId voter, FactKind kind) const {
+  return latest([&](const Fact& fact) {
+    return fact.kind == kind && goes(fact, voter, candidate_.id) && is_reply(fact.content.get());
+  });
+}
+
 const Fact* Election::counted(NodeId voter) const {
   if (start_ == nullptr) return nullptr;
   for (auto fact = scene::fact_after(moment_.facts, start_->id); fact != moment_.facts.end();
        ++fact) {
     if (fact->node == candidate_.id && fact->has_core && fact->core.peer == voter &&
-        fact->core.kind == raft::EventKind::kVoteCounted)
+        fact->core.kind == raft::EventKind::kVoteCounted &&
+        (moment_.is_built_in() || fact->term == candidate_.term))
       return &*fact;
   }
   return nullptr;
@@ -108,13 +115,45 @@ const Fact* Election::decision(NodeId voter, bool (*is)(const raft::Event&)) con
     if (fact.node != voter || !fact.has_core || fact.core.peer != candidate_.id || !is(fact.core))
       return false;
     const Fact* arrival = scene::find_fact(moment_.facts, fact.cause);
-    return arrival != nullptr && is_request(arrival->content.get());
+    if (arrival != nullptr && arrival->content != nullptr)
+      return is_request(arrival->content.get());
+    // A trace may not report the request.
+    return moment_.is_trace() && !pre_vote_ && !fact.core.pre_vote && fact.term == term_;
   });
 }
 
 bool Election::has_vote(NodeId voter) const {
   const Fact* answer = counted(voter);
-  return lists(candidate_.votes.granted, voter) || (answer != nullptr && answer->core.granted);
+  if (lists(candidate_.votes.granted, voter) || (answer != nullptr && answer->core.granted))
+    return true;
+  if (moment_.is_built_in()) return false;
+  if (voter == candidate_.id) return pre_vote_ || candidate_.vote == voter;
+  return grant(voter, FactKind::kReceive) != nullptr;
+}
+
+Phrase Election::with_rule(const Phrase& refused, const NodeView& voter, const Fact& no) const {
+  const auto demands = [&](const Phrase& reason) {
+    return phrase("{1}, as Raft demands: {2}", refused, reason);
+  };
+  if (no.term > term_) return demands(phrase("it was already in term {1}", no.term));
+  if (!pre_vote_ && no.term == term_ && no.vote != raft::kNoNode && no.vote != candidate_.id) {
+    return demands(no.vote == voter.id ? phrase("it has voted for itself")
+                                       : phrase("it has voted for {1}", no.vote));
+  }
+  const auto changes_log = [&](const Fact& fact) {
+    return fact.node == voter.id &&
+           (fact.kind == FactKind::kAppend || fact.kind == FactKind::kTruncate ||
+            fact.kind == FactKind::kSnapshot || fact.kind == FactKind::kCrash);
+  };
+  const EntryId own{voter.last, term_at(moment_, voter, voter.last)};
+  const EntryId theirs{candidate_.last, term_at(moment_, candidate_, candidate_.last)};
+  const bool known =
+      !candidate_.unknown.last && (theirs.term.value != 0 || theirs.index.value == 0);
+  if (!known || own.term.value == 0 || moment_.latest(changes_log, no.id) != nullptr ||
+      !has_newer_log(moment_, voter, candidate_))
+    return refused;
+  return demands(phrase("its own last entry {1} is newer than {2}'s {3}", print(own), candidate_.id,
+                        print(theirs)));
 }
 
 NodeLine Election::line(const NodeView& voter) const {
@@ -122,6 +161,13 @@ NodeLine Election::line(const NodeView& voter) const {
   if (const auto outside = no_voter(moment_, candidate_, id))
     return {id, Standing::kWaits, phrase("{1}, so its vote does not count", *outside)};
   const Fact* yes = decision(id, grants);
+  if (yes == nullptr && moment_.is_trace()) yes = grant(id, FactKind::kSend);
+  if (has_vote(id) && !moment_.is_built_in()) {
+    return {id, Standing::kVoted,
+            id == candidate ? phrase("{1} has its own vote", id)
+                            : phrase("{1} has received the vote of {2}", candidate, id),
+            cause_of(id == candidate ? start_ : yes)};
+  }
   if (has_vote(id)) {
     return {id, Standing::kVoted,
             id == candidate ? phrase("{1} has counted its own vote", id)
@@ -131,8 +177,19 @@ NodeLine Election::line(const NodeView& voter) const {
   // The candidate keeps the first answer of each voter.
   const bool counted_no = counted(id) != nullptr || lists(candidate_.votes.rejected, id);
   if (yes != nullptr && !counted_no) return after_yes(voter, *yes);
-  if (const Fact* no = decision(id, turns_down);
-      no != nullptr && !(counted_no && ignores(no->core)))
+  const Fact* no = decision(id, turns_down);
+  if (no == nullptr && moment_.is_trace()) {
+    no = latest([&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && goes(fact, id, candidate) && fact.content != nullptr &&
+             fact.content->type == raft::MessageType::kVoteReply && fact.content->reject &&
+             fact.content->term == term_;
+    });
+  }
+  if (no != nullptr && !moment_.is_built_in()) {
+    return {id, Standing::kRefused, with_rule(phrase("{1} refused {2}", id, candidate), voter, *no),
+            cause_of(no)};
+  }
+  if (no != nullptr && !(counted_no && ignores(no->core)))
     return {id, ignores(no->core) ? Standing::kIgnored : Standing::kRefused, refusal(moment_, *no),
             cause_of(no)};
   if (counted_no) return {id, Standing::kRefused, phrase("{1} refused {2}", id, candidate)};
@@ -142,11 +199,8 @@ NodeLine Election::line(const NodeView& voter) const {
 NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   const auto of_reply = [&](FactKind kind) {
-    return moment_.latest(
-        [&](const Fact& fact) {
-          return fact.kind == kind && goes(fact, id, candidate) && is_reply(fact.content.get());
-        },
-        yes.id);
+    const Fact* fact = grant(id, kind);
+    return fact != nullptr && fact->id >= yes.id ? fact : nullptr;
   };
   if (const Fact* arrival = of_reply(FactKind::kReceive)) {
     return {id, Standing::kVoted,
@@ -165,7 +219,10 @@ NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
       [&](const Fact& fact) { return fact.node == id && fact.kind == FactKind::kCrash; }, yes.id);
   std::optional<NodeLine> line;
   if (const Fact* drop = of_reply(FactKind::kDrop)) {
-    line = lost(id, *drop);
+    line = lost(moment_, id, *drop);
+  } else if (moment_.is_trace()) {
+    line = {id, Standing::kAnswerOnItsWay,
+            phrase("the trace does not report that the vote arrived"), cause_of(&yes)};
   } else if (crash != nullptr) {
     line = {id, is_up(voter) ? Standing::kLost : Standing::kDown,
             phrase("it crashed at tick {1}, before its answer left", tick_text(crash->at)),
@@ -181,6 +238,8 @@ NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
 NodeLine Election::unanswered(const NodeView& voter) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   if (auto line = not_running(moment_, voter)) return *line;
+  if (id == candidate && !moment_.is_built_in())
+    return {id, Standing::kWaits, phrase("{1} has not voted for itself", id), cause_of(start_)};
   if (id == candidate) {
     if (voter.pending_epochs > 0 || has_full_disk(voter)) return storing(moment_, voter, pre_vote_);
     return {id, Standing::kVoted, phrase("{1} had given up before its own vote was stored", id)};
@@ -194,7 +253,11 @@ NodeLine Election::unanswered(const NodeView& voter) const {
     return fact.kind == FactKind::kDrop && goes(fact, candidate, id) &&
            is_request(fact.content.get());
   });
-  if (drop != nullptr) return lost(id, *drop);
+  if (drop != nullptr) return lost(moment_, id, *drop);
+  if (moment_.is_trace()) {
+    return {id, Standing::kWaits,
+            phrase("the trace does not report that {1} has voted for {2}", id, candidate)};
+  }
   return {id, Standing::kNotSentYet, phrase("{1} has sent {2} no vote", id, candidate)};
 }
 

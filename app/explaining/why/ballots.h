@@ -22,11 +22,15 @@ class Election {
   NodeLine line(const NodeView& voter) const;
   NodeLine after_yes(const NodeView& voter, const Fact& yes) const;
   NodeLine unanswered(const NodeView& voter) const;
+  // Adds the rule of Raft that demands a refusal for which the voter gives no reason.
+  Phrase with_rule(const Phrase& refused, const NodeView& voter, const Fact& no) const;
   // Returns the first answer of this voter that the candidate has counted, or null.
   const Fact* counted(NodeId voter) const;
   // Returns the voter's latest decision of this kind about this election's request, or null.
   const Fact* decision(NodeId voter, bool (*is)(const raft::Event&)) const;
   const Fact* latest(const std::function<bool(const Fact&)>& fits) const;
+  // Returns the sending, the loss or the arrival of the voter's grant, or null.
+  const Fact* grant(NodeId voter, FactKind kind) const;
   bool is_request(const raft::Message* message) const;
   bool is_reply(const raft::Message* message) const;
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/checking/drawn/occurrence.h"
+#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"
@@ -40,6 +41,13 @@ const check::Violation* first_violation(const session::Session& session) {
   return nullptr;
 }
 
+void add_violation(const check::Violation& violation, sim::Position at, Answer& answer) {
+  const std::string_view property = check::property_name(violation.property);
+  answer.breaches.push_back(phrase("this run violated {1} at tick {2}: {3}", property,
+                                   tick_text(violation.at), violation.text));
+  answer.events.push_back({at, 0, phrase("violation of {1}", property)});
+}
+
 }  // namespace
 
 bool keeps_rules(const session::Session& session) {
@@ -53,27 +61,27 @@ bool keeps_rules(const session::Session& session) {
 }
 
 void add_breaches(const session::Session& session, Answer& answer) {
-  const auto add = [&answer](const Phrase& clause, const Cause& cause) {
-    answer.breaches.push_back(clause);
-    answer.events.push_back(cause);
-  };
   const check::Violation* first = first_violation(session);
   // A local read can violate linearizability without any mistake.
   const bool unrelated = first != nullptr && first->property == check::Property::kLinearizability;
-  if (first != nullptr) {
-    const std::string_view property = check::property_name(first->property);
-    add(phrase("this run violated {1} at tick {2}: {3}", property, tick_text(first->at),
-               first->text),
-        {{first->at, first->event}, 0, phrase("violation of {1}", property)});
-  }
+  if (first != nullptr) add_violation(*first, {first->at, first->event}, answer);
   std::set<raft::Mistake> named;
   for (const session::RecordedCommand& command : session.commands()) {
     const auto set = mistake_in(command.line);
     if (!set || named.size() == kMostMistakes || !named.insert(set->mistake).second) continue;
     const Phrase clause = phrase("the mistake {1} was switched on at tick {2}",
                                  raft::mistake_name(set->mistake), tick_text(command.at.at));
-    add(unrelated ? phrase("besides, {1}", clause) : clause,
+    answer.breaches.push_back(unrelated ? phrase("besides, {1}", clause) : clause);
+    answer.events.push_back(
         {{command.at.at, command.at.events + 1}, 0, Phrase::as_is(command.line)});
+  }
+}
+
+void add_breaches(const explain::TraceRun& trace, Answer& answer) {
+  for (const check::Violation& violation : trace.report().violations) {
+    const std::uint64_t line = violation.later.id;
+    if (line != 0 && line <= trace.position() && violation.property != check::Property::kLiveness)
+      return add_violation(violation, {violation.at, line}, answer);
   }
 }
 

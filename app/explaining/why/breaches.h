@@ -10,5 +10,6 @@ bool keeps_rules(const session::Session& session);
 
 // Lets the answer begin with the first violation, and with the mistakes that were switched on.
 void add_breaches(const session::Session& session, Answer& answer);
+void add_breaches(const explain::TraceRun& trace, Answer& answer);
 
 }  // namespace why

@@ -9,6 +9,7 @@
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
+#include "app/explaining/why/unreported.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "raft/quorum.h"
 
@@ -56,6 +57,35 @@ EntryId applied_entry(const Moment& moment, const NodeView& node, raft::Index in
   return {index, term_at(moment, node, index)};
 }
 
+// Returns what a trace lacks to say whether a leader has an entry at this index.
+std::optional<Phrase> gap_at_leader(const Moment& moment, raft::Index index) {
+  if (auto gap = unreported_leader(moment)) return gap;
+  const NodeView* leader = moment.view.node(moment.view.leader);
+  return leader != nullptr ? unreported_entry(moment, *leader, index) : std::nullopt;
+}
+
+// Says what became of the leader's commit index. The user's code may fail to send or to take it.
+Phrase last_news(const Moment& moment, const NodeView& leader, const NodeView& node,
+                 raft::Index index, Answer& answer) {
+  const Fact* restart = moment.latest(node.id, FactKind::kRestart);
+  const Fact* news = moment.latest(
+      [&](const Fact& fact) {
+        const raft::Message* message = fact.content.get();
+        return fact.kind == FactKind::kReceive && goes(fact, leader.id, node.id) &&
+               message != nullptr && message->term == leader.term && message->commit >= index &&
+               message->commit != kUnreportedIndex;
+      },
+      restart != nullptr ? restart->id : 0);
+  add_event(answer, news);
+  if (news != nullptr) {
+    return phrase("{1} brought it the commit index {2} at tick {3}", message_name(news),
+                  news->content->commit, tick_text(news->at));
+  }
+  return moment.is_trace()
+             ? phrase("the trace reports no message that brings {1} that commit index", node.id)
+             : phrase("{1}'s messages have not brought {2} that commit index", leader.id, node.id);
+}
+
 // The entry is committed and in the node's log, but the node's commit index is lower.
 void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
   const bool knew = moment.latest([&](const Fact& fact) {
@@ -64,11 +94,18 @@ void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer
   answer.reason =
       knew ? phrase("entry {1} is committed, but {2} forgot that in a crash", entry.index, node.id)
            : phrase("entry {1} is committed, but {2} has not heard of that", entry.index, node.id);
+  if (!moment.is_built_in()) {
+    answer.reason = phrase("entry {1} is committed, but {2}'s commit index is {3}", entry.index,
+                           node.id, node.commit);
+  }
   const NodeView* leader = leader_with(moment, entry);
+  if (const auto gap = gap_at_leader(moment, entry.index)) return answer.more.push_back(*gap);
   if (leader == nullptr) {
     answer.more.push_back(phrase("no leader has the entry and could tell it"));
     return;
   }
+  if (const auto gap = unreported(moment, *leader, NodeValue::kCommit))
+    return answer.more.push_back(*gap);
   if (leader->commit < entry.index && term_at(moment, *leader, leader->commit) == leader->term) {
     // Only a mistake lets another node commit ahead of such a leader.
     answer.more.push_back(phrase("the leader {1} has not committed it", leader->id));
@@ -84,15 +121,21 @@ void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer
   }
   const sim::MessageView* news = moment.message([&](const sim::MessageView& one) {
     return goes(one, leader->id, node.id) && one.term == leader->term && one.message != nullptr &&
-           one.message->commit >= entry.index;
+           !raft::is_reply(one.message->type) && one.message->commit >= entry.index &&
+           one.message->commit != kUnreportedIndex;
   });
   std::optional<NodeLine> line = closed(moment, node.id, leader->id, node.id);
   if (!line && node.term > leader->term) line = in_newer_term(moment, *leader, node);
+  if (!line && !moment.is_built_in()) line = refusal_line(moment, *leader, node);
   if (!line && news != nullptr) line = travelling(moment, node.id, *news);
   if (!line) line = not_running(moment, *leader);
   // A heartbeat carries the commit index only as far as the leader knows that the logs match.
-  if (!line && !counts_copy(*leader, node.id, entry.index))
+  if (!line && knows_copies(moment, *leader, entry) &&
+      !counts_copy(moment, *leader, node.id, entry.index))
     line = copy_line(moment, leader, node, entry);
+  if (!moment.is_built_in() && (!line || line->standing == Standing::kOnItsWay))
+    answer.more.push_back(last_news(moment, *leader, node, entry.index, answer));
+  if (!line && !moment.is_built_in()) return;
   answer.more.push_back(line ? line->text
                              : phrase("{1}'s next heartbeat carries the commit index", leader->id));
   if (line && line->cause) answer.events.push_back(*line->cause);
@@ -102,7 +145,9 @@ void not_heard(const Moment& moment, const NodeView& node, EntryId entry, Answer
 Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
   const NodeView* leader = leader_with(moment, entry);
   answer.nodes = copy_lines(moment, leader, entry);
+  tell_removal(moment, node, entry, answer);
   if (auto line = not_running(moment, node)) return line->text;
+  if (const auto gap = gap_at_leader(moment, entry.index); gap && leader == nullptr) return *gap;
   if (leader != nullptr) {
     const auto paused = not_running(moment, *leader);
     return paused ? paused->text : copy_line(moment, leader, node, entry).text;
@@ -135,8 +180,13 @@ std::optional<Answer> has_diverged(const Moment& moment, const NodeView& node,
   if (moment.keeps_rules || node.id == best.id) return std::nullopt;
   const Phrase who =
       best.id == moment.view.leader ? phrase("the leader {1}", best.id) : phrase("{1}", best.id);
-  const raft::Index from = std::max({node.snapshot_index, best.snapshot_index, raft::Index{1}});
-  for (raft::Index index = from; index <= node.applied; index = raft::next_index(index)) {
+  raft::Index from = std::max({node.snapshot_index, best.snapshot_index, raft::Index{1}});
+  if (moment.is_trace()) from = std::max({from, node.first, best.first});
+  const auto is_reported = [&](raft::Index index) {
+    return !unreported_entry(moment, node, index) && !unreported_entry(moment, best, index);
+  };
+  for (raft::Index index = from; index <= node.applied && is_reported(index);
+       index = raft::next_index(index)) {
     const EntryId own{index, term_at(moment, node, index)},
         other{index, term_at(moment, best, index)};
     if (own == other || own.term.value == 0 || applied_entry(moment, node, index) != own) continue;
@@ -151,10 +201,11 @@ std::optional<Answer> has_diverged(const Moment& moment, const NodeView& node,
     answer.nodes = copy_lines(moment, nullptr, own);
     return answer;
   }
-  for (raft::Index index = from; index <= node.last; index = raft::next_index(index)) {
+  for (raft::Index index = from; index <= node.last && is_reported(index);
+       index = raft::next_index(index)) {
     const EntryId name{index, term_at(moment, node, index)};
     const raft::EntryPtr own = entry_in_log(node, name), other = entry_in_log(best, name);
-    if (!own || !other || *own == *other) continue;
+    if (!own || !other || !commands_differ(moment, *own, *other)) continue;
     return Answer{.reason = phrase("{1} has another command in entry {2} than {3} has", node.id,
                                    print(name), who),
                   .nodes = copy_lines(moment, nullptr, name)};
@@ -172,7 +223,7 @@ Answer leader_is_not_behind(const Moment& moment, const NodeView& leader) {
   Answer answer{.holds = false,
                 .reason = phrase("{1} is the leader, so it is not behind", leader.id)};
   if (leader.durable < leader.last) answer.more.push_back(not_stored(moment, leader));
-  if (leader.applied < leader.commit) {
+  if (leader.applied < leader.commit && !leader.unknown.applied) {
     answer.more.push_back(phrase("{1} has committed up to {2}, but has applied only up to {3}",
                                  leader.id, leader.commit, leader.applied));
   }
@@ -191,6 +242,11 @@ Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeVie
                            raft::next_index(node.durable), not_stored(moment, node));
     return answer;
   }
+  std::optional<Phrase> gap = unreported(moment, node, NodeValue::kApplied);
+  if (!gap && node.applied < best.last) gap = unreported(moment, best, NodeValue::kCommit);
+  if (gap)
+    return not_reported(
+        phrase("{1} has entries up to {2}, and lacks none; {3}", node.id, node.last, *gap));
   if (node.applied >= commit) {
     answer.holds = false;
     answer.reason = phrase("{1} is not behind: it has entries up to {2}, and has applied up to {3}",
@@ -201,11 +257,48 @@ Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeVie
   answer = not_applied(moment, node, {next, term_at(moment, best, next)});
   answer.goal = has_applied(node.id, commit);
   answer.never = false;
-  if (node.id != best.id) {
+  if (node.id != best.id && answer.reported) {
     answer.more.push_back(phrase("{1} has all entries of {2}, but has applied only up to {3}",
                                  node.id, best.id, node.applied));
   }
   return answer;
+}
+
+// Returns what a trace lacks to compare the node's log with the best one.
+std::optional<Phrase> gap_in_logs(const Moment& moment, const NodeView& node,
+                                  const NodeView& best) {
+  for (const NodeView& other : moment.view.nodes) {
+    if (best.id == moment.view.leader) break;
+    if (auto gap = unreported_entry(moment, other, other.last)) return gap;
+  }
+  for (const NodeView* one : {&node, &best}) {
+    // A shorter log lacks entries, whatever their terms are.
+    const bool is_shorter = node.last < best.last;
+    if (auto gap = unreported_entry(moment, *one, is_shorter ? raft::Index{} : best.last))
+      return gap;
+  }
+  return std::nullopt;
+}
+
+// The refusals may show even if the logs do not.
+Answer behind_unreported(const Moment& moment, const NodeView& node, const Phrase& gap) {
+  Answer answer = not_reported(gap);
+  const NodeView* leader = moment.view.node(moment.view.leader);
+  if (const auto refused = leader != nullptr ? refusal_line(moment, *leader, node) : std::nullopt) {
+    answer.more.push_back(refused->text);
+    answer.nodes.push_back(*refused);
+  }
+  return answer;
+}
+
+// Returns what a trace lacks to say how far the node has got with a committed entry.
+std::optional<Phrase> gap_before_applying(const Moment& moment, const NodeView& node,
+                                          EntryId entry) {
+  if (!is_up(node)) return std::nullopt;
+  if (auto gap = unreported_entry(moment, node, entry.index)) return gap;
+  if (!has_entry(moment, node, entry)) return std::nullopt;
+  if (auto gap = unreported(moment, node, NodeValue::kCommit)) return gap;
+  return node.commit < entry.index ? std::nullopt : unreported(moment, node, NodeValue::kApplied);
 }
 
 }  // namespace
@@ -226,6 +319,9 @@ Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
                           applying);
     return answer;
   }
+  if (!committed.reported) return committed;
+  if (const auto gap = gap_before_applying(moment, node, entry); gap && !committed.holds)
+    return not_reported(*gap);
   if (!require(answer, phrase("The entry is committed (§5.3)."), !committed.holds)) {
     // If another entry is committed there, the index alone would be misleading.
     const EntryId named = is_committed(moment, entry.index) ? entry : EntryId{entry.index, {}};
@@ -262,13 +358,16 @@ Answer behind(const Moment& moment, const NodeView& node) {
   const NodeView& best = best_log(moment);
   if (node.id == best.id && node.id == moment.view.leader)
     return leader_is_not_behind(moment, node);
+  if (const auto gap = gap_in_logs(moment, node, best))
+    return behind_unreported(moment, node, *gap);
   if (auto diverged = has_diverged(moment, node, best)) return *std::move(diverged);
   const auto best_entry = [&](raft::Index index) {
     return EntryId{index, term_at(moment, best, index)};
   };
   raft::Index shared = std::min(node.last, best.last);
   while (shared > node.snapshot_index && !has_entry(moment, node, best_entry(shared)) &&
-         (shared > node.commit || !moment.keeps_rules)) {
+         (shared > node.commit || !moment.keeps_rules) && !unreported_entry(moment, node, shared) &&
+         !unreported_entry(moment, best, shared)) {
     shared = raft::previous_index(shared);
   }
   if (shared == best.last) return has_all_entries(moment, node, best);

@@ -1,8 +1,10 @@
 #include "app/explaining/why/copies.h"
 
-#include "app/explaining/explain/entry_words.h"
+#include "app/explaining/why/derived.h"
+#include "app/explaining/why/elections.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
+#include "app/explaining/why/unreported.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -21,6 +23,14 @@ bool confirms(const raft::Message* message, EntryId entry) {
          message->index >= entry.index;
 }
 
+// Adds the leader's next index for the node, if an own core reports it.
+Phrase with_next(const Moment& moment, const NodeView& leader, NodeId node, const Phrase& text) {
+  const raft::Progress* progress = progress_of(leader, node);
+  if (moment.is_built_in() || progress == nullptr || progress->next.value == 0) return text;
+  return phrase("{1}; {2}", text,
+                phrase("{1}'s next index for {2} is {3}", leader.id, node, progress->next));
+}
+
 // Follows one entry from the leader to one other node.
 class Delivery {
  public:
@@ -28,14 +38,15 @@ class Delivery {
       : moment_(moment), leader_(leader), node_(node), entry_(entry) {}
 
   NodeLine line() const {
-    if (counts_copy(leader_, node_.id, entry_.index)) return counted();
+    if (counts_copy(moment_, leader_, node_.id, entry_.index)) return counted();
     const sim::MessageView* answer = moment_.message([this](const sim::MessageView& one) {
       return comes_back(one) && confirms(one.message, entry_);
     });
     if (answer != nullptr) {
       NodeLine line = travelling(moment_, node_.id, *answer);
       // A mistake lets a node answer too early, and a disk can lose what it had.
-      const bool stored = has_entry(moment_, node_, entry_) && node_.durable >= entry_.index;
+      const bool stored = !node_.unknown.durable && has_entry(moment_, node_, entry_) &&
+                          node_.durable >= entry_.index;
       line.text =
           stored
               ? phrase("{1} has stored entry {2}, and {3}", node_.id, entry_.index, line.text)
@@ -52,6 +63,16 @@ class Delivery {
           .value_or(in_newer_term(moment_, leader_, node_));
     }
     if (!has_entry(moment_, node_, entry_)) return not_arrived();
+    if (const Fact* ack = moment_.is_built_in()
+                              ? nullptr
+                              : acknowledgement_of(moment_, leader_, node_.id, entry_.index)) {
+      return say(
+          Standing::kIgnored,
+          phrase(
+              "{1} has received {2}'s acknowledgement of entry {3}, but does not count that copy",
+              leader_.id, node_.id, entry_.index),
+          ack);
+    }
     if (node_.durable < entry_.index)
       return writing(moment_, node_, phrase("entry {1}", entry_.index));
     return not_confirmed();
@@ -79,6 +100,8 @@ class Delivery {
         break;
       }
     }
+    if (!moment_.is_built_in())
+      first = acknowledgement_of(moment_, leader_, node_.id, entry_.index);
     if (node_.config.voters.empty() && !is_up(node_) && !node_.reason.empty()) {
       return say(not_running(moment_, node_)->standing,
                  phrase("{1} counts {2}'s copy of entry {3}, but {2}'s disk cannot be read",
@@ -100,7 +123,10 @@ class Delivery {
   NodeLine not_confirmed() const {
     const Fact* drop = loss_unless_repaired(node_.id, leader_.id, confirms);
     std::optional<NodeLine> line = closed(moment_, node_.id, node_.id, leader_.id);
-    if (!line && drop != nullptr) line = lost(node_.id, *drop);
+    if (!line && !moment_.is_built_in()) {
+      if (auto refused = refusals_after(drop)) return *refused;
+    }
+    if (!line && drop != nullptr) line = lost(moment_, node_.id, *drop);
     if (!line) line = closed(moment_, node_.id, leader_.id, node_.id);
     if (!line) {
       const sim::MessageView* append = moment_.message(
@@ -110,6 +136,10 @@ class Delivery {
     // An answer waits for all earlier writes, such as that of the leader's term.
     if (!line && node_.pending_epochs > 0 && node_.term == leader_.term)
       line = writing(moment_, node_, phrase("its latest changes"));
+    if (!line && moment_.is_trace()) {
+      line = say(Standing::kHasIt,
+                 phrase("the trace does not report that {1} has heard of that", leader_.id));
+    }
     if (!line) line = say(Standing::kNotSentYet, phrase("it has not told {1} yet", leader_.id));
     line->text = phrase("{1} has entry {2}, but {3}", node_.id, entry_.index, line->text);
     return *line;
@@ -126,29 +156,79 @@ class Delivery {
     return last != nullptr && last->kind == FactKind::kDrop ? last : nullptr;
   }
 
+  // Returns the line about the node's refusals, unless a message was lost after them.
+  std::optional<NodeLine> refusals_after(const Fact* loss) const {
+    std::optional<NodeLine> line = refusal_line(moment_, leader_, node_);
+    return line && (loss == nullptr || loss->id < line->cause->fact) ? line : std::nullopt;
+  }
+
+  // The user's leader may not repair a loss, and the user's follower may not keep what arrives. So
+  // this line rests on what became of the latest message with the entry.
+  NodeLine not_arrived_by_messages(const Fact* loss) const {
+    if (auto refused = refusals_after(loss)) return *refused;
+    if (entry_.index <= leader_.snapshot_index) return snapshot();
+    const Fact* last = moment_.latest([this](const Fact& fact) {
+      return goes(fact, leader_.id, node_.id) && fact.kind != FactKind::kDuplicate &&
+             carries(fact.content.get(), entry_) && fact.content->term == leader_.term;
+    });
+    if (last == nullptr) {
+      return say(Standing::kNotSentYet,
+                 with_next(moment_, leader_, node_.id,
+                           moment_.is_trace()
+                               ? phrase("the trace reports no message that brings {1} entry {2}",
+                                        node_.id, entry_.index)
+                               : phrase("{1} lacks entry {2}, and no message in flight carries it",
+                                        node_.id, entry_.index)));
+    }
+    if (last->kind == FactKind::kReceive) {
+      return say(Standing::kLacksIt,
+                 phrase("{1} received entry {2} in {3} at tick {4}, but does not have it", node_.id,
+                        entry_.index, message_name(last), tick_text(last->at)),
+                 last);
+    }
+    if (last->kind == FactKind::kSend) {
+      return say(
+          Standing::kOnItsWay,
+          phrase("{1} sent entry {2} to {3} at tick {4}, and the trace does not report its arrival",
+                 leader_.id, entry_.index, node_.id, tick_text(last->at)),
+          last);
+    }
+    return say(
+        Standing::kNotSentYet,
+        with_next(moment_, leader_, node_.id,
+                  phrase("{1} has not sent entry {2} to {3} again since m{4} was lost at tick {5}",
+                         leader_.id, entry_.index, node_.id, last->message, tick_text(last->at))),
+        last);
+  }
+
   NodeLine not_arrived() const {
     const sim::LinkView* link = moment_.link({leader_.id}, {node_.id});
     const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
       return goes_out(one) && carries(one.message, entry_);
     });
     const Fact* loss = loss_unless_repaired(leader_.id, node_.id, carries);
-    if (carrier != nullptr && !link->cut) {
+    const bool refuses_again = refusals_of(moment_, leader_, node_.id).size() > 1;
+    if (carrier != nullptr && (link == nullptr || !link->cut)) {
       NodeLine line = travelling(moment_, node_.id, *carrier);
+      if (auto refused = refusals_after(loss); refused && refuses_again && !moment_.is_built_in())
+        return *refused;
       if (loss == nullptr) return line;
-      return say(line.standing, phrase("{1}, and now {2}", lost(node_.id, *loss).text, line.text),
-                 loss);
+      return say(line.standing,
+                 phrase("{1}, and now {2}", lost(moment_, node_.id, *loss).text, line.text), loss);
     }
     if (auto line = blocked(moment_, node_.id, leader_.id)) {
       if (loss != nullptr) line->cause = cause_of(loss);
       return *line;
     }
+    if (!moment_.is_built_in()) return not_arrived_by_messages(loss);
     const raft::Progress* progress = progress_of(leader_, node_.id);
     const bool needs_snapshot =
         progress != nullptr && (progress->state == raft::ProgressState::kSnapshot ||
                                 progress->next <= leader_.snapshot_index);
     if (needs_snapshot) return snapshot();
+    if (auto refused = refusals_after(loss); refused && refuses_again) return *refused;
     // A loss comes first, because the node then refuses later appends, too.
-    if (loss != nullptr) return lost(node_.id, *loss);
+    if (loss != nullptr) return lost(moment_, node_.id, *loss);
     const Fact* refusal = moment_.latest([this](const Fact& fact) {
       return fact.node == node_.id && fact.term == leader_.term && fact.has_core &&
              fact.core.kind == raft::EventKind::kAppendRefused && fact.core.peer == leader_.id &&
@@ -209,11 +289,15 @@ class Delivery {
 // Describes what the node itself holds, whatever a leader knows.
 NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   const bool has = has_entry(moment, node, entry);
-  const bool stored = has && node.durable >= entry.index;
+  const bool stored = has && node.durable >= entry.index && !node.unknown.durable;
   if (auto line = not_running(moment, node)) {
     if (stored) line->text = phrase("{1}; its disk has entry {2}", line->text, print(entry));
     return *line;
   }
+  if (const auto gap = unreported_entry(moment, node, entry.index))
+    return {node.id, Standing::kWaits, *gap};
+  if (has && node.unknown.durable)
+    return {node.id, Standing::kHasIt, phrase("{1} has entry {2}", node.id, print(entry))};
   if (stored) {
     return {node.id, Standing::kHasIt,
             entry.index < node.first
@@ -222,6 +306,9 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   }
   if (has) return writing(moment, node, phrase("entry {1}", entry.index));
   const raft::Term other = term_at(moment, node, entry.index);
+  if (other.value != 0 && entry.term.value == 0 && moment.is_trace())
+    return {node.id, Standing::kWaits,
+            phrase("{1} has entry {2}", node.id, print({entry.index, other}))};
   return {node.id, Standing::kLacksIt,
           other.value == 0
               ? phrase("{1}'s log ends at index {2}", node.id, node.last)
@@ -237,11 +324,57 @@ const raft::Progress* progress_of(const NodeView& leader, NodeId node) {
   return nullptr;
 }
 
-bool counts_copy(const NodeView& leader, NodeId node, raft::Index index) {
+bool counts_copy(const Moment& moment, const NodeView& leader, NodeId node, raft::Index index) {
   if (node == leader.id)
     return leader.durable >= index || leader.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
   const raft::Progress* progress = progress_of(leader, node);
-  return progress != nullptr && progress->match >= index;
+  if (progress != nullptr) return progress->match >= index;
+  return !moment.is_built_in() && leader.progress.empty() &&
+         acknowledgement_of(moment, leader, node, index) != nullptr;
+}
+
+bool knows_copies(const Moment& moment, const NodeView& leader, EntryId entry) {
+  if (moment.is_built_in() || !leader.progress.empty() || leader.config.voters.size() == 1)
+    return true;
+  const auto appends_it = [&](const Fact& fact) {
+    return fact.node == leader.id && fact.kind == FactKind::kAppend &&
+           fact.core.index <= entry.index;
+  };
+  // No acknowledgement may be older than the facts.
+  return moment.reports.acknowledgements &&
+         (moment.knows_whole_run() || election_of(moment, leader) != nullptr ||
+          moment.latest(appends_it) != nullptr);
+}
+
+std::optional<NodeLine> refusal_line(const Moment& moment, const NodeView& leader,
+                                     const NodeView& node) {
+  const std::vector<const Fact*> refusals = refusals_of(moment, leader, node.id);
+  if (refusals.empty()) return std::nullopt;
+  const std::string first = tick_text(refusals.front()->at);
+  Phrase text = refusals.size() == 1
+                    ? phrase("{1} refused an append of {2} at tick {3}", node.id, leader.id, first)
+                    : phrase("{1} has refused {2} appends of {3} since tick {4}", node.id,
+                             refusals.size(), leader.id, first);
+  const Fact* request = request_behind(moment, *refusals.back());
+  const EntryId previous =
+      request != nullptr ? EntryId{request->content->index, request->content->log_term} : EntryId{};
+  if (previous.index.value != 0 && previous.index != kUnreportedIndex &&
+      previous.term != kUnreportedTerm && previous.term.value != 0 &&
+      !unreported_entry(moment, node, previous.index)) {
+    text = has_entry(moment, node, previous)
+               ? phrase("{1}, although it has the previous entry, {2}", text, print(previous))
+               : phrase("{1}, and it lacks the previous entry, {2}", text, print(previous));
+  }
+  return NodeLine{node.id, Standing::kRefused, with_next(moment, leader, node.id, text),
+                  cause_of(refusals.back())};
+}
+
+void tell_removal(const Moment& moment, const NodeView& node, EntryId entry, Answer& answer) {
+  const Fact* removal = moment.is_built_in() ? nullptr : removal_of(moment, node.id, entry);
+  if (removal == nullptr) return;
+  add_event(answer, removal);
+  answer.more.push_back(phrase("{1} removed entry {2} from its log at tick {3}", node.id,
+                               print(entry), tick_text(removal->at)));
 }
 
 NodeLine in_newer_term(const Moment& moment, const NodeView& leader, const NodeView& node) {
@@ -262,8 +395,10 @@ NodeLine in_newer_term(const Moment& moment, const NodeView& leader, const NodeV
 
 NodeLine copy_line(const Moment& moment, const NodeView* leader, const NodeView& node,
                    EntryId entry) {
-  // The user's own core may not report what it knows of its followers.
-  if (leader == nullptr || leader->id == node.id || leader->progress.empty())
+  if (leader == nullptr || leader->id == node.id || leader->unknown.term ||
+      (moment.is_built_in() && leader->progress.empty()) ||
+      unreported_entry(moment, node, entry.index) ||
+      (has_entry(moment, node, entry) && !knows_copies(moment, *leader, entry)))
     return own_copy(moment, node, entry);
   return Delivery(moment, *leader, node, entry).line();
 }
@@ -282,7 +417,7 @@ std::vector<NodeLine> copy_lines(const Moment& moment, const NodeView* leader, E
     }
     if (const raft::EntryPtr own = entry_in_log(node, entry); own && is_ambiguous(moment, entry)) {
       line.text = phrase("{1}; {2}", line.text,
-                         phrase("in {1}'s log that is {2}", node.id, explain::entry_words(*own)));
+                         phrase("in {1}'s log that is {2}", node.id, content_words(moment, *own)));
     }
     lines.push_back(std::move(line));
   }

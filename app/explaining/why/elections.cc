@@ -9,17 +9,13 @@
 #include "app/explaining/why/last_leader.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
+#include "app/explaining/why/unreported.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/support/words/lists.h"
 #include "raft/quorum.h"
 
 namespace why {
 namespace {
-
-bool is_candidate(const NodeView& node) {
-  return is_up(node) &&
-         (node.role == sim::RoleName::kCandidate || node.role == sim::RoleName::kPreCandidate);
-}
 
 // Says why the node starts no election, whatever its timer does.
 std::optional<NodeLine> may_not_lead(const Moment& moment, const NodeView& node) {
@@ -44,14 +40,21 @@ std::optional<Shortfall> too_few(const Moment& moment, const raft::ConfState& me
   });
 }
 
+// A trace that reports no links cannot confirm this condition, so its answers leave it out.
+bool require_reach(const Moment& moment, Answer& answer, bool reaches) {
+  if (reaches && !moment.reports.links) return true;
+  return require(answer, phrase("It can exchange messages with a majority."), reaches);
+}
+
 std::uint64_t ticks_left(const NodeView& node) {
   if (!node.timer) return UINT64_MAX;
   return node.timer->elapsed < node.timer->limit ? node.timer->limit - node.timer->elapsed : 1;
 }
 
 Phrase timer_words(const NodeView& node) {
+  if (node.role == sim::RoleName::kLeader && !node.unknown.term)
+    return phrase("{1} leads term {2}", node.id, node.term);
   if (!node.timer) return phrase("{1} does not report its election timer", node.id);
-  if (node.role == sim::RoleName::kLeader) return phrase("{1} leads term {2}", node.id, node.term);
   if (ticks_left(node) == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
   return phrase("{1}'s election timer has {2} ticks left", node.id, ticks_left(node));
 }
@@ -73,9 +76,13 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
                 .reason = since(phrase("{1} leads term {2}", leader.id, leader.term), won),
                 .goal = scenario::Predicate{scenario::LeaderIs{goal}}};
   add_event(answer, won);
+  if (const auto gap = unreported(moment, leader, NodeValue::kTerm)) {
+    answer.reason = phrase("{1} leads, but {2}", leader.id, *gap);
+    return answer;
+  }
   if (const auto paused = not_running(moment, leader)) answer.more.push_back(paused->text);
   for (const NodeView& node : moment.view.nodes) {
-    if (node.id != leader.id && leads(node))
+    if (node.id != leader.id && leads(node) && !node.unknown.term)
       answer.more.push_back(
           phrase("{1} also takes itself for the leader, in term {2}", node.id, node.term));
   }
@@ -143,6 +150,15 @@ void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
   answer.nodes = election.lines();
   add_event(answer, election.start());
   const auto missing = shortfall(node.config, [&](NodeId id) { return election.has_vote(id); });
+  answer.counts_majority = moment.reports.votes || !missing;
+  if (missing && !moment.reports.votes) {
+    answer.reason =
+        phrase("{1} asks for votes, and the trace does not report which have reached it", node.id);
+    for (const NodeLine& line : answer.nodes) {
+      if (says_no(line)) answer.more.push_back(line.text);
+    }
+    return;
+  }
   if (!require(answer, phrase("The candidate has the votes of a majority (§5.2)."), !missing)) {
     answer.reason = election.is_pre_vote()
                         ? phrase("{1} has {2} of the {3} pre-votes that it needs to start term {4}",
@@ -205,7 +221,7 @@ void follow_transfer(const Moment& moment, const NodeView& leader, const NodeVie
   answer.reason = *pending_transfer(moment);
   const EntryId last{leader.last, term_at(moment, leader, leader.last)};
   std::optional<NodeLine> line;
-  if (!counts_copy(leader, node.id, last.index)) {
+  if (!counts_copy(moment, leader, node.id, last.index)) {
     answer.more.push_back(
         phrase("first {1} has to know that {2} has entry {3}", leader.id, node.id, last.index));
     line = copy_line(moment, &leader, node, last);
@@ -218,7 +234,8 @@ void follow_transfer(const Moment& moment, const NodeView& leader, const NodeVie
     return goes(fact, leader.id, node.id) && fact.message_type == "timeout-now" &&
            fact.content != nullptr && fact.content->term == leader.term;
   });
-  if (!line && sent != nullptr && sent->kind == FactKind::kDrop) line = lost(node.id, *sent);
+  if (!line && sent != nullptr && sent->kind == FactKind::kDrop)
+    line = lost(moment, node.id, *sent);
   if (!line) return;
   answer.more.push_back(line->text);
   if (line->cause) answer.events.push_back(*line->cause);
@@ -226,11 +243,17 @@ void follow_transfer(const Moment& moment, const NodeView& leader, const NodeVie
 
 // The node runs, reaches a majority, and is a follower.
 void explain_follower(const Moment& moment, const NodeView& node, Answer& answer) {
-  const NodeView* leader = moment.view.node(node.leader);
+  const NodeView* leader =
+      moment.view.node(moment.is_built_in() ? node.leader : moment.view.leader);
   if (leader != nullptr && is_up(*leader) && leader->role == sim::RoleName::kLeader &&
       leader->term == node.term && moment.is_open(leader->id, node.id)) {
-    answer.reason = phrase("{1} leads term {2}, and each heartbeat resets {3}'s election timer",
-                           leader->id, leader->term, node.id);
+    // Whether the user's timer is reset is not known.
+    answer.reason =
+        moment.is_built_in()
+            ? phrase("{1} leads term {2}, and each heartbeat resets {3}'s election timer",
+                     leader->id, leader->term, node.id)
+            : phrase("{1} leads term {2}, and {3} has started no later election", leader->id,
+                     leader->term, node.id);
     add_event(answer, election_of(moment, *leader));
   } else {
     answer.reason = phrase("{1} is not a candidate; {2}", node.id, timer_words(node));
@@ -257,7 +280,7 @@ void explain_not_leading(const Moment& moment, const NodeView& node, Answer& ans
   });
   const bool has_lost = change != nullptr && change->term == node.term &&
                         change->core.reason == raft::Reason::kLostElection;
-  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+  if (!require_reach(moment, answer, !unreached)) {
     explain_reach(moment, node, *unreached, answer);
   } else if (require(answer, phrase("It has started an election."),
                      is_candidate(node) || has_lost)) {
@@ -320,7 +343,7 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     return;
   }
   const auto unreached = too_few(moment, best->config, best->id);
-  if (!require(answer, phrase("It can exchange messages with a majority."), !unreached)) {
+  if (!require_reach(moment, answer, !unreached)) {
     explain_reach(moment, *best, *unreached, answer);
     answer.more.insert(answer.more.begin(), answer.reason);
     answer.reason = phrase("no node that may lead can reach a majority");
@@ -336,6 +359,7 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
   // A pre-vote already asks for the next term.
   if (split && best->role != sim::RoleName::kPreCandidate) {
     answer.reason = *split;
+    answer.counts_majority = true;
     answer.more = {phrase("a new election begins when a timer fires")};
   }
 }
@@ -353,13 +377,21 @@ Answer no_leader(const Moment& moment) {
   if (const NodeView* leader = moment.view.node(moment.view.leader))
     return is_leader(moment, *leader, {});
   Answer answer{.nodes = timer_lines(moment), .goal = scenario::Predicate{scenario::LeaderIs{}}};
-  explain_no_leader(moment, answer);
+  if (const auto gap = unreported_leader(moment)) {
+    answer = not_reported(*gap);
+  } else {
+    explain_no_leader(moment, answer);
+  }
   tell_end_of_last_leader(moment, answer);
   return answer;
 }
 
 Answer not_leader(const Moment& moment, const NodeView& node) {
   if (leads(node)) return is_leader(moment, node, node.id);
+  for (const NodeValue value : {NodeValue::kRole, NodeValue::kTerm}) {
+    if (const auto gap = unreported(moment, node, value); gap && is_up(node))
+      return not_reported(*gap);
+  }
   Answer answer{.nodes = timer_lines(moment),
                 .goal = scenario::Predicate{scenario::LeaderIs{node.id}}};
   explain_not_leading(moment, node, answer);

@@ -9,6 +9,7 @@
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
+#include "app/explaining/why/unreported.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -25,13 +26,13 @@ Phrase known_copies(const NodeView& leader, const Shortfall& missing) {
 // Explains why the leader has not committed an entry whose copies it counts.
 void count_copies(const Moment& moment, const NodeView& leader, EntryId entry, Answer& answer) {
   answer.nodes = copy_lines(moment, &leader, entry);
-  if (leader.progress.empty() && leader.config.voters.size() > 1) {
+  if (!knows_copies(moment, leader, entry)) {
     answer.reason =
         phrase("{1} has not committed it, and does not report which copies it knows of", leader.id);
     return;
   }
-  const auto missing =
-      shortfall(leader.config, [&](NodeId node) { return counts_copy(leader, node, entry.index); });
+  const auto missing = shortfall(
+      leader.config, [&](NodeId node) { return counts_copy(moment, leader, node, entry.index); });
   if (!require(answer, phrase("The leader knows that a majority has it (§5.3)."), !missing)) {
     answer.reason = known_copies(leader, *missing);
     for (const NodeView& node : moment.view.nodes) {
@@ -41,6 +42,7 @@ void count_copies(const Moment& moment, const NodeView& leader, EntryId entry, A
     }
     return name_the_missing(answer, *missing);
   }
+  answer.counts_majority = true;
   const Fact* held = moment.latest([&](const Fact& fact) {
     return fact.node == leader.id && fact.term == leader.term && fact.has_core &&
            fact.core.kind == raft::EventKind::kCommitHeld &&
@@ -169,6 +171,25 @@ Answer already_committed(const Moment& moment, EntryId entry, const std::vector<
   return answer;
 }
 
+// Returns what a trace lacks to say that the entry is not committed, and why.
+std::optional<Phrase> gap_before_commit(const Moment& moment, EntryId entry) {
+  if (auto gap = unreported_leader(moment)) return gap;
+  if (const NodeView* leader = moment.view.node(moment.view.leader)) {
+    if (auto gap = unreported(moment, *leader, NodeValue::kCommit)) return gap;
+    return unreported_entry(moment, *leader, entry.index);
+  }
+  const auto& nodes = moment.view.nodes;
+  const bool is_reported = std::any_of(nodes.begin(), nodes.end(),
+                                       [](const NodeView& node) { return !node.unknown.commit; });
+  return is_reported ? std::nullopt : unreported(moment, nodes.front(), NodeValue::kCommit);
+}
+
+// A trace may report that an index is committed, but not which entry is there.
+std::optional<Phrase> gap_in_commit(const Moment& moment, raft::Index index) {
+  if (!moment.is_trace() || !is_committed(moment, index)) return std::nullopt;
+  return phrase("the trace does not report which entry is committed at index {1}", index);
+}
+
 Error no_such_entry(const Moment& moment, EntryId asked) {
   std::set<raft::Term> terms;
   raft::Index last;
@@ -237,6 +258,11 @@ Answer not_committed(const Moment& moment, EntryId entry) {
   Answer answer{.goal = scenario::Predicate{scenario::IsCommitted{entry.index, entry.term}}};
   const NodeView* leader = moment.view.node(moment.view.leader);
   answer.nodes = copy_lines(moment, leader_with(moment, entry), entry);
+  if (commits.empty()) {
+    std::optional<Phrase> gap = gap_in_commit(moment, entry.index);
+    if (!gap) gap = gap_before_commit(moment, entry);
+    if (gap) return {.reason = *gap, .nodes = std::move(answer.nodes), .reported = false};
+  }
   if (!require(answer, phrase("No other entry is committed at its index (§5.4.3)."),
                commits.empty())) {
     replaced(moment, entry, commits.back(), answer);
@@ -252,6 +278,7 @@ Answer not_committed(const Moment& moment, EntryId entry) {
   } else if (!require(answer, phrase("The leader has the entry."),
                       has_entry(moment, *leader, entry))) {
     missing_at_leader(moment, *leader, entry, answer);
+    tell_removal(moment, *leader, entry, answer);
   } else if (leader->mistakes.has(raft::Mistake::kCommitOldTermByCount) ||
              require(answer, phrase("The entry is from the leader's own term (§5.4.2)."),
                      entry.term == leader->term)) {

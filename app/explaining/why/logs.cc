@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/explain/entry_words.h"
+#include "app/simulation/own_core/program.h"
 
 namespace why {
 namespace {
@@ -55,7 +56,11 @@ raft::Term term_at(const Moment& moment, const NodeView& node, raft::Index index
 
 bool has_entry(const Moment& moment, const NodeView& node, EntryId entry) {
   // A node that booted from a snapshot knows no terms of the entries in it.
-  if (entry.term.value == 0) return entry.index <= node.last && entry.index <= node.commit;
+  // Nor may a trace. Then the name means the entry that is committed, or else the leader's.
+  if (entry.term.value == 0) {
+    const bool decides = moment.is_trace() && node.id == moment.view.leader;
+    return entry.index <= node.last && (entry.index <= node.commit || decides);
+  }
   return term_at(moment, node, entry.index) == entry.term;
 }
 
@@ -68,7 +73,7 @@ bool is_ambiguous(const Moment& moment, EntryId entry) {
   raft::EntryPtr first;
   for (const NodeView& node : moment.view.nodes) {
     const raft::EntryPtr own = entry_in_log(node, entry);
-    if (own && first && *own != *first) return true;
+    if (own && first && commands_differ(moment, *own, *first)) return true;
     if (own) first = own;
   }
   return false;
@@ -84,11 +89,20 @@ const NodeView* leader_with(const Moment& moment, EntryId entry) {
   return leader != nullptr && has_entry(moment, *leader, entry) ? leader : nullptr;
 }
 
+Phrase content_words(const Moment& moment, const raft::Entry& entry) {
+  return moment.is_trace() ? Phrase::as_is(own::shortened(entry.data))
+                           : explain::entry_words(entry);
+}
+
+bool commands_differ(const Moment& moment, const raft::Entry& a, const raft::Entry& b) {
+  return a != b && !(moment.is_trace() && (a.data.empty() || b.data.empty()));
+}
+
 Phrase entry_name(const Moment& moment, EntryId entry) {
   for (const NodeView& node : moment.view.nodes) {
     const raft::EntryPtr own = entry_in_log(node, entry);
-    if (own && !is_ambiguous(moment, entry))
-      return phrase("entry {1} ({2})", print(entry), explain::entry_words(*own));
+    if (own && !is_ambiguous(moment, entry) && !content_words(moment, *own).empty())
+      return phrase("entry {1} ({2})", print(entry), content_words(moment, *own));
   }
   return phrase("entry {1}", print(entry));
 }
@@ -132,7 +146,11 @@ std::vector<Commit> commits_at(const Moment& moment, raft::Index index) {
 bool is_committed(const Moment& moment, raft::Index index) {
   return !commits_at(moment, index).empty() ||
          std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(),
-                     [&](const NodeView& node) { return index <= node.snapshot_index; });
+                     [&](const NodeView& node) { return index <= node.snapshot_index; }) ||
+         // A trace may report a commit, but not the entry.
+         (moment.is_trace() && moment.latest([index](const Fact& fact) {
+           return std::max(fact.commit, fact.applied) >= index;
+         }) != nullptr);
 }
 
 }  // namespace why

@@ -19,6 +19,10 @@ bool is_ambiguous(const Moment& moment, EntryId entry);
 bool has_newer_log(const Moment& moment, const NodeView& a, const NodeView& b);
 // Returns the newest leader if it has the entry, or else null.
 const NodeView* leader_with(const Moment& moment, EntryId entry);
+// Describes the entry's command. It is empty if a trace does not report that.
+Phrase content_words(const Moment& moment, const raft::Entry& entry);
+// True if the two are known to have different commands.
+bool commands_differ(const Moment& moment, const raft::Entry& a, const raft::Entry& b);
 // Names the entry with its command, if any log still has that: "entry 4:3 (put x=1, …)".
 Phrase entry_name(const Moment& moment, EntryId entry);
 // Returns the latest fact in which a node appended the entry, or null.

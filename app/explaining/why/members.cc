@@ -21,6 +21,7 @@ bool was_removed(const Moment& moment, NodeId node) {
   for (const NodeView* itself : {booted, moment.view.node(node)}) {
     if (itself != nullptr && raft::is_member(itself->config, node)) return true;
   }
+  if (moment.is_trace()) return false;  // its entries have no types
   const NodeView& informed = best_informed(moment);
   for (raft::Index index = std::min(informed.applied, informed.last); index >= informed.first;
        index = raft::previous_index(index)) {

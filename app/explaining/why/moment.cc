@@ -36,6 +36,23 @@ Phrase loss_reason(const Fact& drop) {
   return {};
 }
 
+// A trace that does not report its links shows a cut only by the messages that are lost.
+std::optional<NodeLine> losing(const Moment& moment, NodeId node, NodeId from, NodeId to) {
+  const Fact* newest = nullptr;
+  std::uint64_t count = 0;
+  for (auto fact = moment.facts.rbegin(); fact != moment.facts.rend(); ++fact) {
+    if (fact->kind == FactKind::kRestart && fact->node == to) break;
+    if (!goes(*fact, from, to)) continue;
+    if (fact->kind == FactKind::kReceive) break;
+    if (fact->kind == FactKind::kDrop && count++ == 0) newest = &*fact;
+  }
+  if (count < 2) return std::nullopt;
+  return NodeLine{node, Standing::kLost,
+                  phrase("the last {1} messages from {2} to {3} were lost, the latest at tick {4}",
+                         count, from, to, tick_text(newest->at)),
+                  cause_of(newest)};
+}
+
 }  // namespace
 
 const Fact* Moment::latest(const std::function<bool(const Fact&)>& fits, std::uint64_t from) const {
@@ -68,7 +85,7 @@ const sim::LinkView* Moment::link(sim::Endpoint from, sim::Endpoint to) const {
 
 bool Moment::is_open(NodeId from, NodeId to) const {
   const sim::LinkView* one = link({from}, {to});
-  return one != nullptr && !one->cut && !one->held;
+  return one == nullptr ? is_trace() : !one->cut && !one->held;
 }
 
 bool Moment::connected(NodeId a, NodeId b) const {
@@ -79,7 +96,7 @@ std::string tick_text(sim::Instant at) { return sim::short_text({at.millis}); }
 
 std::optional<Cause> cause_of(const Fact* fact) {
   if (fact == nullptr) return std::nullopt;
-  return Cause{{fact->at, fact->event}, fact->id, words::narrate(*fact).what};
+  return Cause{{fact->at, fact->event}, fact->id, {}};
 }
 
 Phrase since(const Phrase& clause, const Fact* fact) {
@@ -98,11 +115,16 @@ bool require(Answer& answer, const Phrase& condition, bool holds) {
 void take_details(Answer& answer, Answer inner) {
   answer.more.insert(answer.more.end(), inner.more.begin(), inner.more.end());
   answer.events.insert(answer.events.end(), inner.events.begin(), inner.events.end());
+  answer.counts_majority = answer.counts_majority || inner.counts_majority;
   if (answer.nodes.empty()) answer.nodes = std::move(inner.nodes);
 }
 
+Phrase name_of(sim::Endpoint end) {
+  return end.node != raft::kNoNode ? phrase("{1}", end.node) : Phrase::as_is(scenario::print(end));
+}
+
 Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id) {
-  const std::string sender = scenario::print(from);
+  const Phrase sender = name_of(from);
   if (type == "vote") return phrase("{1}'s vote request m{2}", sender, id);
   if (type == "pre-vote") return phrase("{1}'s pre-vote request m{2}", sender, id);
   return phrase("{1}'s {2} m{3}", sender, type, id);
@@ -115,10 +137,12 @@ const Fact* arrival_behind(const Moment& moment, const Fact& fact) {
   return nullptr;
 }
 
-Phrase message_behind(const Moment& moment, const Fact& fact) {
-  const Fact* arrival = arrival_behind(moment, fact);
-  if (arrival == nullptr) return phrase("a message");
-  return message_name(arrival->from, arrival->message_type, arrival->message);
+Phrase message_name(const Fact* fact) {
+  // A trace may leave out the sender, the type or the number.
+  if (fact == nullptr || fact->from == sim::Endpoint{}) return phrase("a message");
+  if (fact->message == 0 || fact->message_type.empty())
+    return phrase("a message from {1}", name_of(fact->from));
+  return message_name(fact->from, fact->message_type, fact->message);
 }
 
 const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
@@ -127,6 +151,11 @@ const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
 }
 
 bool is_up(const NodeView& node) { return node.state == sim::NodeState::kUp; }
+
+bool is_candidate(const NodeView& node) {
+  return is_up(node) &&
+         (node.role == sim::RoleName::kCandidate || node.role == sim::RoleName::kPreCandidate);
+}
 
 bool leads(const NodeView& node) {
   return node.role == sim::RoleName::kLeader &&
@@ -167,6 +196,8 @@ std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) 
     case sim::NodeState::kPaused:
       return line(Standing::kPaused, phrase("{1} is paused", node.id), FactKind::kPause);
     case sim::NodeState::kHalted:
+      if (node.reason.empty())
+        return line(Standing::kHalted, phrase("{1} is halted", node.id), FactKind::kHalt);
       return line(Standing::kHalted, phrase("{1} is halted ({2})", node.id, words::trouble(node)),
                   FactKind::kHalt);
   }
@@ -174,6 +205,7 @@ std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) 
 }
 
 std::optional<NodeLine> closed(const Moment& moment, NodeId node, NodeId from, NodeId to) {
+  if (!moment.reports.links) return losing(moment, node, from, to);
   const sim::LinkView* link = moment.link({from}, {to});
   if (link == nullptr || moment.is_open(from, to)) return std::nullopt;
   if (!link->cut)
@@ -190,6 +222,10 @@ std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other)
 }
 
 NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what) {
+  if (moment.is_trace()) {
+    return {node.id, Standing::kWritesIt,
+            phrase("the trace does not report that {1} has stored {2}", node.id, what)};
+  }
   if (has_full_disk(node)) {
     return {node.id, Standing::kDiskStalled,
             phrase("{1} cannot store {2}, because its disk is full", node.id, what)};
@@ -206,7 +242,7 @@ NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what)
 
 NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& message) {
   const bool is_answer = message.from.node == node;
-  const std::string to = scenario::print(message.to);
+  const Phrase to = name_of(message.to);
   const Phrase name = is_answer ? phrase("its answer m{1}", message.id)
                                 : message_name(message.from, message.type, message.id);
   if (message.unwritten) {
@@ -228,11 +264,16 @@ NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& m
           sent};
 }
 
-NodeLine lost(NodeId node, const Fact& drop) {
+NodeLine lost(const Moment& moment, NodeId node, const Fact& drop) {
   Phrase text = phrase("m{1} from {2} to {3} was lost at tick {4}", drop.message,
-                       scenario::print(drop.from), scenario::print(drop.to), tick_text(drop.at));
+                       name_of(drop.from), name_of(drop.to), tick_text(drop.at));
   if (const Phrase reason = loss_reason(drop); !reason.empty())
     text = phrase("{1}, because {2}", text, reason);
+  const auto* loss = std::get_if<sim::Loss>(&drop.detail);
+  const sim::LinkView* link = moment.link(drop.from, drop.to);
+  if (loss != nullptr && (*loss == sim::Loss::kCut || *loss == sim::Loss::kCutMeanwhile) &&
+      (link == nullptr || !link->cut))
+    text = phrase("{1}; that link has healed since", text);
   return {node, Standing::kLost, text, cause_of(&drop)};
 }
 
@@ -249,6 +290,7 @@ std::optional<Shortfall> shortfall(const raft::ConfState& members,
 }
 
 void name_the_missing(Answer& answer, const Shortfall& shortfall) {
+  answer.counts_majority = true;
   if (shortfall.joint) {
     answer.more.push_back(phrase("the members are changing, and this is the count among {1}",
                                  words::node_list(shortfall.voters)));

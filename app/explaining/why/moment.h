@@ -21,13 +21,32 @@ using words::Phrase;
 // Enough causes to reach the sender of a message, and what made it send.
 inline constexpr std::size_t kLongestChain = 6;
 
+// These stand in a request for a field that the trace does not report.
+inline constexpr raft::Index kUnreportedIndex{UINT64_MAX};
+inline constexpr raft::Term kUnreportedTerm{UINT64_MAX};
+
+enum class Source : std::uint8_t { kBuiltIn, kOwnCore, kTrace };
+
+// A run reports all of these. A trace reports those that it has lines for.
+struct TraceReports {
+  bool links = false;  // which are cut
+  bool members = false;
+  bool terms = false;                            // each change of a term
+  bool votes = false, acknowledgements = false;  // their arrival
+};
+
 struct Moment {
   const sim::ClusterView& view;
   const std::deque<Fact>& facts;  // only the latest; a fact that is missing proves nothing
   // False if a mistake, a violation or a disk that lost data voids Raft's guarantees.
   bool keeps_rules = true;
   const sim::ClusterView* boot = nullptr;  // the nodes at tick 0; null if they are not known
+  Source source = Source::kBuiltIn;
+  TraceReports reports{true, true, true, true, true};
+  std::vector<session::RecordedCommand> commands{};  // only those of an own core's run
 
+  bool is_built_in() const { return source == Source::kBuiltIn; }
+  bool is_trace() const { return source == Source::kTrace; }
   // True if the facts reach back to the boot, which itself has none.
   bool knows_whole_run() const { return facts.size() < session::kFactWindow; }
   // Returns the latest fact that fits and has an id of at least `from`, or null.
@@ -36,13 +55,14 @@ struct Moment {
   // Returns the message that fits and is due first, or null. Held messages come last.
   const sim::MessageView* message(const std::function<bool(const sim::MessageView&)>& fits) const;
   const sim::LinkView* link(sim::Endpoint from, sim::Endpoint to) const;
-  // True if this direction is neither cut nor held.
+  // True if this direction is not known to be cut or held.
   bool is_open(NodeId from, NodeId to) const;
   // True if the nodes are the same, or both directions between them are open.
   bool connected(NodeId a, NodeId b) const;
 };
 
 std::string tick_text(sim::Instant at);
+// The cause gets its words when the answer is complete.
 std::optional<Cause> cause_of(const Fact* fact);
 // Appends the time of the fact to the clause, if there is a fact: "…, since tick 12.5".
 Phrase since(const Phrase& clause, const Fact* fact);
@@ -52,15 +72,17 @@ bool require(Answer& answer, const Phrase& condition, bool holds);
 // Lets `inner` explain the last condition of `answer`. Its reason is left to the caller.
 void take_details(Answer& answer, Answer inner);
 
+Phrase name_of(sim::Endpoint end);
 // Returns a text such as "n5's append m12".
 Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id);
 // Returns the arrival of the message that the node was handling when the fact happened, or null.
 const Fact* arrival_behind(const Moment& moment, const Fact& fact);
-// Names that message, or says "a message".
-Phrase message_behind(const Moment& moment, const Fact& fact);
+// Names the message of the fact, or says "a message" if there is no fact.
+Phrase message_name(const Fact* fact);
 // Returns the arrival of the leader's order that started this election, or null.
 const Fact* timeout_now_behind(const Moment& moment, const Fact& start);
 bool is_up(const NodeView& node);
+bool is_candidate(const NodeView& node);
 // A paused leader still leads, but a halted one does not.
 bool leads(const NodeView& node);
 // True if the node runs, and every link to it is cut or held.
@@ -80,7 +102,7 @@ std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other)
 NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what);
 // `message` is in flight to the node. Or it is the node's answer; the text then says "its answer".
 NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& message);
-NodeLine lost(NodeId node, const Fact& drop);
+NodeLine lost(const Moment& moment, NodeId node, const Fact& drop);
 
 // A majority that is not reached. In a joint configuration, `voters` is the half that lacks it.
 struct Shortfall {

@@ -4,6 +4,10 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/entry_words.h"
+#include "app/explaining/why/derived.h"
+#include "app/explaining/why/last_leader.h"
+#include "app/explaining/why/unreported.h"
+#include "app/simulation/checks/model.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/words/lists.h"
 #include "kv/command.h"
@@ -20,12 +24,36 @@ const Fact* latest_at(const Moment& moment, const NodeView& node,
   return moment.latest([&](const Fact& fact) { return fact.node == node.id && fits(fact); });
 }
 
+// Returns the oldest fact from which on the node has had the value that `same` compares. Returns
+// null if it has had it from the boot on, or for longer than the facts reach.
+const Fact* first_showing(const Moment& moment, const NodeView& node,
+                          const std::function<bool(const Fact&)>& same) {
+  const Fact* first = nullptr;
+  const Fact* other = latest_at(moment, node, [&](const Fact& fact) {
+    if (!check::tells_state(fact)) return false;
+    if (same(fact)) first = &fact;
+    return first != &fact && first != nullptr;
+  });
+  return other != nullptr || (moment.is_trace() && moment.knows_whole_run()) ? first : nullptr;
+}
+
 // `state` says what the node has now. `how` describes `origin`, the fact that brought that about.
 // Without such a fact, the value comes from the disk that the node booted from, or is too old.
 Answer traced(const Moment& moment, const NodeView& node, const Phrase& state, const Fact* origin,
-              const std::function<Phrase()>& how) {
+              const std::function<Phrase()>& how,
+              const std::function<bool(const Fact&)>& same = {}) {
   Answer answer;
-  if (origin == nullptr && moment.knows_whole_run()) {
+  // An own core and a trace may change a value without a fact about that.
+  const Fact* shown = origin == nullptr && same && !moment.is_built_in()
+                          ? first_showing(moment, node, same)
+                          : nullptr;
+  if (shown != nullptr) {
+    answer.reason =
+        phrase("{1}; the run first shows that at tick {2}", state, tick_text(shown->at));
+    add_event(answer, shown);
+  } else if (origin == nullptr && moment.is_trace() && moment.knows_whole_run()) {
+    answer.reason = state;
+  } else if (origin == nullptr && moment.knows_whole_run()) {
     answer.reason = phrase("{1}: it read that from its disk when the run began", state);
   } else if (origin == nullptr) {
     const Fact& oldest = moment.facts.front();
@@ -38,8 +66,11 @@ Answer traced(const Moment& moment, const NodeView& node, const Phrase& state, c
     for (const Fact* cause : explain::causes_of(moment.facts, origin->id, kLongestChain))
       add_event(answer, cause);
   }
-  if (node.state == sim::NodeState::kDown)
+  if (node.state == sim::NodeState::kDown && moment.is_trace()) {
+    answer.more.push_back(phrase("{1} is down", node.id));
+  } else if (node.state == sim::NodeState::kDown) {
     answer.more.push_back(phrase("{1} is down, so this is what its disk holds", node.id));
+  }
   return answer;
 }
 
@@ -52,13 +83,26 @@ Answer nothing(const NodeView& node, const Phrase& state) {
 }
 
 const Fact* term_change(const Moment& moment, const NodeView& node) {
-  return latest_at(moment, node, [&](const Fact& fact) {
+  const Fact* change = latest_at(moment, node, [&](const Fact& fact) {
     return fact.kind == FactKind::kTerm && fact.core.term == node.term;
   });
+  if (change != nullptr || !moment.is_trace()) return change;
+  // A trace may have no lines of the kind `term`.
+  const Fact* start = latest_at(moment, node, [&](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate &&
+           fact.term == node.term;
+  });
+  if (start != nullptr) return start;
+  const Fact* first =
+      first_showing(moment, node, [&](const Fact& fact) { return fact.term == node.term; });
+  return first != nullptr && node.term.value != 0 &&
+                 (is_boot(*first) || bringer_of_term(moment, *first) != nullptr)
+             ? first
+             : nullptr;
 }
 
 Phrase how_term_changed(const Moment& moment, const Fact& change) {
-  switch (change.core.reason) {
+  switch (reason_of(moment, change)) {
     case raft::Reason::kElectionTimeout:
       return phrase("its election timer fired, and it started an election");
     case raft::Reason::kAskedToCampaign:
@@ -68,10 +112,26 @@ Phrase how_term_changed(const Moment& moment, const Fact& change) {
     case raft::Reason::kWonElection:
       return phrase("it won a pre-vote, and started an election");
     case raft::Reason::kHigherTermSeen:
-      return phrase("it saw that term in {1}", message_behind(moment, change));
+      return phrase("it saw that term in {1}", message_name(bringer_of_term(moment, change)));
     default:
-      return phrase("it moved to that term");
+      break;
   }
+  if (!starts_election(moment, change)) return phrase("it moved to that term");
+  const Fact* arrival = arrival_behind(moment, change);
+  return arrival != nullptr
+             ? phrase("it started an election when it received {1}", message_name(arrival))
+             : phrase("it started an election");
+}
+
+// The node's term, or its vote for itself.
+Answer from_term_change(const Moment& moment, const NodeView& node, const Phrase& state,
+                        const std::function<bool(const Fact&)>& same) {
+  const Fact* change = term_change(moment, node);
+  Answer answer = traced(
+      moment, node, state, change, [&] { return how_term_changed(moment, *change); }, same);
+  // The user's timer may be wrong, so the answer goes on to the node that began the term.
+  if (change != nullptr && !moment.is_built_in()) tell_origin_of_term(moment, *change, answer);
+  return answer;
 }
 
 // A crash can undo a vote, and so can a mistake.
@@ -139,6 +199,12 @@ std::string shortened(const std::string& value) {
 }  // namespace
 
 Answer origin_of_term(const Moment& moment, const NodeView& node) {
+  if (const auto gap = unreported(moment, node, NodeValue::kTerm)) return not_reported(*gap);
+  if (!moment.reports.terms) {
+    return from_term_change(moment, node,
+                            phrase("{1} has last reported term {2}", node.id, node.term),
+                            [&](const Fact& fact) { return fact.term == node.term; });
+  }
   if (node.term.value == 0) {
     const bool had_one =
         latest_at(moment, node, [](const Fact& fact) { return fact.term.value > 0; });
@@ -146,28 +212,38 @@ Answer origin_of_term(const Moment& moment, const NodeView& node) {
                              ? phrase("{1} is back in term 0: it lost its term in a crash", node.id)
                              : phrase("{1} is still in term 0", node.id));
   }
-  const Fact* change = term_change(moment, node);
-  return traced(moment, node, phrase("{1} is in term {2}", node.id, node.term), change,
-                [&] { return how_term_changed(moment, *change); });
+  return from_term_change(moment, node, phrase("{1} is in term {2}", node.id, node.term),
+                          [&](const Fact& fact) { return fact.term == node.term; });
 }
 
 Answer origin_of_vote(const Moment& moment, const NodeView& node) {
+  for (const NodeValue value : {NodeValue::kVote, NodeValue::kTerm}) {
+    if (const auto gap = unreported(moment, node, value)) return not_reported(*gap);
+  }
   if (node.vote == raft::kNoNode) return no_vote(moment, node);
+  const auto same = [&](const Fact& fact) {
+    return fact.term == node.term && fact.vote == node.vote;
+  };
   if (node.vote == node.id) {
-    const Fact* change = term_change(moment, node);
-    return traced(moment, node, phrase("{1} has voted for itself in term {2}", node.id, node.term),
-                  change, [&] { return how_term_changed(moment, *change); });
+    return from_term_change(
+        moment, node, phrase("{1} has voted for itself in term {2}", node.id, node.term), same);
   }
   const Fact* vote = latest_at(moment, node, [&](const Fact& fact) {
     return fact.kind == FactKind::kVote && fact.core.granted && !fact.core.pre_vote &&
            fact.term == node.term && fact.core.peer == node.vote;
   });
+  const auto how = [&] {
+    const Fact* request = arrival_behind(moment, *vote);
+    return request != nullptr ? phrase("it granted {1}", message_name(request))
+                              : phrase("it granted that vote");
+  };
   return traced(moment, node,
                 phrase("{1} has voted for {2} in term {3}", node.id, node.vote, node.term), vote,
-                [&] { return phrase("it granted {1}", message_behind(moment, *vote)); });
+                how, same);
 }
 
 Answer origin_of_commit(const Moment& moment, const NodeView& node) {
+  if (const auto gap = unreported(moment, node, NodeValue::kCommit)) return not_reported(*gap);
   if (node.commit.value == 0)
     return nothing(node, phrase("{1} knows of no committed entry", node.id));
   const Fact* origin = latest_at(moment, node, [&](const Fact& fact) {
@@ -177,17 +253,20 @@ Answer origin_of_commit(const Moment& moment, const NodeView& node) {
   });
   const auto how = [&] {
     if (origin->kind == FactKind::kSnapshot) return phrase("it installed a snapshot");
+    const Fact* arrival = arrival_behind(moment, *origin);
+    if (origin->role != raft::Role::kLeader && !moment.is_built_in() && arrival == nullptr)
+      return phrase("it raised its commit index");
     if (origin->role != raft::Role::kLeader && !moment.keeps_rules && !was_told(moment, *origin))
       return phrase("it took that entry for committed, although {1} did not say so",
-                    message_behind(moment, *origin));
+                    message_name(arrival));
     if (origin->role != raft::Role::kLeader)
-      return phrase("it learned that from {1}", message_behind(moment, *origin));
+      return phrase("it learned that from {1}", message_name(arrival));
     if (origin->core.members.empty()) return phrase("it committed that entry as the leader");
     return phrase("it led, and knew that {1} have that entry",
                   words::node_list(origin->core.members));
   };
   return traced(moment, node, phrase("{1}'s commit index is {2}", node.id, node.commit), origin,
-                how);
+                how, [&](const Fact& fact) { return fact.commit == node.commit; });
 }
 
 Answer origin_of_value(const Moment& moment, const NodeView& node, const std::string& key) {

@@ -4,6 +4,7 @@
 
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/words/server_names.h"
 #include "raft/node_name.h"
 
 namespace why {
@@ -37,12 +38,28 @@ std::optional<EntryId> to_entry(std::string_view word) {
   return term ? std::optional(EntryId{{*index}, {*term}}) : std::nullopt;
 }
 
+// A trace that numbers its servers from 0 shows n1 as "S0" or "server 0".
+raft::NodeId read_asked_node(scenario::Cursor& c) {
+  const std::optional<std::uint64_t> first = words::server_number({1});
+  const bool spelled_out = first && c.take("server");
+  std::string_view word = c.next_word();
+  if (!spelled_out && (word.starts_with('S') || word.starts_with('s')) && first) {
+    word.remove_prefix(1);
+  } else if (!spelled_out) {
+    return c.node("a node");
+  }
+  const auto number = word == "0" ? std::optional<std::uint64_t>(0) : scenario::to_positive(word);
+  const bool exists = number && *number >= *first;
+  return c.accept(exists ? std::optional(raft::NodeId{*number - *first + 1}) : std::nullopt,
+                  "a server");
+}
+
 Question read_question(scenario::Cursor& c) {
   c.take("why");
   for (const Form& form : kForms) {
     if (!(form.second.empty() ? c.take(form.first) : c.take(form.first, form.second))) continue;
     Question question{form.asks};
-    if (form.node) question.node = c.node("a node");
+    if (form.node) question.node = read_asked_node(c);
     if (form.entry) {
       question.entry =
           c.accept(to_entry(c.next_word()), "an entry, such as 4 or 4:2 (index and term)");

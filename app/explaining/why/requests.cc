@@ -108,7 +108,7 @@ void tell_earlier_attempt(const Moment& moment, const sim::RequestView& request,
       append->id);
   if (drop == nullptr || drop->id > latest_try->id) return;
   add_event(answer, drop);
-  answer.more.push_back(lost(append->node, *drop).text);
+  answer.more.push_back(lost(moment, append->node, *drop).text);
 }
 
 // The latest attempt of a pending request: from the client to the node that it asked, and back.
@@ -220,7 +220,7 @@ class Attempt {
       if (const auto stopped = not_running(moment_, node_); stopped && to == server_)
         answer_.more.push_back(stopped->text);
     } else if (const Fact* drop = first(FactKind::kDrop, sent)) {
-      state(lost(node_.id, *drop));
+      state(lost(moment_, node_.id, *drop));
       if (give_up_if_sent_once()) return;
     } else {
       answer_.reason = phrase("m{1} has not arrived", sent.message);
@@ -249,7 +249,8 @@ class Attempt {
     if (const Fact* append = at_node(FactKind::kAppend, true)) {
       add_event(answer_, append);
       waits_for({append->core.index, append->core.term});
-    } else if (sim::is_read(asked.operation) || asked.operation == sim::Operation::kReadIndex) {
+    } else if (moment_.is_built_in() &&  // an own core reads through its log
+               (sim::is_read(asked.operation) || asked.operation == sim::Operation::kReadIndex)) {
       waits_to_read();
     } else {
       answer_.reason = phrase("{1} has received r{2}, and has not answered", node_.id, request_.id);

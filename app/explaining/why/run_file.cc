@@ -7,6 +7,7 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/session/own_program.h"
 #include "app/simulation/session/scenario_text.h"
 
 namespace why {
@@ -54,8 +55,8 @@ Result<std::string> scenario_of(session::Session& session, const Answer& answer,
     if (!violation.expected) violated.insert(violation.property);
   }
   for (const check::Property property : violated) session.expect_violation({property});
-  RAFT_TRY_ASSIGN(const std::string text,
-                  session::scenario_text(session.recording(), images_folder));
+  RAFT_TRY_ASSIGN(std::string text, session::scenario_text(session.recording(), images_folder));
+  if (session::program_of(session)) text.insert(0, "# Run this with --core and your own core.\n");
   if (!answer.goal) return text;
   return text + scenario::print({scenario::Expect{*answer.goal}, {}}) + "\n";
 }

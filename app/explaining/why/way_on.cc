@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/why/logs.h"
+#include "app/explaining/why/own_search.h"
 #include "app/explaining/why/repairs.h"
 #include "app/explaining/why/requests.h"
 #include "app/simulation/checks/history_watch.h"
@@ -300,6 +301,31 @@ std::optional<Found> search(const session::Session& session, const Answer& answe
   return best;
 }
 
+WayOn way_of(std::optional<Found> found) {
+  if (found) return std::move(found->way);
+  return {{}, {}, phrase("The search gave up. There may still be a run in which it happens.")};
+}
+
+WayOn search_with_own_core(const session::Session& session, const Answer& answer,
+                           const session::Progress& progress) {
+  if (!session::program_of(session)->may_run()) {
+    return {{},
+            {},
+            phrase("A recording starts no program. To search for such a run, give the command of "
+                   "your core.")};
+  }
+  const Result<OwnSearch> copy = OwnSearch::of(session, progress);
+  if (!copy) return way_of(std::nullopt);
+  std::optional<Found> found = search(copy->session(), answer, progress);
+  // A node that does not repeat itself restarts, so what was found is a way of another program.
+  const own::Step* failed = copy->failure();
+  if (failed == nullptr || (found && !failed->not_repeated)) return way_of(std::move(found));
+  return {{},
+          {},
+          phrase("The search stopped, because your core failed at {1}: {2}", failed->node,
+                 failed->failure)};
+}
+
 }  // namespace
 
 WayOn find_way_on(const session::Session& session, const Answer& answer,
@@ -308,11 +334,14 @@ WayOn find_way_on(const session::Session& session, const Answer& answer,
   if (!answer.holds) return {true, {}, {}};
   if (!answer.goal) return {};
   if (answer.never) return {false, {}, {}};
-  // A copy of the cluster has no copy of the user's processes.
-  if (session::program_of(session))
-    return {{}, {}, phrase("Raftarium cannot search for such a run with your own core.")};
-  if (auto found = search(session, answer, progress)) return std::move(found->way);
-  return {{}, {}, phrase("The search gave up. There may still be a run in which it happens.")};
+  if (session::program_of(session)) return search_with_own_core(session, answer, progress);
+  return way_of(search(session, answer, progress));
+}
+
+WayOn way_on_in_trace(const Answer& answer) {
+  if (!asks_for_missing_thing(answer.question) || !answer.reported) return {};
+  if (!answer.holds) return {true, {}, {}};
+  return {{}, {}, phrase("A trace cannot go on, so there is no search for such a run.")};
 }
 
 Status play(session::Session& session, const WayOn& way) {

@@ -19,8 +19,11 @@ struct WayOn {
 };
 
 // `answer` is about the current moment of the session. If `progress` cancels, the search gives up.
+// With an own core it starts further processes, if the user has given their command.
 WayOn find_way_on(const session::Session& session, const Answer& answer,
                   const session::Progress& progress = {});
+// The same for an answer about a trace, which allows no search.
+WayOn way_on_in_trace(const Answer& answer);
 
 // Plays the way as a new branch. Errors: those of Session::fork() and Session::execute().
 Status play(session::Session& session, const WayOn& way);

@@ -31,7 +31,7 @@ std::vector<Takes> table_of_inputs() {
       {"run", {kScenario}, kScenario},
       {"replay", {kRecording}},
       {"explain", {kRecording, kScenario, kTrace, kLesson}, kScenario},
-      {"why", {kRecording, kScenario}, kScenario},
+      {"why", {kRecording, kScenario, kTrace}, kScenario},
       {"logs", {kDrawnLogs}},
       {"exercises", {kDrawnLogs}},
       {"branches", {kRecording}},

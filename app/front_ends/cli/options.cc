@@ -117,7 +117,7 @@ constexpr std::array kWhyOptions = {
     OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--json", "", "print the answer as JSON (docs/why.md)"},
     OptionSpec{"--out", "RUN.scenario", "write a run in which the missing thing happens"},
-    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
+    OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node and in the search"},
 };
 
 constexpr std::array kLinkOptions = {

@@ -3,12 +3,14 @@ raftarium_test(why_claims_tests
   LIBS why why_claims claims)
 raftarium_test_library(why_claims
   copies.cc
+  derived.cc
   elections.cc
   entries.cc
   obstacles.cc
   origins.cc
   reading.cc
   requests.cc
+  unreported.cc
   votes.cc
   ways.cc
   LIBS claims)

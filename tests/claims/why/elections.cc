@@ -35,6 +35,9 @@ void add_election_conditions(WhyBook& book) {
   book.claim("It has started an election.", [](const Said&, Reading& r) {
     if (r.question.node != raft::kNoNode)
       return r.condition_holds == (r.is_candidate(r.question.node) || r.ballot.has_value());
+    // A trace does not say who can reach a majority.
+    if (r.source->is_trace)
+      return !r.condition_holds || r.any_node([&](NodeId id) { return r.is_candidate(id); });
     const auto stands = [&](NodeId id) { return r.is_candidate(id) && is_eligible(r, id); };
     const auto has_hope = [&](NodeId id) { return is_eligible(r, id) && !r.is_hopeless(id); };
     if (!r.condition_holds)
@@ -61,8 +64,9 @@ void add_standing(WhyBook& book) {
              [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), 1); });
   book.claim("{1}'s election timer has {2} ticks left",
              [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), s.number(2)); });
-  book.claim("{1} does not report its election timer",
-             [](const Said& s, Reading& r) { return !r.view.node(s.node(1))->timer; });
+  book.claim("{1} does not report its election timer", [](const Said& s, Reading& r) {
+    return r.source->is_trace || !r.view.node(s.node(1))->timer;
+  });
   book.claim("{1} is not a candidate; {2}",
              [](const Said& s, Reading& r) { return !r.is_candidate(s.node(1)); });
   book.claim("{1} leads term {2}, and each heartbeat resets {3}'s election timer", [](const Said& s,

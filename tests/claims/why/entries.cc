@@ -128,7 +128,10 @@ void add_commits(WhyBook& book) {
         return holds_back(s, r) && r.view.node(s.node(1))->options.check_quorum;
       });
   book.claim("{1} has not committed it, and does not report which copies it knows of",
-             [](const Said& s, Reading& r) { return r.view.node(s.node(1))->progress.empty(); });
+             [](const Said& s, Reading& r) {
+               return (r.source->is_trace || r.view.node(s.node(1))->progress.empty()) &&
+                      r.node(s.node(1)).commit < r.entry.index;
+             });
   book.claim("{1} leads term {2}, and its log ends at index {3}", [](const Said& s, Reading& r) {
     return leads(r, s.node(1), s.number(2)) && r.node(s.node(1)).last == s.number(3) &&
            s.number(3) < r.entry.index;
@@ -216,7 +219,7 @@ void add_applying(WhyBook& book) {
   // No leader could help a node that hears nothing, or that is no member.
   book.claim("there is no leader", [](const Said&, Reading& r) {
     const raft::ConfState& members = r.newest_members();
-    return r.leader() == raft::kNoNode && !is_deaf(r, r.it) &&
+    return r.leader() == raft::kNoNode && (r.source->is_trace || !is_deaf(r, r.it)) &&
            (votes_in(members, r.it) || lists(members.learners, r.it));
   });
   book.claim("the leader {1} learns it only by committing an entry of its own term",

@@ -121,8 +121,10 @@ void add_flights(WhyBook& book) {
   const auto is_cut = [](const sim::MessageView& one, const Reading& r) {
     return one.from.client == 0 && one.to.client == 0 && r.link(one.from.node, one.to.node).cut;
   };
-  flight("{1} is on its way to {2}",
-         [=](const sim::MessageView& one, const Reading& r) { return one.due && !is_cut(one, r); });
+  // A trace of ours does not say which links are cut or held.
+  flight("{1} is on its way to {2}", [=](const sim::MessageView& one, const Reading& r) {
+    return r.source->is_trace || (one.due && !is_cut(one, r));
+  });
   flight("{1} is on its way to {2}, but the link is cut", is_cut);
   flight("{1} to {2} is held",
          [](const sim::MessageView& one, const Reading&) { return !one.due && !one.unwritten; });

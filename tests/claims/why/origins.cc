@@ -139,7 +139,8 @@ void add_causes(WhyBook& book) {
       [&book](std::string_view key,
               const std::function<bool(const Said&, const Reading&, const Fact&)>& is) {
         book.claim(key, [is](const Said& s, Reading& r) {
-          return own_election(r) != nullptr && is(s, r, *own_election(r));
+          r.act = own_election(r);
+          return r.act != nullptr && is(s, r, *r.act);
         });
       };
   election("its election timer fired, and it started an election",
@@ -165,7 +166,7 @@ void add_causes(WhyBook& book) {
              [](const Said&, Reading& r) { return has_it(r, r.record.node(r.it, r.then)); });
   book.claim("it saw that term in {1}", [](const Said& s, Reading& r) {
     const Fact* message = arrival(r, s.text(1));
-    const std::uint64_t term = r.node(r.it).term;
+    const std::uint64_t term = r.that_term = r.node(r.it).term;
     return message != nullptr && message->term.value < term &&
            (message->content == nullptr || message->content->term.value == term);
   });

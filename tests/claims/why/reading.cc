@@ -32,6 +32,22 @@ std::string command_of(const Reading& r, const Fact& fact) {
   for (const session::RecordedCommand& command : r.record.commands()) {
     if (command.at.events + 1 == fact.event) return command.line;
   }
+  // An own core that waits for its disk gets the call `campaign` later, before any message.
+  const auto at_node = [&](FactKind kind) {
+    return [&fact, kind](const Fact& one) {
+      return one.node == fact.node && one.kind == kind && one.id < fact.id;
+    };
+  };
+  if (!r.source->own_core ||
+      r.record.last(fact.event, fact.event, at_node(FactKind::kDurable)) == nullptr)
+    return "";
+  for (const session::RecordedCommand& command : r.record.commands()) {
+    const Event event = command.at.events + 1;
+    if (event < fact.event && command.line == "campaign n" + std::to_string(fact.node.value) &&
+        r.record.last(event, fact.event - 1, at_node(FactKind::kReceive)) == nullptr &&
+        r.record.last(event, fact.event - 1, at_node(FactKind::kTerm)) == nullptr)
+      return command.line;
+  }
   return "";
 }
 
@@ -50,11 +66,12 @@ bool describes(const std::string& words, const raft::EntryPtr& entry) {
   if (entry == nullptr) return false;
   if (entry->type != raft::EntryType::kNormal) return has("members") || has("joint");
   // A refused change of members leaves an empty entry, too.
-  if (entry->data.empty()) return has("empty");
+  if (entry->data.empty()) return has("empty") || words == "noop";
   const Result<kv::Command> command = kv::decode(entry->data);
   if (!command) return false;
   if (command->op == kv::Op::kCompact)
-    return has("through " + std::to_string(command->compact_index.value));
+    return has("through " + std::to_string(command->compact_index.value)) ||
+           words == "compact " + std::to_string(command->compact_index.value);
   return has(command->key) && has(command->value);
 }
 
@@ -108,6 +125,7 @@ EntryName Reading::meant(EntryName name) const {
 }
 
 bool Reading::has_broken_rules() const {
+  if (source != &kBuiltInCore) return true;
   const auto breaks = [this](const session::RecordedCommand& command) {
     const std::string& line = command.line;
     return command.at.events < now &&
@@ -143,6 +161,15 @@ bool Reading::is_open(NodeId from, NodeId to) const {
 
 bool Reading::counts(NodeId leader, NodeId id, std::uint64_t index) const {
   const sim::NodeView& counter = *view.node(leader);
+  if (id != leader && (source->is_trace || (source->own_core && counter.progress.empty())))
+    return has_acknowledgement(leader, id, index);
+  // Without `durable` lines, each write counts as stored at once.
+  const auto stores = [id](const check::TraceRecord* line) {
+    return line->node == id && line->known == FactKind::kDurable;
+  };
+  if (id == leader && source->is_trace &&
+      std::none_of(source->lines.begin(), source->lines.end(), stores))
+    return counter.last.value >= index;
   if (id == leader)
     return counter.durable.value >= index ||
            counter.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
@@ -150,6 +177,15 @@ bool Reading::counts(NodeId leader, NodeId id, std::uint64_t index) const {
                      [&](const sim::ProgressView& peer) {
                        return peer.node == id && peer.progress.match.value >= index;
                      });
+}
+
+bool Reading::has_acknowledgement(NodeId leader, NodeId id, std::uint64_t index) const {
+  return last([&](const Fact& fact) {
+           return goes(fact, FactKind::kReceive, id, leader) &&
+                  fact.message_type == "append-reply" && !fact.content->reject &&
+                  fact.content->term.value == node(leader).term &&
+                  fact.content->index.value >= index;
+         }) != nullptr;
 }
 
 Ballot Reading::ballot_of(NodeId candidate) const {

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "app/explaining/why/question.h"
+#include "app/simulation/checks/differences.h"
+#include "app/simulation/checks/trace.h"
 #include "tests/claims/book.h"
 
 namespace claims {
@@ -34,11 +36,22 @@ struct PlayedWay {
   std::set<sim::Instant> named{};
 };
 
+// What an answer was made from, if not from the built-in core.
+struct Source {
+  bool own_core = false;
+  bool is_trace = false;
+  std::vector<const check::TraceRecord*> lines{};  // those of the trace, up to the question
+  std::vector<check::Difference> differences{};
+  std::vector<check::Violation> violations{};  // those of the trace
+};
+inline const Source kBuiltInCore;
+
 struct Reading {
   const Record& record;
   const sim::ClusterView& view;
   why::Question question;
   Event now = view.position.events;
+  const Source* source = &kBuiltInCore;
 
   NodeId it = question.node;
   EntryName entry{question.entry.index.value, question.entry.term.value};
@@ -60,7 +73,7 @@ struct Reading {
   bool is_committed(EntryName name) const;  // with term 0: any entry at that index
   // Completes a bare index with the term of the entry that is being talked about, or the leader's.
   EntryName meant(EntryName name) const;
-  // True if a mistake, a lost disk or a violation has voided Raft's guarantees.
+  // True if the user's code, a mistake, a lost disk or a violation has voided Raft's guarantees.
   bool has_broken_rules() const;
 
   const Fact* last(const std::function<bool(const Fact&)>& fits, Event from = 0) const {
@@ -73,6 +86,7 @@ struct Reading {
   bool is_open(NodeId from, NodeId to) const;
   // True if the leader has an acknowledgement for this index, or has stored it itself.
   bool counts(NodeId leader, NodeId id, std::uint64_t index) const;
+  bool has_acknowledgement(NodeId leader, NodeId id, std::uint64_t index) const;
   Ballot ballot_of(NodeId candidate) const;
   // The members at the node that has applied the most.
   const raft::ConfState& newest_members() const;
@@ -113,6 +127,8 @@ void condition(WhyBook& book, std::string_view key,
                const std::function<bool(const Reading&)>& is_so);
 void add_entry_claims(WhyBook& book);
 void add_copy_claims(WhyBook& book);
+void add_derived_claims(WhyBook& book);
+void add_unreported_claims(WhyBook& book);
 void add_election_claims(WhyBook& book);
 void add_vote_claims(WhyBook& book);
 void add_obstacle_claims(WhyBook& book);

@@ -22,6 +22,8 @@ const Fact* answer_in_time(const Reading& r, const Ballot& ballot, NodeId voter)
 }
 
 bool has_vote(const Reading& r, const Ballot& ballot, NodeId voter) {
+  // Only the built-in core waits for its disk before it counts its own vote.
+  if (r.source->is_trace && voter == ballot.candidate) return true;
   if (r.is_candidate(ballot.candidate))
     return lists(r.view.node(ballot.candidate)->votes.granted, voter);
   if (voter == ballot.candidate) {

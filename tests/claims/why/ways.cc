@@ -125,12 +125,12 @@ void add_way_claims(WhyBook& book) {
   add_deeds(book);
   add_results(book);
   book.quotation("this run violated {1} at tick {2}: {3}", [](const Said& s, Reading& r) {
-    return std::any_of(r.record.violations().begin(), r.record.violations().end(),
-                       [&](const check::Violation& one) {
-                         return one.event <= r.now &&
-                                check::property_name(one.property) == s.text(1) &&
-                                one.at == s.tick(2) && one.text.english() == s.text(3);
-                       });
+    const auto& all = r.source->is_trace ? r.source->violations : r.record.violations();
+    const Event now = r.source->is_trace ? r.source->lines.size() : r.now;
+    return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
+      return one.event <= now && check::property_name(one.property) == s.text(1) &&
+             one.at == s.tick(2) && one.text.english() == s.text(3);
+    });
   });
   book.claim("the mistake {1} was switched on at tick {2}", [](const Said& s, Reading& r) {
     return std::any_of(r.record.commands().begin(), r.record.commands().end(),
@@ -141,7 +141,9 @@ void add_way_claims(WhyBook& book) {
   });
   book.states_nothing(
       {"violation of {1}", "besides, {1}", "{1} if you {2}", "{1}, and then {2}",
-       "Raftarium cannot search for such a run with your own core.",
+       "A recording starts no program. To search for such a run, give the command of your core.",
+       "A trace cannot go on, so there is no search for such a run.",
+       "The search stopped, because your core failed at {1}: {2}",
        "The search gave up. There may still be a run in which it happens.",
        "Why is entry {1} not committed?", "Why has {1} not applied entry {2}?",
        "Why is there no leader?", "Why does {1} not lead?", "Why has r{1} no answer?",

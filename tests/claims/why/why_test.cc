@@ -1,4 +1,5 @@
 // Asks every kind of question at five moments of each run, and checks each clause of the answers.
+// An answer about a trace is checked against the run that the trace was written from.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -8,10 +9,13 @@
 #include <set>
 #include <sstream>
 
+#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/session/own_program.h"
 #include "raft/rng.h"
 #include "tests/claims/runs.h"
+#include "tests/claims/traces.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
 
@@ -23,7 +27,14 @@ using why::Standing;
 
 constexpr std::uint64_t kMomentsOfRun = 5;
 
-WhyBook whole_book() {
+// The templates that need an own core or a trace, and the others.
+WhyBook users_book(WhyBook book = {}) {
+  add_derived_claims(book);
+  add_unreported_claims(book);
+  return book;
+}
+
+WhyBook built_in_book() {
   WhyBook book;
   for (const auto add :
        {add_entry_claims, add_copy_claims, add_election_claims, add_vote_claims,
@@ -31,6 +42,8 @@ WhyBook whole_book() {
     add(book);
   return book;
 }
+
+WhyBook whole_book() { return users_book(built_in_book()); }
 
 // Most questions are about the newest entries and the open requests, as those of users are.
 std::vector<why::Question> questions_at(const Record& record, const sim::ClusterView& view,
@@ -99,8 +112,16 @@ bool mentions(const std::string& text, std::initializer_list<const char*> words)
 // Returns what the answer should have said and has not, or "".
 std::string omission(const why::Answer& answer, const Reading& r) {
   const std::string text = why::text_of(answer).english();
-  if (const auto missing = is_missing(r); missing && *missing != answer.holds)
+  if (const auto missing = is_missing(r); missing && *missing != answer.holds && answer.reported)
     return "the premise is misjudged";
+  if (r.source != &kBuiltInCore) {
+    const std::size_t loss = text.find("because the link was cut");
+    if (loss != std::string::npos && r.question.asks == Asks::kBehind)
+      return "a link is blamed that has healed";
+    return mentions(text, {"it moved to that term"}) && !r.source->is_trace
+               ? "the term has no cause"
+               : "";
+  }
   for (const check::Violation& violation : r.record.violations()) {
     // Linearizability is checked only on request.
     const bool known =
@@ -168,7 +189,7 @@ bool label_fits(const why::NodeLine& line, const Reading& r) {
   switch (line.standing) {
     case Standing::kRefused:
     case Standing::kIgnored:
-      return has_heard();
+      return r.source != &kBuiltInCore || has_heard();
     case Standing::kDown:
       return !r.runs(line.node);
     case Standing::kPaused:
@@ -192,18 +213,23 @@ class Examiner {
     for (std::uint64_t moment = 0; moment < kMomentsOfRun && record.end() > 0; ++moment) {
       const Event event = moment == 0 ? record.end() : lively_moment(record, rng);
       ASSERT_TRUE(session->open_branch(0, session::AtEvent{event}));
+      const Source own{.own_core = true, .differences = session::differences_of(*session)};
+      source_ = session::program_of(*session) ? &own : &kBuiltInCore;
       std::vector<why::Answer> missing;
       for (const why::Question& question : questions_at(record, session->view(), rng)) {
         const Result<why::Answer> answer = why::answer(*session, question);
         ASSERT_TRUE(answer) << answer.error().message;
-        read(*answer, {record, session->view(), answer->question});
+        read(*answer, {record, session->view(), answer->question, event, source_});
         report(seed, event, question);
         if (answer->holds && answer->goal) missing.push_back(*answer);
       }
       // A search costs a hundred answers, so each moment has one. Most lead to "not leader".
       std::stable_partition(missing.begin(), missing.end(),
                             [](const auto& one) { return one.question.asks != Asks::kNotLeader; });
-      if (missing.empty()) continue;
+      // With an own core it starts processes, so only the night has it.
+      if (missing.empty() || (source_->own_core && (moment + 1 < kMomentsOfRun ||
+                                                    seeds_to_play(0).size() < kRunsOfNight)))
+        continue;
       const why::Answer& chosen =
           missing[std::min(rng.below(missing.size()), rng.below(missing.size()))];
       follow_way_on(*session, record, chosen);
@@ -211,11 +237,51 @@ class Examiner {
     }
   }
 
-  std::uint64_t print_counts() const {
+  void examine_trace(const Run& run, std::uint64_t seed, Detail detail) {
+    const Record record(run.recording);
+    const Trace written = trace_of(record, detail);
+    if (written.facts.empty()) return;
+    Result<session::Session> session = session::Session::replay(run.recording);
+    Result<explain::TraceRun> trace = explain::TraceRun::read(written.text, "run.jsonl");
+    ASSERT_TRUE(session && trace);
+    ASSERT_EQ(trace->lines(), written.facts.size());
+    // A trace does not know a node that has no line and gets no message.
+    if (trace->view().nodes.size() != session->view().nodes.size()) return;
+    raft::Rng rng(seed);
+    for (std::uint64_t moment = 0; moment < kMomentsOfRun; ++moment) {
+      const Event event = moment == 0 ? record.end() : lively_moment(record, rng);
+      ASSERT_TRUE(session->seek(session::AtEvent{event}));
+      trace->seek(written.lines_through(event));
+      Source source{session::program_of(*session) != nullptr,
+                    true,
+                    {},
+                    trace->differences(),
+                    trace->report().violations};
+      for (std::size_t line = 1; line <= trace->position(); ++line)
+        source.lines.push_back(&trace->line(line));
+      for (const why::Question& question : questions_at(record, session->view(), rng)) {
+        // Lines about roles alone miss a change of term, and then tell of an earlier term.
+        const sim::NodeView* shown = trace->view().node(question.node);
+        if (detail == Detail::kOnlyRoles && shown != nullptr && !shown->unknown.term &&
+            shown->term.value != record.node(shown->id, event).term)
+          continue;
+        const Result<why::Answer> answer = why::answer(*trace, question);
+        if (answer) {
+          read(*answer, {record, session->view(), answer->question, event, &source});
+        } else if (question.entry.term.value == 0 || detail == Detail::kWhole) {
+          book_.refute(answer.error().message);
+        }
+        report(seed, event, question,
+               " in the trace of detail " + std::to_string(static_cast<int>(detail)));
+      }
+    }
+  }
+
+  std::uint64_t print_counts(const WhyBook& apart) const {
     std::cout << counts_.answers << " answers. The search found " << counts_.ways
               << " runs, and gave up " << counts_.gave_up << " times. It found nothing for "
               << counts_.never << " things that can never happen.\n";
-    return book_.print_reach();
+    return book_.print_reach(&apart);
   }
 
  private:
@@ -227,7 +293,24 @@ class Examiner {
     return std::min(record.end(), command + rng.below(rng.chance(1, 2) ? 20 : 120));
   }
 
-  void read(const why::Answer& answer, Reading fresh) {
+  // The words of a difference are not why's own, so they only have to be those of the list.
+  void read_difference(why::Answer& answer, Reading reading) {
+    const why::Difference said = *std::exchange(answer.difference, std::nullopt);
+    const auto& all = reading.source->differences;
+    const Event now = reading.source->is_trace ? reading.source->lines.size() : reading.now;
+    const auto listed = std::find_if(all.begin(), all.end(), [&](const check::Difference& one) {
+      return one.at == said.cause.at && one.evidence.events <= now &&
+             said.text.english().ends_with(one.text.english());
+    });
+    if (listed == all.end() || answer.events.front().at != listed->at)
+      return book_.refute("no such difference: " + said.text.english());
+    if (listed->suspicion != said.text.english().starts_with("this may be"))
+      book_.refute("a suspicion and a certainty are confused: " + said.text.english());
+    if (said.text != listed->text) book_.check(said.text, reading);
+  }
+
+  void read(why::Answer answer, Reading fresh) {
+    if (answer.difference) read_difference(answer, fresh);
     // Until a sentence names an entry, a node that is behind waits for the next one to apply.
     if (answer.question.asks == Asks::kBehind) {
       const std::uint64_t next = fresh.node(fresh.it).applied + 1;
@@ -259,8 +342,12 @@ class Examiner {
                      line.text.english());
     }
     for (const why::Cause& cause : answer.events) {
-      if (cause.at.events > fresh.now || fresh.record.time_of(cause.at.events) != cause.at.at)
-        book_.refute("no such event: " + cause.text.english());
+      const auto& lines = fresh.source->lines;
+      const Event event = cause.at.events;
+      const bool exists = fresh.source->is_trace
+                              ? event - 1 < lines.size() && lines[event - 1]->at == cause.at.at
+                              : event <= fresh.now && fresh.record.time_of(event) == cause.at.at;
+      if (!exists) book_.refute("no such event: " + cause.text.english());
       if (cause.fact == 0) book_.check(cause.text, reading);
     }
   }
@@ -281,7 +368,7 @@ class Examiner {
     for (const session::RecordedCommand& command : session.commands()) {
       if (command.at.events >= now) played.commands.push_back(command);
     }
-    Reading reading{record, played.end, answer.question, now};
+    Reading reading{record, played.end, answer.question, now, source_};
     reading.way = &played;
     book_.check(way.text, reading);
     for (const session::RecordedCommand& command : played.commands) {
@@ -290,16 +377,23 @@ class Examiner {
     }
   }
 
-  void report(std::uint64_t seed, Event event, const why::Question& question) {
+  void report(std::uint64_t seed, Event event, const why::Question& question,
+              const std::string& where = "") {
     for (const std::string& text : book_.take_false_claims())
       ADD_FAILURE() << "seed " << seed << " --at event:" << event << " \"" << why::print(question)
-                    << "\"\n"
+                    << "\"" << where << "\n"
                     << text;
   }
 
   WhyBook book_ = whole_book();
   Counts counts_;
+  const Source* source_ = &kBuiltInCore;  // of the moment that is being examined
 };
+
+void keep(const claims::Run& run, std::uint64_t seed) {
+  if (const char* folder = std::getenv("RAFTARIUM_RUNS"))
+    std::ofstream(std::string(folder) + "/" + std::to_string(seed) + ".scenario") << run.scenario;
+}
 
 TEST(WhyClaims, EveryTemplateHasOne) {
   const std::set<std::string> templates = templates_in({"app/explaining/why"});
@@ -322,12 +416,45 @@ TEST(WhyClaims, HoldInRunsAsUsersMakeThem) {
   const std::vector<std::uint64_t> seeds = seeds_to_play(40);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
-    if (const char* folder = std::getenv("RAFTARIUM_RUNS"))
-      std::ofstream(std::string(folder) + "/" + std::to_string(seed) + ".scenario") << run.scenario;
+    keep(run, seed);
     examiner.examine(run, seed);
   }
-  const std::uint64_t reach = examiner.print_counts();
+  const std::uint64_t reach = examiner.print_counts(users_book());
   EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 60U);
+}
+
+// A trace reports no members at the boot, and no fault of a disk.
+bool fits_a_trace(const claims::Run& run) {
+  return !mentions(run.scenario, {"change ", "lose=disk", "disk n", "sync-latency"});
+}
+
+TEST(WhyClaims, HoldInTraces) {
+  Examiner examiner;
+  const std::vector<std::uint64_t> seeds = seeds_to_play(24);
+  for (const std::uint64_t seed : seeds) {
+    const claims::Run run = run_of_seed(seed);
+    keep(run, seed);
+    if (fits_a_trace(run)) examiner.examine_trace(run, seed, kDetails[seed % kDetails.size()]);
+  }
+  EXPECT_GE(examiner.print_counts(built_in_book()),
+            seeds.size() < kPlantedChanges.size() ? 0U : 30U);
+}
+
+// Each of these runs starts several processes, so the night plays only a tenth of its seeds.
+TEST(WhyClaims, HoldWithOwnCoresAndInTheirTraces) {
+  Examiner examiner;
+  std::vector<std::uint64_t> seeds = seeds_to_play(4);
+  if (seeds.size() >= kRunsOfNight) seeds.resize(seeds.size() / 10);
+  for (const std::uint64_t seed : seeds) {
+    const std::string change = kPlantedChanges[seed % kPlantedChanges.size()];
+    SCOPED_TRACE(change);
+    const claims::Run run = run_of_seed(seed, planted_core(change));
+    keep(run, seed);
+    examiner.examine(run, seed);
+    if (fits_a_trace(run)) examiner.examine_trace(run, seed, kDetails[seed / 2 % 2]);
+  }
+  EXPECT_GE(examiner.print_counts(built_in_book()),
+            seeds.size() < kPlantedChanges.size() ? 0U : 30U);
 }
 
 }  // namespace

@@ -3,9 +3,11 @@
 #include <chrono>
 #include <utility>
 
+#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 
 namespace ui {
@@ -18,13 +20,17 @@ const std::string& branch_name(const session::Session& session) {
   return session.branch(session.active_branch()).name;
 }
 
+Result<why::Answer> answer_in(Run& run, const why::Question& question) {
+  const explain::TraceRun* trace = run.trace();
+  return trace != nullptr ? why::answer(*trace, question) : why::answer(*run.session(), question);
+}
+
 }  // namespace
 
 Asking::Asking(session::Session& session, UiState& state, Playback& playback, Wait wait)
     : session_(session), state_(state), playback_(playback), wait_(std::move(wait)) {}
 
 std::string Asking::why_not() const {
-  if (playback_.run().session() == nullptr) return tr("A trace cannot answer questions");
   const LessonRun* lesson = playback_.own_run().lesson.get();
   const bool finished = lesson != nullptr && lesson->finished();
   return state_.shown.why_not(finished ? Use::kQuestionAfterLesson : Use::kQuestion);
@@ -33,35 +39,38 @@ std::string Asking::why_not() const {
 Status Asking::ask(const why::Question& question) {
   if (std::string reason = why_not(); !reason.empty())
     return Error{Code::kUnavailable, std::move(reason)};
-  RAFT_TRY_ASSIGN(why::Answer answer, why::answer(session_, question));
+  RAFT_TRY_ASSIGN(why::Answer answer, answer_in(playback_.run(), question));
   playback_.stand();
   state_.playing = state_.welcome_open = false;
   state_.pane_open = true;
   // Keep the entry that was meant, even if another one takes its place later.
   const why::Question meant = answer.question;
-  open_ = Open{meant, session_.position(), std::move(answer)};
+  position_ = playback_.run().view().position;
+  open_ = Open{meant, position_, std::move(answer)};
   run_ = playback_.runs();
   moment_ = session_.cluster().moment();
-  position_ = session_.position();
   return ok();
 }
 
 void Asking::follow() {
   if (open_ && (run_ != playback_.runs() || !why_not().empty())) close();
-  if (!open_ || (moment_ == session_.cluster().moment() && position_ == session_.position()))
-    return;
+  if (!open_) return;
+  const sim::Position now = playback_.run().view().position;
+  if (moment_ == session_.cluster().moment() && position_ == now) return;
   moment_ = session_.cluster().moment();
-  position_ = session_.position();
+  position_ = now;
   if (branch_name(session_) != way_branch_ || session::is_before(position_, open_->asked_at) ||
       session::is_before(way_end_, position_))
     open_->searched = {};
-  Result<why::Answer> answer = why::answer(session_, open_->question);
+  Result<why::Answer> answer = answer_in(playback_.run(), open_->question);
   open_->answer = answer ? std::optional(*std::move(answer)) : std::nullopt;
 }
 
 void Asking::show_way_on() {
   follow();
-  if (!open_ || !open_->answer || !open_->answer->holds) return;
+  if (!open_ || !open_->answer || !open_->answer->holds || playback_.run().trace() != nullptr)
+    return;
+  if (lacks_program(&session_)) state_.core.asked = true;
   playback_.stand();
   state_.playing = false;
   constexpr std::chrono::milliseconds kUnnoticed{300};

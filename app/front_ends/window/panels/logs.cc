@@ -93,11 +93,12 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
     return s.tip("logs:covered", touch, {tr("Hidden until you answer"), "", ""});
   if (index > node->last.value) return;
   const scene::CellView cell = scene::cell_view(*node, index, c.view.node(c.view.leader));
-  const bool open =
-      cell.state != scene::CellState::kMissing && cell.state != scene::CellState::kCompacted &&
-      c.run.why_not(Needs::kActing).empty() && c.puzzle == nullptr && !c.run.covers().any();
+  const bool shown = cell.state != scene::CellState::kMissing &&
+                     cell.state != scene::CellState::kCompacted && c.puzzle == nullptr &&
+                     !c.run.covers().any();
+  const bool open = shown && c.run.why_not(Needs::kActing).empty();
   const bool waits = open && scenario::committed_term(c.view, {index}).value == 0;
-  const bool clicked = open && touch.clicked && ImGui::GetMouseDragDelta().x == 0;
+  const bool clicked = shown && touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (clicked && c.asking->why_not().empty()) {
     ask_about_entry(c, *node, {{index}, cell.term});
   } else if ((open && touch.right_clicked) || (waits && clicked)) {

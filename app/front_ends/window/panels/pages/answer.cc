@@ -57,6 +57,14 @@ Piece go_there(const PanelContext& c, const std::string& name, const why::Cause&
                        c.sends(GoToPosition{cause.at}));
 }
 
+void draw_bearing_difference(const PanelContext& c, Column& page,
+                             const why::Difference& difference) {
+  const scene::Style style =
+      difference.suspicion ? page.type().body : colored(page.type().body, page.theme().danger);
+  page.paragraph(why::sentence(difference.text).text(), bold(style));
+  page.flow({go_there(c, "answer.difference", difference.cause)});
+}
+
 // The buttons stand right below the answer, so that no window is too low to show them.
 void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
   const why::Answer* answer = open.answer ? &*open.answer : nullptr;
@@ -130,10 +138,11 @@ void draw_standings(const PanelContext& c, Column& page, const why::Answer& answ
   }
 }
 
-// Lists the events that no node's line has.
+// Lists the events that neither the difference nor a node's line has.
 void draw_causes(const PanelContext& c, Column& page, const why::Answer& answer) {
   std::size_t listed = 0;
   for (const why::Cause& cause : answer.events) {
+    if (answer.difference && &cause == &answer.events.front()) continue;
     const auto has_it = [&](const why::NodeLine& line) {
       return line.cause && line.cause->fact == cause.fact;
     };
@@ -169,6 +178,7 @@ void draw_open_question(PanelContext& c, Column& page) {
     return draw_ways_on(c, page, open);
   }
   const why::Answer& answer = *open.answer;
+  if (answer.difference) draw_bearing_difference(c, page, *answer.difference);
   for (const words::Phrase& clause : answer.breaches)
     page.paragraph(why::sentence(clause).text(), colored(type.body, page.theme().danger));
   page.paragraph(why::sentence(answer.reason).text(), bold(type.body));
