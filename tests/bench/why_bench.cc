@@ -37,13 +37,13 @@ struct TraceWriter : session::Listener {
 
 bool measure_trace() {
   TraceWriter writer;
-  session::run_scenario_text("campaign n1\nclients 2\ntick 20\ncut n1 n3\ntick 5000\n", "why_bench",
+  session::run_scenario_text("campaign n1\nclients 2\ntick 20\ncrash n3\ntick 9000\n", "why_bench",
                              {std::nullopt, &writer});
   std::int64_t start = cpu_microseconds();
   const Result<explain::TraceRun> trace = explain::TraceRun::read(writer.text, "why_bench");
   if (!trace || trace->lines() != kTraceLines) return false;
   std::puts(json::Object{{"trace_read_cpu_us", cpu_microseconds() - start}}.text().c_str());
-  for (const std::string text : {"behind n3", "not applied n3 200", "not committed 9", "no leader",
+  for (const std::string text : {"behind n3", "not applied n3 20", "not committed 9", "no leader",
                                  "not leader n3", "term n2", "commit n2"}) {
     start = cpu_microseconds();
     if (!why::answer(*trace, *why::parse_question(text))) return false;
