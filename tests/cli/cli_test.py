@@ -44,7 +44,7 @@ class CliTest(CliCase):
         help_text = self.run_cli("--help").out
         groups = [part.splitlines()[1:] for part in help_text.split("\n\n") if part.startswith("commands to ")]
         built = [line.split("   ")[0].strip() for group in groups for line in group]
-        self.assertEqual((len(groups), len(built)), (5, 32))
+        self.assertEqual((len(groups), len(built)), (5, 33))
         self.assertIn("disk check", built)
         self.check_cwd("run", "leader_crash.scenario", "--history", "history.jsonl", "--trace",
                        "trace.jsonl", "--record", "crash.raftrec")
@@ -58,6 +58,7 @@ class CliTest(CliCase):
         shutil.copy(os.path.join(os.path.dirname(SCENARIOS), "lesson/lessons/01-tiny.md"),
                     self.path("21-my-lesson.md"))
         shutil.copy(os.path.join(SCENARIOS, "../../assets/cores/raft.py"), self.path("my_raft.py"))
+        self.check_cwd("run", self.write("my.scenario", "nodes 3\ncampaign n1\ntick 30\n"), "--core", "python3 my_raft.py", "--record", "my.raftrec")
         self.write("figure-7.txt", "1 1 4\n1 1\n1\n")
         self.answer_a_lesson()
         os.environ["XDG_DATA_HOME"] = self.path("data")  # for `menu add`

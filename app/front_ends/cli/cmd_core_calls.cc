@@ -12,7 +12,6 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "raft/node_name.h"
 
@@ -41,8 +40,6 @@ Result<Exit> core_calls_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const session::Target target, arguments.target());
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
-  if (files::ending_of(file) == ".jsonl")
-    return usage_error(file + " is a trace, which has no calls; give a recording or a scenario");
   if (!out.empty() && same_file(file, out))
     return usage_error("--out would replace " + file + "; name another file");
   const std::string core = arguments.value("--core").value_or("");

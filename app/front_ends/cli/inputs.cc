@@ -37,6 +37,7 @@ std::vector<Takes> table_of_inputs() {
       {"branches", {kRecording}},
       {"diff", {kRecording}, kUnknown, 2},
       {"link", {kRecording, kScenario}, kScenario},
+      {"core calls", {kRecording, kScenario}, kScenario},
       {"shot", {kRecording, kScenario, kTrace, kLesson, kPuzzle, kInteraction}, kScenario},
       {"export", {kLesson}, kUnknown, 1, "--article"},
       {"export", {kRecording, kLesson, kPlaylist}, kRecording},
