@@ -14,6 +14,7 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
+  for_class/step_picture.cc
   for_class/subject.cc
   for_class/violation_content.cc
   lecture.cc
@@ -28,4 +29,4 @@ raftarium_library(presenting
   way_in.cc
   wrong_file.cc
 )
-target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson scene session step story)
+target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson scene session step story why)

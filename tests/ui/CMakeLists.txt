@@ -51,6 +51,7 @@ raftarium_test(ui_test
   sharing_test.cc
   stand_ins_test.cc
   stage_test.cc
+  step_own_test.cc
   stepping_test.cc
   trace_test.cc
   unsaved_test.cc

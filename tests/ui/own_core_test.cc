@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "app/explaining/explain/forecast.h"
-#include "app/explaining/explain/moments.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
@@ -172,7 +172,7 @@ TEST(OwnCore, WhatWasPrintedLeadsToItsEvent) {
 TEST(OwnCore, TheFirstDifferenceIsSaidAndReached) {
   Harness h(with_difference());
   h.frame(3);
-  const session::Milestone* first = explain::first_difference(h.session().milestones());
+  const check::Difference* first = first_difference_of(&h.session());
   ASSERT_NE(first, nullptr);
   const sim::Position at = first->at;
   ASSERT_TRUE(h.has("core.sentence"));
@@ -207,7 +207,7 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
   Harness h(
       played("seed 1\ncampaign n1\ncampaign n2\ntick 5\n", "python3 '" + core.string() + "'"));
   h.frame(3);
-  const session::Milestone* first = explain::first_difference(h.session().milestones());
+  const check::Difference* first = first_difference_of(&h.session());
   ASSERT_NE(first, nullptr);
   const sim::Position at = first->at;
   build("assets/cores/raft.py");
@@ -220,7 +220,7 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
     ASSERT_TRUE(h.click("dialog.discard"));
   }
   h.frame(3);
-  EXPECT_EQ(explain::first_difference(h.session().milestones()), nullptr);
+  EXPECT_EQ(first_difference_of(&h.session()), nullptr);
   EXPECT_EQ(h.view().position.at, at.at);
   EXPECT_NE(h.state().notice.find("nothing differs"), std::string::npos) << h.state().notice;
 }

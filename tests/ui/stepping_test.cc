@@ -142,6 +142,13 @@ TEST(Step, ATraceShowsItsLine) {
   choose(h, {"mode:Step"});
   EXPECT_TRUE(h.draws("What it reports"));
   EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
+  choose(h, {"stop:leader", "stop:violation", "stop:difference", "quick.session.previous_stop"});
+  const raft::NodeId winner = h.app().stepping().node();
+  const std::uint64_t line = h.view().position.events;
+  EXPECT_EQ(h.view().node(winner)->role, sim::RoleName::kLeader);
+  choose(h, {"quick.session.next_at_node"});
+  EXPECT_EQ(h.app().stepping().node(), winner);
+  EXPECT_GT(h.view().position.events, line);
 }
 
 TEST(StepFits, TheAccountOfARefusal) {

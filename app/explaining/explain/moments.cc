@@ -11,13 +11,6 @@ namespace explain {
 
 using words::tr;
 
-const session::Milestone* first_difference(const std::vector<session::Milestone>& milestones) {
-  const auto found = std::find_if(milestones.begin(), milestones.end(), [](const auto& milestone) {
-    return milestone.kind == session::MilestoneKind::kDifference;
-  });
-  return found == milestones.end() ? nullptr : &*found;
-}
-
 MomentWords moment_words(const session::Milestone& moment) {
   using session::MilestoneKind;
   const std::string name = scene::node_label(moment.node);

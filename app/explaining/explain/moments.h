@@ -13,7 +13,4 @@ struct MomentWords {
 };
 MomentWords moment_words(const session::Milestone& moment);
 
-// Returns the first point at which the user's program deviates from Raft's rules, or null.
-const session::Milestone* first_difference(const std::vector<session::Milestone>& milestones);
-
 }  // namespace explain

@@ -28,6 +28,7 @@ raftarium_library(ui
   actions/requests.cc
   actions/searching.cc
   actions/setting_up.cc
+  actions/debugging.cc
   actions/stepping.cc
   actions/story_file.cc
   actions/story_replacing.cc
@@ -43,6 +44,7 @@ raftarium_library(ui
   learning/missing_time.cc
   learning/puzzling.cc
   panels/class_view.cc
+  panels/step_stage.cc
   panels/comparison.cc
   panels/console.cc
   panels/context_menu.cc

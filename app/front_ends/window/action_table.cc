@@ -1,5 +1,6 @@
 // The rows of the table that actions/actions.h describes. They work on the whole App.
 #include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/debugging.h"
 
 #include <algorithm>
 #include <array>
@@ -58,8 +59,11 @@ void play_from_here(App& app) {
 
 // Step has the list of stops. In Step itself, and where Step is not allowed, a dialog opens.
 void ask_when_to_stop(App& app) {
-  if (app.state().shown.has(Show::kStep) || !app.state().shown.why_not(Show::kStep).empty())
+  const bool traced = app.playback().run().session() == nullptr;
+  if (!traced &&
+      (app.state().shown.has(Show::kStep) || !app.state().shown.why_not(Show::kStep).empty()))
     return open_dialog(app, Dialog::kStops, "");
+  if (!may_show(app.state(), Show::kStep)) return;
   begin_stepping(app);
   app.state().step.tab = StepTab::kStops;
 }
@@ -281,6 +285,12 @@ std::string why_no_quit(App& /*app*/) {
   return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
 }
 
+std::string why_nothing_to_debug(App& app) {
+  if (app.playback().run().session() == nullptr || !app.cores().there())
+    return tr("Only a run of your own core has calls that a debugger can play");
+  return app.stepping().shown_part() == nullptr ? tr("No node takes part in this event.") : "";
+}
+
 std::string why_no_node_to_follow(App& app) {
   return app.stepping().node() == raft::kNoNode
              ? tr("Choose a node first: click it, or press 1 to 9")
@@ -376,13 +386,15 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kGoTo, Menu::kSession, "session.go_to", "Go to", "", 0, false, "Move in time", "",
      OnWindow{.act = open_submenu<Menu::kGoTo>, .use = Use::kRun}},
     {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
-     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing, .use = Use::kRun}},
+     OnWindow{.act = ask_when_to_stop, .use = Use::kRun}},
     {Action::kNextStop, Menu::kNone, "session.next_stop", "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "After the end of the run, it looks up to 500 ticks ahead.",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(true); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(true); }, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
     {Action::kPreviousStop, Menu::kNone, "session.previous_stop", "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextAtNode, Menu::kNone, "session.next_at_node", "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
-     OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
+     OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .use = Use::kRun, .within = Show::kStep}},
+    {Action::kDebugEvent, Menu::kNone, "session.debug_event", "Debug this event…", "", 0, false, "In Step: take this event of your own core to a debugger", "Writes the node's calls into a file, and gives you the command. It starts nothing.",
+     OnWindow{.act = [](App& app) { show_error(app.state(), debug_event(app.session(), app.stepping().shown_part()->node, app.state())); }, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},
     {Action::kOneEvent, Menu::kGoTo, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
      OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().forward(); app.playback().one_event(); }, .use = Use::kRun}},
     {Action::kOneTick, Menu::kGoTo, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",

@@ -331,7 +331,10 @@ void App::draw_panels() {
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
   wishes.step = state_.shown.has(Show::kStep);
-  wishes.script = wishes.step && run.session() != nullptr;
+  wishes.script = wishes.step;
+  wishes.source = wishes.step && stepping_.shows_source();
+  if (wishes.step && state_.step.class_stage.value_or(wishes.source))
+    wishes.class_rows = std::max<std::size_t>(view().nodes.size(), 1);
   wishes.page = wishes.page || wishes.step;
   wishes.footnote =
       run.session() != nullptr &&
@@ -345,7 +348,8 @@ void App::draw_panels() {
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;
-  wishes.quick = run.why_not(Needs::kActing).empty() && puzzling_.puzzle() == nullptr;
+  wishes.quick =
+      (run.why_not(Needs::kActing).empty() || wishes.step) && puzzling_.puzzle() == nullptr;
   wishes.pane_width = state_.pane_width;
   wishes.logs_height = state_.logs_height;
   // The lecturer's screen gets the whole window, unless something else has opened in it.

@@ -1,6 +1,7 @@
 // Passes each request from a panel to the part of the window that handles it.
 #include <filesystem>
 
+#include "app/front_ends/window/actions/debugging.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/outside.h"
@@ -20,7 +21,13 @@ struct Handler {
 
   void operator()(const GoToPosition& ask) { app.playback().go_to(session::AtPosition{ask.at}); }
   void operator()(const GoToInstant& ask) { app.playback().go_to(session::AtTick{ask.at}); }
-  void operator()(const GoToLine& ask) { app.playback().go_to(session::AtEvent{ask.line}); }
+  void operator()(const GoToEvent& ask) {
+    // A message may arrive after the end of the run.
+    const session::Session* const shown = app.playback().run().session();
+    if (shown != nullptr && ask.event > shown->tip().events)
+      return app.playback().run_to_event(ask.event);
+    app.playback().go_to(session::AtEvent{ask.event});
+  }
   void operator()(const OpenBranch& ask) {
     app.playback().end_comparison();
     app.playback().open_branch(ask.number);
@@ -46,6 +53,9 @@ struct Handler {
   }
   void operator()(const InStory& ask) { carry_out(ask, app.story()); }
   void operator()(const Unfinished&) const {}
+  void operator()(const ChooseSource& ask) {
+    close_dialog_if(app.state(), choose_source(ask.folder, app.state()));
+  }
   void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
 
   void operator()(const why::Question& question) {

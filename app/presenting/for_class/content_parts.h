@@ -31,6 +31,8 @@ const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const si
 void add_counts(const Stage& stage, const Subject& subject, class_picture::Content& content);
 // Call after add_counts().
 void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content);
+// REQUIRES: the fact is the arrival of a message between nodes.
+class_picture::Message arrived_message(const sim::Fact& arrival);
 void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content);
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, class_picture::Content& content);

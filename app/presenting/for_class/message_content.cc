@@ -151,14 +151,13 @@ void leave_link_to_rare_messages(std::vector<Message>& all) {
   });
 }
 
-// REQUIRES: the fact has a content.
 sim::MessageView message_of(const sim::Fact& fact) {
   sim::MessageView message;
   message.id = fact.message;
   message.type = fact.message_type;
   message.from = fact.from;
   message.to = fact.to;
-  message.term = fact.content->term;
+  message.term = fact.content != nullptr ? fact.content->term : fact.core.term;
   message.message = fact.content.get();
   return message;
 }
@@ -238,6 +237,17 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 }
 
 }  // namespace
+
+class_picture::Message arrived_message(const sim::Fact& arrival) {
+  sim::MessageView message = message_of(arrival);
+  // A trace's fact has no content, and need not tell the answer.
+  message.refusal = arrival.content != nullptr ? arrival.content->reject : !arrival.core.granted;
+  message.answer_unknown = arrival.content == nullptr && !arrival.has_core;
+  Message out = named(message, true);
+  out.passage = Passage::kArrived;
+  out.share = 1;
+  return out;
+}
 
 void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);

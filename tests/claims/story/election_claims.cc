@@ -149,10 +149,13 @@ void add_leader_claims(StoryBook& book) {
 
 // Returns the step's last fact by which the leader has become a follower for this reason, or null.
 const Fact* step_down(const Reading& r, NodeId id, std::optional<raft::Reason> reason) {
-  return r.fact([&](const Fact& fact) {
+  const auto ends_leading = [&](const Fact& fact) {
     return fact.kind == FactKind::kRole && fact.node == id && !is_win(fact) &&
            r.run->node(id, fact.event - 1).leads() && (!reason || fact.core.reason == reason);
-  });
+  };
+  // A node that resumes may change its role again in the same event.
+  const Fact* last = r.fact(ends_leading);
+  return last == nullptr ? nullptr : r.run->first(last->event, last->event, ends_leading);
 }
 
 void add_step_down_claims(StoryBook& book) {

@@ -61,6 +61,7 @@ enum class Action : std::uint8_t {
   kNextStop,
   kPreviousStop,
   kNextAtNode,
+  kDebugEvent,
   kOptions,
   kSearch,
   kOwnCore,

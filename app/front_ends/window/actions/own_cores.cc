@@ -4,7 +4,6 @@
 #include <chrono>
 #include <filesystem>
 
-#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -36,9 +35,8 @@ Status try_to_start(const std::string& command) {
 }  // namespace
 
 sim::Position again_at(const session::Session& session) {
-  const session::Milestone* first = explain::first_difference(session.milestones());
-  const sim::Position here = session.position();
-  return first != nullptr && first->at.events <= here.events ? first->at : here;
+  const check::Difference* first = first_difference_of(&session);
+  return first != nullptr ? first->evidence : session.position();
 }
 
 OwnCores::OwnCores(session::Session& session, UiState& state, Files& files, Wait wait)
@@ -142,7 +140,7 @@ Status OwnCores::play_again() {
   if (given_up) return Error{Code::kUnavailable, tr("Cancelled: your run is unchanged")};
   RAFT_TRY_ASSIGN(session::Session again, std::move(played));
   RAFT_TRY(check_program(again));
-  const bool differs = explain::first_difference(again.milestones()) != nullptr;
+  const bool differs = first_difference_of(&again) != nullptr;
   files_.begin(std::move(again));
   state_.file.clear();
   remember(command);

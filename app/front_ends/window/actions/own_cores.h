@@ -66,8 +66,8 @@ class OwnCores {
   std::weak_ptr<own::Program> followed_;
 };
 
-// Returns where a replay with a new build stops: at the program's first deviation from Raft's rules
-// or at the current position, whichever comes first.
+// Returns where a replay with a new build stops: where the run has proved the first difference from
+// Raft's rules, or else at the current position.
 sim::Position again_at(const session::Session& session);
 
 }  // namespace ui

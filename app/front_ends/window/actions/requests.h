@@ -28,8 +28,8 @@ struct GoToInstant {
 struct GoToPosition {
   sim::Position at;
 };
-struct GoToLine {
-  std::uint64_t line = 0;  // the line to go to, if a trace is shown
+struct GoToEvent {
+  std::uint64_t event = 0;  // in a trace, an event is a line
 };
 struct OpenBranch {
   std::size_t number = 0;
@@ -121,6 +121,11 @@ struct StartCore {
   bool go_on = false;  // continue the current run instead of starting a new one
 };
 
+// Lets Step read the source files below the folder.
+struct ChooseSource {
+  std::string folder;
+};
+
 // --- Draw logs and Practice
 struct Redraw {
   drawn::Drawing drawing;
@@ -171,15 +176,15 @@ struct GiveHome {
 };
 
 using AnyRequest =
-    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
+    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToEvent, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
                  CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FromWelcome,
                  SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork,
                  RecoverSpare, DeleteSpare, StartExport, BrowseFor, OpenExported, OpenDownloads,
-                 PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, AnswerLesson,
-                 GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome, Redraw, StartFrom,
-                 ReadLogs, SetStartOption, ShowProof, Pose, Practise, AnswerProblem, CloseProblem,
-                 ChangeMark, InStory>;
+                 PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, ChooseSource,
+                 AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome,
+                 Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
+                 AnswerProblem, CloseProblem, ChangeMark, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

@@ -1,8 +1,11 @@
 #include "app/front_ends/window/actions/stepping.h"
 
+#include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/session/own_program.h"
 
 namespace ui {
 
@@ -27,18 +30,68 @@ void Stepping::follow() {
     hits_ = {};
     lines_.clear();
     jump_.reset();
+    finder_ = {};
+    trace_names_lines_ = false;
   }
+  if (!state_.step.chose_stops) choose_first_stops();
   playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
+  playback_.own_run().finder = is_shown() && !is_traced() ? &hits_ : nullptr;
   if (!is_shown()) jump_.reset();
-  if (is_shown() && !is_traced()) {
-    hits_.follow(session_, session_.breakpoints(), frame_share());
-    finish_going_to_stop();
-    follow_lines();
-  }
+  if (is_shown() && is_traced()) hits_.follow(*playback_.run().trace(), frame_share());
+  if (is_shown() && !is_traced()) hits_.follow(session_, session_.breakpoints(), frame_share());
+  if (is_shown()) finish_going_to_stop();
+  if (is_shown() && !is_traced()) follow_lines();
   follow_account();
+  follow_source();
 }
 
-bool Stepping::busy() const { return is_shown() && !is_traced() && !hits_.done(); }
+// A student looks for a mistake. The built-in core has none, so it also stops where logs are
+// repaired.
+void Stepping::choose_first_stops() {
+  auto& kinds = state_.step.stops.kinds;
+  kinds.reset();
+  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
+    const std::string_view name = step::stop_kinds()[i].name;
+    kinds[i] = !is_foreign() && (name == "append-refused" || name == "entries-removed");
+  }
+  kinds[step::kViolationStop] = kinds[step::kDifferenceStop] = true;
+}
+
+bool Stepping::is_foreign() const {
+  return is_traced() || session::program_of(session_) != nullptr;
+}
+
+bool Stepping::shows_source() const { return is_traced() ? trace_names_lines_ : is_foreign(); }
+
+std::size_t Stepping::traced_line() const { return playback_.run().trace()->position(); }
+
+const step::NodeAccount* Stepping::shown_part() const {
+  if (!account_ || account_->nodes.empty()) return nullptr;
+  for (const step::NodeAccount& part : account_->nodes) {
+    if (part.node == state_.selected_node()) return &part;
+  }
+  return &account_->nodes.front();
+}
+
+void Stepping::follow_source() {
+  if (!is_shown() || !is_foreign() || !account_ || state_.playing) {
+    own_lines_.reset();
+    source_basis_.reset();
+    return;
+  }
+  StepState& step = state_.step;
+  const step::NodeAccount* const part = shown_part();
+  SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
+                  step.source_rows, !lacks_program(&session_)};
+  if (source_basis_ == now) return;
+  step.unfolded.clear();
+  own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, now.rows)
+                           : finder_.latest(session_, now.node, now.folder, now.rows);
+  trace_names_lines_ = trace_names_lines_ || own_lines_->lack != step::NoLines::kNone;
+  source_basis_ = std::move(now);
+}
+
+bool Stepping::busy() const { return is_shown() && !hits_.done(); }
 
 void Stepping::follow_account() {
   Run& run = playback_.run();
@@ -78,7 +131,7 @@ void Stepping::follow_lines() {
 }
 
 std::optional<scene::Told> Stepping::told() const {
-  if (!account_ || is_traced()) return std::nullopt;
+  if (!account_ || (is_traced() && !is_shown())) return std::nullopt;
   // The reason may name a value that a lesson hides.
   const bool hides = playback_.run().covers().any();
   return scene::Told{account_->at.events, account_->what, hides ? words::Phrase() : account_->why};
@@ -86,10 +139,11 @@ std::optional<scene::Told> Stepping::told() const {
 
 std::vector<scene::TapeEvent> Stepping::marks() const {
   std::vector<scene::TapeEvent> marks;
-  if (!is_shown() || is_traced()) return marks;
+  if (!is_shown()) return marks;
   // The tape has no room for closer marks.
   constexpr std::uint64_t kMostMarks = 400;
-  const std::uint64_t apart = session_.tip().at.millis / kMostMarks;
+  const std::uint64_t apart =
+      (hits_.hits().empty() ? 0 : hits_.hits().back().at.at.millis) / kMostMarks;
   for (const step::Hit& hit : hits_.hits()) {
     const bool crowded =
         marks.size() > kMostMarks / 4 && hit.at.at.millis < marks.back().at.millis + apart;
@@ -111,13 +165,21 @@ bool Stepping::step_until(const std::function<bool()>& arrived) {
 }
 
 void Stepping::forward() {
-  if (is_traced()) return playback_.one_event();
+  if (is_traced()) {
+    const std::optional<std::size_t> next =
+        step::next_change(*playback_.run().trace(), traced_line());
+    return next ? playback_.go_to(session::AtEvent{*next}) : playback_.one_event();
+  }
   step_until([this] { return step::changes_something(session_, session_.position().events); });
 }
 
 void Stepping::back() {
+  if (is_traced()) {
+    const auto previous = step::previous_change(*playback_.run().trace(), traced_line());
+    return playback_.go_to(session::AtEvent{previous.value_or(0)});
+  }
   std::uint64_t event = session_.position().events;
-  if (is_traced() || event == 0) return playback_.event_back();
+  if (event == 0) return playback_.event_back();
   const std::deque<sim::Fact>& facts = session_.facts();
   // Nothing is known about the events before the oldest fact.
   const std::uint64_t oldest = facts.empty() ? 0 : facts.front().event;
@@ -129,28 +191,28 @@ void Stepping::back() {
 
 void Stepping::go_to_stop(bool ahead) {
   state_.playing = false;
-  if (state_.step.stops.kinds.none() && session_.breakpoints().empty()) {
+  if (state_.step.stops.kinds.none() && (is_traced() || session_.breakpoints().empty())) {
     state_.notice = tr("Choose a stop first");
     state_.step.tab = StepTab::kStops;
     return;
   }
-  jump_ = {ahead, session_.position()};
+  jump_ = {ahead, basis().event};
 }
 
 void Stepping::finish_going_to_stop() {
-  if (jump_ && jump_->from != session_.position()) jump_.reset();  // the user has moved on
+  if (jump_ && jump_->from != basis().event) jump_.reset();  // the user has moved on
   if (!jump_) return;
   const step::Stops& stops = state_.step.stops;
-  const std::uint64_t event = session_.position().events;
   std::optional<step::Hit> hit =
-      jump_->ahead ? hits_.next(stops, event) : hits_.previous(stops, event);
-  if (!hits_.done() && !(hit && jump_->ahead)) {
+      jump_->ahead ? hits_.next(stops, basis().event) : hits_.previous(stops, basis().event);
+  // Later evidence can add a difference before a hit that is known already.
+  if (!hits_.done() && (!hit || !jump_->ahead || is_foreign())) {
     state_.notice = tr("Searching: {1} %. Press Esc to cancel", hits_.permille() / 10);
     return;
   }
   const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
   if (hit) return playback_.go_to(session::AtEvent{hit->at.events});
-  if (ahead) hit = hits_.after_end(session_, stops);
+  if (ahead && !is_traced()) hit = hits_.after_end(session_, stops);
   if (!hit) {
     state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");
     return;
@@ -165,9 +227,14 @@ raft::NodeId Stepping::node() const {
 
 void Stepping::go_to_next_event_at_node() {
   const raft::NodeId at = node();
-  const sim::Position from = session_.position();
-  if (step_until([&] { return step::happens_at(session_, at); })) return;
-  playback_.go_to(session::AtPosition{from});
+  if (is_traced()) {
+    const auto next = step::next_change_at(*playback_.run().trace(), traced_line(), at);
+    if (next) return playback_.go_to(session::AtEvent{*next});
+  } else {
+    const sim::Position from = session_.position();
+    if (step_until([&] { return step::happens_at(session_, at); })) return;
+    playback_.go_to(session::AtPosition{from});
+  }
   state_.notice = tr("Nothing happens at {1} soon", scene::node_label(at));
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/explaining/step/account.h"
+#include "app/explaining/step/own_lines.h"
 #include "app/explaining/step/script.h"
 #include "app/explaining/step/stops.h"
 #include "app/pictures/scene/tape.h"
@@ -38,6 +39,14 @@ class Stepping {
   // Null while there is none; why_no_account() then says why.
   const step::Account* account() const { return account_ ? &*account_ : nullptr; }
   const std::string& why_no_account() const { return why_no_account_; }
+  // Returns the selected node's part of the account, or else its first part. Null if there is none.
+  const step::NodeAccount* shown_part() const;
+  // True for an own core and for a trace.
+  bool is_foreign() const;
+  // True if the run may name lines of the student's source.
+  bool shows_source() const;
+  // Null while time runs, and without an account.
+  const step::OwnLines* own_lines() const { return own_lines_ ? &*own_lines_ : nullptr; }
   // The sentence for the latest event, if the account has a better one than the run's facts.
   std::optional<scene::Told> told() const;
   const std::vector<step::ScriptLine>& lines() const { return lines_; }
@@ -50,6 +59,9 @@ class Stepping {
   bool is_traced() const;
   void follow_account();
   void follow_lines();
+  void follow_source();
+  void choose_first_stops();
+  std::size_t traced_line() const;
   void finish_going_to_stop();
   // Steps on until `arrived` returns true. Returns false if the run ends first, or after many
   // events.
@@ -73,10 +85,22 @@ class Stepping {
   std::optional<Basis> account_basis_, lines_basis_;
   std::vector<step::ScriptLine> lines_;
   step::HitFinder hits_;
+  step::LineFinder finder_;
+  std::optional<step::OwnLines> own_lines_;
+  struct SourceBasis {
+    Basis event;
+    raft::NodeId node;
+    std::string folder;
+    std::size_t rows = 0;
+    bool may_run = false;
+    bool operator==(const SourceBasis&) const = default;
+  };
+  std::optional<SourceBasis> source_basis_;
+  bool trace_names_lines_ = false;
   // A jump to a stop that waits for the search, and the moment at which the user asked for it.
   struct Jump {
     bool ahead;
-    sim::Position from;
+    std::uint64_t from;
   };
   std::optional<Jump> jump_;
 };

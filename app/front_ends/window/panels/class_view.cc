@@ -43,6 +43,8 @@ void offer_node_actions(PanelContext& c, Surface& s, const Mark& mark) {
   }
 }
 
+}  // namespace
+
 void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
   UiState& state = c.state;
   const bool acts = !state.shown.hides_run();
@@ -72,8 +74,6 @@ void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& 
   }
   if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};
 }
-
-}  // namespace
 
 void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme& theme) {
   Pane s(c.gui, "###class", box, {});

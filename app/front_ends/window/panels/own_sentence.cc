@@ -1,9 +1,8 @@
 // A notice above the stage. It says where the user's own core first differs from Raft's rules, that
 // the user must start the core, or what a link or a lesson asks the user to look at.
 
-#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/simulation/fact_words/difference.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -27,38 +26,45 @@ Sentence about_look(const LookAt& look) {
           "", ""};
 }
 
-Sentence about_difference(const session::Milestone& first, const sim::Position& now) {
-  const words::Narration told = words::difference_words(first.node, *first.difference);
-  Sentence out{told.what.capitalised().text(), told.reason.capitalised().text(), told.rule, "",
+bool is_proved_later(const check::Difference& difference) {
+  return difference.evidence.events != difference.at.events;
+}
+
+Sentence about_difference(const check::Difference& first, const sim::Position& now) {
+  const std::string event = scene::grouped(first.at.events);
+  const std::string where = first.suspicion ? tr("First suspicion, event {1}.", event)
+                                            : tr("First difference, event {1}.", event);
+  Sentence out{first.text.capitalised().text(),
+               tr("{1} {2}", first.rule.capitalised().text(), where), std::string(first.cite), "",
                true};
-  const std::string where =
-      tr("First difference, event {1}. The {2} events before it are the same in both.",
-         scene::grouped(first.at.events), scene::grouped(first.at.events - 1));
-  out.more = out.more.empty() ? where : tr("{1}. {2}", out.more, where);
-  if (now.events != first.at.events) out.button = tr("Go there");
+  if (now.events != first.at.events)
+    out.button = is_proved_later(first) ? tr("Show it in Step") : tr("Go there");
   return out;
 }
 
-void press(PanelContext& c, const session::Milestone* first) {
+void press(PanelContext& c, const check::Difference* first) {
   if (c.state.core.asked) {
     c.out.emplace_back(Action::kOwnCore);
     return;
   }
   c.state.page = c.state.lower_page = Page::kProgram;
   c.state.pane_open = true;
+  // Only Step looks ahead, and so knows of the difference at its event.
+  if (is_proved_later(*first)) c.out.emplace_back(Action::kStepMode);
   c.out.emplace_back(GoToPosition{first->at});
 }
 
 }  // namespace
 
-const session::Milestone* told_difference(const PanelContext& c) {
+const check::Difference* told_difference(const PanelContext& c) {
+  // Step has its own card for a difference.
+  if (c.state.shown.has(Show::kStep)) return nullptr;
   if (c.view.config.program == nullptr || c.state.core.closed || c.state.core.asked) return nullptr;
-  const session::Milestone* first = explain::first_difference(c.run.milestones());
-  return first != nullptr && first->at.events <= c.view.position.events ? first : nullptr;
+  return first_difference_of(c.run.session());
 }
 
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
-  const session::Milestone* first = told_difference(c);
+  const check::Difference* first = told_difference(c);
   const bool linked = !c.state.core.asked && first == nullptr;
   if (linked && c.state.look_at.sentence.empty()) return 0;
   const Sentence sentence = linked               ? about_look(c.state.look_at)

@@ -19,6 +19,10 @@ struct HitRegion;
 struct RingLayout;
 }  // namespace scene
 
+namespace check {
+struct Difference;
+}
+
 namespace ui {
 
 struct Waiting;
@@ -41,7 +45,7 @@ void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
 // Returns the first event at which the user's core differs from Raft's rules. Returns null if
 // draw_own_sentence() is not showing such a difference.
-const session::Milestone* told_difference(const PanelContext& c);
+const check::Difference* told_difference(const PanelContext& c);
 // Draws the stage, the logs and the right pane while two branches are compared.
 void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);

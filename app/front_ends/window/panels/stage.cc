@@ -4,12 +4,14 @@
 
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
+#include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/checks/differences.h"
 #include "app/simulation/session/bookmark_name.h"
 
 namespace ui {
@@ -97,6 +99,14 @@ presenting::RingKind ring_kind(const PanelContext& c) {
   return c.state.shown.has(Show::kDemo) || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
 }
 
+// A message that has arrived is no longer drawn, so its link stands for it.
+scene::Target target_of_marked(const PanelContext& c) {
+  const presenting::MarkedMessage marked = marked_message(c);
+  if (marked.id == 0) return {};
+  if (find_message(c.view, marked.id) != nullptr) return scene::Target::of_message(marked.id);
+  return {.kind = scene::Target::Kind::kLink, .from = marked.from, .to = marked.to};
+}
+
 presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small) {
   const UiState& state = c.state;
   presenting::RingLook look{.box = box,
@@ -113,10 +123,12 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
   if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
+  if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
+    look.hovered = target_of_marked(c);
   if (state.stage_view == StageView::kRing && !state.shown.has(Show::kDemo) && !c.gui.picture &&
       !c.layout.has_caption) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
-    const session::Milestone* above = told_difference(c);
+    const check::Difference* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
     // Until something else is told, the user's own words for this moment come first.
     const bool own =
@@ -249,9 +261,22 @@ void draw_stage(PanelContext& c) {
   }
   views.emplace_back(tr_later("History"));
   which.push_back(StageView::kHistory);
-  const int at = static_cast<int>(std::find(which.begin(), which.end(), shown) - which.begin());
-  const int view = segmented(controls, "view", x, y, views, at, h);
-  if (view != at) state.stage_view = which[static_cast<std::size_t>(view)];
+  const bool steps = state.shown.has(Show::kStep);
+  if (steps) views.emplace_back(tr_later("Class"));
+  const auto at = static_cast<std::size_t>(
+      c.layout.class_stage ? std::ssize(which)
+                           : std::find(which.begin(), which.end(), shown) - which.begin());
+  const auto view =
+      static_cast<std::size_t>(segmented(controls, "view", x, y, views, static_cast<int>(at), h));
+  if (view != at && view < which.size()) state.stage_view = which[view];
+  if (view != at && steps) state.step.class_stage = view == which.size();
+  if (c.layout.class_stage) {
+    draw_stage_head(c, controls, s.w(), y);
+    const float below = y + h + length(Gap::kSmall);
+    draw_step_stage(c, s, {0, below, s.w(), std::max(1.0F, s.h() - below)}, x);
+    s.flush();
+    return controls.flush();
+  }
   // Show this note only if it covers neither the top node's label nor a candidate's votes.
   const std::string hidden =
       tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");

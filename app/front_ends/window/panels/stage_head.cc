@@ -33,10 +33,17 @@ float draw_verdict(PanelContext& c, Surface& s) {
           checks.covered ? Tip{tr("Hidden until you answer"), "", ""}
                          : Tip{tr("{1} properties hold up to now", checks.held), more, ""});
     if (!touch.clicked || checks.covered) return;
+    const bool steps = c.state.shown.has(Show::kStep);
+    // Step names a violation in the event in which it happens.
+    if (const explain::CheckRow* first = checks.first_unexpected(); steps && first != nullptr) {
+      c.out.emplace_back(CloseQuestion{});
+      c.out.emplace_back(GoToEvent{c.run.event_of((*checks.violations)[first->first])});
+      c.state.step.tab = StepTab::kStep;
+      return;
+    }
     c.state.page = c.state.lower_page = Page::kChecks;
     c.state.pane_open = true;
-    // Step has its own pane in the place of the pages.
-    if (c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kWatchMode);
+    if (steps) c.out.emplace_back(Action::kWatchMode);
   };
   const explain::CheckRow* broken = checks.first_unexpected();
   if (broken == nullptr) {
@@ -75,7 +82,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
   scene::draw_warning(s.pen(), box.x + 20, y + 15, 0.8f, t.on_status, false);
   s.list().text(box.x + 34, y + 18.5f, words, style);
   if (touch.clicked) c.state.check_chosen = broken->property;
-  open(touch, tr("Click to see the two facts that contradict"));
+  open(touch, c.state.shown.has(Show::kStep) ? tr("Click to go to this event")
+                                             : tr("Click to see the two facts that contradict"));
   return box.x;
 }
 

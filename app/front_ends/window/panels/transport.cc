@@ -30,7 +30,7 @@ void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const
     const float now = slider(s, "trace.place", box.x + 8, box.y + 15, w, value);
     if (now != value)
       c.out.emplace_back(
-          GoToLine{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
+          GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
     end += w + 26;
   }
   s.list().text(end, box.y + 20, of, style);

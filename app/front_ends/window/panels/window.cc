@@ -42,6 +42,7 @@ void draw_window(PanelContext& c) {
     if (c.layout.stage.h > 1) draw_stage(c);
     if (c.layout.has_caption) draw_caption(c);
     if (c.layout.has_logs) draw_logs(c, c.layout.logs);
+    if (c.layout.source.h > 0) draw_step_source(c, c.layout.source);
     if (c.layout.has_pane) draw_right_pane(c);
   }
   draw_time(c);

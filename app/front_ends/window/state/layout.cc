@@ -67,6 +67,24 @@ Layout with_lesson_in_pane(Layout l, const LayoutWishes& wishes, bool instead) {
   return l;
 }
 
+// In Step, the class picture has the logs in it, and the source takes their place.
+Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
+  constexpr float kAboveRows = 132, kRow = 40, kLeastSource = 170, kRingShare = 0.55F;
+  l.class_stage = wishes.class_rows > 0;
+  if (l.narrow || wishes.compare || (!l.class_stage && !wishes.source)) return l;
+  const float whole = l.time.y - l.stage.y;
+  const float wanted = l.class_stage ? kAboveRows + kRow * static_cast<float>(wishes.class_rows)
+                                     : std::round(whole * kRingShare);
+  const float least = std::min(wanted, kAboveRows + 2 * kRow);
+  const bool has_room = wishes.source && whole - least >= kLeastSource;
+  l.has_logs = false;
+  l.logs = {};
+  l.logs_aside = !l.class_stage;
+  l.stage.h = std::max(1.0F, has_room ? std::min(wanted, whole - kLeastSource) : whole);
+  if (has_room) l.source = {l.stage.x, l.stage.bottom(), l.stage.w, whole - l.stage.h};
+  return l;
+}
+
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
@@ -163,7 +181,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.logs = lower;
     l.has_logs = true;
   }
-  return with_lesson_in_pane(l, wishes, instead);
+  return with_lesson_in_pane(with_step_stage(l, wishes), wishes, instead);
 }
 
 }  // namespace ui

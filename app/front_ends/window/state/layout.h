@@ -21,10 +21,12 @@ struct Layout {
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
-  scene::Box banner;      // below the header, while a run proves an answer of Draw logs
-  scene::Box console;     // used in demo mode, while the user types
-  scene::Box alarm;       // used in demo mode, while a property is broken
-  scene::Box caption;     // the latest event in large type, in demo mode and on an upright phone
+  scene::Box source;  // in Step: the student's source, below the stage. Empty if it is not there
+  bool class_stage = false;  // in Step: the stage is the class picture
+  scene::Box banner;         // below the header, while a run proves an answer of Draw logs
+  scene::Box console;        // used in demo mode, while the user types
+  scene::Box alarm;          // used in demo mode, while a property is broken
+  scene::Box caption;        // the latest event in large type, in demo mode and on an upright phone
   // The class picture, or else the lecturer's screen, fills the window. Most boxes are empty then.
   bool class_picture = false, notes = false;
   bool has_pane = false, has_script = false, has_faults = false, has_logs = false,
@@ -42,6 +44,8 @@ struct LayoutWishes {
         small_simple_logs = 0;  // the height that the logs' cards need; 0: all details
   bool step = false;            // the mode Step, whose right pane is always open
   bool script = false;          // in that mode: the run has commands and stops
+  bool source = false;          // in that mode: it shows the student's source
+  std::size_t class_rows = 0;   // in that mode: the rows of the class picture; 0: another stage
   bool footnote = false;        // a remark stands below the tape
   bool banner = false;
   bool faults = false;

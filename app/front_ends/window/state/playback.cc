@@ -228,7 +228,7 @@ void Playback::lay_tape() {
   tape.input.differs.reset();
   tape.input.compared.reset();
   if (comparison() == nullptr) {
-    if (const session::Milestone* first = explain::first_difference(run().milestones()))
+    if (const check::Difference* first = first_difference_of(run().session()))
       tape.input.differs = first->at.at;
     return;
   }

@@ -27,4 +27,10 @@ bool ends_here(const session::Session* session) {
   return lacks_program(session) && session->position().events >= session->tip().events;
 }
 
+const check::Difference* first_difference_of(const session::Session* session) {
+  if (session == nullptr) return nullptr;
+  const std::vector<check::Difference>& all = session::differences_of(*session);
+  return all.empty() ? nullptr : &all.front();
+}
+
 }  // namespace ui

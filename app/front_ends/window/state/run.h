@@ -19,6 +19,9 @@
 namespace explain {
 class TraceRun;
 }
+namespace step {
+class HitFinder;
+}
 
 namespace ui {
 
@@ -99,6 +102,7 @@ class SessionRun final : public Run {
 
   // Playing halts at these, and at the session's breakpoints.
   ::step::Stops stops;
+  ::step::HitFinder* finder = nullptr;  // Step's search through this run, or null
   // The open lesson, or null. A lesson hides parts of the run and waits for goals.
   std::unique_ptr<LessonRun> lesson;
   // The open puzzle, or null. In a puzzle each command is a move, and time stops between moves.

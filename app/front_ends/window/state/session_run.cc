@@ -30,6 +30,10 @@ constexpr const char* kStandsStill =
 
 const sim::Fact* ShownRun::fact(std::uint64_t id) const { return scene::find_fact(facts(), id); }
 
+std::uint64_t ShownRun::event_of(const check::Violation& violation) const {
+  return line_of(violation).value_or(violation.event);
+}
+
 std::vector<const sim::Fact*> ShownRun::causes_of(std::uint64_t id, std::size_t most) const {
   return explain::causes_of([this](std::uint64_t one) { return fact(one); }, id, most);
 }
@@ -200,7 +204,7 @@ Run::Passed SessionRun::pass(std::uint64_t millis) {
   while (millis > 0) {
     const std::uint64_t piece = std::min<std::uint64_t>(millis, 500);
     if (const auto stop =
-            ::step::run_to_stop(session_, stops, {session_.position().at.millis + piece}))
+            ::step::run_to_stop(session_, stops, {session_.position().at.millis + piece}, finder))
       return {true, false, tr("stopped: {1}", stop->text())};
     millis -= piece;
     if (std::chrono::steady_clock::now() - start > kSlice) break;

@@ -95,6 +95,8 @@ class ShownRun {
   }
   // See words::ServerNumbers.
   virtual std::optional<std::uint64_t> first_server() const { return std::nullopt; }
+  // Returns the event, or the line of a trace, in which the violation shows itself.
+  std::uint64_t event_of(const check::Violation& violation) const;
   // Returns the trace line that shows the violation, if there is one.
   virtual std::optional<std::uint64_t> line_of(const check::Violation&) const { return {}; }
 };

@@ -58,6 +58,8 @@ enum class Dialog : std::uint8_t {
   kOptions,
   kCaption,
   kSource,
+  kSourceFolder,
+  kDebug,
   kManual,
   kStartFrom,
   kPasteLogs,
@@ -179,11 +181,22 @@ struct CoreState {
 };
 
 // The tabs of Step's pane in a small window.
-enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs };
+enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs, kSource };
 
 struct StepState {
-  // At first the stops are a refused append and removed entries.
-  step::Stops stops{.kinds = 0b11, .node = {}};
+  step::Stops stops{};
+  bool chose_stops = false;  // until then, each run begins with the stops that suit it
+  // The stage is the class picture. Until the user chooses, it is that where source is shown.
+  std::optional<bool> class_stage;
+  std::string folder;              // the user lets Step read the source below it; empty: none
+  std::size_t source_rows = 0;     // that the last frame had room for
+  std::set<std::string> unfolded;  // the folds of the source that are open in this event
+  struct Debugging {
+    std::string written{}, debugger{}, command{}, vs_code{}, hint{};
+    bool from_recording = false;  // the user has not typed the core's command
+    std::string copied{};         // the name of the button that was pressed last
+  };
+  Debugging debugging;
   StepTab tab = StepTab::kStep;
   bool sql_open = false;
   step::Source source;                     // the code that the dialog shows

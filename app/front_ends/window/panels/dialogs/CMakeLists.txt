@@ -1,4 +1,5 @@
 target_sources(ui PRIVATE
+  debug_dialog.cc
   dialogs.cc
   drawn_logs.cc
   examples.cc

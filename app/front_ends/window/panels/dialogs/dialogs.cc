@@ -33,6 +33,8 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kOptions, tr_later("Raft's options"), DialogWidth::kWide, draw_options},
     {Dialog::kCaption, tr_later("Bookmark or caption"), DialogWidth::kNarrow, draw_new_caption},
     {Dialog::kSource, tr_later("The code"), DialogWidth::kCode, draw_source},
+    {Dialog::kSourceFolder, tr_later("Your source"), DialogWidth::kUsual, draw_source_folder},
+    {Dialog::kDebug, tr_later("Debug this event"), DialogWidth::kCode, draw_debug_dialog},
     {Dialog::kManual, tr_later("Manual"), DialogWidth::kCode, draw_manual},
     {Dialog::kStartFrom, tr_later("Start from"), DialogWidth::kNarrow, draw_start_from},
     {Dialog::kPasteLogs, tr_later("Paste logs as text"), DialogWidth::kUsual, draw_paste_logs},

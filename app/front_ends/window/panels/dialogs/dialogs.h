@@ -24,6 +24,8 @@ void draw_room(PanelContext& c, DialogBox& box);
 void draw_examples(PanelContext& c, DialogBox& box);
 void draw_options(PanelContext& c, DialogBox& box);
 void draw_new_caption(PanelContext& c, DialogBox& box);
+void draw_debug_dialog(PanelContext& c, DialogBox& box);
+void draw_source_folder(PanelContext& c, DialogBox& box);
 void draw_source(PanelContext& c, DialogBox& box);
 void draw_manual(PanelContext& c, DialogBox& box);
 void draw_start_from(PanelContext& c, DialogBox& box);

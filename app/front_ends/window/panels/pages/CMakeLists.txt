@@ -26,9 +26,12 @@ target_sources(ui PRIVATE
   right_pane.cc
   script.cc
   shared.cc
+  step_findings.cc
   step_panes.cc
   step_ready.cc
   step_rules.cc
+  step_source.cc
+  step_state.cc
   stops.cc
   store.cc
   wire_bytes.cc

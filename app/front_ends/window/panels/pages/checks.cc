@@ -164,7 +164,7 @@ void draw_violation(PanelContext& c, Column& page, const check::Violation& viola
              line ? piece::button(
                         "check.go",
                         {.label = tr("Go there"), .tip = {tr("Just after the line that shows it")}},
-                        c.sends(GoToLine{*line}))
+                        c.sends(GoToEvent{*line}))
                   : piece::none()});
   draw_evidence(c, page, "check.earlier", violation.earlier);
   draw_evidence(c, page, "check.later", violation.later);

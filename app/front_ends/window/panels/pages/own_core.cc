@@ -2,13 +2,11 @@
 // printed at each event.
 #include <algorithm>
 
-#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
-#include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/pages/step.h"
 #include "app/pictures/scene/ring.h"
-#include "app/simulation/fact_words/difference.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/simulation/session/session.h"
 
@@ -16,20 +14,18 @@ namespace ui {
 namespace {
 
 // What the program did, and why the built-in core does something else.
-void draw_first_difference(PanelContext& c, Column& page, const session::Milestone& first) {
+void draw_first_difference(PanelContext& c, Column& page, const check::Difference& first) {
   const Type& type = page.type();
   const Touch touch = page.item(
       "core.first", {.tip = {tr("Go to this event")}, .padding = Gap::kTight}, [&](Column& item) {
-        item.heading(tr("The first difference"), tr("event {1}", scene::grouped(first.at.events)));
+        item.heading(first.suspicion ? tr("The first suspicion") : tr("The first difference"),
+                     tr("event {1}", scene::grouped(first.at.events)));
       });
   if (touch.clicked) c.out.emplace_back(GoToPosition{first.at});
-  const words::Narration words = words::difference_words(first.node, *first.difference);
   page.card({.fill = page.theme().sunken}, [&](Column& card) {
-    card.text(words.what.capitalised().text(), type.body);
-    if (words.reason.empty() && words.rule.empty()) return;
-    card.between({},
-                 [&](Column& left) { left.text(words.reason.capitalised().text(), type.small); },
-                 {piece::label(words.rule, type.faint)});
+    card.text(first.text.capitalised().text(), type.body);
+    card.between({}, [&](Column& left) { left.text(first.rule.capitalised().text(), type.small); },
+                 {piece::label(cite_words(first.cite), type.faint)});
   });
 }
 
@@ -142,7 +138,7 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
 void draw_program(PanelContext& c, Column& page) {
   const session::Session* session = c.run.session();
   if (session == nullptr || c.view.config.program == nullptr) return;
-  if (const session::Milestone* first = explain::first_difference(session->milestones()))
+  if (const check::Difference* first = first_difference_of(session))
     draw_first_difference(c, page, *first);
   draw_try_again(c, page, *session);
   draw_printed(c, page, session->printed());

@@ -11,7 +11,7 @@ namespace ui {
 void draw_step_pane(PanelContext& c, scene::Box rest);
 // The left pane of a wide window: the scenario above the stops.
 void draw_step_side(PanelContext& c);
-// Begins one of the five parts of an account.
+// Begins one of the parts of an account.
 void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
                        const std::string& aside = "");
 
@@ -19,7 +19,22 @@ void draw_step_section(const PanelContext& c, Column& page, const std::string& t
 void draw_step_input(PanelContext& c, Column& page, const step::Account& account);
 void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
                      const step::NodeAccount& node);
-void draw_step_changes(const PanelContext& c, Column& page, const step::NodeAccount& node);
+// Keys and values can be very long.
+std::string short_value(const std::string& text);
+// Translates "figure 2" and "thesis 3.10".
+std::string cite_words(std::string_view cite);
+Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
+                    const step::Link& link);
+
+// --- step_findings.cc
+void draw_step_findings(PanelContext& c, Column& page);
+
+// --- step_state.cc
+void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_step_outgoing(PanelContext& c, Column& page, const step::NodeAccount& node);
+
+// --- step_source.cc
+void draw_step_source(PanelContext& c, const scene::Box& box);
 
 // --- step_ready.cc
 void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& node);

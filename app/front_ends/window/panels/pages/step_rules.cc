@@ -1,4 +1,4 @@
-// The first three parts of an event's account: the input, the rules and the changes.
+// The first two parts of an event's account: the input and the rules.
 #include <algorithm>
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
@@ -8,24 +8,10 @@
 namespace ui {
 namespace {
 
-// Keys and values can be very long.
-std::string short_value(const std::string& text) {
-  constexpr std::size_t kMostBytes = 60;
-  return text.size() <= kMostBytes ? text
-                                   : std::string(characters::beginning(text, kMostBytes)) + "…";
-}
-
 Piece named_value(const Column& page, const std::string& name, const std::string& value) {
   const std::string shown = short_value(value);
   return piece::stacked(piece::label(short_value(name), page.type().faint),
                         piece::label(shown, with_face(page.type().code, shown)));
-}
-
-std::string cite_words(std::string_view cite) {
-  const std::size_t blank = cite.find(' ');
-  if (blank == std::string_view::npos) return std::string(cite);
-  const std::string_view number = cite.substr(blank + 1);
-  return cite.starts_with("figure") ? tr("figure {1}", number) : tr("thesis {1}", number);
 }
 
 scene::Style style_of(const Column& page, const step::CheckedRule& rule) {
@@ -111,6 +97,28 @@ void draw_reported(PanelContext& c, Column& page, const step::Account& account) 
 
 }  // namespace
 
+std::string short_value(const std::string& text) {
+  constexpr std::size_t kMostBytes = 60;
+  return text.size() <= kMostBytes ? text
+                                   : std::string(characters::beginning(text, kMostBytes)) + "…";
+}
+
+std::string cite_words(std::string_view cite) {
+  const std::size_t blank = cite.find(' ');
+  if (blank == std::string_view::npos) return std::string(cite);
+  const std::string_view number = cite.substr(blank + 1);
+  return cite.starts_with("figure") ? tr("figure {1}", number) : tr("thesis {1}", number);
+}
+
+Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
+                    const step::Link& link) {
+  return piece::touchable(
+      name,
+      drawing::link(
+          piece::text(link.text.text(), colored(page.type().small, page.type().body.color))),
+      {tr("Click to go to this event")}, c.sends(GoToEvent{link.at.events}));
+}
+
 void draw_step_input(PanelContext& c, Column& page, const step::Account& account) {
   const Type& type = page.type();
   const std::string title = account.input.title.text();
@@ -120,14 +128,24 @@ void draw_step_input(PanelContext& c, Column& page, const step::Account& account
     page.line({piece::label(tr("This step"), c.layout.small ? type.subtitle : type.title),
                piece::fill(), piece::text(title, type.body)});
   }
+  const step::Input& input = account.input;
   Pieces fields;
-  for (const step::Field& field : account.input.fields) {
+  for (const step::Field& field : input.written.empty() ? input.fields : input.written) {
     // The title names the sender.
-    if (field.name == "leaderId" || field.name == "candidateId") continue;
+    if (input.written.empty() && (field.name == "leaderId" || field.name == "candidateId"))
+      continue;
     fields.push_back(named_value(page, field.name, field.value.shown().text()));
     fields.push_back(piece::space(Gap::kNone));
   }
   if (!fields.empty()) page.flow(fields, Gap::kSmall);
+  const auto draw_link = [&](const char* name, const std::string& label,
+                             const std::optional<step::Link>& link) {
+    if (link)
+      page.line({piece::label(label, type.faint, tr("Answers") + " "),
+                 link_to_event(c, page, name, *link)});
+  };
+  draw_link("step.sent", tr("Sent by"), input.sent);
+  draw_link("step.answers", tr("Answers"), input.answers);
 }
 
 void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
@@ -142,27 +160,6 @@ void draw_step_rules(PanelContext& c, Column& page, const step::Account& account
   draw_step_section(c, page, tr("What {1} checks", words::names({node.node})),
                     cite_words(decides->info->cite));
   draw_rule_list(c, page, "step.rule:", node.rules);
-}
-
-void draw_step_changes(const PanelContext& c, Column& page, const step::NodeAccount& node) {
-  constexpr std::size_t kMost = 12;
-  draw_step_section(c, page, tr("What changed on {1}", words::names({node.node})),
-                    node.changes.empty() ? tr("nothing") : "");
-  Pieces changes;
-  std::size_t listed = 0, all = 0;
-  for (const step::Change& change : node.changes) {
-    // Timers and syncs stand only where nothing else has changed.
-    if (change.minor != node.changes.front().minor) break;
-    if (++all > kMost) continue;
-    ++listed;
-    changes.push_back(named_value(
-        page, change.name,
-        short_value(change.before.shown().text()) + " → " + change.after.shown().text()));
-    changes.push_back(piece::space(Gap::kNone));
-  }
-  if (all > listed)
-    changes.push_back(piece::label(tr("and {1} more", all - listed), page.type().faint));
-  if (!changes.empty()) page.flow(changes, Gap::kTight);
 }
 
 }  // namespace ui

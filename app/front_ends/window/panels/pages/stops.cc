@@ -9,6 +9,7 @@ namespace {
 std::string hit_count(const PanelContext& c, std::size_t stop) {
   const step::HitFinder& hits = c.stepping->hits();
   if (hits.failed()) return "";
+  if (stop < step::kStopKinds && !hits.is_reported(stop)) return tr("not reported");
   if (!hits.done()) return "…";
   const std::size_t count = hits.count(stop, c.state.step.stops.node);
   return count == 0 ? tr("never") : std::to_string(count) + "×";
@@ -64,8 +65,10 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
   const step::StopKind& kind = step::stop_kinds()[place];
   const scene::Style& style = kinds[place] ? page.type().body : page.type().soft;
   if (draw_stop_row(page, prefix + std::string(kind.name), kinds[place], tr(kind.text), style,
-                    hit_count(c, place)))
+                    hit_count(c, place))) {
     kinds.flip(place);
+    c.state.step.chose_stops = true;
+  }
 }
 
 void draw_stop_list(PanelContext& c, Column& page) {
@@ -74,13 +77,18 @@ void draw_stop_list(PanelContext& c, Column& page) {
 }
 
 void draw_stop_choices(PanelContext& c, Column& page) {
-  constexpr std::size_t kFirstKinds = 5;
-  if (c.run.session() == nullptr) return;
+  constexpr std::size_t kFirstKinds = 4;
+  session::Session* const session = c.run.session();
   draw_node_filter(c, page);
-  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
-    if (i < kFirstKinds || c.state.step.stops.kinds[i]) draw_stop_kind(c, page, "stop:", i);
+  if (c.stepping->is_foreign()) draw_stop_kind(c, page, "stop:", step::kDifferenceStop);
+  draw_stop_kind(c, page, "stop:", step::kViolationStop);
+  // A trace has no scenario above its stops, and so room for all.
+  for (std::size_t i = 0; i < step::kViolationStop; ++i) {
+    if (i < kFirstKinds || c.state.step.stops.kinds[i] || session == nullptr)
+      draw_stop_kind(c, page, "stop:", i);
   }
-  const std::vector<scenario::Predicate>& typed = c.run.session()->breakpoints();
+  if (session == nullptr) return;
+  const std::vector<scenario::Predicate>& typed = session->breakpoints();
   for (std::size_t i = 0; i < typed.size(); ++i) {
     if (draw_stop_row(page, "stop:" + std::to_string(i), true, scenario::print(typed[i]),
                       page.type().code, hit_count(c, step::kStopKinds + i)))

@@ -258,6 +258,12 @@ Piece chip(std::string name, ButtonOptions options, Callback on_click) {
   return out;
 }
 
+void draw_top_border(Surface& s) { s.list().rect({0, 0, s.w(), 1}, 0, {.fill = s.t().divider}); }
+
+void draw_lit_edge(Surface& s, const scene::Box& line) {
+  s.list().rect({line.x - 10, line.y, 3, line.h}, 0, {.fill = s.t().ink});
+}
+
 void draw_right_border(Surface& s) {
   const float x = s.w() - 0.5f, top = ImGui::GetScrollY() / s.gui().k;
   s.list().line({x, top}, {x, top + s.h()}, {.stroke = s.t().divider, .width = 1});

@@ -1,0 +1,24 @@
+// Takes an event of the student's own core to a debugger, and lets Step show that core's source.
+#pragma once
+
+#include <string>
+
+#include "raft/result.h"
+#include "raft/types.h"
+
+namespace session {
+class Session;
+}
+
+namespace ui {
+
+struct UiState;
+
+// Writes the node's calls up to the latest event into a new file, and opens the dialog with the
+// debugger's command. Errors: those of step::calls_until_latest(), and of writing the file.
+Status debug_event(const session::Session& session, raft::NodeId node, UiState& state);
+
+// Errors: kNotFound unless it is a folder.
+Status choose_source(const std::string& folder, UiState& state);
+
+}  // namespace ui

@@ -1,0 +1,31 @@
+// The class picture as the stage of Step, below a headline for the latest event.
+#include <algorithm>
+
+#include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/actions/stepping.h"
+#include "app/front_ends/window/panels/class_view.h"
+#include "app/presenting/for_class/step_picture.h"
+
+namespace ui {
+
+presenting::MarkedMessage marked_message(const PanelContext& c) {
+  const Asking::Open* const question = c.asking->open();
+  if (question != nullptr && question->answer)
+    return presenting::message_of_answer(c.stage, *question->answer);
+  return c.state.shown.has(Show::kStep) ? presenting::message_of_step(c.stage)
+                                        : presenting::MarkedMessage{};
+}
+
+void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) {
+  constexpr float kHeadline = 34;
+  const scene::Box head = cut_top(box, kHeadline);
+  Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
+  const scene::Style& style = c.layout.small ? title.type().subtitle : title.type().title;
+  title.line({piece::text(c.state.told.what.capitalised().text(), style)});
+  const class_picture::Content content =
+      presenting::step_content(c.stage, c.stepping->node(), marked_message(c));
+  const class_picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
+  if (!c.gui.picture) touch_class_marks(c, s, marks);
+}
+
+}  // namespace ui

@@ -1,0 +1,109 @@
+#include "app/presenting/for_class/step_picture.h"
+
+#include <algorithm>
+#include <set>
+
+#include "app/explaining/why/answer.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/presenting/for_class/content_parts.h"
+
+namespace presenting {
+namespace {
+
+bool is_between_nodes(const sim::Fact& fact) {
+  return fact.message != 0 && fact.from.node != raft::kNoNode && fact.to.node != raft::kNoNode;
+}
+
+// Calls `see` for the facts of the latest event. In a trace, that is its latest line.
+void for_latest_facts(const Stage& stage, const std::function<void(const sim::Fact&)>& see) {
+  const std::deque<sim::Fact>& facts = stage.facts();
+  const std::uint64_t event = stage.view().position.events;
+  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event == event; ++fact) see(*fact);
+}
+
+// Returns the entry after which a refused append wanted to go on, or nothing.
+class_picture::Highlight refused_entry(const Stage& stage, const sim::Fact& refusal) {
+  constexpr int kMostCauses = 6;
+  const sim::Fact* cause = &refusal;
+  for (int i = 0; i < kMostCauses && cause != nullptr; ++i) {
+    const raft::Message* append = cause->content.get();
+    if (cause->kind == sim::FactKind::kReceive && append != nullptr &&
+        append->type == raft::MessageType::kAppend && cause->node == refusal.from.node)
+      return {append->index.value, append->index.value, cause->node};
+    cause = scene::find_fact(stage.facts(), cause->cause);
+  }
+  return {};
+}
+
+class_picture::Highlight entry_of_step(const Stage& stage, const sim::Fact& fact) {
+  if (fact.kind == sim::FactKind::kAppend)
+    return {fact.core.index.value, fact.core.other_index.value, fact.node};
+  if (fact.kind == sim::FactKind::kCommit)
+    return {fact.core.index.value, fact.core.index.value, fact.node};
+  const bool refuses = fact.message_type == "append-reply" && fact.content && fact.content->reject;
+  return refuses ? refused_entry(stage, fact) : class_picture::Highlight{};
+}
+
+}  // namespace
+
+MarkedMessage message_of_step(const Stage& stage) {
+  MarkedMessage found;
+  for_latest_facts(stage, [&found](const sim::Fact& fact) {
+    if (fact.kind == sim::FactKind::kReceive && is_between_nodes(fact))
+      found = {fact.message, fact.from.node, fact.to.node};
+  });
+  return found;
+}
+
+MarkedMessage message_of_answer(const Stage& stage, const why::Answer& answer) {
+  for (auto cause = answer.events.rbegin(); cause != answer.events.rend(); ++cause) {
+    const sim::Fact* fact = scene::find_fact(stage.facts(), cause->fact);
+    if (fact != nullptr && is_between_nodes(*fact))
+      return {fact->message, fact->from.node, fact->to.node};
+  }
+  return {};
+}
+
+class_picture::Content step_content(const Stage& stage, raft::NodeId node,
+                                    const MarkedMessage& marked) {
+  const std::uint64_t event = stage.view().position.events;
+  Subject subject{.numbers = true,
+                  .hides_counts = true,
+                  .news_after = event - std::min<std::uint64_t>(event, 1)};
+  if (marked.id != 0) subject.pointed.links = {{marked.from, marked.to}};
+  class_picture::Content content = content_of(stage, subject);
+  content.highlighted_nodes.clear();
+  if (content.node(node) != nullptr) content.highlighted_nodes = {node};
+  std::uint64_t last = 0;
+  for (const class_picture::Node& one : content.nodes)
+    last = std::max(last, one.log ? one.log->last : 0);
+
+  std::set<std::uint64_t> worded{marked.id};
+  for_latest_facts(stage, [&](const sim::Fact& fact) {
+    if (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kDrop)
+      worded.insert(fact.message);
+    if (fact.kind == sim::FactKind::kReceive && is_between_nodes(fact) && fact.message == marked.id)
+      content.messages.push_back(arrived_message(fact));
+    const class_picture::Highlight cell = entry_of_step(stage, fact);
+    if (content.highlights.empty() && cell.first > 0 && cell.first <= cell.last &&
+        cell.last <= last)
+      content.highlights.push_back(cell);
+  });
+  for (class_picture::Message& message : content.messages) {
+    if (!worded.contains(message.id)) message.kind = class_picture::MessageKind::kDot;
+  }
+  return content;
+}
+
+class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
+                                       const class_picture::Content& content) {
+  // Its smallest text is as large as that of the panes around it.
+  constexpr float kScale = 14.0F / 24, kLeastWide = 860, kMargin = 36;
+  const class_picture::Frame frame{box, kScale, box.w / kScale < kLeastWide, kMargin};
+  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay};
+  const class_picture::Words words;
+  return class_picture::draw(pen, frame,
+                             {.content = content, .needs = needs, .words = words, .paper = false});
+}
+
+}  // namespace presenting
