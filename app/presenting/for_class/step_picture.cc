@@ -98,7 +98,7 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
 class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
                                        const class_picture::Content& content) {
   // Its smallest text is as large as that of the panes around it.
-  constexpr float kScale = 14.0F / 24, kLeastWide = 860, kMargin = 36;
+  constexpr float kScale = 14.0F / 24, kLeastWide = 860, kMargin = 44;
   const class_picture::Frame frame{box, kScale, box.w / kScale < kLeastWide, kMargin};
   const class_picture::Needs needs{.form = class_picture::Form::kFreePlay};
   const class_picture::Words words;

@@ -59,8 +59,8 @@ void draw_difference_card(Column& page, const check::Difference& difference, std
     draw_rule_and_deed(card, difference, color);
     if (difference.evidence.events == difference.at.events) return;
     card.gap(Gap::kSmall);
-    card.text(tr("By event {1}: {2}.", scene::grouped(difference.evidence.events),
-                 difference.text.text()),
+    card.text(tr("In this run, {1}. Event {2} has the proof.", difference.text.text(),
+                 scene::grouped(difference.evidence.events)),
               card.type().small);
   });
 }

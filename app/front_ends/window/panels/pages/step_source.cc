@@ -22,15 +22,13 @@ void draw_code_line(Column& page, const ListedLine& line) {
   const Type& type = page.type();
   const bool lit = line.kind == ListedLine::Kind::kRan;
   const std::string text = scene::printable(line.text);
-  scene::Box row;
-  const scene::Paint paint = lit ? scene::Paint{.fill = page.theme().select} : scene::Paint{};
-  page.item("", {.paint = paint, .padding = Gap::kNone}, [&](Column& item) {
-    row = item.line(
-        {piece::right_aligned(std::to_string(line.number), type.small_code, kWidestLineNumber),
-         piece::space(Gap::kNone), piece::text(text, with_face(style_of_line(item, line), text)),
-         piece::fill(), piece::label(line.remark.text(), type.small)});
-  });
-  if (lit) drawing::draw_lit_edge(page.surface(), row);
+  const scene::Box row = page.picture(line_height(type.code));
+  if (lit) drawing::draw_lit_line(page.surface(), row);
+  Column(page.surface(), {row.x, row.y}, row.w)
+      .line({piece::right_aligned(std::to_string(line.number), type.small_code, kWidestLineNumber),
+             piece::space(Gap::kNone),
+             piece::text(text, with_face(style_of_line(page, line), text)), piece::fill(),
+             piece::label(line.remark.text(), type.small)});
 }
 
 // `name` names the fold, and tells where it stands.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 #include <span>
+#include <utility>
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
@@ -61,7 +62,14 @@ bool is_wrong_here(const PanelContext& c, raft::NodeId peer, const std::string& 
 void draw_peer_table(const PanelContext& c, Column& page, const step::NodeAccount& node,
                      StateWords& state) {
   if (node.progress.empty()) return;
-  std::vector<Pieces> rows;
+  const Type& type = page.type();
+  const auto draw_row = [&page](Piece peer, Piece match, Piece next) {
+    page.line({piece::exactly(Share::kQuarter, std::move(peer)),
+               piece::at_least(Share::kQuarter, std::move(match)), std::move(next)});
+  };
+  page.gap(Gap::kSmall);
+  draw_row(piece::label(tr("progress"), type.faint), piece::label("match", type.faint),
+           piece::label("next", type.faint));
   for (const step::PeerState& peer : node.progress) {
     const std::string name = words::names({peer.node});
     const auto cell = [&](const std::string& what, const std::optional<raft::Index>& index) {
@@ -73,11 +81,8 @@ void draw_peer_table(const PanelContext& c, Column& page, const step::NodeAccoun
                                     ? colored(bold(style), page.theme().danger)
                                     : style);
     };
-    rows.push_back(
-        {piece::label(name, page.type().code), cell("match", peer.match), cell("next", peer.next)});
+    draw_row(piece::label(name, type.code), cell("match", peer.match), cell("next", peer.next));
   }
-  page.gap(Gap::kSmall);
-  page.table({{tr("progress")}, {"match"}, {"next"}}, rows);
 }
 
 std::string fields_words(const std::vector<step::Field>& fields) {

@@ -77,14 +77,16 @@ void draw_stop_list(PanelContext& c, Column& page) {
 }
 
 void draw_stop_choices(PanelContext& c, Column& page) {
-  constexpr std::size_t kFirstKinds = 4;
   session::Session* const session = c.run.session();
   draw_node_filter(c, page);
   if (c.stepping->is_foreign()) draw_stop_kind(c, page, "stop:", step::kDifferenceStop);
   draw_stop_kind(c, page, "stop:", step::kViolationStop);
   // A trace has no scenario above its stops, and so room for all.
   for (std::size_t i = 0; i < step::kViolationStop; ++i) {
-    if (i < kFirstKinds || c.state.step.stops.kinds[i] || session == nullptr)
+    const std::string_view name = step::stop_kinds()[i].name;
+    const bool usual = name == "append-refused" || name == "leader" ||
+                       (name == "entries-removed" && !c.stepping->is_foreign());
+    if (usual || c.state.step.stops.kinds[i] || session == nullptr)
       draw_stop_kind(c, page, "stop:", i);
   }
   if (session == nullptr) return;

@@ -54,8 +54,8 @@ Piece chip(std::string name, ButtonOptions options, Callback on_click);
 // A line along the right edge of a pane that scrolls.
 void draw_right_border(Surface& s);
 void draw_top_border(Surface& s);
-// The bar before a line of code that has run.
-void draw_lit_edge(Surface& s, const scene::Box& line);
+// The band behind a line of code that has run.
+void draw_lit_line(Surface& s, const scene::Box& line);
 
 // --- Disks (disk_pictures.cc).
 Piece cylinder(const sim::NodeView& node);

@@ -260,7 +260,8 @@ Piece chip(std::string name, ButtonOptions options, Callback on_click) {
 
 void draw_top_border(Surface& s) { s.list().rect({0, 0, s.w(), 1}, 0, {.fill = s.t().divider}); }
 
-void draw_lit_edge(Surface& s, const scene::Box& line) {
+void draw_lit_line(Surface& s, const scene::Box& line) {
+  s.list().rect({line.x - 10, line.y, line.w + 20, line.h}, 0, {.fill = s.t().select});
   s.list().rect({line.x - 10, line.y, 3, line.h}, 0, {.fill = s.t().ink});
 }
 
