@@ -149,6 +149,11 @@ TEST(Step, ATraceShowsItsLine) {
   choose(h, {"quick.session.next_at_node"});
   EXPECT_EQ(h.app().stepping().node(), winner);
   EXPECT_GT(h.view().position.events, line);
+  go_to_event(h, line - 1);
+  h.frame();
+  h.state().playing = true;
+  h.frames_until(500, [&] { return !h.state().playing; });
+  EXPECT_EQ(h.view().position.events, line);
 }
 
 TEST(StepFits, TheAccountOfARefusal) {

@@ -39,10 +39,23 @@ void Stepping::follow() {
   if (!is_shown()) jump_.reset();
   if (is_shown() && is_traced()) hits_.follow(*playback_.run().trace(), frame_share());
   if (is_shown() && !is_traced()) hits_.follow(session_, session_.breakpoints(), frame_share());
+  halt_trace_at_stop();
   if (is_shown()) finish_going_to_stop();
   if (is_shown() && !is_traced()) follow_lines();
   follow_account();
   follow_source();
+}
+
+// A trace knows all its hits, so it may play past one and come back within the frame.
+void Stepping::halt_trace_at_stop() {
+  const std::optional<std::size_t> from = std::exchange(played_to_, std::nullopt);
+  if (!is_shown() || !is_traced()) return;
+  const auto hit = from && state_.playing ? hits_.next(state_.step.stops, *from) : std::nullopt;
+  if (hit && hit->at.events <= traced_line()) {
+    playback_.go_to(session::AtEvent{hit->at.events});
+    state_.notice = tr("stopped: {1}", hits_.words(*hit));
+  }
+  played_to_ = traced_line();
 }
 
 // A student looks for a mistake. The built-in core has none, so it also stops where logs are

@@ -60,6 +60,7 @@ class Stepping {
   void follow_account();
   void follow_lines();
   void follow_source();
+  void halt_trace_at_stop();
   void choose_first_stops();
   std::size_t traced_line() const;
   void finish_going_to_stop();
@@ -97,6 +98,7 @@ class Stepping {
   };
   std::optional<SourceBasis> source_basis_;
   bool trace_names_lines_ = false;
+  std::optional<std::size_t> played_to_;  // the line of a trace that played in the last frame
   // A jump to a stop that waits for the search, and the moment at which the user asked for it.
   struct Jump {
     bool ahead;

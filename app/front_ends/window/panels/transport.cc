@@ -21,7 +21,7 @@ Tip tip_for(Action action) {
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
   const scene::Theme& t = s.t();
   const float lines = static_cast<float>(place.all);
-  const std::string of = tr("of {1} lines", scene::grouped(place.all));
+  const std::string of = tr("of {1} events", scene::grouped(place.all));
   const scene::Style style{.size = 13, .color = t.ink2};
   const float w = std::min(420.0f, box.w - s.list().width(of, style) - 40);
   float end = box.x;

@@ -1,9 +1,11 @@
 // The inspector of a message: its fields, why it was sent, and what its receiver will do with it.
 #include <algorithm>
 
+#include "app/checking/readers/written_fields.h"
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/pages/step.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -14,10 +16,21 @@ std::string index_and_term(raft::Index index, raft::Term term) {
   return std::to_string(index.value) + "·" + std::to_string(term.value);
 }
 
+std::string written_text(const check::WrittenField& field) {
+  using enum check::JsonValue::Kind;
+  if (field.kind == kTrue || field.kind == kFalse) return field.kind == kTrue ? "true" : "false";
+  return field.kind == kNull ? "null" : field.text;
+}
+
 std::vector<Figure> message_figures(const sim::MessageView& message) {
   std::vector<Figure> out = {
       {tr("term"), message.term.value == 0 ? "–" : std::to_string(message.term.value)}};
-  if (const raft::Message* core = message.message) {
+  if (message.message != nullptr && check::is_of_own_core(*message.message)) {
+    // Only the program knows what its fields mean, so they keep their names.
+    out.clear();
+    for (const check::WrittenField& field : check::written_fields(*message.message))
+      out.push_back({short_value(field.name), short_value(written_text(field))});
+  } else if (const raft::Message* core = message.message) {
     const std::string_view type = message.type;
     if (type == "append") {
       out.push_back({tr("previous"), index_and_term(core->index, core->log_term)});
