@@ -142,7 +142,7 @@ std::optional<own::ReportedFunction> place_in_trace(const check::TraceRecord& re
   const std::size_t colon = text.rfind(':');
   std::size_t line = 0;
   if (colon != text.npos) std::from_chars(text.data() + colon + 1, text.data() + text.size(), line);
-  // Some traces mean an address by `source`, such as 10.0.0.1:80.
+  // Some traces mean a network address with its port by `source`.
   if (line == 0 || colon == 0 || (text[colon - 1] >= '0' && text[colon - 1] <= '9'))
     return std::nullopt;
   place.file = text.substr(0, colon);

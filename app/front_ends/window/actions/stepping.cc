@@ -1,5 +1,9 @@
 #include "app/front_ends/window/actions/stepping.h"
 
+#include <chrono>
+#include <string_view>
+#include <utility>
+
 #include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
@@ -87,6 +91,10 @@ const step::NodeAccount* Stepping::shown_part() const {
 }
 
 void Stepping::follow_source() {
+  // A frame waits this long for the program. After that, the pane says that it is at work.
+  constexpr std::chrono::milliseconds kPatience{60};
+  finder_.wait_at_most(kPatience);
+  looks_ahead_ = is_shown() && !is_traced() && !state_.playing && finder_.look_ahead(session_);
   if (!is_shown() || !is_foreign() || !account_ || state_.playing) {
     own_lines_.reset();
     source_basis_.reset();
@@ -96,7 +104,7 @@ void Stepping::follow_source() {
   const step::NodeAccount* const part = shown_part();
   SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
                   step.source_rows, !lacks_program(&session_)};
-  if (source_basis_ == now) return;
+  if (source_basis_ == now && !own_lines_->pending) return;
   step.unfolded.clear();
   own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, now.rows)
                            : finder_.latest(session_, now.node, now.folder, now.rows);
@@ -104,7 +112,9 @@ void Stepping::follow_source() {
   source_basis_ = std::move(now);
 }
 
-bool Stepping::busy() const { return is_shown() && !hits_.done(); }
+bool Stepping::busy() const {
+  return is_shown() && (!hits_.done() || looks_ahead_ || (own_lines_ && own_lines_->pending));
+}
 
 void Stepping::follow_account() {
   Run& run = playback_.run();

@@ -97,7 +97,7 @@ class Stepping {
     bool operator==(const SourceBasis&) const = default;
   };
   std::optional<SourceBasis> source_basis_;
-  bool trace_names_lines_ = false;
+  bool trace_names_lines_ = false, looks_ahead_ = false;
   std::optional<std::size_t> played_to_;  // the line of a trace that played in the last frame
   // A jump to a stop that waits for the search, and the moment at which the user asked for it.
   struct Jump {
