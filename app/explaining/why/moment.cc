@@ -267,13 +267,15 @@ NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& m
 NodeLine lost(const Moment& moment, NodeId node, const Fact& drop) {
   Phrase text = phrase("m{1} from {2} to {3} was lost at tick {4}", drop.message,
                        name_of(drop.from), name_of(drop.to), tick_text(drop.at));
-  if (const Phrase reason = loss_reason(drop); !reason.empty())
-    text = phrase("{1}, because {2}", text, reason);
   const auto* loss = std::get_if<sim::Loss>(&drop.detail);
   const sim::LinkView* link = moment.link(drop.from, drop.to);
-  if (loss != nullptr && (*loss == sim::Loss::kCut || *loss == sim::Loss::kCutMeanwhile) &&
-      (link == nullptr || !link->cut))
-    text = phrase("{1}; that link has healed since", text);
+  const bool healed = loss != nullptr && (link == nullptr || !link->cut) &&
+                      (*loss == sim::Loss::kCut || *loss == sim::Loss::kCutMeanwhile);
+  // The user's code may have had time to repair the loss, so a healed link is not its reason.
+  if (healed && !moment.is_built_in()) return {node, Standing::kLost, text, cause_of(&drop)};
+  if (const Phrase reason = loss_reason(drop); !reason.empty())
+    text = phrase("{1}, because {2}", text, reason);
+  if (healed) text = phrase("{1}; that link has healed since", text);
   return {node, Standing::kLost, text, cause_of(&drop)};
 }
 
