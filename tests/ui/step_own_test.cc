@@ -1,7 +1,9 @@
 // Step on the student's own core and on traces: from the symptom to the debugger.
 #include <gtest/gtest.h>
 
+#include <cfloat>
 #include <filesystem>
+#include <iterator>
 
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
@@ -145,7 +147,9 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
     if (h.has(widget)) h.click(widget);
     h.settle();
     h.key(h.state().dialog.open == Dialog::kNone ? key::kLeft : key::kEscape);
+    imgui::add_pointer({-FLT_MAX, -FLT_MAX});  // a tooltip may cover words
     h.settle();
+    h.frame(2);
     ASSERT_EQ(h.words_over_words(), std::vector<std::string>()) << widget;
   }
   EXPECT_EQ(h.session().tip().events, end);

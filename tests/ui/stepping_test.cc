@@ -142,18 +142,19 @@ TEST(Step, ATraceShowsItsLine) {
   choose(h, {"mode:Step"});
   EXPECT_TRUE(h.draws("What it reports"));
   EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
+  const auto view = [&]() -> const sim::ClusterView& { return h.app().playback().run().view(); };
   choose(h, {"stop:leader", "stop:violation", "stop:difference", "quick.session.previous_stop"});
   const raft::NodeId winner = h.app().stepping().node();
-  const std::uint64_t line = h.view().position.events;
-  EXPECT_EQ(h.view().node(winner)->role, sim::RoleName::kLeader);
+  const std::uint64_t line = view().position.events;
+  EXPECT_EQ(view().node(winner)->role, sim::RoleName::kLeader);
   choose(h, {"quick.session.next_at_node"});
   EXPECT_EQ(h.app().stepping().node(), winner);
-  EXPECT_GT(h.view().position.events, line);
+  EXPECT_GT(view().position.events, line);
   go_to_event(h, line - 1);
   h.frame();
   h.state().playing = true;
   h.frames_until(500, [&] { return !h.state().playing; });
-  EXPECT_EQ(h.view().position.events, line);
+  EXPECT_EQ(view().position.events, line);
 }
 
 TEST(StepFits, TheAccountOfARefusal) {

@@ -49,9 +49,10 @@ void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& 
   UiState& state = c.state;
   const bool acts = !state.shown.hides_run();
   for (const Mark& mark : marks) {
-    // In demo mode the class would see the buttons. The node's keys and its menu work there, too.
+    // In demo mode the class would see the buttons, and in Step they would cover the message. The
+    // node's keys and its menu work there, too.
     if (acts && mark.kind == MarkKind::kNode && mark.node == state.selected_node() &&
-        !state.shown.has(Show::kDemo))
+        !state.shown.has(Show::kDemo) && !state.shown.has(Show::kStep))
       offer_node_actions(c, s, mark);
   }
   for (const Mark& mark : marks) {

@@ -255,13 +255,14 @@ void draw_stage(PanelContext& c) {
   const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
   std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
   std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
-  if (roomy) {
+  // A fifth word would cover the top node, so in Step "Class" takes the place of "Both".
+  const bool steps = state.shown.has(Show::kStep);
+  if (roomy && (!steps || shown == StageView::kBoth)) {
     views.emplace_back(tr_later("Both"));
     which.push_back(StageView::kBoth);
   }
   views.emplace_back(tr_later("History"));
   which.push_back(StageView::kHistory);
-  const bool steps = state.shown.has(Show::kStep);
   if (steps) views.emplace_back(tr_later("Class"));
   const auto at = static_cast<std::size_t>(
       c.layout.class_stage ? std::ssize(which)

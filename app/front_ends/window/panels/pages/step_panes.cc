@@ -20,7 +20,7 @@ void draw_involved(PanelContext& c, Column& page, const step::Account& account) 
   page.flow(chips);
 }
 
-// Draws the input, the rules, the state and the messages if `first`, and the Ready and the log if
+// Draws the input, the rules and the state if `first`, and the Ready and the log if
 // `second`.
 void draw_account(PanelContext& c, Column& page, bool first, bool second) {
   const step::Account* const account = c.stepping->account();
@@ -37,12 +37,15 @@ void draw_account(PanelContext& c, Column& page, bool first, bool second) {
     // The built-in core's rules say what it did. The reference's only say what another would do.
     if (!c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
     draw_step_state(c, page, *node);
-    draw_step_outgoing(c, page, *node);
-    if (c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
+    if (c.stepping->is_foreign()) {
+      draw_step_outgoing(c, page, *node);
+      draw_step_rules(c, page, *account, *node);
+    }
   }
   if (!second) return;
   if (c.run.session() != nullptr) draw_step_ready(c, page, *node);
   draw_step_log(c, page, *node);
+  if (!c.stepping->is_foreign()) draw_step_outgoing(c, page, *node);
 }
 
 void draw_step_tabs(PanelContext& c, scene::Box& rest) {

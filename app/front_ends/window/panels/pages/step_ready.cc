@@ -10,15 +10,13 @@
 namespace ui {
 namespace {
 
-void draw_ready(Column& page, const step::TakenReady& taken, bool brief) {
+void draw_ready(Column& page, const step::TakenReady& taken) {
   const Type& type = page.type();
   for (const step::ReadyLine& line : step::ready_lines(taken)) {
-    const bool none = line.value.empty();
-    if (none && brief) continue;
+    if (line.value.empty()) continue;
     page.between({piece::label(line.name, type.small_code, "CommittedEntries")},
                  [&](Column& middle) {
-                   middle.text(none ? tr("none") : line.value.text(),
-                               none ? type.faint : colored(type.small, type.body.color));
+                   middle.text(line.value.text(), colored(type.small, type.body.color));
                  });
   }
   std::string times;
@@ -78,7 +76,7 @@ void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& nod
   Gap above = Gap::kTight;
   for (const step::TakenReady& taken : std::span(node.readies).first(std::min(count, kMost))) {
     page.gap(std::exchange(above, Gap::kSmall));
-    draw_ready(page, taken, c.layout.small || several);
+    draw_ready(page, taken);
   }
   if (count > kMost) page.text(tr("and {1} more", count - kMost), page.type().faint);
   if (!node.transactions.empty()) draw_sql(c, page, node);

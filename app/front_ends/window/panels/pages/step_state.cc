@@ -111,9 +111,10 @@ void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccoun
   for (const step::Field& field : node.state)
     add(field.name, state.tell(field.name, field.value.shown().text()),
         state.has_changed(field.name));
-  if (!values.empty()) page.flow(values, Gap::kTight);
-  draw_peer_table(c, page, node, state);
-  values.clear();
+  if (!node.progress.empty()) {
+    page.flow(std::exchange(values, {}), Gap::kTight);
+    draw_peer_table(c, page, node, state);
+  }
   const std::vector<const step::Change*> rest = state.untold();
   for (const step::Change* change : std::span(rest).first(std::min(rest.size(), kMost)))
     add(change->name, StateWords::arrow_words(*change), !change->minor);
