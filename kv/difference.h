@@ -22,6 +22,8 @@ enum class DifferenceKind : std::uint8_t {
   kLeadsWithoutMajority,    // members: the nodes that voted for it
   kOwnVoteNotStored,        // it leads, but has a majority only with a vote that it did not store
   kStartsInRole,            // role: the one that it reports at its start
+  kVoteNotKept,             // peer: it grants this node its vote, and does not note that
+  kWrongPreviousTerm,       // peer; index: before the append; other_term: what it says
 };
 
 struct Difference {
@@ -36,7 +38,8 @@ struct Difference {
   // kDurable, which the reference core never reports.
   raft::Event reference{.kind = raft::EventKind::kDurable};
   raft::Role role = raft::Role::kFollower;
-  raft::Index before{};  // before the call: the last index for kLogEndsAt, else the commit index
+  raft::Term own_term{};  // for kWrongPreviousTerm: the term of that entry in its log
+  raft::Index before{};   // before the call: the last index for kLogEndsAt, else the commit index
 };
 
 }  // namespace kv

@@ -192,7 +192,7 @@ INSTANTIATE_TEST_SUITE_P(
                 {{"if index > self.commit and self.term_at(index) != entry[\"term\"]",
                   "if index > self.commit"}},
                 "late-append",
-                "your n2's log ends at 2 behind this append; the reference core's ends at 3"},
+                "your n2's log ends at 2 after this append; the reference core's ends at 3"},
         Mistake{"vote-lost-on-restart",
                 {{"self.vote: int = self.saved[\"vote\"]", "self.vote: int = 0"}},
                 "vote-survives",

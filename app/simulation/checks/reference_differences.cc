@@ -130,6 +130,16 @@ void word_step(Difference& out, const kv::Difference& step) {
       return set_words(out, "own-vote-not-stored", "§5.2",
                        phrase("A candidate votes for itself, and stores that vote."),
                        phrase("Yours leads term {1}, and has not stored its vote.", step.term));
+    case kVoteNotKept:
+      return set_words(out, "vote-not-kept", "figure 2",
+                       phrase("A node notes whom it has voted for."),
+                       phrase("Yours votes for {1}, and does not note it.", peer));
+    case kWrongPreviousTerm:
+      out.value = {"prevLogTerm", "", std::to_string(step.own_term.value),
+                   std::to_string(step.other_term.value)};
+      return set_words(out, "wrong-previous-term", "figure 2",
+                       phrase("An append names the term of the entry before the new ones."),
+                       phrase("Yours names term {1} for entry {2}.", step.other_term, step.index));
     case kStartsInRole:
       return set_words(out, "starts-in-role", "§5.2", phrase("A node starts as a follower."),
                        step.role == raft::Role::kLeader ? phrase("Yours starts as leader.")

@@ -40,7 +40,7 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
           node, peer, index);
     case DifferenceKind::kLogEndsAt:
       return phrase(
-          "your {1}'s log ends at {2} behind this append; the reference core's ends at "
+          "your {1}'s log ends at {2} after this append; the reference core's ends at "
           "{3}",
           node, index, difference.other);
     case DifferenceKind::kLogHolds:
@@ -84,6 +84,13 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
                  ? phrase("your {1} starts as leader; the reference core starts as follower", node)
                  : phrase("your {1} starts as candidate; the reference core starts as follower",
                           node);
+    case DifferenceKind::kVoteNotKept:
+      return phrase("your {1} grants {2} its vote, but does not note it; the reference core does",
+                    node, difference.peer);
+    case DifferenceKind::kWrongPreviousTerm:
+      return phrase(
+          "your {1} tells {2} that entry {3} has term {4}, but in its own log it has term {5}",
+          node, difference.peer, difference.index, difference.other_term, difference.own_term);
   }
   return {};
 }
@@ -105,6 +112,7 @@ Narration difference_words(NodeId node, const kv::Difference& difference) {
     case DifferenceKind::kLeadsWithoutMajority:
     case DifferenceKind::kOwnVoteNotStored:
     case DifferenceKind::kStartsInRole:
+    case DifferenceKind::kVoteNotKept:
       out.rule = "§5.2";
       break;
     case DifferenceKind::kCommitsOldTerm:

@@ -49,6 +49,7 @@ void OwnCore::compare_with(const std::optional<Expected>& expected, const Standi
   }
   if (expected) found = compare(*expected, *message, after, ready.messages);
   if (!found) found = check_leader(before, after, {votes_.granted, acknowledged_});
+  if (!found) found = check_appends(after, ready.messages);
   for (const raft::Message& sent : ready.messages) {
     if (found || sent.type != raft::MessageType::kVote) continue;
     const auto told = told_votes_.find(sent.term);

@@ -72,15 +72,24 @@ DifferencePtr difference(Difference found) {
 
 DifferencePtr compare_vote(const Expected& expected, const raft::Message& message,
                            const Standing& after, const raft::Message& reply) {
+  if (!reply.reject && expected.reply && !expected.reply->reject && after.term == message.term &&
+      after.own_vote != message.from) {
+    Difference forgotten;
+    forgotten.kind = DifferenceKind::kVoteNotKept;
+    forgotten.peer = message.from;
+    forgotten.term = after.term;
+    return difference(std::move(forgotten));
+  }
   // Compare only if the reference core replied (a lease may prevent that) and the terms match.
   if (!expected.reply || reply.term != message.term || reply.reject == expected.reply->reject) {
     return nullptr;
   }
   // The program may refuse the vote if it knows a leader, or if it has voted for another node but
-  // not yet sent that vote.
+  // not yet sent that vote. A new term has neither, unless the node has just started an election.
+  const bool may_be_bound = !expected.new_term || after.role != raft::Role::kFollower;
   const bool has_reason = (after.own_vote != raft::kNoNode && after.own_vote != message.from) ||
                           after.leader != raft::kNoNode;
-  if (reply.reject && has_reason) return nullptr;
+  if (reply.reject && has_reason && may_be_bound) return nullptr;
   Difference found;
   found.kind = reply.reject ? DifferenceKind::kRefusesVote : DifferenceKind::kGrantsVote;
   found.peer = message.from;
@@ -162,6 +171,7 @@ std::optional<Expected> expect(const Standing& before, const raft::Message& mess
   auto core = raft::RawNode::create(config, storage, &decisions);
   if (!core) return std::nullopt;
   Expected expected;
+  expected.new_term = message.term > before.term;
   raft::Message plain = message;
   plain.context = {};
   if (message.type == MessageType::kAppend && message.index < before.commit) {
@@ -232,6 +242,23 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
   found.other = expected.commit;
   found.before = expected.commit_before;
   return difference(std::move(found));
+}
+
+DifferencePtr check_appends(const Standing& after, const std::vector<raft::Message>& sent) {
+  if (after.role != raft::Role::kLeader) return nullptr;
+  for (const raft::Message& append : sent) {
+    const bool is_known = append.index.value == 0 || after.log->contains(append.index);
+    if (append.type != MessageType::kAppend || append.term != after.term || !is_known) continue;
+    Difference found;
+    found.kind = DifferenceKind::kWrongPreviousTerm;
+    found.peer = append.to;
+    found.term = after.term;
+    found.index = append.index;
+    found.other_term = append.log_term;
+    if (append.index.value > 0) found.own_term = term_at(after, append.index);
+    if (found.own_term != append.log_term) return difference(std::move(found));
+  }
+  return nullptr;
 }
 
 DifferencePtr check_leader(const Standing& before, const Standing& after, const Heard& heard) {

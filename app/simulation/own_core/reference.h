@@ -37,6 +37,7 @@ struct Expected {
   // True if the append starts before the commit index. A core may then ignore its entries, as etcd
   // does, or accept them, as the paper does.
   bool may_ignore = false;
+  bool new_term = false;                // the message brings a term that the node did not have
   std::vector<raft::EntryPtr> entries;  // the entries that the reference core writes
   std::optional<raft::Message> reply;
   std::vector<raft::Event> events;
@@ -51,6 +52,9 @@ using DifferencePtr = std::shared_ptr<const kv::Difference>;
 // Compares the program's `replies` and new state with the expectation. Returns null if they agree.
 DifferencePtr compare(const Expected& expected, const raft::Message& message, const Standing& after,
                       const std::vector<raft::Message>& replies);
+
+// Checks that each of a leader's appends names the term that its log has before the new entries.
+DifferencePtr check_appends(const Standing& after, const std::vector<raft::Message>& sent);
 
 // The votes and acknowledgements that a leader has received in its term.
 struct Heard {
