@@ -24,6 +24,7 @@ enum class DifferenceKind : std::uint8_t {
   kStartsInRole,            // role: the one that it reports at its start
   kVoteNotKept,             // peer: it grants this node its vote, and does not note that
   kWrongPreviousTerm,       // peer; index: before the append; other_term: what it says
+  kStartsWithoutVote,       // peer: the stored vote, which it does not report at its start
 };
 
 struct Difference {

@@ -7,6 +7,7 @@
 #include "app/explaining/step/parts.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/tr.h"
+#include "kv/difference.h"
 
 namespace step {
 namespace {
@@ -142,6 +143,15 @@ void tell_event(Account& account, const session::Session& session,
   if (account.what.empty()) tell_quiet_event(account, due, facts);
 }
 
+// The view has only the vote that the program reports now. With that, the reference would err, too.
+bool breaks_earlier_vote(const std::deque<sim::Fact>& facts) {
+  return std::any_of(facts.begin(), facts.end(), [](const sim::Fact& fact) {
+    const auto* const note = std::get_if<kv::Note>(&fact.detail);
+    if (note == nullptr || note->kind != kv::NoteKind::kDiffers) return false;
+    return note->difference->reference.reason == raft::Reason::kAlreadyVoted;
+  });
+}
+
 std::vector<words::Narration> reported_by(raft::NodeId node, const std::deque<sim::Fact>& facts) {
   std::vector<words::Narration> reported;
   for (const sim::Fact& fact : facts) {
@@ -213,7 +223,8 @@ Result<Account> Accountant::latest(const session::Session& session) {
     account.reported = reported_by(account.nodes.front().node, recorder->facts());
     const bool received =
         !recorder->facts().empty() && recorder->facts().front().kind == sim::FactKind::kReceive;
-    if (received && message != nullptr && message->message != nullptr)
+    if (received && message != nullptr && message->message != nullptr &&
+        !breaks_earlier_vote(recorder->facts()))
       account.reference = reference_for(before, *message);
   }
   return account;

@@ -21,12 +21,13 @@ enum class Matter : std::uint8_t {
 
 Matter matter_of(std::string_view name) {
   using enum Matter;
-  constexpr std::array<std::pair<std::string_view, Matter>, 23> kMatters = {{
+  constexpr std::array<std::pair<std::string_view, Matter>, 24> kMatters = {{
       {"vote-for-older-log", kVote},
       {"second-vote", kVote},
       {"vote-refused", kVote},
       {"vote-not-kept", kVote},
       {"wrong-previous-term", kLog},
+      {"starts-without-vote", kVote},
       {"own-vote-not-stored", kVote},
       {"needless-election", kElection},
       {"leads-without-majority", kElection},

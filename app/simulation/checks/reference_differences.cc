@@ -140,6 +140,10 @@ void word_step(Difference& out, const kv::Difference& step) {
       return set_words(out, "wrong-previous-term", "figure 2",
                        phrase("An append names the term of the entry before the new ones."),
                        phrase("Yours names term {1} for entry {2}.", step.other_term, step.index));
+    case kStartsWithoutVote:
+      return set_words(out, "starts-without-vote", "figure 2",
+                       phrase("A node reads its term and its vote from its disk."),
+                       phrase("Yours starts without its vote for {1}.", peer));
     case kStartsInRole:
       return set_words(out, "starts-in-role", "§5.2", phrase("A node starts as a follower."),
                        step.role == raft::Role::kLeader ? phrase("Yours starts as leader.")

@@ -84,6 +84,10 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
                  ? phrase("your {1} starts as leader; the reference core starts as follower", node)
                  : phrase("your {1} starts as candidate; the reference core starts as follower",
                           node);
+    case DifferenceKind::kStartsWithoutVote:
+      return phrase(
+          "your {1} starts without its vote for {2} in term {3}, although its disk has it", node,
+          difference.peer, difference.term);
     case DifferenceKind::kVoteNotKept:
       return phrase("your {1} grants {2} its vote, but does not note it; the reference core does",
                     node, difference.peer);
@@ -112,6 +116,7 @@ Narration difference_words(NodeId node, const kv::Difference& difference) {
     case DifferenceKind::kLeadsWithoutMajority:
     case DifferenceKind::kOwnVoteNotStored:
     case DifferenceKind::kStartsInRole:
+    case DifferenceKind::kStartsWithoutVote:
     case DifferenceKind::kVoteNotKept:
       out.rule = "§5.2";
       break;

@@ -64,6 +64,18 @@ void OwnCore::compare_with(const std::optional<Expected>& expected, const Standi
   notes_.push_back({.kind = kv::NoteKind::kDiffers, .difference = std::move(found)});
 }
 
+void OwnCore::compare_start(const raft::HardState& stored) {
+  if (stored.vote == raft::kNoNode || hard_state_.vote != raft::kNoNode ||
+      hard_state_.term > stored.term)
+    return;
+  kv::Difference forgotten;
+  forgotten.kind = kv::DifferenceKind::kStartsWithoutVote;
+  forgotten.peer = stored.vote;
+  forgotten.term = stored.term;
+  notes_.push_back({.kind = kv::NoteKind::kDiffers,
+                    .difference = std::make_shared<const kv::Difference>(std::move(forgotten))});
+}
+
 // Records the votes in outgoing messages. A node that requests votes has voted for itself.
 void OwnCore::remember_votes(const OwnReady& ready) {
   for (const raft::Message& sent : ready.messages) {

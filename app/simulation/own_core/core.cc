@@ -69,6 +69,8 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
     start.snapshot = std::move(snapshot);
   }
   (void)core->ask({call_start(start), nullptr});
+  // A program with its own format need not read the vote from `hard_state`.
+  if (start.disk.empty()) core->compare_start(stored->hard_state);
   return core;
 }
 

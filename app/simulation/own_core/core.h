@@ -167,6 +167,7 @@ class OwnCore final : public kv::Core, private OwnState {
   std::optional<Expected> expected_of(const raft::Message* message) const;
   void compare_with(const std::optional<Expected>& expected, const Standing& before,
                     const raft::Message* message, const OwnReady& ready);
+  void compare_start(const raft::HardState& stored);
   void remember_votes(const OwnReady& ready);
 
   const raft::Storage* storage_;
