@@ -114,13 +114,16 @@ class Explain(CliCase):
             self.assertNotRegex(text, "Not known|conflictIndex|prevLogIndex")
 
     def test_view_and_explain_give_a_violation_the_same_number(self):
-        scenario = "boot n1 log=1,1,1 term=2\nboot n2 log=1,2 term=2 commit=2\nboot n3 log=1,2 term=2 commit=2\nnetwork perfect\ncampaign n1\ntick 5\n"
-        recording, trace = self.changed_core_run(scenario, '(m["log_term"], m["index"]) >= (self.term_at(self.last), self.last)', 'm["index"] >= self.last')
+        scenario = ("boot n1 log=1,1,1 term=2\nboot n2 log=1,2 term=2 commit=2\nboot n3 log=1,2 term=2 commit=2\n"
+                    "network perfect\ncampaign n1\ntick 5\n")
+        recording, trace = self.changed_core_run(scenario, '(m["log_term"], m["index"]) >= (self.term_at(self.last), self.last)',
+                                                 'm["index"] >= self.last')
         for stop in ("violation", "difference"):
             hit = self.account(recording, "--hits", stop)["hits"][0]
             self.assertTrue(self.account(recording, "--at", f"event:{hit['event']}")[stop + "s"])
             self.assertRegex(self.run_cli("explain", recording, "--at", f"event:{hit['event']}").out, "\n(violated|difference): ")
-        found = re.search(r'violated: (\S+) at tick \S+ event (\d+): .* \(line (\d+), where "event" is (\d+)\)', self.run_cli("view", "--check", trace).out)
+        found = re.search(r'violated: (\S+) at tick \S+ event (\d+): .* \(line (\d+), where "event" is (\d+)\)',
+                          self.run_cli("view", "--check", trace).out)
         account = self.account(trace, "--at", f"event:{found[2]}")
         self.assertEqual((account["violations"][0]["property"], account["line"], account["line_event"]), (found[1], int(found[3]), int(found[4])))
         self.assertEqual(self.account(trace, "--hits", "violation")["hits"][0]["event"], int(found[2]))

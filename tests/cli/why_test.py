@@ -10,7 +10,7 @@ from cli_case import SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
-    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL))
+    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL)[::-1])  # the first block of each kind
 CUT = BLOCKS["scenario"]
 
 

@@ -24,7 +24,7 @@ COMMANDS = [
     ("run more.scenario --onto @", RECORDING, None),
     ("replay @", RECORDING, None),
     ("explain @", RUN + " t.jsonl l.md", "folder h.jsonl"),
-    ("why @ no leader", RUN, "folder"),
+    ("why @ no leader", RUN + " t.jsonl", "folder h.jsonl"),
     ("logs @", "d.txt", NO_TEXT),
     ("exercises @ --json out.json", "d.txt", NO_TEXT),
     ("branches @", RECORDING, None),
@@ -105,7 +105,7 @@ class WrongFiles(CliCase):
 
     def test_the_whole_sentences(self):
         for line, error in (
-                ("why t.jsonl no leader", "t.jsonl: is a trace, but raftarium why takes a recording or a scenario; raftarium view reads it"),
+                ("link t.jsonl", "t.jsonl: is a trace, but raftarium link takes a recording or a scenario; raftarium view reads it"),
                 ("export s.scenario --json out.json", "s.scenario: is a scenario, but raftarium export takes a recording, a lesson or a "
                  "playlist; raftarium run --record OUT.raftrec makes a recording of it"),
                 ("view --check r.raftrec", "r.raftrec: is a recording, but raftarium view takes a trace; raftarium export --trace OUT.jsonl makes a "
@@ -136,7 +136,7 @@ class WrongFiles(CliCase):
         self.write("long.log", "Mar 04 10:20:05 host etcd[700]: a1b2c3d4e5f60718 became leader at term 7\n" * 20000)
         self.write("b.scenario", "nodes 3\ncrsh n1\n")
         for line, name, exit_code, error in (
-                ("why @ no leader", "t.jsonl", 1, "is a trace, but raftarium why takes a recording or a scenario"),
+                ("link @", "t.jsonl", 1, "is a trace, but raftarium link takes a recording or a scenario"),
                 ("view --check @", "s.scenario", 2, "is a scenario, but raftarium view takes a trace"),
                 ("view --check @", "long.log", 2, "is a printed log, but raftarium view takes a trace"),
                 ("check @", "d.txt", 2, "is a drawing of logs, but raftarium check takes a history"),
@@ -155,7 +155,7 @@ class WrongFiles(CliCase):
 
     def test_a_text_of_no_kind(self):
         self.write("mail.txt", "Dear all, the exam is on Monday.\n")
-        self.assertRegex(self.cli("why mail.txt no leader").err, "mail.txt:1:1: .*; raftarium why takes a recording or a scenario")
+        self.assertRegex(self.cli("why mail.txt no leader").err, "mail.txt:1:1: .*; raftarium why takes a recording, a scenario or a trace")
         self.assertNotIn("undamaged", self.cli("replay mail.txt").err)
 
 

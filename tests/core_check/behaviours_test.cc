@@ -196,7 +196,7 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{"vote-lost-on-restart",
                 {{"self.vote: int = self.saved[\"vote\"]", "self.vote: int = 0"}},
                 "vote-survives",
-                "your n3 votes for n2; the reference core refuses: I already voted for n1"},
+                "your n3 starts without its vote for n1 in term 1, although its disk has it"},
         Mistake{"raises-an-exception",
                 {{"def handle_append(self, m: Json) -> None:",
                   "def handle_append(self, m: Json) -> None:\n        m[\"inedx\"]"}},

@@ -48,7 +48,8 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   const std::vector<std::string> titles = titles_of(story);
   EXPECT_EQ(titles.at(6), "“get balance” returns a stale value");
   EXPECT_EQ(story.text_of(6),
-            "n1 answers from its own store, without asking a majority. But “put balance=0” had "
+            "This is a local read. n1 answers from its own store, without asking a majority. But "
+            "“put balance=0” had "
             "succeeded before the read began.");
   EXPECT_EQ(titles.back(), "A local read asks no other node");
   EXPECT_EQ(answer_of(asked(story, "as a local read. What does the client get?")).text,

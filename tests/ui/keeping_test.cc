@@ -150,6 +150,7 @@ TEST_F(Keeping, UnfinishedQuestionsOfAllStepsSurviveAKillInTheNotes) {
     clicks({"story.question"});
     w.type(words);
     w.wait_a_second();
+    clicks({"story.title"});  // a click on another step would leave the field, too
   }
   EXPECT_TRUE(story.file().is_unsaved());
   w.restart();

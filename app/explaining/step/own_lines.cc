@@ -135,13 +135,15 @@ OwnLines with_listing(Listing listing, words::Phrase caption) {
 std::optional<own::ReportedFunction> place_in_trace(const check::TraceRecord& record) {
   std::string_view text = record.source;
   own::ReportedFunction place;
-  if (const std::size_t open = text.rfind(" ("); open != text.npos && text.ends_with(')')) {
+  if (const std::size_t open = text.rfind(" (");
+      open != std::string_view::npos && text.ends_with(')')) {
     place.name = text.substr(open + 2, text.size() - open - 3);
     text = text.substr(0, open);
   }
   const std::size_t colon = text.rfind(':');
   std::size_t line = 0;
-  if (colon != text.npos) std::from_chars(text.data() + colon + 1, text.data() + text.size(), line);
+  if (colon != std::string_view::npos)
+    std::from_chars(text.data() + colon + 1, text.data() + text.size(), line);
   // Some traces mean a network address with its port by `source`.
   if (line == 0 || colon == 0 || (text[colon - 1] >= '0' && text[colon - 1] <= '9'))
     return std::nullopt;

@@ -59,6 +59,14 @@ void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& m
       scene::compact_logs_height(std::min<std::size_t>(rows, 6), true) + std::min(more, kMostMore);
 }
 
+void ask_room_for_step(const sim::ClusterView& view, const StepState& step,
+                       const Stepping& stepping, LayoutWishes& wishes) {
+  wishes.step = wishes.script = wishes.page = true;
+  wishes.source = stepping.shows_source();
+  if (step.class_stage.value_or(wishes.source))
+    wishes.class_rows = std::max<std::size_t>(view.nodes.size(), 1);
+}
+
 // Time waits behind our dialogs, which hide the run. The desktop's file dialog leaves it in sight.
 bool dialog_stops_time(const DialogState& dialog) {
   return dialog.open != Dialog::kNone && !dialog.on_desktop;
@@ -330,12 +338,7 @@ void App::draw_panels() {
                 state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
-  wishes.step = state_.shown.has(Show::kStep);
-  wishes.script = wishes.step;
-  wishes.source = wishes.step && stepping_.shows_source();
-  if (wishes.step && state_.step.class_stage.value_or(wishes.source))
-    wishes.class_rows = std::max<std::size_t>(view().nodes.size(), 1);
-  wishes.page = wishes.page || wishes.step;
+  if (state_.shown.has(Show::kStep)) ask_room_for_step(view(), state_.step, stepping_, wishes);
   wishes.footnote =
       run.session() != nullptr &&
       (session::rules_of(session_) != sim::kModelVersion || !state_.impossible_start.empty());

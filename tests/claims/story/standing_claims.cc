@@ -201,6 +201,9 @@ void add_theme_claims(StoryBook& book) {
   has_fact("check-quorum", [](const Reading&, const Fact& fact) {
     return fact.core.reason == raft::Reason::kQuorumLost;
   });
+}
+
+void add_subtitle_claims(StoryBook& book) {
   book.states_nothing({"Raft: {1}",
                        "leader election",
                        "What does a node that was cut off do to a healthy leader?",
@@ -298,6 +301,7 @@ void add_standing_claims(StoryBook& book) {
   add_majority_claims(book);
   add_straggler_claims(book);
   add_theme_claims(book);
+  add_subtitle_claims(book);
   add_moral_claims(book);
 }
 
