@@ -455,8 +455,13 @@ class Manners(unittest.TestCase):
 
     def test_story_adds_a_question_and_plays_as_a_lesson(self) -> None:
         user = self.open_link_to("assets/demo.scenario")
-        for name in ("mode:Story", "story.add_question"):
-            user.click(name)
+        user.click("mode:Story")
+        # Only a step before a turn of the run offers a question.
+        for step in range(2, 7):
+            user.click(f"story.step:{step}")
+            if user.get("'story.add_question' in raftarium.places()"):
+                break
+        user.click("story.add_question")
         user.wait("'story.remove_question:1' in raftarium.places()")
         user.click("story.try")
         user.wait("'button.view.story' in raftarium.places()")
