@@ -99,15 +99,18 @@ class CliTest(CliCase):
     # The example of `lab` needs a lab and a new Go; the next test plays it with a stand-in.
     LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room", "lab")
 
-    def test_lab_hands_its_words_to_go_and_ends_as_that_does(self) -> None:
-        with mock.patch.dict(os.environ, PATH=os.path.dirname(self.path("go"))):
+    def test_lab_is_built_once_and_its_exit_code_is_ours(self) -> None:
+        with mock.patch.dict(os.environ, PATH=os.path.dirname(self.path("go")), XDG_CACHE_HOME=self.path("a cache")):
             self.check(2, "the labs need Go", "lab", "test")
-            with open(self.path("go"), "w", encoding="utf-8") as go:
-                go.write('#!/bin/sh\necho "$RAFTARIUM_COMMAND:" "$@"\nexit 5\n')
-            os.chmod(self.path("go"), 0o755)
-            done = self.run_cli("lab", "test", "-run", "3C", "-seeds", "100")
-        self.assertRegex(done.out, "^raftarium: run /.*/lab.go test -run 3C -seeds 100\n$")
-        self.assertEqual(done.exit, 5)
+            os.symlink(os.path.join(os.path.dirname(os.path.abspath(__file__)), "stand_in_go.sh"), self.path("go"))
+            with mock.patch.dict(os.environ, GO_FAILS="1"):
+                self.check(2, "lab.go does not build", "lab", "test")
+            runs = [self.run_cli("lab", "test", "-run", "3C $x") for _ in range(2)]
+            with mock.patch.dict(os.environ, XDG_CACHE_HOME=self.path("go")):  # no folder can be made there
+                runs.append(self.run_cli("lab", "test", "-run", "3C $x"))
+        self.assertEqual([(done.exit, done.out) for done in runs], 3 * [(5, "raftarium: test -run 3C $x\n")])
+        self.assertRegex(runs[0].err, "^built /.*/lab.go\n$")
+        self.assertEqual(runs[1].err, "")
 
     def check_cwd(self, *arguments):
         result = self.run_cli(*arguments, cwd=self.folder.name)

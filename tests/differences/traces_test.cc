@@ -50,6 +50,20 @@ TEST(Traces, OnlyALabShowsThatNobodyAskedForAnElection) {
   EXPECT_EQ(names_in(lab_start("") + beats + campaigns(36)), check_test::Names{});
 }
 
+TEST(Traces, AReplyToASnapshotAcknowledgesIt) {
+  const auto rounds = [](const std::string& answer) {
+    std::string out = lab_start(kOfLab);
+    for (int i = 1; i <= 7; ++i) {
+      out += passed(10 * i, 1, 2, "snapshot", R"(,"index":9,"entry_term":1)") +
+             passed(10 * i + 1, 2, 1, "snapshot-reply", answer);
+    }
+    return out;
+  };
+  EXPECT_EQ(names_in(rounds(R"(,"reject":false,"index":9)")), check_test::Names{"snapshot-again"});
+  EXPECT_EQ(names_in(rounds(R"(,"reject":true)")), check_test::Names{});
+  EXPECT_EQ(names_in(rounds("")), check_test::Names{});
+}
+
 TEST(Traces, ACommitIsMissingOnlyIfTheTraceWouldShowIt) {
   const std::string lines = told(2, 1, 1, R"("kind":"append","entries":[[1,1,"a"]])") +
                             passed(3, 1, 3, "append", R"(,"index":0,"entries":[[1,1]])") +

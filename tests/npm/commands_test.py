@@ -65,12 +65,12 @@ class ThePackage(unittest.TestCase):
         with http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(Quiet, directory=TARBALL.parent)) as host:
             threading.Thread(target=host.serve_forever, daemon=True).start()
             address, folder = f"http://127.0.0.1:{host.server_port}/{TARBALL.name}", new_folder()
-            (folder / "go").write_text('#!/bin/sh\necho "$RAFTARIUM_COMMAND:" "$@"\nexit 5\n')
-            (folder / "go").chmod(0o755)
+            (folder / "go").symlink_to(ROOT / "tests/cli/stand_in_go.sh")
             done = run("--yes", "--allow-remote=root", address, "lab", "test", "-run", "3C", "--help", program="npx", cwd=folder,
-                       env={**os.environ, "npm_config_offline": "false", "npm_config_noproxy": "127.0.0.1", "PATH": f"{folder}:{os.environ['PATH']}"})
+                       env={**os.environ, "npm_config_offline": "false", "npm_config_noproxy": "127.0.0.1", "PATH": f"{folder}:{os.environ['PATH']}",
+                            "XDG_CACHE_HOME": str(folder)})
             host.shutdown()
-        self.assertRegex(done.stdout, f"^npx --allow-remote=root {address}: run /.*/lab.go test -run 3C --help\n$", done.stderr)
+        self.assertRegex(done.stdout, f"^npx --allow-remote=root {address}: test -run 3C --help\n$", done.stderr)
         self.assertEqual(done.returncode, 5)
 
     def test_lab_says_that_it_needs_go(self):

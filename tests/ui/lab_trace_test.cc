@@ -7,6 +7,7 @@
 
 #include "app/checking/readers/trace_runs.h"
 #include "app/explaining/explain/trace_run.h"
+#include "app/explaining/step/lab_way.h"
 #include "app/front_ends/window/state/run.h"
 #include "tests/ui/harness.h"
 
@@ -117,6 +118,32 @@ TEST_F(LabTrace, EndsWithTheTestsLastWord) {
   open(h, std::string(kBegin) + R"({"tick":31,"node":0,"kind":"tester","term":0,)"
                                 R"("reason":"The test fails: no agreement","bookmark":true})");
   EXPECT_TRUE(h.draws("The test fails: no agreement"));
+}
+
+std::string with_seed(const std::string& test) {
+  return R"({"lab_seed":17,"lab_test":")" + test + "\"," + std::string(kBegin).substr(1);
+}
+
+TEST_F(LabTrace, AnEventLeadsToTheSeedInDelve) {
+  Harness h(with_leader(), 1440, 900);
+  open(h, with_seed("TestBackUp3B"));
+  ASSERT_TRUE(h.click("mode:Step"));
+  h.frame(2);
+  EXPECT_FALSE(h.draws("Debug this event…")) << "the last line is the test's";
+  h.app().playback().go_to(session::AtEvent{7});
+  for (const char* button : {"step.debug", "debug.command"}) {
+    h.frame(3);
+    ASSERT_TRUE(h.click(button)) << button;
+  }
+  EXPECT_STREQ(ImGui::GetClipboardText(), "raftarium lab debug -run TestBackUp3B -seed 17 -at 7");
+}
+
+TEST_F(LabTrace, OnlyATestsNameEntersTheCommand) {
+  for (const std::string& text : {with_seed("TestA; echo"), with_seed(""), std::string(kBegin)}) {
+    explain::TraceRun run = *explain::TraceRun::read(text, "trace");
+    run.seek(7);
+    EXPECT_FALSE(step::way_to_lab_debugger(run)) << text;
+  }
 }
 
 TEST_F(LabTrace, ManyIslandsFitAPhone) {

@@ -16,8 +16,9 @@ using sim::FactKind;
 
 constexpr std::array<std::string_view, 6> kRoles = {"follower", "pre-candidate", "candidate",
                                                     "leader",   "learner",       "none"};
-constexpr std::array<std::string_view, 7> kTypes = {
-    "vote", "vote-reply", "append", "append-reply", "heartbeat", "heartbeat-reply", "snapshot"};
+constexpr std::array<std::string_view, 8> kTypes = {
+    "vote",      "vote-reply",      "append",   "append-reply",
+    "heartbeat", "heartbeat-reply", "snapshot", "snapshot-reply"};
 
 // Returns the word in `words` that `text` means, such as "leader" for "Leader". Returns any other
 // text unchanged.

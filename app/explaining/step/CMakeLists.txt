@@ -4,6 +4,7 @@ raftarium_library(step COLD
   changes.cc
   debugger_way.cc
   input.cc
+  lab_way.cc
   links.cc
   outgoing.cc
   own_calls.cc

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <functional>
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/simulation/own_core/process.h"
 #include "app/support/files/program_files.h"
 #include "app/support/files/whole_file.h"
 
@@ -27,6 +29,34 @@ constexpr std::array kExamples = {
     Example{"cores/", "trace.go", "writes a trace from a Raft in Go"},
     kLab,
 };
+
+constexpr std::uint64_t kMostExampleBytes = 16 << 20;
+
+// Builds lab.go once for each version of it and of Go, and then becomes that program. `go run`
+// would link it each time, and turn every exit code into 1. A script also serves Node.js.
+constexpr const char* kStartLab = R"sh(
+source=$1 version=$2
+shift 2
+fail() { echo "raftarium: $1" >&2; exit 2; }
+build() {
+  if [ -t 2 ]; then echo "Building lab.go for its first use." >&2; fi
+  go build -trimpath=false -o "$1" "$source" >&2 || fail "lab.go does not build; it needs Go 1.22 or later"
+}
+command -v go >/dev/null || fail "the labs need Go, but there is no program 'go' on the PATH"
+folder=${XDG_CACHE_HOME:-$HOME/.cache}/raftarium-lab
+program=$folder/$version-$(go env GOVERSION 2>/dev/null)
+if [ -x "$program" ]; then exec "$program" "$@"; fi
+if command -p mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ]; then
+  build "$program.$$"
+  command -p mv -f "$program.$$" "$program" || exit 2
+  exec "$program" "$@"
+fi
+folder=$(command -p mktemp -d) || exit 2
+trap 'command -p rm -rf "$folder"' EXIT
+trap : INT
+build "$folder/lab"
+"$folder/lab" "$@"
+)sh";
 
 Result<std::string> example_path(const Example& example) {
   const std::string name = std::string(example.folder) + std::string(example.name);
@@ -59,8 +89,8 @@ Result<Exit> example_command(const Arguments& arguments) {
   if (std::filesystem::exists(out, ignored))
     return file_error(out + ": exists already; add another name for the copy");
   RAFT_TRY_ASSIGN(const std::string path, example_path(kExamples[static_cast<std::size_t>(place)]));
-  constexpr std::uint64_t kMostBytes = 16 << 20;
-  RAFT_TRY_ASSIGN(const std::string bytes, or_file_error(files::read_file(path, kMostBytes)));
+  RAFT_TRY_ASSIGN(const std::string bytes,
+                  or_file_error(files::read_file(path, kMostExampleBytes)));
   RAFT_TRY(or_file_error(files::write_file(out, bytes)));
   print_line("wrote " + out);
   return Exit::kOk;
@@ -68,12 +98,16 @@ Result<Exit> example_command(const Arguments& arguments) {
 
 Result<Exit> lab_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string path, example_path(kLab));
-  std::vector<std::string> words = {"go", "run", path};
+  if (!own::backslash_escapes())
+    return file_error(
+        "Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up");
+  RAFT_TRY_ASSIGN(const std::string text, or_file_error(files::read_file(path, kMostExampleBytes)));
+  // The program looks for raftarium.html beside its source, so the path counts, too.
+  const std::string version = std::to_string(std::hash<std::string>{}(path + text));
+  std::vector<std::string> words = {"/bin/sh", "-c", kStartLab, "raftarium", path, version};
   words.insert(words.end(), arguments.rest().begin(), arguments.rest().end());
   const Error failed = become(words, "RAFTARIUM_COMMAND", own_command());
-  if (failed.code == Code::kNotFound)
-    return file_error("the labs need Go, but there is no program 'go' on the PATH");
-  return file_error("'go' cannot be started: " + failed.message);
+  return file_error("/bin/sh cannot be started: " + failed.message);
 }
 
 }  // namespace cli

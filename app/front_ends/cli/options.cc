@@ -396,7 +396,7 @@ constexpr std::array kCommands = {
                 "raftarium core calls my.raftrec --at event:151 --out n1.calls", kCoreCallsOptions,
                 1, 1, core_calls_command},
     CommandSpec{"lab",
-                "test|core|class [OPTIONS]",
+                "test|debug|core|class [OPTIONS]",
                 "find mistakes in your lab of 6.5840 or TinyKV",
                 "raftarium lab test -run 3C -seeds 100",
                 {},

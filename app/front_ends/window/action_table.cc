@@ -1,4 +1,5 @@
 // The rows of the table that actions/actions.h describes. They work on the whole App.
+#include "app/explaining/step/lab_way.h"
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/actions/debugging.h"
 
@@ -285,7 +286,19 @@ std::string why_no_quit(App& /*app*/) {
   return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
 }
 
+void debug_shown_event(App& app) {
+  if (const explain::TraceRun* trace = app.playback().run().trace())
+    return debug_event(*trace, app.state());
+  show_error(app.state(),
+             debug_event(app.session(), app.stepping().shown_part()->node, app.state()));
+}
+
 std::string why_nothing_to_debug(App& app) {
+  if (const explain::TraceRun* trace = app.playback().run().trace()) {
+    if (!step::names_its_seed(*trace))
+      return tr("Only a trace from raftarium lab test names a seed that a debugger can play");
+    return step::way_to_lab_debugger(*trace) ? "" : tr("Your code does not run in this event.");
+  }
   if (app.playback().run().session() == nullptr || !app.cores().there())
     return tr("Only a run of your own core has calls that a debugger can play");
   return app.stepping().shown_part() == nullptr ? tr("No node takes part in this event.") : "";
@@ -393,8 +406,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextAtNode, Menu::kNone, "session.next_at_node", "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
      OnWindow{.act = [](App& app) { app.stepping().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .use = Use::kRun, .within = Show::kStep}},
-    {Action::kDebugEvent, Menu::kNone, "session.debug_event", "Debug this event…", "", 0, false, "In Step: take this event of your own core to a debugger", "Writes the node's calls into a file, and gives you the command. It starts nothing.",
-     OnWindow{.act = [](App& app) { show_error(app.state(), debug_event(app.session(), app.stepping().shown_part()->node, app.state())); }, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},
+    {Action::kDebugEvent, Menu::kNone, "session.debug_event", "Debug this event…", "", 0, false, "In Step: take this event of your own core or lab to a debugger", "Gives you the command, and starts nothing. For your own core, it writes the node's calls into a file.",
+     OnWindow{.act = debug_shown_event, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},
     {Action::kOneEvent, Menu::kGoTo, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
      OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().forward(); app.playback().one_event(); }, .use = Use::kRun}},
     {Action::kOneTick, Menu::kGoTo, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",

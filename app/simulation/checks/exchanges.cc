@@ -54,6 +54,12 @@ void Exchanges::expect_reply(const Letter& request) {
 void Exchanges::pair(Flight& reply, std::uint64_t caused_by, const Reported& reported) {
   const Said& said = reply.letter.said;
   Inbox& inbox = inboxes_[{said.from, said.to}];
+  if (said.answers_snapshot) {
+    const bool accepts =
+        inbox.snapshot && said.reject == false && said.index == inbox.snapshot->said.index;
+    if (accepts) reply.request = inbox.snapshot;
+    return;
+  }
   std::vector<Letter>& open = inbox.unanswered;
   const auto fits = [&said](const Letter& one) { return reply_to(one.said.type) == said.type; };
   auto found = std::find_if(open.begin(), open.end(),

@@ -34,6 +34,7 @@ struct Said {
   Index last{};  // an append's last entry, or else its `index`
   Term last_term{};
   Index commit{};
+  bool answers_snapshot = false;  // this append-reply stands for a trace's snapshot-reply
 };
 
 struct Letter {

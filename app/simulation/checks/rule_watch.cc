@@ -202,6 +202,7 @@ void RuleWatch::received(Node& node, const Flight& flight, const sim::Fact& fact
 void RuleWatch::append_answered(const Flight& reply, const sim::Fact& fact,
                                 const sim::Position& at) {
   const Said& said = reply.letter.said;
+  if (said.answers_snapshot && !reply.request) return;
   const Node& leader = nodes_[said.to];
   const Term term = reported_.append_indexes ? leader.state.term : fact.term;
   if (said.reject != true) {

@@ -35,7 +35,11 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
     case FactKind::kStart:
     case FactKind::kRestart:
       forget_unstored_votes(fact);
-      return see_restart(record, fact);
+      return see_lost_vote(record, fact);
+    case FactKind::kTerm:
+      // Other programs may print the free vote just before they raise their term.
+      if (seen_.of_lab) see_lost_vote(record, fact);
+      return;
     case FactKind::kRole:
       see_own_vote(record, fact);
       return see_candidacy(record, fact);
@@ -129,15 +133,15 @@ void TraceCauses::settle_vote(const sim::Fact& fact) {
   votes_.erase(waiting);
 }
 
-// Reports a vote that is gone after a restart. ElectionChecks reports a vote that has changed.
-void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) {
+// Reports a vote that is gone. ElectionChecks reports a vote that has changed.
+void TraceCauses::see_lost_vote(const TraceRecord& record, const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
   if (!record.vote || *record.vote != raft::kNoNode || node.durable_vote == raft::kNoNode) return;
   if (!is_term_certain(record) || node.durable_term != fact.term) return;
-  findings_.add(Property::kMonotonic, fact,
-                phrase("{1} over a restart, though it was on its disk",
-                       phrase("the vote of {1} for {2} in term {3} is gone", fact.node,
-                              node.durable_vote, fact.term)),
+  Phrase gone = phrase("the vote of {1} for {2} in term {3} is gone", fact.node, node.durable_vote,
+                       fact.term);
+  if (is_start(fact.kind)) gone = phrase("{1} over a restart, though it was on its disk", gone);
+  findings_.add(Property::kMonotonic, fact, std::move(gone),
                 note_of(node.durable_source, phrase("{1}'s vote in term {2} for {3} counts",
                                                     fact.node, fact.term, node.durable_vote)),
                 {fact.node, node.durable_vote});

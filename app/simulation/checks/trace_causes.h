@@ -1,7 +1,7 @@
 // Finds mistakes in a trace before they break a property:
 // - a vote for a candidate with an older log (paper 5.4.1);
 // - an entry of an older term that is committed by counting replicas (5.4.2, figure 8);
-// - a vote that is lost in a restart;
+// - a vote that is lost in a restart, or that a server of a lab clears within its term;
 // - a leader that never backs up to where a follower's log matches its own (5.3; refusals.h).
 // Each mistake is reported under the property that it would break. Where information is missing,
 // the checks assume that the nodes behaved correctly.
@@ -48,7 +48,7 @@ class TraceCauses {
   void forget_unstored_votes(const sim::Fact& restart);
   void see_vote(const TraceRecord& record, const sim::Fact& fact);
   void settle_vote(const sim::Fact& fact);
-  void see_restart(const TraceRecord& record, const sim::Fact& fact);
+  void see_lost_vote(const TraceRecord& record, const sim::Fact& fact);
   void see_commit(const sim::Fact& fact);
   void settle_commit(const sim::Fact& fact);
 

@@ -43,6 +43,7 @@ std::optional<MessageType> type_in(const TraceRecord& record) {
                           record.known == FactKind::kDrop || record.known == FactKind::kDuplicate;
   if (!of_message) return std::nullopt;
   if (record.type == "snapshot-chunk") return MessageType::kSnapshot;
+  if (record.type == "snapshot-reply") return MessageType::kAppendReply;
   for (const MessageType type :
        {MessageType::kAppend, MessageType::kAppendReply, MessageType::kHeartbeat,
         MessageType::kHeartbeatReply, MessageType::kVote, MessageType::kVoteReply,
@@ -64,7 +65,8 @@ std::optional<Said> said_in(const TraceRecord& record, const sim::Fact& fact) {
             .reject = record.reject,
             .index = record.index,
             .log_term = record.entry_term.value_or(Term{}),
-            .last = record.index.value_or(Index{})};
+            .last = record.index.value_or(Index{}),
+            .answers_snapshot = record.type == "snapshot-reply"};
   if (said.from == raft::kNoNode || said.to == raft::kNoNode) return std::nullopt;
   if (*type == MessageType::kAppend && !record.entries.empty()) {
     said.last = record.entries.back().index;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/explaining/step/lab_way.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -30,6 +31,16 @@ Result<std::string> write_calls(const std::filesystem::path& folder, const std::
   }
 }
 
+void show_way(const step::DebuggerWay& way, const std::string& introduction, UiState& state) {
+  state.playing = false;
+  state.step.debugging = {.written = introduction,
+                          .debugger = way.debugger,
+                          .command = way.command,
+                          .vs_code = way.vs_code,
+                          .hint = way.hint.text()};
+  show_dialog(state, Dialog::kDebug);
+}
+
 }  // namespace
 
 Status debug_event(const session::Session& session, raft::NodeId node, UiState& state) {
@@ -48,18 +59,23 @@ Status debug_event(const session::Session& session, raft::NodeId node, UiState& 
   const std::string shown = kInBrowser ? std::filesystem::path(*path).filename().string() : *path;
   const step::DebuggerWay way =
       step::way_to_debugger(session::program_of(session)->command(), shown);
-  state.playing = false;
-  state.step.debugging = {
-      .written = words::tr("The calls that {1} got up to this event are in {2}. Your core plays "
-                           "them alone, so no timer runs while you think.",
-                           words::names({node}), shown),
-      .debugger = way.debugger,
-      .command = way.command,
-      .vs_code = way.vs_code,
-      .hint = way.hint.text(),
-      .from_recording = lacks_program(&session)};
-  show_dialog(state, Dialog::kDebug);
+  show_way(way,
+           words::tr("The calls that {1} got up to this event are in {2}. Your core plays "
+                     "them alone, so no timer runs while you think.",
+                     words::names({node}), shown),
+           state);
+  state.step.debugging.from_recording = lacks_program(&session);
   return ok();
+}
+
+void debug_event(const explain::TraceRun& trace, UiState& state) {
+  const std::optional<step::DebuggerWay> way = step::way_to_lab_debugger(trace);
+  if (!way) return;
+  show_way(*way,
+           words::tr("This command plays the test's seed again, and stops in your code at this "
+                     "event. The clock waits while you think. After an edit of your code, the seed "
+                     "may give another run."),
+           state);
 }
 
 Status choose_source(const std::string& folder, UiState& state) {

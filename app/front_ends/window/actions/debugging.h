@@ -1,4 +1,4 @@
-// Takes an event of the student's own core to a debugger, and lets Step show that core's source.
+// Takes an event of the student's own core or lab to a debugger, and lets Step show their source.
 #pragma once
 
 #include <string>
@@ -6,6 +6,9 @@
 #include "raft/result.h"
 #include "raft/types.h"
 
+namespace explain {
+class TraceRun;
+}
 namespace session {
 class Session;
 }
@@ -17,6 +20,10 @@ struct UiState;
 // Writes the node's calls up to the latest event into a new file, and opens the dialog with the
 // debugger's command. Errors: those of step::calls_until_latest(), and of writing the file.
 Status debug_event(const session::Session& session, raft::NodeId node, UiState& state);
+
+// Opens that dialog for the latest event of a lab's trace, if step::way_to_lab_debugger() has a
+// way.
+void debug_event(const explain::TraceRun& trace, UiState& state);
 
 // Errors: kNotFound unless it is a folder.
 Status choose_source(const std::string& folder, UiState& state);

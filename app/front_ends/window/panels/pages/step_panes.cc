@@ -73,9 +73,10 @@ void draw_step_tabs(PanelContext& c, scene::Box& rest) {
 void draw_debug_button(PanelContext& c, scene::Box& rest) {
   // A low pane keeps its room for the account. The palette has the action, too.
   constexpr float kHeight = 56, kLeastAbove = 150;
-  if (c.view.config.program == nullptr || rest.h - kHeight < kLeastAbove) return;
+  if (rest.h - kHeight < kLeastAbove) return;
   const ActionInfo& row = info(Action::kDebugEvent);
   const std::string why_off = c.why_off(Action::kDebugEvent);
+  if (c.view.config.program == nullptr && !why_off.empty()) return;
   Pane s(c.gui, "###step_debug", cut_bottom(rest, kHeight), c.gui.theme->panel);
   Column(s, pane_margin(c.layout), Gap::kMedium)
       .line({piece::grown(piece::button("step.debug",
