@@ -129,7 +129,7 @@ func serverList(servers []int) string {
 }
 
 // addRemark puts a sentence into the retelling, after all events up to its time.
-func (s *retelling) addRemark(at int64, text string) {
+func (s *retelling) addRemark(at int64, text string, moment *record) {
 	if len(s.events) == 0 {
 		return
 	}
@@ -138,4 +138,5 @@ func (s *retelling) addRemark(at int64, text string) {
 		place--
 	}
 	s.events = slices.Insert(s.events, place, testerEvent(at, s.events[place-1].group, text, "bookmark", true))
+	s.events[place].moment = moment
 }

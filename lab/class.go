@@ -16,6 +16,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -25,6 +26,7 @@ type classOptions struct {
 	folder, results string
 	shard, shards   int
 	timeout         time.Duration
+	gradescope      bool
 	passed          []string // the options for `test`
 }
 
@@ -35,10 +37,14 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 	flags.VisitAll(func(f *flag.Flag) { shared = append(shared, f) })
 	flags.StringVar(&o.results, "o", "lab-results", "write the results to this `folder`; a second run skips the hand-ins that are done")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "give up on a hand-in after this real `time`")
+	flags.BoolVar(&o.gradescope, "gradescope", false, "take FOLDER as one hand-in, and always write results.json, within 8 minutes and 768 MB")
 	shard := flags.String("shard", "1/1", "test only every N-th hand-in, starting with the I-th: `I/N`")
 	if err = flags.Parse(args); err == nil && flags.NArg() > 0 {
 		o.folder = flags.Arg(0)
 		err = flags.Parse(flags.Args()[1:])
+	}
+	if o.gradescope = o.gradescope || err != nil && slices.Contains(args, "-gradescope"); o.gradescope {
+		o.fitGradescope(flags)
 	}
 	if err != nil {
 		return o, err
@@ -53,11 +59,15 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 		return o, errors.New("-timeout must be more than 0")
 	}
 	for _, f := range shared {
-		if f.Name != "j" { // the result does not depend on it
+		switch {
+		case f.Name == "j": // the result does not depend on it
+		case f.Name == "budget" && !isGiven(flags, "budget"):
+		case f.Name == "seeds" && !isGiven(flags, "seeds") && isGiven(flags, "budget"):
+		default:
 			o.passed = append(o.passed, "-"+f.Name+"="+f.Value.String())
 		}
 	}
-	_, err = parseOptions(append(o.passed, fmt.Sprint("-j=", o.jobs)), messages)
+	_, err = parseOptions(append(o.passed, fmt.Sprint("-j=", o.jobs)), false, messages)
 	return o, err
 }
 
@@ -177,15 +187,19 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	cmd := exec.CommandContext(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", o.fileOf(h, "")}, o.passed...)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = h.src, &object, &text
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 20*time.Second
+	if o.gradescope {
+		// Go's build starts as many compilers as it has processors.
+		cmd.Env, cmd.WaitDelay = append(os.Environ(), smallMemoryVariable+"=1", "GOMAXPROCS=1", "GOMEMLIMIT=450MiB"), 10*time.Second
+	}
 	if h.src == "" {
-		v.Run.conclude(o.options, errors.New("the hand-in holds no labs"))
+		v.Run.conclude(o.options, errors.New("the hand-in holds no labs; it needs the course's whole folder, with labrpc and raft or raft1, or TinyKV's raft and kv"))
 	} else if ran := cmd.Run(); json.Unmarshal(object.Bytes(), v.Run) != nil {
 		v.Run.conclude(o.options, fmt.Errorf("lab.go ended without a result (%v)", ran))
 	}
-	if ctx.Err() != nil {
+	if ctx.Err() != nil && !o.gradescope {
 		return nil, ctx.Err()
 	}
-	if v.TimedOut = limited.Err() != nil && v.Run.ExitCode == exitCannotRun; v.TimedOut {
+	if v.TimedOut = limited.Err() == context.DeadlineExceeded && v.Run.ExitCode == exitCannotRun; v.TimedOut {
 		v.Run.Error = fmt.Sprintf("it has not ended after %v", o.timeout)
 	}
 	v.Seconds = time.Since(begin).Round(100 * time.Millisecond).Seconds()
@@ -199,6 +213,9 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 // testClass succeeds whatever the hand-ins' results are.
 func testClass(ctx context.Context, args []string, out *console) (passes bool, err error) {
 	o, err := parseClassOptions(args, os.Stderr)
+	if o.gradescope && !errors.Is(err, flag.ErrHelp) {
+		return true, o.gradeOne(ctx, err, out)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -235,7 +252,7 @@ func testClass(ctx context.Context, args []string, out *console) (passes bool, e
 	}
 	out.line("Wrote %s", filepath.Join(o.results, tableName))
 	if len(all) == 1 && verdicts[0] != nil {
-		err = o.writeGradescope(all[0], verdicts[0], out)
+		err = o.reportToGradescope(all[0], verdicts[0], out)
 	}
 	return true, err
 }

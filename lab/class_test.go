@@ -82,3 +82,68 @@ func TestAClassRefusesWrongOptionsAtOnce(t *testing.T) {
 		expectRun(t, dir, exitCannotRun, says, append([]string{"class"}, args...)...)
 	}
 }
+
+type gradescopeFile struct {
+	Score  int
+	Output string
+	Tests  []gradedTest
+}
+
+func forGradescope(t *testing.T, exit int, folder string, args ...string) (file gradescopeFile) {
+	t.Helper()
+	t.Setenv(commandVariable, "no-such-program")
+	results := t.TempDir()
+	expectRun(t, results, exit, "", append([]string{"class", "-o", results, "-gradescope", folder}, args...)...)
+	if err := json.Unmarshal(must(os.ReadFile(results+"/results.json")), &file); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func TestGradescopeGetsItsFileWhateverTheHandInHolds(t *testing.T) {
+	two, none := must(filepath.EvalSymlinks(t.TempDir())), t.TempDir()
+	writeCopy(two+"/6.5840/src", minilabPath, unchanged)
+	_, _ = os.Mkdir(two+"/report", 0o755), os.WriteFile(none+"/raft.go", nil, 0o644)
+	if got := forGradescope(t, exitPasses, two, "-run", "3A|3B", "-seeds", "2"); got.Score != 2 || got.Tests[0].Output != "2 seeds played" {
+		t.Errorf("two folders: %+v", got)
+	}
+	broken := copyOfMinilab(t, replacing("rf.currentTerm++", "rf.currentTrem++"))
+	for says, got := range map[string]gradescopeFile{
+		"holds no labs":       forGradescope(t, exitPasses, none),
+		"does not build":      forGradescope(t, exitPasses, broken),
+		"there is no folder":  forGradescope(t, exitCannotRun, none+"/missing"),
+		"must be more than 0": forGradescope(t, exitCannotRun, two, "-seeds", "0"),
+	} {
+		if got.Score != 0 || !strings.Contains(got.Output, says) {
+			t.Errorf("want %q: %+v", says, got)
+		}
+	}
+}
+
+func TestATestThatWasNotPlayedGetsNoPoint(t *testing.T) {
+	t.Setenv("MISTAKE", "spin")
+	got := forGradescope(t, exitPasses, minilabPath, "-patience", "1h", "-timeout", "5s")
+	if got.Score != 0 || len(got.Tests) != len(minilab().suite.tests) || got.Tests[1].MaxScore != 1 || !strings.HasPrefix(got.Tests[1].Output, "not played") {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestARunThatFillsTheMemoryFailsOnlyItsTest(t *testing.T) {
+	if !exists("/proc/self/statm") {
+		t.Skip("not checked: this system has no /proc")
+	}
+	src := copyOfMinilab(t, replacing("\tif index > rf.trimmed {", "for kept := [][]byte{}; len(kept) < 1000; {\nkept = append(kept, bytes.Repeat([]byte{1}, 1<<20))\n}\nif index > rf.trimmed {"))
+	if got := forGradescope(t, exitPasses, src, "-run", "3A|3D", "-seeds", "1"); got.Score != 1 || !strings.Contains(got.Tests[1].Output, "needs more than 480 MB") {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestTheTableHasTheTestsMessageIfNoRuleExplainsItsFailure(t *testing.T) {
+	run := newTally()
+	run.Tests = []*testRow{{Name: "TestA", FailedSeeds: []int{1}, Message: "too many RPCs"}}
+	for _, run.Causes = range [][]*cause{nil, {{What: "a finding", Places: []string{"raft.go:1"}, Unnoticed: []string{"TestB"}}}} {
+		if row := (&verdict{Run: run}).row("x"); row[7] != "TestA: too many RPCs" || row[8] != "" {
+			t.Errorf("%q", row)
+		}
+	}
+}

@@ -14,9 +14,14 @@ type console struct {
 	terminal bool
 }
 
+func isTerminal(file *os.File) bool {
+	info, err := file.Stat()
+	null, _ := os.Stat(os.DevNull)
+	return err == nil && info.Mode()&os.ModeCharDevice != 0 && !os.SameFile(info, null)
+}
+
 func newConsole() *console {
-	info, err := os.Stderr.Stat()
-	return &console{results: os.Stdout, terminal: err == nil && info.Mode()&os.ModeCharDevice != 0 && os.Getenv("TERM") != "dumb"}
+	return &console{results: os.Stdout, terminal: isTerminal(os.Stderr) && os.Getenv("TERM") != "dumb"}
 }
 
 func (c *console) progress(format string, args ...any) {

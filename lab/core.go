@@ -69,7 +69,7 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("%s is a folder; name a file with -o", program)
 	}
-	o, err := prepare(false)
+	o, err := prepare(inFakeTime)
 	if err != nil {
 		return err
 	}

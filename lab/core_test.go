@@ -195,7 +195,7 @@ func TestTheAddedFilesPassVet(t *testing.T) {
 		t.Skip("the vet of Go 1.22 cannot read the files of an overlay; a later Go checks the same files")
 	}
 	src := copyOfMinilab(t, unchanged)
-	o := must(makeOverlay(must(describeFolder(src, "raft1")), t.TempDir(), false))
+	o := must(makeOverlay(must(describeFolder(src, "raft1")), t.TempDir(), inFakeTime))
 	if err := errors.Join(o.addCore(), os.Mkdir(filepath.Join(src, coreDir), 0o755), os.Mkdir(filepath.Join(src, tapeDir), 0o755)); err != nil {
 		t.Fatal(err)
 	}

@@ -116,11 +116,10 @@ func (e examiner) leaveOut(what, why string) {
 	e.out.line("Left out %s: %s.", what, why)
 }
 
-// examine tests only the parts whose tests were played, since the student may not have written the others yet.
-func (e examiner) examine(ctx context.Context, suites []suite) {
-	const both = "core check and the campaign"
+// scope returns the parts whose tests were chosen, since the student may not have written the others yet, and
+// all parts of the lab. `obstacle` says why nothing can be examined.
+func (e examiner) scope(ctx context.Context, suites []suite) (parts, all []string, obstacle string) {
 	lab := e.overlay.lab
-	var parts, all []string
 	if whole, err := lab.suites(nil); err == nil {
 		all = partsOf(whole[0].tests)
 	}
@@ -132,29 +131,50 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 	switch {
 	case lab.tiny:
-		e.leaveOut(both, "TinyKV's package raft needs the adapter that `raftarium example tinykv.go` writes")
+		obstacle = "TinyKV's package raft needs the adapter that `raftarium example tinykv.go` writes"
 	case e.real:
-		e.leaveOut(both, "they need fake time")
+		obstacle = "they need fake time"
 	case len(parts) == 0:
-		e.leaveOut(both, "no chosen test belongs to a part of the Raft lab")
+		obstacle = "no chosen test belongs to a part of the Raft lab"
 	case raftariumCommand(ctx, "--version").Run() != nil:
-		e.leaveOut(both, "they need Raftarium, and there is no program raftarium on the PATH")
+		obstacle = "they need Raftarium, and there is no program raftarium on the PATH"
+	}
+	return parts, all, obstacle
+}
+
+// shareOfBudget returns the time that the tests must leave.
+func (e examiner) shareOfBudget(ctx context.Context, suites []suite) time.Duration {
+	if _, _, obstacle := e.scope(ctx, suites); obstacle != "" || e.testsOnly {
+		return 0
+	}
+	return min(e.budget/3, max(e.budget/20, 25*time.Second))
+}
+
+const outOfTime = "the time is up; give more with -budget"
+
+func (e examiner) examine(ctx context.Context, suites []suite) {
+	const both = "core check and the campaign"
+	parts, all, obstacle := e.scope(context.WithoutCancel(ctx), suites)
+	if obstacle != "" {
+		e.leaveOut(both, obstacle)
+		return
+	}
+	e.out.progress("building your Raft as a core")
+	core := filepath.Join(e.overlay.work, "my-raft")
+	err := e.overlay.buildCore(ctx, core, false)
+	if core = shellWord(core); err == nil {
+		err = e.check(ctx, core, parts)
+	}
+	switch {
+	case ctx.Err() == context.Canceled:
+	case ctx.Err() != nil && err != nil:
+		e.leaveOut(both, outOfTime)
+	case err != nil:
+		e.leaveOut(both, oneLine(err.Error()))
+	case !slices.Contains(parts, all[len(all)-1]):
+		e.leaveOut("the campaign", "it needs the whole lab, and no test of the last part was chosen")
 	default:
-		e.out.progress("building your Raft as a core")
-		core := filepath.Join(e.overlay.work, "my-raft")
-		err := e.overlay.buildCore(ctx, core, false)
-		if core = shellWord(core); err == nil {
-			err = e.check(ctx, core, parts)
-		}
-		switch {
-		case ctx.Err() != nil:
-		case err != nil:
-			e.leaveOut(both, oneLine(err.Error()))
-		case !slices.Contains(parts, all[len(all)-1]):
-			e.leaveOut("the campaign", "it needs the whole lab, and no test of the last part was chosen")
-		default:
-			e.campaign(ctx, core)
-		}
+		e.campaign(ctx, core)
 	}
 }
 
@@ -176,6 +196,13 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 		cmd := raftariumCommand(ctx, "core", "check", "--lab", "--json", "--part", "3"+part, core)
 		cmd.Dir, cmd.Stderr = e.overlay.work, &complaint
 		output, _ := cmd.Output()
+		if ctx.Err() == context.DeadlineExceeded && len(all) > 0 {
+			e.leaveOut("core check from part 3"+part+" on", outOfTime)
+			parts = parts[:slices.Index(parts, part)]
+			break
+		} else if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		if why := misfit.FindString(string(output) + complaint.String()); why != "" {
 			return fmt.Errorf("%s", why)
 		}
@@ -200,16 +227,31 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 	summary := fmt.Sprintf("%d of %d behaviours hold", holding, len(all))
 	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
 		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
-		e.tally.LeftOut = append(e.tally.LeftOut, "core check: "+counted(unchecked, "behaviour")+" could not be checked")
 	}
 	if last := all[len(all)-1].Part; last != "3"+parts[len(parts)-1] {
 		summary += "; the parts after " + last + " build on these, and are left out"
 	}
 	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
+	e.reportUnchecked(all)
 	for _, b := range failing {
 		e.report("core check", b.Name, fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
 	}
 	return nil
+}
+
+// reportUnchecked gives the names and the reason. It points at no line, since nothing is known to be wrong.
+func (e examiner) reportUnchecked(all []behaviour) {
+	var reasons []string
+	titles := map[string][]string{}
+	for _, b := range all {
+		if why := strings.TrimPrefix(b.Why, "not checked: "); !b.Holds && !b.fails() {
+			reasons, titles[why] = joined(reasons, why), append(titles[why], "“"+b.Text+"”")
+		}
+	}
+	for _, why := range reasons {
+		e.tally.LeftOut = append(e.tally.LeftOut, "core check could not check "+strings.Join(titles[why], ", ")+": "+why)
+		printDetail(e.out, "not checked", abridged(titles[why])+": "+why)
+	}
 }
 
 func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
@@ -233,6 +275,8 @@ func (e examiner) campaign(ctx context.Context, core string) {
 	output, err := cmd.CombinedOutput()
 	match := campaignFailure.FindStringSubmatch(string(output))
 	switch {
+	case ctx.Err() == context.DeadlineExceeded:
+		e.leaveOut("the campaign", outOfTime)
 	case ctx.Err() != nil:
 	case misfit.Match(output):
 		e.leaveOut("the campaign", string(misfit.Find(output)))
@@ -253,12 +297,16 @@ func (e examiner) campaign(ctx context.Context, core string) {
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
 func (e examiner) report(source, name, title, why string, proven bool, again string) {
+	again = ownCommand() + " core && " + raftariumName() + " " + again
 	h, known := hints[name]
 	if !known {
 		h = snapshotHint
 	}
 	if i := slices.IndexFunc(wrongSteps, func(step wrongStep) bool { return strings.Contains(why, step.words) }); i >= 0 && !slices.Equal(h.topics, wrongSteps[i].topics) {
 		h = wrongSteps[i].hint
+	}
+	if strings.Contains(name, "snapshot") {
+		h.topics = joined(h.topics, snapshots)
 	}
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
@@ -282,7 +330,7 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 	}
 	if proven && !doubtful.MatchString(why) {
 		c, _ := e.tally.causeOf(f, source, 0)
-		c.Checks = append(c.Checks, title)
+		c.Checks, c.Next = append(c.Checks, title), again
 		printDetail(e.out, "finding", title+", which the lab's tests did not notice")
 		printFinding(e.out, "what went wrong", explained)
 	} else {
@@ -290,5 +338,5 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 		printDetail(e.out, "only a suspicion", title+", but correct code can fail in this way, too")
 		printFinding(e.out, "what happened", explained)
 	}
-	printDetail(e.out, "see the run", ownCommand()+" core && "+raftariumName()+" "+again)
+	printDetail(e.out, "see the run", again)
 }

@@ -3,6 +3,7 @@ package main
 // Finds the tester's message, and the one thing that explains a failed run best.
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -13,10 +14,12 @@ import (
 
 // A finding is a sentence, and the places in the student's code that it is about.
 type finding struct {
-	what   string
-	places []string
-	topic  topic // empty unless a rule is broken
-	rule   string
+	what    string
+	places  []string
+	topic   topic
+	rule    string
+	mistake *mistake // nil unless a rule has found it
+	stack   []spot   // of a crash
 }
 
 var (
@@ -49,6 +52,8 @@ func (p *player) testersMessage(r result) string {
 	switch {
 	case message != "": // the test failed, and then hung while it cleaned up
 		return oneLine(message)
+	case r.tooLarge:
+		return fmt.Sprintf("the run needs more than %d MB of memory", memory.run>>20)
 	case r.spins:
 		return "the clock stands still"
 	case lastRecord(r.records, "limit") != nil:
@@ -79,16 +84,13 @@ func (p *player) explainEnd(r result) (finding, bool) {
 	return finding{}, false
 }
 
-// explain prefers the first broken rule of Raft.
-func (p *player) explain(r result, retelling *retelling) (finding, bool) {
-	if retelling.mistake != nil {
-		return p.describe(retelling.mistake), true
-	}
-	if retelling.stall != nil {
-		return p.describe(retelling.stall), true
-	}
+// explainStall is for a run that the test has given up.
+func (p *player) explainStall(r result) (finding, bool) {
 	if strings.Contains(p.testersMessage(r), "apply out of order") {
 		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true
+	}
+	if r.retelling.stall != nil {
+		return p.describe(r.retelling.stall), true
 	}
 	if limit := lastRecord(r.records, "limit"); limit != nil {
 		return p.explainHang(limit)
@@ -97,7 +99,7 @@ func (p *player) explain(r result, retelling *retelling) (finding, bool) {
 }
 
 func (p *player) describe(m *mistake) finding {
-	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule}
+	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule, m, nil}
 }
 
 // A goroutine is one block of a dump of stacks.
@@ -175,21 +177,25 @@ func waitingFor(state string) string {
 	return "waits"
 }
 
-// explainDeadlock looks for a Raft's lock that was held for over a second and never released.
-func (p *player) explainDeadlock(r result) (finding, bool) {
-	var stuck []record
-	for _, rec := range r.records {
-		switch rec.Kind {
+// firstStuck returns the record of a Raft's lock that was held for over a second and never released, or nil.
+func firstStuck(records []record) *record {
+	var stuck []*record
+	for i := range records {
+		switch r := &records[i]; r.Kind {
 		case "stuck":
-			stuck = append(stuck, rec)
+			stuck = append(stuck, r)
 		case "released":
-			stuck = slices.DeleteFunc(stuck, func(s record) bool { return s.Server == rec.Server })
+			stuck = slices.DeleteFunc(stuck, func(s *record) bool { return s.Server == r.Server })
 		}
 	}
-	if len(stuck) == 0 || p.lab.tiny {
+	return cmp.Or(stuck...)
+}
+
+func (p *player) explainDeadlock(r result) (finding, bool) {
+	s := firstStuck(r.records)
+	if s == nil || p.lab.tiny {
 		return finding{}, false
 	}
-	s := stuck[0]
 	lockedAt := "an unknown line"
 	if len(s.Stack) > 0 {
 		lockedAt = p.lab.place(s.Stack[0].file, s.Stack[0].line)
@@ -217,18 +223,27 @@ func (p *player) explainCrash(r result) (finding, bool) {
 		head, _, _ := strings.Cut(exit.Text, "\n")
 		_, callers, _ := strings.Cut(exit.Text, "\nos.Exit(")
 		if all := p.lab.goroutinesIn(head + "\n" + callers); len(all) > 0 && all[0].inside {
-			return finding{what: serverName(exit.Server) + " ends the program with os.Exit or log.Fatal", places: innermost(all[0].places)}, true
+			return p.crashIn(all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
 		}
 	}
 	prints := allPrints(r)
 	for _, mark := range []string{"\npanic: ", "\nfatal error: "} {
 		if _, dump, found := strings.Cut(prints, mark); found {
 			if all := p.lab.goroutinesIn(dump); len(all) > 0 && len(all[0].places) > 0 {
-				return finding{what: "your code panics", places: innermost(all[0].places)}, true
+				return p.crashIn(all[0], "your code panics"), true
 			}
 		}
 	}
 	return finding{}, false
+}
+
+// crashIn names the caller first if a helper has only done what it was told.
+func (p *player) crashIn(g goroutine, what string) finding {
+	places := p.lab.source().placesIn(g.stack)
+	if len(places) == 0 || p.lab.source().functionAt(g.stack[0]) == nil {
+		places = innermost(g.places)
+	}
+	return finding{what: what, places: places, topic: crashing, stack: g.stack}
 }
 
 func (p *player) explainHang(limit *record) (finding, bool) {

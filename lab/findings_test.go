@@ -87,13 +87,13 @@ func TestANewTermMayResetTheTimer(t *testing.T) {
 	}
 }
 
-func TestAPanicComesWithTheRuleBeforeIt(t *testing.T) {
+func TestTheRuleComesBeforeThePanicThatFollows(t *testing.T) {
 	t.Setenv("MISTAKE", "log-not-saved")
 	p := playerIn(copyOfMinilab(t, func(_, text string) string {
 		return strings.Replace(text, "\tif mistake == \"panic\" {", "\tif rf.commitIndex == 0 && args.PrevLogIndex > 100 {", 1)
 	}), false)
 	_, text := report(t, p, "TestBackUp3B")
-	if !regexp.MustCompile(`what went wrong: +your code panics\n.*\n  before that: .*restarts without entry`).MatchString(text) {
+	if !regexp.MustCompile(`what went wrong: .*restarts without entry.*\n.*\n  after that: +your code panics`).MatchString(text) {
 		t.Error(text)
 	}
 }

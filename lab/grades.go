@@ -1,13 +1,11 @@
 package main
 
-// The files that `class` writes for the teacher: a table, and Gradescope's results.json.
+// The table that `class` writes for the teacher.
 
 import (
 	"bytes"
 	"encoding/csv"
-	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -66,9 +64,7 @@ func (v *verdict) row(name string) []string {
 	for i, count := range []int{len(v.Run.Tests), len(v.Run.Tests) - len(failed), v.Run.FailedSeeds, v.Run.Findings} {
 		row[2+i] = strconv.Itoa(count)
 	}
-	if causes := v.Run.Causes; len(causes) > 0 {
-		row[7], row[8] = causes[0].What, strings.Join(causes[0].Places, ", ")
-	}
+	row[7], row[8] = v.Run.firstCause()
 	row[9] = strings.Join(slices.Concat(v.Run.NotChecked, v.Run.LeftOut), "; ")
 	return row
 }
@@ -93,60 +89,4 @@ func (o classOptions) writeTable(all []handIn, verdicts []*verdict) error {
 	}
 	table.Flush()
 	return writeWhole(filepath.Join(o.results, tableName), b.Bytes())
-}
-
-type gradedTest struct {
-	Name     string `json:"name"`
-	Score    int    `json:"score"`
-	MaxScore int    `json:"max_score"`
-	Status   string `json:"status"`
-	Output   string `json:"output"`
-}
-
-func graded(name string, passes bool, points int, output string) gradedTest {
-	if passes {
-		return gradedTest{name, points, points, "passed", output}
-	}
-	return gradedTest{name, 0, points, "failed", output}
-}
-
-// writeGradescope gives a point for each test. With -strict, there is one more for having no finding.
-func (o classOptions) writeGradescope(h handIn, v *verdict, out *console) error {
-	var tests []gradedTest
-	score := 0
-	for _, test := range v.Run.Tests {
-		output := counted(test.Seeds, "seed") + " played"
-		if len(test.FailedSeeds) > 0 {
-			output = fmt.Sprintf("seed %d fails: %s", test.FailedSeeds[0], test.Message)
-		}
-		tests = append(tests, graded(test.Name, test.Passes, 1, output))
-	}
-	if !o.testsOnly && v.Run.ExitCode != exitCannotRun {
-		points, output := 0, counted(v.Run.Findings, "finding")
-		if o.strict {
-			points = 1
-		}
-		for _, c := range v.Run.Causes {
-			if c.Finding {
-				output += "\n" + c.What + c.where()
-			}
-		}
-		tests = append(tests, graded("Raft's rules", v.Run.Findings == 0, points, output))
-	}
-	for _, test := range tests {
-		score += test.Score
-	}
-	text, _ := os.ReadFile(o.fileOf(h, "output.txt"))
-	output := strings.TrimSpace(string(text))
-	if v.TimedOut || output == "" {
-		output = strings.TrimSpace(output + "\n" + v.Run.Error)
-	}
-	object, _ := json.Marshal(map[string]any{"score": score, "execution_time": int(v.Seconds), "output": output, "output_format": "text",
-		"test_output_format": "text", "tests": append([]gradedTest{}, tests...)})
-	file := filepath.Join(o.results, "results.json")
-	if err := writeWhole(file, append(object, '\n')); err != nil {
-		return err
-	}
-	out.line("Wrote %s", file)
-	return nil
 }

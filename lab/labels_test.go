@@ -12,7 +12,7 @@ import (
 
 func TestAStackTraceWorksIfGoPrintsLabels(t *testing.T) {
 	p := minilab()
-	o := must(makeOverlay(p.lab, t.TempDir(), false))
+	o := must(makeOverlay(p.lab, t.TempDir(), inFakeTime))
 	settings := filepath.Join(o.library, "runtime/runtime1.go")
 	if !strings.Contains(string(must(os.ReadFile(settings))), "tracebacklabels") {
 		t.Skip("this Go never prints labels")

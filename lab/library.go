@@ -31,6 +31,8 @@ var watchPatches = []patch{
 	after("runtime/chan.go", "\tchanrecv(c, elem, true)", "; labReceived(c, elem)"),
 	{"runtime/chan.go", []string{"return chanrecv(c, elem, false)"}, "if selected, received = chanrecv(c, elem, false); received { labReceived(c, elem) }; return"},
 	after("runtime/select.go", "retc:", "if recvOK { labReceived(cas.c, cas.elem) }"),
+	after("runtime/chan.go", "func chansend1(c *hchan, elem unsafe.Pointer) {", "if LabSends != nil { LabSends(unsafe.Pointer(c)) };"),
+	after("runtime/panic.go", "func gopanic(e any) {", "if LabPanics != nil { LabPanics(e) };"),
 	after("os/proc.go", "func Exit(code int) {", "if runtime.LabExits != nil { runtime.LabExits() };"),
 	after("time/sleep.go", "func AfterFunc(d Duration, f func()) *Timer {", "f = labInherit(f);"),
 	{"runtime/proc.go", []string{"if sched.disable.user && !schedEnabled(gp) {\n\t\t// Scheduling"}, "if labDrop(gp) { goto top }; $0"},
@@ -76,7 +78,7 @@ func (o *overlay) patchLibraryAt(version, src string) error {
 		}
 	}
 	patches, added := watchPatches, []string{"runtime", "sync", "time"}
-	if !o.real {
+	if o.purpose != inRealTime {
 		patches, added = append(seedPatches[:len(seedPatches):len(seedPatches)], patches...), append(added, "crypto/rand")
 	}
 	for _, pkg := range added {

@@ -90,12 +90,16 @@ func (t *teller) replaceLog(s *server, now raftLog, r *record) {
 			break
 		}
 	}
+	if from <= now.last() {
+		t.checkHandled(s, false)
+	}
 	if from <= s.log.last() {
 		t.add(s, "truncate", "from", from)
 		t.checkTruncation(s, from, r)
 	}
 	if from <= now.last() {
 		t.add(s, "append", "entries", now.entries[from-now.base-1:])
+		t.noteUnsavedEntries(s, from, r)
 		t.checkRepeats(s, now, r)
 		t.checkOrder(s, now, from, r)
 	}
@@ -110,9 +114,16 @@ func (t *teller) followCommit(s *server, r *record) {
 	if term, received := s.snapshots[commit]; received && commit > s.commit {
 		t.install(s, commit, term) // some servers raise it before they drop their log
 	}
+	if commit > max(s.log.last(), s.offered, s.state.Fields.get(t.commit)) {
+		t.suspect(t.mistakeNow(wrongCommit, *t.changeOf(r, t.commit), "%s sets its commit index to %d, but its log ends at entry %d; a follower may commit "+
+			"only up to the last entry of the request (figure 2)", s.name, commit, s.log.last()))
+	}
 	if commit = min(commit, s.log.last()); commit > s.commit {
 		t.add(s, "commit", "commit", commit)
 		t.checkCommit(s, commit, r)
+		if e, _ := s.log.at(commit); e.Command != "" && s.owes.apply.index <= max(s.applied, s.log.base) {
+			s.owes.apply = debt{r, commit, t.changeOf(r, t.commit)}
+		}
 		s.commit = commit
 	}
 }

@@ -14,6 +14,8 @@ type meaning struct {
 	log                *numbering      // nil: not recognised
 	match              []string        // by server; replies.go tests these
 	storedVotes        map[[3]int]bool // each server, term and vote that a state shows
+	ownVotes           bool            // some candidate stores its own vote
+	castVotes          map[[2]int]bool // each server and term in which it grants a vote or asks for one
 }
 
 // A numbering gives each entry of the slice its index.
@@ -61,6 +63,7 @@ func (c *cluster) findMeaning() (m meaning) {
 	if m.term != "" {
 		m.vote = pick(voteName, func(path string) bool { return c.isVote(m.term, path) })
 		m.storedVotes = c.votesIn(m.term, m.vote)
+		m.findCastVotes(c.messages)
 	}
 	// If a field for the term or the vote contradicts the vote requests, some may be pre-votes.
 	if m.term == "" || m.vote == "" && len(matching(fields, voteName)) > 0 {
@@ -77,6 +80,20 @@ func (c *cluster) findMeaning() (m meaning) {
 	}
 	c.distrustIndexes(m.log)
 	return m
+}
+
+func (m *meaning) findCastVotes(messages []*message) {
+	m.castVotes = map[[2]int]bool{}
+	for _, rpc := range messages {
+		if rpc.kind != "vote" {
+			continue
+		}
+		candidate := rpc.call.node
+		m.ownVotes = m.ownVotes || m.storedVotes[[3]int{candidate, rpc.term, candidate}]
+		if m.castVotes[[2]int{candidate, rpc.term}] = true; rpc.granted == 1 {
+			m.castVotes[[2]int{rpc.to, rpc.term}] = true
+		}
+	}
 }
 
 // everHad collects a pair of numbers from every state of every server.

@@ -6,13 +6,18 @@ package main
 type message struct {
 	request
 	call, reply   *record
+	arrival, back *record  // of the request at its handler, and of the reply at the caller
+	wrong         *mistake // the receiver has accepted it, and should not have
 	to            int
-	arrives, lost bool // in the whole run: its handler is called; Call returns false
+	lost          bool // Call returns false
 	replyTerm     int
 	granted       int // 1, 0 or unknown
 }
 
 func (m *message) handler() string { return handlerOf(m.call.Method) }
+
+// acceptsSnapshot reads the reply. That of the paper has only a term.
+func (m *message) acceptsSnapshot() bool { return m.granted != 0 && m.replyTerm <= m.term }
 
 // read takes the numbers of the servers that it has seen before.
 func (m *message) read(numbered map[string]int) {

@@ -44,7 +44,7 @@ func playerIn(src string, real bool) player {
 	lab := must(folderAt(src))
 	work := must(os.MkdirTemp(scratch, "work"))
 	suite := must(lab.suites(nil))[0]
-	program := must(must(makeOverlay(lab, work, real)).build(context.Background(), suite.dir))
+	program := must(must(makeOverlay(lab, work, options{real: real}.purpose())).build(context.Background(), suite.dir))
 	o := options{seeds: 100, jobs: 2, real: real, limit: 4 * time.Minute, patience: 10 * time.Second, trace: work}
 	return player{options: o, lab: lab, suite: suite, program: program, work: work}
 }

@@ -16,12 +16,28 @@ import (
 
 const tapeDir = "lab_tape"
 
+// What a build is for.
+type purpose int
+
+const (
+	inFakeTime purpose = iota
+	inRealTime
+	forDelve // in fake time, without optimisation, and it counts the student's statements
+)
+
+func (o options) purpose() purpose {
+	if o.real {
+		return inRealTime
+	}
+	return inFakeTime
+}
+
 // An overlay holds the files that the compiler sees instead of those on the disk (go build -overlay).
 type overlay struct {
-	lab   *folder
-	work  string
-	real  bool
-	texts map[string]string // by the path that they replace; empty: the file is hidden
+	lab     *folder
+	work    string
+	purpose purpose
+	texts   map[string]string // by the path that they replace; empty: the file is hidden
 
 	originals map[string]string // the path that each copy replaces, by the copy's name
 
@@ -29,7 +45,7 @@ type overlay struct {
 }
 
 // prepare finds the labs, and makes their overlay in a new folder. The caller removes that folder.
-func prepare(real bool) (*overlay, error) {
+func prepare(why purpose) (*overlay, error) {
 	if runtime.GOOS == "windows" {
 		return nil, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
 	}
@@ -41,15 +57,15 @@ func prepare(real bool) (*overlay, error) {
 	if err != nil {
 		return nil, err
 	}
-	o, err := makeOverlay(lab, work, real)
+	o, err := makeOverlay(lab, work, why)
 	if err != nil {
 		os.RemoveAll(work)
 	}
 	return o, err
 }
 
-func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
-	o := &overlay{lab: lab, work: work, real: real, texts: map[string]string{}}
+func makeOverlay(lab *folder, work string, why purpose) (*overlay, error) {
+	o := &overlay{lab: lab, work: work, purpose: why, texts: map[string]string{}}
 	o.markSites()
 	if !lab.hasModule {
 		o.supplyModule()
@@ -59,6 +75,7 @@ func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
 	}
 	o.put(tapeDir+"/tape.go", "tape/tape.go")
 	o.put(tapeDir+"/watch.go", "tape/watch.go")
+	o.put(tapeDir+"/steps.go", "tape/steps.go")
 	if lab.tiny {
 		if err := o.hookTinyKV(); err != nil {
 			return nil, err
@@ -210,7 +227,7 @@ func (o *overlay) save() error {
 // goCommand prepares a go command that sees the overlay.
 func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *exec.Cmd {
 	tags := "-tags=lab,faketime"
-	if o.real {
+	if o.purpose == inRealTime {
 		tags = "-tags=lab"
 	}
 	cmd := exec.CommandContext(ctx, "go", append([]string{verb, tags, "-overlay", o.file()}, args...)...)
@@ -223,7 +240,14 @@ func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *e
 // build compiles the tests of one package, and returns the program's path.
 func (o *overlay) build(ctx context.Context, dir string) (string, error) {
 	program := filepath.Join(o.work, strings.ReplaceAll(dir, "/", "-")+".test")
-	output, err := o.goCommand(ctx, "test", "-c", "-vet=off", "-ldflags=-s -w", "-o", program, "./"+dir).CombinedOutput()
+	args := []string{"-ldflags=-s -w"}
+	if o.purpose == forDelve {
+		args = []string{"-ldflags=-compressdwarf=false"}
+		for _, own := range joined(o.lab.ownDirs(), dir) {
+			args = append(args, "-gcflags=./"+own+"=-N -l")
+		}
+	}
+	output, err := o.goCommand(ctx, "test", append(args, "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
 	if err != nil {
 		return "", o.buildError(dir, output)
 	}

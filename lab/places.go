@@ -12,15 +12,29 @@ import (
 
 // A clue points into the source. Its parts are tried from the top down.
 type clue struct {
-	lost  lostField // it was lost in a restart
-	reads string    // a pattern of fields; the lines that read one are meant
-	field string    // a pattern of fields; the lines that write one are meant
-	ran   []*record // the sites that the goroutine has run, the latest last
-	cuts  bool      // of those, one that shortens a slice is meant
+	lost    lostField // it was lost in a restart
+	builds  string    // a pattern of fields; the line that gives one to a request is meant
+	request string    // the kind of that request
+	counts  bool      // the comparison with half of the servers is meant
+	applies bool      // the sends to applyCh are meant
+	reads   string    // a pattern of fields; the lines that read one are meant
+	field   string    // a pattern of fields; the lines that write one are meant
+	orElse  string    // the same, if the goroutine has not just written `field`
+	ran     []*record // the sites that the goroutine has run, the latest last
+	cuts    bool      // of those, one that shortens a slice is meant
+	answers bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
+	exact   bool   // the stack's first line is meant, even in a wrapper
+
+	at *record // where a debugger stops, unless a site in `ran` is meant
 }
+
+// noClue stands for all clues of a brief record.
+var noClue clue
+
+func lastPart(path string) string { return path[strings.LastIndex(path, ".")+1:] }
 
 // A lostField says on which side of a restart a field was lost, as far as the run shows it.
 type lostField int
@@ -41,7 +55,7 @@ func exactly(path string) string {
 func (lab *folder) placesOf(c clue) (places []string) {
 	const most = 4
 	s := lab.source()
-	for _, find := range []func(clue) []string{s.aroundRestart, s.readers, s.writers, s.assignments} {
+	for _, find := range []func(clue) []string{s.aroundRestart, s.builders, s.counters, s.appliers, s.readers, s.writers, s.replyReaders, s.assignments} {
 		if places = find(c); len(places) > 0 {
 			break
 		}
@@ -100,20 +114,27 @@ func (s source) saves(one site) bool {
 	return f != nil && (calls(f, "Encode") || strings.EqualFold(f.Name.Name, "persist"))
 }
 
-// writers returns the lines that wrote the field in this run, the latest first.
-func (s source) writers(c clue) (places []string) {
-	if c.field == "" {
-		return nil
-	}
-	field := regexp.MustCompile(c.field)
-	for _, mustCut := range []bool{c.cuts, false} {
-		for i := len(c.ran) - 1; i >= 0 && len(places) == 0; i-- {
-			if one := s.lab.sites[c.ran[i].ID]; slices.ContainsFunc(one.fields, field.MatchString) && (one.cuts || !mustCut) && !s.saves(one) {
-				places = s.placesIn(c.ran[i].Stack)
+// lastWrite returns the site that wrote the field last in this run, or nil.
+func (s source) lastWrite(c clue) *record {
+	for _, pattern := range []string{c.field, c.orElse} {
+		field := regexp.MustCompile(pattern)
+		for _, mustCut := range []bool{c.cuts, false} {
+			for i := len(c.ran) - 1; i >= 0 && pattern != ""; i-- {
+				one := s.lab.sites[c.ran[i].ID]
+				if slices.ContainsFunc(one.fields, field.MatchString) && (one.cuts || !mustCut) && !s.saves(one) && (!one.ofMessage || pattern == grantedField) {
+					return c.ran[i]
+				}
 			}
 		}
 	}
-	return places
+	return nil
+}
+
+func (s source) writers(c clue) []string {
+	if r := s.lastWrite(c); r != nil {
+		return s.placesIn(r.Stack)
+	}
+	return nil
 }
 
 // nearby visits the clue's functions, then those that they call, then the callers of a stack's function,
@@ -153,18 +174,20 @@ func (s source) assignments(c clue) []string {
 	if c.field == "" {
 		return nil
 	}
+	return s.nearby(c, func(f *ast.FuncDecl) []string { return s.assignmentsIn(f, c) })
+}
+
+func (s source) assignmentsIn(f *ast.FuncDecl, c clue) (places []string) {
 	field := regexp.MustCompile(c.field)
-	return s.nearby(c, func(f *ast.FuncDecl) (places []string) {
-		for _, one := range s.lab.sites {
-			if s.functionAt(one.spot) != f || !slices.ContainsFunc(one.fields, field.MatchString) {
-				continue
-			}
-			if places = append(places, s.placeAt(f, one.spot)); c.cuts && one.cuts {
-				places = slices.Insert(places, 0, s.placeAt(f, one.spot))
-			}
+	for _, one := range s.lab.sites {
+		if s.functionAt(one.spot) != f || !slices.ContainsFunc(one.fields, field.MatchString) {
+			continue
 		}
-		return places
-	})
+		if places = append(places, s.placeAt(f, one.spot)); c.cuts && one.cuts {
+			places = slices.Insert(places, 0, s.placeAt(f, one.spot))
+		}
+	}
+	return places
 }
 
 var printName = regexp.MustCompile(`(?i)print|debug|^log|(info|warn|error|fatal|panic|trace)f?$`)
@@ -207,6 +230,27 @@ func (s source) readers(c clue) []string {
 	})
 }
 
+// firstUse returns where a function first names such a field, except to print it.
+func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
+	ast.Inspect(f, func(node ast.Node) bool {
+		if found == nil && isField(node, name) {
+			found = node
+		}
+		call, isCall := node.(*ast.CallExpr)
+		return found == nil && !(isCall && printName.MatchString(lastName(call.Fun)))
+	})
+	return found
+}
+
+// undoesReading reports whether a site has run after the function that reads the disk.
+func (s source) undoesReading(c clue, last *record) bool {
+	reads := func(r *record) bool {
+		f := s.functionAt(s.lab.sites[r.ID].spot)
+		return f != nil && calls(f, "Decode")
+	}
+	return !reads(last) && slices.ContainsFunc(c.ran[:slices.Index(c.ran, last)], reads)
+}
+
 // aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
 func (s source) aroundRestart(c clue) []string {
 	if c.lost == notLost {
@@ -217,7 +261,7 @@ func (s source) aroundRestart(c clue) []string {
 	side := func(method string) (places []string, names bool) {
 		for _, f := range s.functions {
 			if at := firstCall(f, method); at != nil && len(places) == 0 {
-				if field := firstNode(f, func(node ast.Node) bool { return isField(node, name) }); field != nil {
+				if field := firstUse(f, name); field != nil {
 					at, names = field, true
 				}
 				places = []string{s.placeIn(f, at.Pos())}
@@ -231,8 +275,8 @@ func (s source) aroundRestart(c clue) []string {
 		saving = append(saving, line)
 	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
-	if c.lost == notReadBack && reads {
-		reading = append(s.writers(c), reading...)
+	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves && s.undoesReading(c, last)) {
+		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
 	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {
 		return append(reading, saving...)
@@ -259,23 +303,10 @@ func (s source) unwrapped(c clue) clue {
 	for len(c.stack) > 1 && s.functionAt(c.stack[0]) == nil {
 		c.stack = c.stack[1:]
 	}
-	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil {
-		if f := s.functionAt(c.stack[0]); f != nil && len(f.Body.List) <= longestWrapper {
+	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil && !c.exact {
+		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
 			c.stack = c.stack[1:]
 		}
 	}
 	return c
-}
-
-func (lab *folder) sendsToApplyChannel() (places []string) {
-	s := lab.source()
-	for _, f := range s.functions {
-		ast.Inspect(f, func(node ast.Node) bool {
-			if send, ok := node.(*ast.SendStmt); ok && strings.Contains(strings.ToLower(lastName(send.Chan)), "apply") {
-				places = append(places, s.placeIn(f, send.Pos()))
-			}
-			return true
-		})
-	}
-	return places
 }

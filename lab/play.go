@@ -2,14 +2,13 @@ package main
 
 import (
 	"bufio"
-	"bytes"
 	"context"
-	"encoding/binary"
 	"fmt"
 	"os"
 	"os/exec"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -31,24 +30,21 @@ const (
 	detailed   = "detailed"
 )
 
-type printed struct {
-	at   time.Duration // on the test's clock; 0 in real time
-	text string        // one line
-}
-
 type result struct {
 	seed      int
 	failed    bool
 	spins     bool          // the clock stood still
+	tooLarge  bool          // it was ended for its memory
 	elapsed   time.Duration // on the test's clock
 	prints    []printed
 	records   []record   // only if the run was recorded
 	retelling *retelling // likewise
+	diagnosis diagnosis  // only if it failed, and the record is detailed
 }
 
 func (p *player) environment(seed int, recording, dir string) []string {
 	// The testers of 2025 and later would write pictures of a failed run.
-	env := append(os.Environ(), "LAB_LIMIT="+p.limit.String(), "VIS_ENABLE=never", "GOTRACEBACK=single", "LAB_SEED=", "LAB_HOLD=",
+	env := append(os.Environ(), "LAB_LIMIT="+p.limit.String(), "VIS_ENABLE=never", "GOTRACEBACK=single", "LAB_SEED=", "LAB_HOLD=", "LAB_STOP=",
 		"LAB_RECORD="+recording, "TMPDIR="+dir) // TinyKV's temporary folders get their names from the seed
 	if seed%2 == 0 && !p.real && !p.testsOnly {
 		env = append(env, "LAB_HOLD=1")
@@ -62,44 +58,43 @@ func (p *player) environment(seed int, recording, dir string) []string {
 		env = append(env, "GODEBUG="+strings.TrimPrefix(os.Getenv("GODEBUG")+","+noLabels, ","))
 	} else {
 		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", fmt.Sprint("GOMEMLIMIT=", memory.garbage),
+			"GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
 	}
 	return env
 }
 
-// A tail keeps the last 32 MiB or more of what is written. A loop may print without end.
-type tail struct{ kept []byte }
-
-func (t *tail) Write(b []byte) (int, error) {
-	const least = 32 << 20
-	if len(t.kept) > 2*least {
-		t.kept = append(t.kept[:0], t.kept[len(t.kept)-least:]...)
+// newRunFiles makes an empty folder, because some solutions write logs where they are started, and a file for the records.
+func (p *player) newRunFiles() (dir string, records *os.File, remove func(), err error) {
+	if dir, err = os.MkdirTemp(p.work, "run"); err != nil {
+		return "", nil, nil, err
 	}
-	t.kept = append(t.kept, b...)
-	return len(b), nil
+	records, err = os.Create(dir + ".records")
+	return dir, records, func() {
+		records.Close()
+		os.Remove(dir + ".records")
+		os.RemoveAll(dir)
+	}, err
+}
+
+func (p *player) testArguments() []string {
+	return []string{"-test.run", "^" + p.test + "$", "-test.timeout", "0", "-test.v"}
 }
 
 func (p *player) play(ctx context.Context, seed int, recording string) (result, error) {
 	r := result{seed: seed}
-	// The run gets an empty folder, because some solutions write logs where they are started.
-	dir, err := os.MkdirTemp(p.work, "run")
+	dir, records, remove, err := p.newRunFiles()
 	if err != nil {
 		return r, err
 	}
-	defer os.RemoveAll(dir)
-	records, err := os.CreateTemp(p.work, "records")
-	if err != nil {
-		return r, err
-	}
-	defer os.Remove(records.Name())
-	defer records.Close()
+	defer remove()
 	beats, beatEnd, err := os.Pipe()
 	if err != nil {
 		return r, err
 	}
 	defer beats.Close()
 	var output tail
-	cmd := exec.CommandContext(ctx, p.program, "-test.run", "^"+p.test+"$", "-test.timeout", "0", "-test.v")
+	cmd := exec.CommandContext(ctx, p.program, p.testArguments()...)
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, p.environment(seed, recording, dir), &output, &output
 	cmd.ExtraFiles = []*os.File{beatEnd, records}
 	err = cmd.Start()
@@ -107,16 +102,26 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	if err != nil {
 		return r, err
 	}
+	killed := watchMemory(cmd.Process)
 	r.elapsed, r.spins = p.followClock(beats, cmd.Process)
 	r.failed = cmd.Wait() != nil
-	if ctx.Err() != nil {
-		return r, ctx.Err()
+	// Ctrl+C reaches the run, too, and may end it before this program has noticed.
+	if status, ok := cmd.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGINT {
+		time.Sleep(200 * time.Millisecond)
+	}
+	if r.tooLarge = killed(); ctx.Err() != nil {
+		return result{seed: seed}, ctx.Err()
 	}
 	r.prints = splitPrints(output.kept)
-	// A brief record of a failed run may lack its end.
-	if recording == detailed || recording == brief && !r.failed {
+	switch {
+	case recording == unrecorded || recording == brief && r.failed: // a brief record of a failed run may lack its end
+	case !fitsMemory(records):
+		r.retelling = &retelling{detailed: true, unread: true}
+	default:
 		r.records, err = readRecords(records.Name())
-		r.retelling = p.lab.interpret(r.records, recording == detailed)
+		if r.retelling = p.lab.interpret(r.records, recording == detailed); recording == detailed {
+			p.mark(&r)
+		}
 	}
 	return r, err
 }
@@ -147,40 +152,4 @@ func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.
 			quiet.askForStacks(process)
 		}
 	}
-}
-
-// splitPrints splits the output into lines. In fake time, Go puts a header before each write: a mark,
-// the time in 8 bytes, and the length in 4.
-func splitPrints(output []byte) (prints []printed) {
-	const mark, headerSize = "\x00\x00PB", 16
-	var begin, now uint64
-	var line []byte
-	var lineAt time.Duration
-	for len(output) > 0 {
-		size := len(output)
-		if bytes.HasPrefix(output, []byte(mark)) && size >= headerSize {
-			if now = binary.BigEndian.Uint64(output[4:]); begin == 0 {
-				begin = now
-			}
-			size = min(size-headerSize, int(binary.BigEndian.Uint32(output[12:])))
-			output = output[headerSize:]
-		} else if next := bytes.Index(output[1:], []byte(mark)); next >= 0 {
-			size = next + 1
-		}
-		for _, c := range output[:size] {
-			if len(line) == 0 {
-				lineAt = time.Duration(now - begin)
-			}
-			if c != '\n' {
-				line = append(line, c)
-				continue
-			}
-			prints, line = append(prints, printed{lineAt, string(line)}), line[:0]
-		}
-		output = output[size:]
-	}
-	if len(line) > 0 {
-		prints = append(prints, printed{lineAt, string(line)})
-	}
-	return prints
 }

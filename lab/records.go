@@ -28,7 +28,7 @@ type entry struct {
 //	wait                the test waits for agreement on a command, or for a leader
 //	ran                 a statement that changes a field runs; ID is its site
 //	stuck, released     its lock has been held for a second, or is free again
-//	exit, limit         the program exits, or has run out of time
+//	exit, limit, panic  the program exits, has run out of time, or panics
 //
 // tiny_retelling.go has the kinds of TinyKV.
 type record struct {
@@ -49,6 +49,9 @@ type record struct {
 	Stack     []spot // innermost first; only in a detailed record
 	List      []int  // links: the servers
 	Goroutine int
+	Snapshot  int // save: 0 without a snapshot; in a detailed record, a hash of its bytes
+	// In a build for Delve: how many statements have run, and which of them has led to this record (or 0).
+	Steps, Step int
 
 	node  int      // the server's number
 	whole []entry  // start and state: the whole slice
@@ -134,10 +137,14 @@ func clustersOf(records []record) (clusters []*cluster) {
 			if r.rpc = messages[r.ID]; r.rpc == nil {
 				continue
 			}
-			r.rpc.arrives = r.rpc.arrives || r.Kind == "arrival"
 			r.rpc.lost = r.rpc.lost || r.Kind == "loss"
-			if r.Kind == "reply" {
+			switch r.Kind {
+			case "arrival":
+				r.rpc.arrival = r
+			case "reply":
 				r.rpc.reply = r
+			case "return":
+				r.rpc.back = r
 			}
 		}
 		c.records = append(c.records, r)

@@ -1,23 +1,16 @@
 package main
 
-// The rules for what a server may conclude from a reply. Elections and matchIndex must rest on
+// The rules for what a leader may conclude from a reply. A matchIndex must rest on
 // replies of the current term.
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 )
 
 var matchName = regexp.MustCompile(`^match(ed)?(index|idx|indexes|indices|indexs)?\[\d+\]$`)
-
-// An election holds the replies that a candidate has received in one term.
-type election struct {
-	term    int
-	voters  []int
-	late    *message // a vote of an older term that has arrived in this one
-	unclear bool     // a reply has no field that says yes or no
-}
 
 type replies struct {
 	elections map[int]*election // by candidate
@@ -26,36 +19,60 @@ type replies struct {
 	// A field counts as matchIndex only if a fair share of its new values are confirmed indexes.
 	agreeing, disagreeing int
 	wrongMatch            *mistake
+
+	raised        map[link]entry // the last matchIndex that a leader has set, with its own term
+	outlived      *mistake       // the first one that a later term still has
+	resetsMatches bool           // some election has changed one
+	nextSet       []*record      // the first site that set a nextIndex after the latest election
 }
 
 func newReplies() replies {
-	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}}
+	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}, raised: map[link]entry{}}
 }
 
 func (t *teller) noteReply(s *server, m *message) {
 	t.answered[t.now.Goroutine] = m
-	e := t.elections[s.number]
-	switch {
-	case m.kind == "vote" && e != nil && m.granted == unknown:
-		e.unclear = true
-	case m.kind == "vote" && e != nil && m.granted == 1 && m.term < e.term:
-		e.late = m
-	case m.kind == "vote" && e != nil && m.granted == 1 && m.to != s.number && !slices.Contains(e.voters, m.to):
-		e.voters = append(e.voters, m.to)
-	case m.kind != "vote" && m.granted != 0 && m.index != unknown:
-		link := [3]int{s.number, m.term, m.to}
-		t.confirmed[link] = max(t.confirmed[link], m.index+m.call.Count)
+	t.noteReplyTerm(s, m)
+	t.noteSnapshotReply(s, m)
+	if m.kind == "vote" {
+		t.noteVoteReply(s, m)
+	} else if m.granted != 0 && m.index != unknown {
+		way := [3]int{s.number, m.term, m.to}
+		t.confirmed[way] = max(t.confirmed[way], m.index+m.call.Count)
 	}
 }
 
-// checkElection is called when a candidate first acts as leader.
-func (t *teller) checkElection(s *server) {
-	e := t.elections[s.number]
-	if e == nil || e.term != s.term || e.unclear || e.late == nil || 2*(len(e.voters)+1) > t.peers {
+// confirmations counts the followers that have confirmed an entry to this leader.
+func (t *teller) confirmations(s *server, index int) (count int) {
+	for follower := 0; follower < t.peers; follower++ {
+		if follower != s.number && t.confirmed[[3]int{s.number, s.term, follower}] >= index {
+			count++
+		}
+	}
+	return count
+}
+
+// checkFirstMatch is called for each request of a leader, and looks at the first one to each follower.
+func (t *teller) checkFirstMatch(s *server, m *message) {
+	way := link{s.number, m.to}
+	old := t.raised[way]
+	if old.Index == 0 || old.Term == s.term || m.call.Held {
 		return
 	}
-	t.broken(lateVote, clue{stack: e.late.call.Stack, reads: grantedField}, "%s leads term %d with %d of %d votes, after a vote of term %d has "+
-		"arrived late; ignore a reply to a request of an older term (§5.1)", s.name, s.term, len(e.voters)+1, t.peers, e.late.term)
+	delete(t.raised, way)
+	switch index := s.state.Fields.get(t.match[m.to]); {
+	case index != old.Index:
+		t.resetsMatches = true
+	// Some leaders begin with one of these values, where the paper has 0.
+	case index != s.log.base && index != s.commit && index != s.log.last():
+		where := clue{field: "^next", ran: t.nextSet, stack: m.call.Stack}
+		if t.nextSet == nil && s.elected != nil {
+			where = countingClue(s.elected, t.now)
+		}
+		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for server %d from term %d; a new "+
+			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, m.to, old.Term)
+		t.outlived = cmp.Or(t.outlived, s.oldMatch)
+	}
 }
 
 // checkMatches looks at each matchIndex that a leader has raised.
@@ -65,11 +82,17 @@ func (t *teller) checkMatches(s *server, r *record) {
 	}
 	for follower, path := range t.match[:min(t.peers, len(t.match))] {
 		index, confirmed := r.Fields.get(path), t.confirmed[[3]int{s.number, s.term, follower}]
+		if follower != s.number && index != s.state.Fields.get(path) {
+			t.raised[link{s.number, follower}] = entry{Term: s.term, Index: max(0, index)}
+		}
 		if follower == s.number || index <= s.state.Fields.get(path) || index <= 0 {
 			continue
 		}
 		if index <= confirmed {
 			t.agreeing++
+			if m := t.answered[r.Goroutine]; m != nil && m.wrong != nil && m.to == follower && index == m.index+m.call.Count {
+				t.wrongMatch = cmp.Or(t.wrongMatch, m.wrong)
+			}
 			continue
 		}
 		t.disagreeing++
@@ -99,9 +122,12 @@ func (t *teller) judgeMatches() bool {
 	if len(t.match) == 0 || t.disagreeing > 10*t.agreeing {
 		return false
 	}
+	if t.outlived != nil && !t.resetsMatches {
+		t.keepRisk(t.outlived)
+	}
 	// One step may set the matchIndex and commit. Then the first is the cause.
 	if m := t.wrongMatch; m != nil && (t.mistake == nil || m.time <= t.mistake.time) {
-		t.mistake = m
+		t.mistake, m.gravity = m, harm
 	}
 	return true
 }

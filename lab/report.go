@@ -1,10 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,19 +31,31 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 				return false, err
 			}
 			if !r.failed {
-				out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
+				p.reportOnce(r, out)
 				continue
 			}
 			for _, failure := range c.failures {
 				row.FailedSeeds = append(row.FailedSeeds, failure.seed)
 			}
 			slices.Sort(row.FailedSeeds)
-			p.reportFailure(ctx, r, row, fmt.Sprintf(" (%d of %s, %.1f s)", len(c.failures), p.count(row.Seeds), time.Since(begin).Seconds()), out)
+			p.reportFailure(ctx, r, row, p.failureCounts(row, time.Since(begin)), out)
 			return false, p.reportUnnoticed(ctx, all, out)
 		}
 	}
-	out.line("%-*s passes %s (%.1f s)", nameWidth, p.test, p.count(row.Seeds), time.Since(begin).Seconds())
+	p.reportPass(row, time.Since(begin), out)
 	return true, p.reportUnnoticed(ctx, all, out)
+}
+
+func (p *player) reportOnce(r result, out *console) {
+	out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
+}
+
+func (p *player) reportPass(row *testRow, took time.Duration, out *console) {
+	out.line("%-*s passes %s (%.1f s)", nameWidth, p.test, p.count(row.Seeds), took.Seconds())
+}
+
+func (p *player) failureCounts(row *testRow, took time.Duration) string {
+	return fmt.Sprintf(" (%d of %s, %.1f s)", len(row.FailedSeeds), p.count(row.Seeds), took.Seconds())
 }
 
 // inDetail plays a run again, unless its record is detailed already.
@@ -72,12 +82,23 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 				p.reportFinding(r, again, out)
 			}
 		}
+		p.noteUnread(r)
 	}
-	if fresh := joined(p.tally.NotChecked, c.unknown...); len(fresh) > len(p.tally.NotChecked) {
+	p.reportUnknown(c.unknown, out)
+	return nil
+}
+
+func (p *player) noteUnread(r result) {
+	if r.retelling.unread {
+		p.tally.LeftOut = joined(p.tally.LeftOut, "the rules in a seed of "+p.test+": its record does not fit into the memory")
+	}
+}
+
+func (p *player) reportUnknown(parts []string, out *console) {
+	if fresh := joined(p.tally.NotChecked, parts...); len(fresh) > len(p.tally.NotChecked) {
 		printUnknown(out, fresh[len(p.tally.NotChecked):])
 		p.tally.NotChecked = fresh
 	}
-	return nil
 }
 
 func (p *player) reportFinding(r result, m *mistake, out *console) {
@@ -86,14 +107,18 @@ func (p *player) reportFinding(r result, m *mistake, out *console) {
 	if c.noteUnnoticed(p.test); !isNew {
 		return
 	}
+	if p.budget > 0 { // the test's own line comes only at the end
+		out.line("%s", p.test)
+	}
 	printDetail(out, "finding", fmt.Sprintf("%s %d passes, but breaks a rule that the lab's test did not notice", p.unit(), r.seed))
 	printFinding(out, "what went wrong", f)
-	r.retelling.addRemark(m.time, "A rule is broken: "+m.what)
-	if file := p.traceFile(r.seed); file == p.trace && p.tally.traced && p.seed == 0 {
-		p.printRun(out, r, c, fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file)))
-	} else {
-		p.printRun(out, r, c, p.writeRun(file, r.retelling))
+	file := p.traceFile(r.seed)
+	written := fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file))
+	if file != p.trace || !p.tally.traced || p.seed != 0 {
+		written = p.writeRun(file, r.retelling)
 	}
+	p.noteRun(c, r, m, written)
+	p.printRun(out, r, m, written)
 }
 
 // unit names what is counted. A run in real time has a number, but no seed.
@@ -113,11 +138,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 		return false, err
 	}
 	for _, line := range r.prints {
-		if p.real {
-			out.line("%s", line.text)
-		} else {
-			out.line("%11.6f  %s", line.at.Seconds(), line.text)
-		}
+		p.printLine(out, line)
 	}
 	if row.Seeds = 1; r.failed {
 		row.FailedSeeds = []int{r.seed}
@@ -128,7 +149,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
 		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
-	} else if m := cmp.Or(r.retelling.mistake, r.retelling.firstRisk()); wanted {
+	} else if m := r.firstStop(); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.
 		if m != nil {
 			printFinding(out, "but", p.describe(m))
@@ -168,113 +189,9 @@ func (p *player) suspicion() string {
 	return ""
 }
 
-func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
-	retelling, file := r.retelling, p.traceFile(r.seed)
-	row.Message = p.testersMessage(r)
-	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
-	if row.Suspicion {
-		printDetail(out, "only a suspicion", p.suspicion())
-	}
-	end, ended := p.explainEnd(r)
-	f, found := end, ended
-	if !ended || retelling.mistake != nil {
-		f, found = p.explain(r, retelling)
-	}
-	if m := cmp.Or(retelling.mistake, retelling.stall, retelling.firstRisk()); m != nil {
-		label := "A rule is broken: "
-		if m == retelling.stall && p.lab.tiny {
-			label = "Why the test waits: "
-		}
-		retelling.addRemark(m.time, label+m.what)
-	}
-	retelling.addRemark(retelling.end, "The test fails: "+row.Message)
-	if found && p.repeats(f, out) {
-		return
-	}
-	written := p.writeRun(file, retelling)
-	if written == nil && !found && len(retelling.risks) == 0 && !p.lab.tiny {
-		f.what, found = firstViolation(ctx, file)
-		if f.rule, _, _ = strings.Cut(f.what, " "); found && p.repeats(f, out) { // the first word is the property
-			return
-		}
-	}
-	var c *cause
-	if found {
-		c, _ = p.tally.causeOf(f, p.test, r.seed)
-		c.Fails = joined(c.Fails, p.test)
-	}
-	switch {
-	case ended && retelling.mistake != nil:
-		printFinding(out, "what went wrong", end)
-		printFinding(out, "before that", f)
-	case found:
-		printFinding(out, "what went wrong", f)
-	case len(retelling.risks) == 0:
-		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
-		printUnknown(out, retelling.unknown)
-	}
-	if risk := retelling.firstRisk(); risk != nil && retelling.mistake == nil {
-		p.reportRisk(r, risk, found, out)
-	}
-	p.printRun(out, r, c, written)
-}
-
-// repeats reports a failure whose cause has been explained already.
-func (p *player) repeats(f finding, out *console) bool {
-	known := p.tally.known(f)
-	if known == nil || p.testsOnly {
-		return false
-	}
-	known.Fails = joined(known.Fails, p.test)
-	printDetail(out, "what went wrong", "the same as in "+known.Test+known.where())
-	return true
-}
-
-// reportRisk names a rule that a failed run has broken, although nothing shows that this made it fail.
-func (p *player) reportRisk(r result, risk *mistake, explained bool, out *console) {
-	f := p.describe(risk)
-	_, isNew := p.tally.causeOf(f, p.test, r.seed)
-	if !explained {
-		printFinding(out, "possible cause", f)
-	} else if isNew {
-		printFinding(out, "before that", f)
-	}
-}
-
-// printRun says how to see a run. `c` may be nil.
-func (p *player) printRun(out *console, r result, c *cause, written error) {
-	if written != nil {
-		printDetail(out, "see the run", written.Error())
-	} else if printDetail(out, "see the run", p.howToSee(p.traceFile(r.seed))); c != nil {
-		c.Trace = p.traceFile(r.seed)
-	}
-	if p.seed == 0 && !p.real {
-		again := fmt.Sprintf("%s test -run '^%s$' -seed %d", ownCommand(), p.test, r.seed)
-		if p.testsOnly {
-			again += " -tests-only"
-		}
-		printDetail(out, "with your prints", again)
-	}
-}
-
 func shellWord(word string) string {
 	if regexp.MustCompile(`^[\w./-]+$`).MatchString(word) {
 		return word
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
-var violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
-
-// firstViolation asks Raftarium, if it is installed. It has more checks than lab.go.
-func firstViolation(ctx context.Context, trace string) (string, bool) {
-	if !strings.HasPrefix(trace, "/") {
-		trace = "." + string(os.PathSeparator) + trace
-	}
-	output, _ := raftariumCommand(ctx, "view", "--check", trace).Output()
-	match := violatedLine.FindSubmatch(output)
-	if match == nil {
-		return "", false
-	}
-	return string(match[1]), true
 }

@@ -6,7 +6,6 @@ package main
 import (
 	"fmt"
 	"slices"
-	"time"
 )
 
 type retelling struct {
@@ -14,8 +13,11 @@ type retelling struct {
 	end      int64      // when the test was done with its last cluster
 	mistake  *mistake   // the first broken rule that did harm
 	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
-	stall    *mistake   // why a follower had not caught up when the run ended
+	stall    *mistake   // what the cluster was waiting for when the run ended
+	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
+	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
+	unread   bool       // the records did not fit into the memory, so nothing was checked
 	unknown  []string   // what was not recognised, such as "the log"
 }
 
@@ -30,23 +32,24 @@ func (lab *folder) interpret(records []record, detailed bool) *retelling {
 	for i, c := range clusters {
 		s.end = c.end
 		t := newTeller(s, lab)
-		t.meaning, t.actions, t.origin = c.findMeaning(), actionsIn(c), c.origin
+		t.meaning, t.actions, t.origin, t.messages = c.findMeaning(), actionsIn(c), c.origin, c.messages
 		if len(clusters) > 1 {
 			t.label = fmt.Sprint(i+1, " ", c.group)
 		}
 		for _, r := range c.records {
 			t.tell(r)
 		}
-		t.checkProgress(c.end)
+		t.checkProgress()
+		t.judgeSnapshots()
 		s.recognised("the term", t.term != "")
 		s.recognised("the vote", t.vote != "")
 		s.recognised("the log", t.log != nil)
 		s.recognised("the commit index", t.commit != "")
 		s.recognised("matchIndex", t.judgeMatches())
 		s.recognised("the election timer", t.judgeTimers())
-		if remark := c.origin.remark(); remark != "" && i == 0 {
-			s.addRemark(0, "Note: "+remark)
-		}
+	}
+	if len(clusters) > 0 && clusters[0].origin.remark() != "" {
+		s.addRemark(0, "Note: "+clusters[0].origin.remark(), nil)
 	}
 	return s
 }
@@ -72,6 +75,15 @@ type server struct {
 	handling        []*message  // the requests that its handlers have not answered yet
 	numbered        raftLog     // the last result of logIn
 	numberedFrom    *entry
+	started         int64    // when this life began
+	offered         int      // the highest index of those snapshots
+	elected         *message // the first request of its last election
+	oldMatch        *mistake // it leads with a matchIndex of an older term
+	entered         termEntry
+	unsaved         unsaved
+	snapshot        ownSnapshot
+	owes            debts
+	beats           heartbeats
 	promises
 }
 
@@ -83,18 +95,20 @@ type teller struct {
 	actions
 	replies
 	timers
-	origin  origin
-	sites   []site
-	ran     map[int][]*record // by goroutine: its latest sites
-	label   string
-	servers map[int]*server
-	peers   int
-	now     *record
+	snapshotRules
+	messages []*message
+	origin   origin
+	sites    []site
+	ran      map[int][]*record // by goroutine: its latest sites
+	label    string
+	servers  map[int]*server
+	peers    int
+	now      *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
 	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
-		ran: map[int][]*record{}, servers: map[int]*server{}}
+		snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
 }
 
 // add tells an event of a server, and returns its id.
@@ -103,7 +117,7 @@ func (t *teller) add(s *server, kind string, fields ...any) int {
 		return 0
 	}
 	id := len(t.events) + 1
-	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil})
+	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil, t.momentOf(kind)})
 	t.noteCause(s, kind, id)
 	return id
 }
@@ -123,13 +137,17 @@ func (t *teller) tell(r *record) {
 		}
 		t.settle(s)
 		t.add(s, "crash")
-		s.role = "follower"
+		s.role, s.owes, s.snapshot.lagging = "follower", debts{}, nil
 	case "state":
+		base := s.log.base
 		t.raiseTerm(s, t.termIn(r))
+		t.noteTerm(s, r)
+		t.noteUnsavedVote(s, r)
 		t.checkVoteKept(s, r)
 		t.followLog(s, r)
 		t.checkMatches(s, r)
 		t.followCommit(s, r)
+		t.followSnapshot(s, base, r)
 		s.state = r
 		t.settle(s)
 	case "save":
@@ -205,6 +223,12 @@ func (t *teller) start(r *record) {
 		s, kind = &server{number: r.node, name: serverName(r.Server), snapshots: map[int]int{}}, "start"
 		t.servers[r.node] = s
 	}
+	before := s.state
+	s.started, s.entered, s.beats = r.Time, termEntry{}, heartbeats{}
+	delete(t.elections, s.number)
+	for follower := 0; follower < t.peers; follower++ {
+		delete(t.raised, link{s.number, follower})
+	}
 	s.role, s.commit, s.applied, s.waiting, s.handling, s.state = "follower", 0, 0, nil, nil, r
 	if t.term != "" {
 		s.term = t.termIn(r)
@@ -222,14 +246,19 @@ func (t *teller) start(r *record) {
 	}
 	t.add(s, kind, fields...)
 	if kind == "restart" {
-		t.checkRestart(s, r)
+		t.checkRestart(s, before, r)
 	}
+	s.savedVote, s.unsaved, s.snapshot.unsaved = [2]int{t.termIn(r), t.voteIn(r)}, unsaved{}, nil
 }
 
 // settle tells the saves and applies that happened inside the lock, now that the state is known.
 // Only the last save counts: an earlier one may have a new term with the old vote.
 func (t *teller) settle(s *server) {
 	for _, r := range s.waiting {
+		if r == s.save {
+			t.checkSavedSnapshot(s, r)
+		}
+		first := len(t.events)
 		if r.Kind == "apply" {
 			t.apply(s, r)
 		} else if r == s.save && t.vote != "" && t.log != nil {
@@ -240,6 +269,9 @@ func (t *teller) settle(s *server) {
 			}
 			id := t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
 			t.setSource(id, clue{stack: r.Stack})
+		}
+		for i := first; i < len(t.events); i++ {
+			t.events[i].moment = r
 		}
 	}
 	s.waiting = nil
@@ -264,115 +296,4 @@ func (t *teller) apply(s *server, r *record) {
 		s.applied = d.index
 		t.add(s, "apply", "applied", d.index, "entries", []entry{{e.Term, d.index, r.Text}})
 	}
-}
-
-const longestFlight = int64(100 * time.Millisecond)
-
-func (t *teller) call(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	t.raiseTerm(s, m.term)
-	switch {
-	case m.term < s.term: // it was built before the server's term rose
-	case m.kind != "vote":
-		if s.role == "candidate" {
-			t.checkElection(s)
-		}
-		t.setRole(s, "leader")
-		t.checkLeader(s, m)
-	case s.role == "follower":
-		t.setRole(s, "candidate")
-		t.elections[s.number] = &election{term: s.term}
-		t.checkVote(s, m, s.number)
-	}
-	t.noteRequest(s, m)
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2 * m.call.ID, "type", m.kind, "to", m.to, "message_term", m.term, "index", m.index, "entry_term", m.entryTerm}
-	if m.kind == "append" && m.index != unknown {
-		fields = append(fields, "entries", m.entries())
-	}
-	if m.kind == "append" || m.kind == "heartbeat" {
-		fields = append(fields, "leader_commit", m.commit)
-	}
-	t.sent(m, t.add(s, "send", fields...))
-	// The network loses a request at once, although Call returns up to seven seconds later.
-	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
-		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
-	}
-}
-
-func (t *teller) arrival(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
-		s.snapshots[m.index] = m.entryTerm
-	}
-	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
-	s.handling = append(s.handling, m)
-	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
-}
-
-// hasReply reports whether the trace has a type for the reply to this request.
-func (m *message) hasReply() bool { return m.kind != "" && m.kind != "snapshot" }
-
-func (t *teller) reply(s *server, m *message) {
-	defer delete(t.ran, t.now.Goroutine)
-	s.handling = slices.DeleteFunc(s.handling, func(other *message) bool { return other == m })
-	if m.kind != "" && t.term == "" {
-		t.raiseTerm(s, m.replyTerm)
-	}
-	if !m.hasReply() {
-		return
-	}
-	term, index := m.term, unknown
-	t.checkTimer(s, m)
-	switch {
-	case m.granted != 1:
-		term = m.replyTerm
-	case m.kind == "vote":
-		t.raiseTerm(s, m.term)
-		if m.term == s.term {
-			t.add(s, "vote", "candidate", m.call.node, "granted", true)
-		}
-		t.checkVoteStored(s, m)
-		t.checkVote(s, m, m.call.node)
-	default:
-		t.raiseTerm(s, m.term)
-		if m.term == s.term && s.role == "candidate" {
-			t.setRole(s, "follower")
-		}
-		if last, carried := m.lastEntry(); carried && last.Index <= s.log.last() {
-			index = last.Index
-		}
-		t.checkAcknowledgement(s, m)
-	}
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2*m.call.ID + 1, "type", m.kind + "-reply", "to", m.call.node}
-	if m.granted != unknown {
-		fields = append(fields, "reject", m.granted == 0)
-	}
-	t.setSource(t.add(s, "send", append(fields, "message_term", term, "index", index)...), t.clueIn(m, ""))
-}
-
-// outcome tells what became of a request, at its sender `s`.
-func (t *teller) outcome(s *server, m *message, answered bool) {
-	if answered && m.kind != "" && m.reply != nil {
-		t.noteReply(s, m)
-		t.noteAnswer(s, m)
-	}
-	switch {
-	case !m.hasReply() || m.reply == nil || !t.detailed:
-	case answered:
-		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
-		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
-	default:
-		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
-	}
-	delete(t.arrived, m)
 }

@@ -15,6 +15,9 @@ func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") 
 
 // writeRun writes the trace, and with -page also the page.
 func (p *player) writeRun(file string, retelling *retelling) error {
+	if retelling.unread {
+		return errors.New("there is no trace; play the seed on your own computer")
+	}
 	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")
 	}

@@ -16,13 +16,15 @@ import (
 // A site is such a statement.
 type site struct {
 	spot
-	fields []string // the plain names on its left side: log and term for rf.log[i].Term
-	cuts   bool     // it takes the start of a slice
-	timer  string   // the field, if the statement may reset a timer
+	fields    []string // the plain names on its left side: log and term for rf.log[i].Term
+	cuts      bool     // it takes the start of a slice
+	ofMessage bool     // it changes a request or a reply
+	timer     string   // the field, if the statement may reset a timer
 }
 
 var (
-	timerName = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
+	timerName   = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
+	messageName = regexp.MustCompile(`(?i)args?$|req(uest)?$|reply$|resp(onse)?$`)
 	// A length of time is drawn anew, but nothing is reset.
 	durationName = regexp.MustCompile(`(timeout|interval|duration|ms)$`)
 )
@@ -72,6 +74,9 @@ func (s *site) describe(statement ast.Stmt) {
 				continue
 			}
 			s.fields, s.cuts = append(s.fields, names...), s.cuts || contains(value, cutsSlice)
+			if field, ok := target.(*ast.SelectorExpr); ok && len(statement.Lhs) == 1 {
+				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
+			}
 			last := names[len(names)-1]
 			if readsClock(value) || timerName.MatchString(last) && !durationName.MatchString(last) {
 				s.timer = last
@@ -123,15 +128,56 @@ import labtape %q
 func labRan(site int, timer bool) { labtape.Ran(site, timer) }
 `
 
+const delveHelper = `//go:build lab
+
+package %s
+
+import (
+	_ "unsafe"
+
+	_ %q
+)
+
+//go:linkname labRan runtime.labRan
+func labRan(site int, timer bool)
+
+//go:linkname labStep runtime.labStep
+func labStep() bool
+`
+
+// The breakpoint is in the student's own line, so Delve and all editors show that line.
+const stepCall = "if labStep() { labruntime.Breakpoint() }; "
+
+// markSteps adds the calls of a build for Delve, by offset.
+func markSteps(calls map[int]string, set *token.FileSet, file *ast.File) {
+	offset := func(at token.Pos) int { return set.PositionFor(at, false).Offset }
+	eachStatement(file, func(statement ast.Stmt) {
+		switch statement := statement.(type) {
+		case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
+			return
+		case *ast.ForStmt:
+			if len(statement.Body.List) == 0 {
+				calls[offset(statement.Body.Lbrace)+1] = stepCall
+			}
+		}
+		calls[offset(statement.Pos())] = stepCall + calls[offset(statement.Pos())]
+		calls[offset(file.Name.End())] = `; import labruntime "runtime"`
+	})
+}
+
 // markSites puts a call before each site, on the same line. REQUIRES: the overlay has not changed these files yet.
 func (o *overlay) markSites() {
 	o.lab.sites = nil
+	helper := siteHelper
+	if o.purpose == forDelve {
+		helper = delveHelper
+	}
 	for _, dir := range o.lab.ownDirs() {
 		set, files := o.lab.parse(dir)
 		for _, file := range files {
 			// A package main in this folder is a tool of the student's, which the build leaves out.
 			if name := set.PositionFor(file.Pos(), false).Filename; file.Name.Name != "main" && o.lab.isStudents(name) && o.markSitesIn(name, set, file) {
-				o.texts[o.lab.path(dir+"/lab_sites.go")] = fmt.Sprintf(siteHelper, file.Name.Name, path.Join(o.lab.prefix, tapeDir))
+				o.texts[o.lab.path(dir+"/lab_sites.go")] = fmt.Sprintf(helper, file.Name.Name, path.Join(o.lab.prefix, tapeDir))
 			}
 		}
 	}
@@ -139,15 +185,21 @@ func (o *overlay) markSites() {
 
 func (o *overlay) markSitesIn(name string, set *token.FileSet, file *ast.File) (marked bool) {
 	calls := map[int]string{} // by offset
-	var offsets []int
 	eachStatement(file, func(statement ast.Stmt) {
 		at := set.PositionFor(statement.Pos(), false)
 		s := site{spot: spot{name, at.Line}}
 		if s.describe(statement); len(s.fields) > 0 {
-			calls[at.Offset], offsets = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != ""), append(offsets, at.Offset)
+			calls[at.Offset] = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != "")
 			o.lab.sites = append(o.lab.sites, s)
 		}
 	})
+	if o.purpose == forDelve {
+		markSteps(calls, set, file)
+	}
+	var offsets []int
+	for offset := range calls {
+		offsets = append(offsets, offset)
+	}
 	slices.Sort(offsets)
 	var b strings.Builder
 	text, from := o.read(name), 0

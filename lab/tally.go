@@ -17,6 +17,8 @@ type testRow struct {
 	Message     string  `json:"message,omitempty"`
 	Suspicion   bool    `json:"failure_is_suspicion,omitempty"`
 	Seconds     float64 `json:"seconds"`
+
+	next string // the command that plays its failure again
 }
 
 type cause struct {
@@ -29,8 +31,11 @@ type cause struct {
 	Fails     []string `json:"fails"`
 	Unnoticed []string `json:"unnoticed_in"`
 	Checks    []string `json:"fails_in_raftarium"`
+	MayFail   []string `json:"may_fail,omitempty"` // it is a possible cause of these tests' failures
+	Next      string   `json:"next,omitempty"`     // the command that leads to it
 
-	topics []topic
+	topics  []topic
+	gravity gravity
 }
 
 type tally struct {
@@ -44,6 +49,7 @@ type tally struct {
 	Suspicions  []string   `json:"suspicions,omitempty"` // from core check and the campaign
 	NotChecked  []string   `json:"not_recognised"`
 	LeftOut     []string   `json:"left_out"`
+	NotPlayed   []string   `json:"not_played,omitempty"` // until the end: all chosen tests
 
 	byRule map[string]*cause
 	traced bool // a trace has been written
@@ -109,6 +115,11 @@ func (t *tally) causeOf(f finding, test string, seed int) (c *cause, isNew bool)
 		c = &cause{What: f.what, Places: append([]string{}, f.places...), Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
 		t.Causes, isNew = append(t.Causes, c), true
 	}
+	if f.mistake == nil {
+		c.gravity = max(c.gravity, symptom)
+	} else {
+		c.gravity = max(c.gravity, f.mistake.gravity)
+	}
 	if c.topics = joined(c.topics, f.topic); f.rule != "" {
 		t.byRule[f.rule] = c
 	}
@@ -130,10 +141,14 @@ func (t *tally) conclude(o options, err error) {
 	}
 	for _, row := range t.Tests {
 		t.FailedSeeds += len(row.FailedSeeds)
+		t.NotPlayed = slices.DeleteFunc(t.NotPlayed, func(name string) bool { return name == row.Name && row.Seeds > 0 })
 	}
+	t.Tests = slices.DeleteFunc(t.Tests, func(row *testRow) bool { return row.Seeds == 0 })
+	t.rankCauses()
 	for _, c := range t.Causes {
 		c.Unnoticed = slices.DeleteFunc(c.Unnoticed, func(test string) bool { return slices.Contains(c.Fails, test) })
-		if c.Finding = len(c.Fails) == 0 && !o.testsOnly; c.Finding {
+		onlySuspected := c.gravity == symptom && len(c.MayFail) > 0
+		if c.Finding = len(c.Fails) == 0 && !onlySuspected && !o.testsOnly; c.Finding {
 			t.Findings++
 		}
 	}
@@ -152,30 +167,6 @@ func abridged(names []string) string {
 		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 	}
 	return strings.Join(names, ", ")
-}
-
-func (t *tally) print(o options, out *console) {
-	if t.FailedSeeds+t.Findings == 0 && o.seed == 0 {
-		out.line("No seed failed. That does not prove the code correct: data races and slow code only show in `go test -race`.")
-	}
-	if o.testsOnly {
-		return
-	}
-	for i, c := range t.Causes {
-		if len(t.Tests) == 1 {
-			break // the lines above say it all
-		}
-		out.line("Cause %d%s; see %s", i+1, c.where(), c.Test)
-		for _, list := range []struct {
-			label string
-			names []string
-		}{{"fails", c.Fails}, {"unnoticed in", c.Unnoticed}, {"in Raftarium", c.Checks}} {
-			if len(list.names) > 0 {
-				printDetail(out, list.label, abridged(list.names))
-			}
-		}
-	}
-	out.line("%s", t.counts(o.real))
 }
 
 func (t *tally) counts(real bool) string {

@@ -1,37 +1,87 @@
 package main
 
-// Finds a refused request that resets the election timer. The timer is whatever field the accepted
-// requests of a leader reset. A refusal in a new term is left alone, because etcd resets its timer then, too.
+// Finds a request that resets the election timer and should not, or the reverse. The timer is whatever field
+// the accepted requests of a leader reset. A refusal in a new term is left alone, because etcd resets its timer then, too.
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+	"time"
+)
 
 type timers struct {
 	accepted int                 // requests of a leader
 	resets   map[string]int      // by field: how many of those reset it
-	suspects map[string]*mistake // by field
+	refusals map[string]*mistake // by field
 	order    []string
+
+	needless          *mistake // the first election although the leader's requests kept coming
+	needlessElections int
+	quietGrant        *mistake // the first granted vote that has reset nothing
+	resettingGrants   int
+}
+
+// A series of requests from a follower's leader, without a long gap. None of them has run a site of a timer.
+type heartbeats struct {
+	first, last *message
+	count       int
+}
+
+// The labs allow ten heartbeats a second, and their network adds a delay.
+const longestGap = int64(160 * time.Millisecond)
+
+func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
+	b := &s.beats
+	if resets || b.last != nil && (b.last.term != m.term || t.now.Time-b.last.reply.Time > longestGap) {
+		*b = heartbeats{}
+	}
+	if !resets {
+		b.first, b.last, b.count = cmp.Or(b.first, m), m, b.count+1
+	}
+}
+
+// checkNeedlessElection is called when a server starts an election.
+func (t *teller) checkNeedlessElection(s *server) {
+	b := s.beats
+	if b.count < 2 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+		return
+	}
+	t.needlessElections++
+	t.needless = cmp.Or(t.needless, t.mistakeNow(timerReset, t.clueIn(b.last, ""), "%s starts an election %d ms after %s from its leader, the last of %d "+
+		"in a row; each request of the current leader must reset the election timer (§5.2)", s.name,
+		time.Duration(t.now.Time-b.last.reply.Time).Milliseconds(), b.last.handler(), b.count))
 }
 
 func newTimers() timers {
-	return timers{resets: map[string]int{}, suspects: map[string]*mistake{}}
+	return timers{resets: map[string]int{}, refusals: map[string]*mistake{}}
 }
 
 // checkTimer is called when a handler has returned.
 func (t *teller) checkTimer(s *server, m *message) {
 	before := t.arrived[m]
-	accepted := m.kind != "vote" && m.granted == 1
+	accepted := m.kind != "vote" && m.kind != "snapshot" && m.granted == 1
 	refused := m.granted == 0 && t.term != "" && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
 	if accepted {
 		t.accepted++
+	}
+	resets := slices.ContainsFunc(t.ran[t.now.Goroutine], func(r *record) bool { return t.sites[r.ID].timer != "" })
+	switch {
+	case m.kind != "vote" && m.term == s.term:
+		t.noteHeartbeat(s, m, resets)
+	case m.kind == "vote" && m.granted == 1 && resets:
+		t.resettingGrants++
+	case m.kind == "vote" && m.granted == 1 && t.quietGrant == nil:
+		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(t.vote)), "%s grants its vote to server %d, but does not reset its election timer; "+
+			"so it may disturb the election that it has just voted in (figure 2)", s.name, m.call.node)
 	}
 	for _, r := range t.ran[t.now.Goroutine] {
 		switch field := t.sites[r.ID].timer; {
 		case field == "":
 		case accepted:
 			t.resets[field]++
-		case refused && t.suspects[field] == nil:
+		case refused && t.refusals[field] == nil:
 			t.order = append(t.order, field)
-			t.suspects[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
+			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
 				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), m.call.node)
 		}
 	}
@@ -41,10 +91,17 @@ func (t *teller) checkTimer(s *server, m *message) {
 func (t *teller) judgeTimers() bool {
 	isTimer := func(field string) bool { return t.resets[field] > 0 && t.resets[field] >= t.accepted }
 	if i := slices.IndexFunc(t.order, isTimer); i >= 0 {
-		t.keepRisk(t.suspects[t.order[i]])
+		t.keepDeviation(t.refusals[t.order[i]])
+	}
+	// One such election may be a race between the timer and a request.
+	if t.needlessElections > 1 {
+		t.keepRisk(t.needless)
 	}
 	for field := range t.resets {
 		if isTimer(field) {
+			if t.quietGrant != nil && t.resettingGrants == 0 {
+				t.keepDeviation(t.quietGrant)
+			}
 			return true
 		}
 	}

@@ -26,7 +26,7 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if stuck != nil {
 		for _, g := range lab.goroutinesIn(stuck.Text) {
 			if g.id == stuck.ID && len(g.stack) > 0 {
-				return t.mistakeNow(applying, clue{stack: g.stack}, "peer %s has handled nothing for %.1f s, because its goroutine %s",
+				return t.mistakeNow(applying, clue{stack: g.stack, at: stuck}, "peer %s has handled nothing for %.1f s, because its goroutine %s",
 					stuck.Server, seconds(int64(stuck.Count)), waitingFor(g.state))
 			}
 		}

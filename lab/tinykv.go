@@ -110,5 +110,5 @@ func (o *overlay) hookTinyKV() error {
 	o.put(tinyTests+"/lab_harness.go", "tinykv/harness.go")
 	o.put(tinyStore+"/lab_store.go", "tinykv/store.go")
 	o.put(tinyStore+"/message/lab_callback.go", "tinykv/callback.go")
-	return o.patchLibraryWith(after("runtime/panic.go", "func gopanic(e any) {", "if LabPanics != nil { LabPanics(e) };"))
+	return nil
 }

@@ -15,9 +15,10 @@ type event struct {
 	kind      string
 	term      int
 	group     string
-	fields    []any // names and values in turn
-	id, cause int   // 0: none
-	source    *clue // for a send or a save
+	fields    []any   // names and values in turn
+	id, cause int     // 0: none
+	source    *clue   // for a send or a save
+	moment    *record // where a debugger stops; nil for what the test does
 }
 
 // A tick of the trace is 10 ms.
@@ -109,10 +110,12 @@ func (w *traceWriter) event(e event) {
 
 func (lab *folder) traceOf(events []event) []byte {
 	w := &traceWriter{source: lab.source(), senders: map[string]string{}, short: shortCommands(events)}
+	lines := make([]int, len(events)+1) // by id. In the file, an id is the number of its line
 	for i, e := range events {
-		if e.id == 0 {
-			e.id = len(events) + 1 + i
+		if e.id != 0 {
+			lines[e.id] = i + 1
 		}
+		e.id, e.cause = i+1, lines[e.cause]
 		w.event(e)
 	}
 	return w.Bytes()

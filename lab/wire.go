@@ -114,6 +114,12 @@ func (w *wireReader) record(r *record) {
 			r.Peers = w.integer()
 		case "id":
 			r.ID = w.integer()
+		case "snapshot":
+			r.Snapshot = w.integer()
+		case "steps":
+			r.Steps = w.integer()
+		case "step":
+			r.Step = w.integer()
 		case "to":
 			r.To = w.word()
 		case "method":

@@ -34,6 +34,7 @@ import (
 	"html"
 	"io"
 	"io/fs"
+	"net/netip"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -59,22 +60,6 @@ const (
 	exitCannotRun = 2
 )
 
-type options struct {
-	run       *regexp.Regexp
-	seeds     int
-	seed      int // if it is not 0, play only this seed and show its prints
-	jobs      int
-	all       bool
-	real      bool
-	strict    bool
-	testsOnly bool
-	json      bool
-	trace     string
-	page      string        // raftarium.html; empty without -page
-	limit     time.Duration // in the test's time
-	patience  time.Duration // in real time
-}
-
 // `raftarium lab` sets this to how the user starts Raftarium, such as "npx raftarium".
 const commandVariable = "RAFTARIUM_COMMAND"
 
@@ -87,68 +72,17 @@ func ownCommand() string {
 }
 
 var usage = `usage: ` + ownCommand() + ` test [OPTIONS]            plays the lab's tests with many seeds, and checks Raft's rules in each run
+       ` + ownCommand() + ` debug -run TEST -seed N   plays one seed in Delve, and stops in your code at the first broken rule
        ` + ownCommand() + ` core [-o FILE]            builds your Raft as a program for raftarium --core
        ` + ownCommand() + ` class FOLDER [OPTIONS]    tests each hand-in in FOLDER. This runs the students' code with your rights
 
 Exit code 0: all seeds pass. 1: a seed fails, or with -strict there is a finding. 2: it could not run.
-Add -h after test, core or class to see their options.
+Add -h after test, debug, core or class to see their options.
 `
-
-func newFlags(name string, messages io.Writer) *flag.FlagSet {
-	flags := flag.NewFlagSet(name, flag.ContinueOnError)
-	flags.SetOutput(messages)
-	flags.Usage = func() {
-		fmt.Fprint(messages, usage, "\n")
-		flags.PrintDefaults()
-	}
-	return flags
-}
-
-// addSharedOptions adds the options that test and class have in common. It returns the pattern of -run.
-func (o *options) addSharedOptions(flags *flag.FlagSet) *string {
-	flags.IntVar(&o.seeds, "seeds", 20, "play each test with the seeds 1 to `N`")
-	flags.IntVar(&o.jobs, "j", runtime.NumCPU(), "play `N` runs at the same time")
-	flags.BoolVar(&o.all, "all", false, "play all seeds of a test, even after one has failed")
-	flags.BoolVar(&o.strict, "strict", false, "let a finding count as a failure")
-	flags.BoolVar(&o.testsOnly, "tests-only", false, "only play the tests: no rules in passing runs, no held replies, no core check, no campaign")
-	flags.DurationVar(&o.limit, "limit", 4*time.Minute, "end a run after this `time` on the test's clock")
-	flags.DurationVar(&o.patience, "patience", 10*time.Second, "end a run whose clock stands still for this real `time`")
-	return flags.String("run", "", "play the tests that match this `pattern`, as in go test (default: the Raft lab; in TinyKV, 2B and 2C)")
-}
-
-func parseOptions(args []string, messages io.Writer) (o options, err error) {
-	flags := newFlags("test", messages)
-	run := o.addSharedOptions(flags)
-	flags.IntVar(&o.seed, "seed", 0, "play only seed `N`, and show your prints with their times")
-	flags.BoolVar(&o.real, "real", false, "play in real time on all cores; such runs cannot be repeated")
-	flags.BoolVar(&o.json, "json", false, "print one JSON object at the end; the text goes to standard error")
-	flags.StringVar(&o.trace, "trace", "", "write the trace to this `file` or folder; with -seed, even if the run passes")
-	page := flags.Bool("page", false, "also write each trace as one HTML file that opens in a browser")
-	if err := flags.Parse(args); err != nil {
-		return o, err
-	}
-	switch {
-	case flags.NArg() > 0:
-		return o, fmt.Errorf("%q is not an option; to choose tests, write -run %s", flags.Arg(0), flags.Arg(0))
-	case o.seeds < 1 || o.jobs < 1 || o.limit <= 0 || o.patience <= 0:
-		return o, errors.New("-seeds, -j, -limit and -patience must be more than 0")
-	case o.seed < 0 || max(o.seed, o.seeds) > 1e9:
-		return o, errors.New("a seed is a number from 1 to 1000000000")
-	}
-	if *run != "" {
-		if o.run, err = regexp.Compile(*run); err != nil {
-			return o, fmt.Errorf("-run: %w", err)
-		}
-	}
-	if *page {
-		o.page, err = findPage()
-	}
-	return o, err
-}
 
 // testAll reports whether all chosen tests pass.
 func testAll(ctx context.Context, args []string, out *console) (passes bool, err error) {
-	o, err := parseOptions(args, os.Stderr)
+	o, err := parseOptions(args, isTerminal(os.Stdout), os.Stderr)
 	if err != nil {
 		return false, err
 	}
@@ -160,7 +94,7 @@ func testAll(ctx context.Context, args []string, out *console) (passes bool, err
 		err = errCancelled
 	}
 	t.conclude(o, err)
-	if err == nil {
+	if err == nil || err == errCancelled && o.budget > 0 && len(t.Tests) > 0 {
 		t.print(o, out)
 	}
 	if o.json {
@@ -172,7 +106,9 @@ func testAll(ctx context.Context, args []string, out *console) (passes bool, err
 var errCancelled = errors.New("cancelled")
 
 func playAll(ctx context.Context, o options, t *tally, out *console) error {
-	overlay, err := prepare(o.real)
+	// The last runs and their reports take a moment, too.
+	deadline := time.Now().Add(o.budget - min(o.budget/30, 10*time.Second))
+	overlay, err := prepare(o.purpose())
 	if err != nil {
 		return err
 	}
@@ -186,20 +122,35 @@ func playAll(ctx context.Context, o options, t *tally, out *console) error {
 		out.line("beware: %s", warning)
 	}
 	for _, suite := range suites {
+		t.NotPlayed = append(t.NotPlayed, suite.tests...)
+	}
+	var players []*player
+	for _, suite := range suites {
 		out.progress("building %s (the first build takes a minute or two)", suite.dir)
 		program, err := overlay.build(ctx, suite.dir)
 		if err != nil {
 			return err
 		}
 		for _, test := range suite.tests {
-			p := player{options: o, lab: lab, suite: suite, test: test, program: program, work: work, tally: t}
-			if _, err := p.playAndReport(ctx, out); err != nil {
+			p := &player{options: o, lab: lab, suite: suite, test: test, program: program, work: work, tally: t}
+			if o.budget > 0 {
+				players = append(players, p)
+			} else if _, err := p.playAndReport(ctx, out); err != nil {
 				return err
 			}
 		}
 	}
+	e := examiner{o, overlay, t, out}
+	if o.budget > 0 {
+		if err := playWithin(ctx, players, deadline.Add(-e.shareOfBudget(ctx, suites)), out); err != nil {
+			return err
+		}
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, deadline)
+		defer cancel()
+	}
 	if o.seed == 0 && !o.testsOnly {
-		examiner{o, overlay, t, out}.examine(ctx, suites)
+		e.examine(ctx, suites)
 	}
 	return nil
 }
@@ -211,6 +162,8 @@ func runCommand(ctx context.Context, args []string, out *console) (passes bool, 
 	switch args[0] {
 	case "test":
 		return testAll(ctx, args[1:], out)
+	case "debug":
+		return debugSeed(ctx, args[1:], out)
 	case "core":
 		return true, buildCore(ctx, args[1:], out)
 	case "class":
@@ -220,13 +173,13 @@ func runCommand(ctx context.Context, args []string, out *console) (passes bool, 
 		return true, nil
 	}
 	fmt.Fprint(os.Stderr, usage)
-	return false, errors.New("the first word must be test, core or class")
+	return false, errors.New("the first word must be test, debug, core or class")
 }
 
 func run(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	debug.SetGCPercent(400) // records live briefly, and collecting them often would cost more than reading them
+	limitMemory()
 	out := newConsole()
 	passes, err := runCommand(ctx, args, out)
 	if ctx.Err() != nil {
@@ -370,7 +323,7 @@ func serverList(servers []int) string {
 }
 
 // addRemark puts a sentence into the retelling, after all events up to its time.
-func (s *retelling) addRemark(at int64, text string) {
+func (s *retelling) addRemark(at int64, text string, moment *record) {
 	if len(s.events) == 0 {
 		return
 	}
@@ -379,6 +332,154 @@ func (s *retelling) addRemark(at int64, text string) {
 		place--
 	}
 	s.events = slices.Insert(s.events, place, testerEvent(at, s.events[place-1].group, text, "bookmark", true))
+	s.events[place].moment = moment
+}
+
+// ---- budget.go
+
+// Shares a budget of real time among the tests. Every test is played once before any is played twice.
+// After that, the next seed goes to the test that has used the least time.
+
+const (
+	usualSeeds  = 20
+	usualBudget = 3 * time.Minute
+	// The usual budget ends early once each test has had so many seeds.
+	plentyOfSeeds = 100
+)
+
+// A share is what one test has got so far.
+type share struct {
+	*player
+	row            *testRow
+	started, ended int // seeds
+	spent          time.Duration
+	unknown        []string
+}
+
+func (s *share) failed() bool { return len(s.row.FailedSeeds) > 0 }
+
+func (s *share) timeOfASeed() time.Duration { return s.spent / time.Duration(max(1, s.ended)) }
+
+// claim also counts the seeds that are being played.
+func (s *share) claim() time.Duration { return s.timeOfASeed() * time.Duration(s.started) }
+
+// nextShare returns the test whose turn it is, or nil. Quick tests wait at the usual number of seeds until
+// the slow ones have it, too, because those find the most.
+func nextShare(shares []*share, most int, left time.Duration) *share {
+	var open []*share
+	for _, s := range shares {
+		if s.started == 0 {
+			return s
+		}
+		if s.ended > 0 && s.started < most && (s.all || !s.failed()) && s.timeOfASeed() < left {
+			open = append(open, s)
+		}
+	}
+	if len(open) == 0 {
+		return nil
+	}
+	return slices.MinFunc(open, func(a, b *share) int {
+		return cmp.Or(cmp.Compare(min(1, a.started/usualSeeds), min(1, b.started/usualSeeds)), cmp.Compare(a.claim(), b.claim()))
+	})
+}
+
+// A turn is one seed of one test.
+type turn struct {
+	share *share
+	result
+	once bool // it has failed once, but not again
+	took time.Duration
+	err  error
+}
+
+// take plays a seed. The deadline ends neither a test's first seed nor the second look at a failure,
+// which is left out if the test is `known` to fail.
+func (s *share) take(ctx context.Context, seed int, deadline time.Time, known bool) turn {
+	t, begin := turn{share: s}, time.Now()
+	limited, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
+	if seed == 1 {
+		limited = ctx
+	}
+	if t.result, t.err = s.play(limited, seed, s.firstRecording()); t.err == nil && t.failed && !known {
+		var again result
+		if again, t.err = s.inDetail(ctx, t.result, &console{}); t.err == nil {
+			t.result, t.once = again, !again.failed
+		}
+	}
+	t.took = time.Since(begin)
+	return t
+}
+
+// count reports a turn at once if it shows anything.
+func (s *share) count(ctx context.Context, t turn, out *console) error {
+	s.ended, s.spent = s.ended+1, s.spent+t.took
+	if t.err != nil && !t.failed {
+		return t.err
+	}
+	known := s.failed()
+	if s.row.Seeds++; t.failed {
+		s.row.FailedSeeds = append(s.row.FailedSeeds, t.seed)
+		slices.Sort(s.row.FailedSeeds)
+	}
+	switch {
+	case known:
+	case t.err != nil:
+		s.row.Message = s.testersMessage(t.result)
+	case t.once:
+		s.reportOnce(t.result, out)
+	case t.failed:
+		s.reportFailure(ctx, t.result, s.row, "", out)
+	case !s.testsOnly:
+		s.unknown = joined(s.unknown, t.retelling.unknown...)
+		return s.reportUnnoticed(ctx, catch{unnoticed: []result{t.result}}, out)
+	}
+	return t.err
+}
+
+// playWithin plays all tests until the deadline. After an error, the rows have what was played until then.
+func playWithin(ctx context.Context, players []*player, deadline time.Time, out *console) (err error) {
+	o, tally := players[0].options, players[0].tally
+	var shares []*share
+	for _, p := range players {
+		shares = append(shares, &share{player: p, row: tally.addTest(p.test, p.suspicion() != "")})
+	}
+	turns, running, played := make(chan turn, o.jobs), 0, 0
+	ticks := time.NewTicker(time.Second)
+	defer ticks.Stop()
+	for {
+		most := o.seeds
+		if o.endsEarly && slices.ContainsFunc(shares, (*share).failed) {
+			most = usualSeeds // the student has something to mend
+		}
+		if s := nextShare(shares, most, time.Until(deadline)); s != nil && running < o.jobs && err == nil {
+			s.started, running = s.started+1, running+1
+			go func(seed int, known bool) { turns <- s.take(ctx, seed, deadline, known) }(s.started, s.failed())
+			continue
+		}
+		if running == 0 {
+			break
+		}
+		out.progress("%s played, at most %.0f s left; Ctrl+C shows the result so far", players[0].count(played), max(0, time.Until(deadline).Seconds()))
+		select {
+		case <-ticks.C:
+		case t := <-turns:
+			running, played = running-1, played+1
+			if problem := t.share.count(ctx, t, out); problem != context.DeadlineExceeded {
+				err = cmp.Or(err, problem)
+			}
+		}
+	}
+	for _, s := range shares {
+		s.row.Seconds = s.spent.Round(time.Millisecond).Seconds()
+		if s.row.Passes = s.row.Seeds > 0 && !s.failed(); s.row.Passes {
+			s.reportPass(s.row, s.spent, out)
+			s.reportUnknown(s.unknown, out)
+		} else if s.failed() {
+			out.line("%-*s fails%s", nameWidth, s.test, s.failureCounts(s.row, s.spent))
+		}
+	}
+	return err
 }
 
 // ---- causes.go
@@ -465,6 +566,7 @@ type classOptions struct {
 	folder, results string
 	shard, shards   int
 	timeout         time.Duration
+	gradescope      bool
 	passed          []string // the options for `test`
 }
 
@@ -475,10 +577,14 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 	flags.VisitAll(func(f *flag.Flag) { shared = append(shared, f) })
 	flags.StringVar(&o.results, "o", "lab-results", "write the results to this `folder`; a second run skips the hand-ins that are done")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "give up on a hand-in after this real `time`")
+	flags.BoolVar(&o.gradescope, "gradescope", false, "take FOLDER as one hand-in, and always write results.json, within 8 minutes and 768 MB")
 	shard := flags.String("shard", "1/1", "test only every N-th hand-in, starting with the I-th: `I/N`")
 	if err = flags.Parse(args); err == nil && flags.NArg() > 0 {
 		o.folder = flags.Arg(0)
 		err = flags.Parse(flags.Args()[1:])
+	}
+	if o.gradescope = o.gradescope || err != nil && slices.Contains(args, "-gradescope"); o.gradescope {
+		o.fitGradescope(flags)
 	}
 	if err != nil {
 		return o, err
@@ -493,11 +599,15 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 		return o, errors.New("-timeout must be more than 0")
 	}
 	for _, f := range shared {
-		if f.Name != "j" { // the result does not depend on it
+		switch {
+		case f.Name == "j": // the result does not depend on it
+		case f.Name == "budget" && !isGiven(flags, "budget"):
+		case f.Name == "seeds" && !isGiven(flags, "seeds") && isGiven(flags, "budget"):
+		default:
 			o.passed = append(o.passed, "-"+f.Name+"="+f.Value.String())
 		}
 	}
-	_, err = parseOptions(append(o.passed, fmt.Sprint("-j=", o.jobs)), messages)
+	_, err = parseOptions(append(o.passed, fmt.Sprint("-j=", o.jobs)), false, messages)
 	return o, err
 }
 
@@ -617,15 +727,19 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	cmd := exec.CommandContext(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", o.fileOf(h, "")}, o.passed...)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = h.src, &object, &text
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 20*time.Second
+	if o.gradescope {
+		// Go's build starts as many compilers as it has processors.
+		cmd.Env, cmd.WaitDelay = append(os.Environ(), smallMemoryVariable+"=1", "GOMAXPROCS=1", "GOMEMLIMIT=450MiB"), 10*time.Second
+	}
 	if h.src == "" {
-		v.Run.conclude(o.options, errors.New("the hand-in holds no labs"))
+		v.Run.conclude(o.options, errors.New("the hand-in holds no labs; it needs the course's whole folder, with labrpc and raft or raft1, or TinyKV's raft and kv"))
 	} else if ran := cmd.Run(); json.Unmarshal(object.Bytes(), v.Run) != nil {
 		v.Run.conclude(o.options, fmt.Errorf("lab.go ended without a result (%v)", ran))
 	}
-	if ctx.Err() != nil {
+	if ctx.Err() != nil && !o.gradescope {
 		return nil, ctx.Err()
 	}
-	if v.TimedOut = limited.Err() != nil && v.Run.ExitCode == exitCannotRun; v.TimedOut {
+	if v.TimedOut = limited.Err() == context.DeadlineExceeded && v.Run.ExitCode == exitCannotRun; v.TimedOut {
 		v.Run.Error = fmt.Sprintf("it has not ended after %v", o.timeout)
 	}
 	v.Seconds = time.Since(begin).Round(100 * time.Millisecond).Seconds()
@@ -639,6 +753,9 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 // testClass succeeds whatever the hand-ins' results are.
 func testClass(ctx context.Context, args []string, out *console) (passes bool, err error) {
 	o, err := parseClassOptions(args, os.Stderr)
+	if o.gradescope && !errors.Is(err, flag.ErrHelp) {
+		return true, o.gradeOne(ctx, err, out)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -675,7 +792,7 @@ func testClass(ctx context.Context, args []string, out *console) (passes bool, e
 	}
 	out.line("Wrote %s", filepath.Join(o.results, tableName))
 	if len(all) == 1 && verdicts[0] != nil {
-		err = o.writeGradescope(all[0], verdicts[0], out)
+		err = o.reportToGradescope(all[0], verdicts[0], out)
 	}
 	return true, err
 }
@@ -688,9 +805,14 @@ type console struct {
 	terminal bool
 }
 
+func isTerminal(file *os.File) bool {
+	info, err := file.Stat()
+	null, _ := os.Stat(os.DevNull)
+	return err == nil && info.Mode()&os.ModeCharDevice != 0 && !os.SameFile(info, null)
+}
+
 func newConsole() *console {
-	info, err := os.Stderr.Stat()
-	return &console{results: os.Stdout, terminal: err == nil && info.Mode()&os.ModeCharDevice != 0 && os.Getenv("TERM") != "dumb"}
+	return &console{results: os.Stdout, terminal: isTerminal(os.Stderr) && os.Getenv("TERM") != "dumb"}
 }
 
 func (c *console) progress(format string, args ...any) {
@@ -782,7 +904,7 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("%s is a folder; name a file with -o", program)
 	}
-	o, err := prepare(false)
+	o, err := prepare(inFakeTime)
 	if err != nil {
 		return err
 	}
@@ -800,6 +922,578 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	printDetail(out, "break it by hand", "raftarium --core "+command)
 	printDetail(out, "break it by seeds", "raftarium fuzz --seeds 1..20 --core "+command)
 	return nil
+}
+
+// ---- debug.go
+
+// `debug` plays a seed once to find a moment, and then again under Delve, which stops there.
+
+type debugOptions struct {
+	options
+	at     int    // an event of the trace, counted from 1; 0: the first broken rule
+	listen string // empty: Delve uses the terminal
+}
+
+// loopback completes an address. A client of Delve can run any program, so it must stay on this computer.
+func loopback(address string) (string, error) {
+	if !strings.Contains(address, ":") {
+		address = ":" + address
+	}
+	if port, local := strings.CutPrefix(strings.TrimPrefix(address, "localhost"), ":"); local {
+		address = "127.0.0.1:" + port
+	}
+	if parsed, err := netip.ParseAddrPort(address); err != nil || !parsed.Addr().IsLoopback() {
+		return "", errors.New("-listen expects a loopback address with a port, such as 127.0.0.1:2345, because a debugger can run any program")
+	}
+	return address, nil
+}
+
+func parseDebugOptions(args []string, messages io.Writer) (o debugOptions, err error) {
+	flags := newFlags("debug", messages)
+	run := flags.String("run", "", "the test's `name`, or a pattern that matches one test")
+	flags.IntVar(&o.seed, "seed", 0, "play seed `N`")
+	at := flags.String("at", "", "stop at this `event` of the trace (default: at the first broken rule)")
+	flags.StringVar(&o.listen, "listen", "", "wait for VS Code or GoLand at this loopback `address`, such as 127.0.0.1:2345")
+	flags.StringVar(&o.trace, "trace", "", "write the trace of the run under Delve to this `file` or folder")
+	flags.BoolVar(&o.testsOnly, "tests-only", false, "play the seed as test -tests-only does")
+	o.addLimits(flags)
+	if err := flags.Parse(args); err != nil {
+		return o, err
+	}
+	o.at, _ = strconv.Atoi(strings.TrimPrefix(*at, "event:"))
+	switch {
+	case flags.NArg() > 0 || *run == "" || o.seed < 1 || o.seed > mostSeeds:
+		return o, fmt.Errorf("name a test and a seed from 1 to %d, as in: %s debug -run TestFigure8Unreliable3C -seed 17", mostSeeds, ownCommand())
+	case *at != "" && o.at < 1:
+		return o, errors.New("-at expects the number of an event in the trace, from 1 on")
+	case o.limit <= 0 || o.patience <= 0:
+		return o, errors.New("-limit and -patience must be more than 0")
+	}
+	if o.run, err = regexp.Compile(*run); err != nil {
+		return o, fmt.Errorf("-run: %w", err)
+	}
+	if o.listen != "" {
+		o.listen, err = loopback(o.listen)
+	}
+	return o, err
+}
+
+// oneTest takes a whole name as it is, although it may be a part of other names.
+func (lab *folder) oneTest(pattern *regexp.Regexp) (suite, string, error) {
+	suites, err := lab.suites(pattern)
+	if err != nil {
+		return suite{}, "", err
+	}
+	var all []string
+	for _, s := range suites {
+		if slices.Contains(s.tests, pattern.String()) {
+			return s, pattern.String(), nil
+		}
+		all = append(all, s.tests...)
+	}
+	if len(all) > 1 {
+		return suite{}, "", fmt.Errorf("%q matches %s; name one of them", pattern, abridged(all))
+	}
+	return suites[0], all[0], nil
+}
+
+// chooseStop also returns a sentence about the stop.
+func (p *player) chooseStop(r result, event int) (stop, string, error) {
+	events := r.retelling.events
+	switch first := r.firstStop(); {
+	case event > len(events):
+		return stop{}, "", fmt.Errorf("the trace of this seed has only %s; if you have changed your code, play the test again", counted(len(events), "event"))
+	case event > 0:
+		e := events[event-1]
+		if at, found := stopAt(e.moment, r.records); found {
+			return at, fmt.Sprintf("at event %d, at %.3f s: %s", event, seconds(e.time), p.lab.eventWords(e)), nil
+		}
+		return stop{}, "", fmt.Errorf("your code does not run in event %d (%s); choose another one", event, p.lab.eventWords(e))
+	case first != nil:
+		if at, found := stopAt(p.lab.source().momentOf(first), r.records); found {
+			return at, "where this comes about: " + p.describe(first).what, nil
+		}
+	case !r.failed:
+		return stop{0, 1}, "at your first statement, because the seed passes and breaks no rule; -at EVENT stops elsewhere", nil
+	}
+	at, _ := stopAt(lastMoment(r), r.records)
+	what := "the test fails"
+	if cause := r.diagnosis.cause; cause != nil {
+		what = cause.what
+	}
+	return stop{at.goroutine, max(1, at.step)}, "at your last statement before this: " + what, nil
+}
+
+func (lab *folder) eventWords(e event) string {
+	if e.kind == "tester" {
+		return e.fields[1].(string)
+	}
+	words := fmt.Sprint("server ", e.node, ", ", e.kind)
+	if lab.tiny {
+		words = fmt.Sprint("n", e.node, ", ", e.kind)
+	}
+	if i := slices.Index(e.fields, "type"); i >= 0 {
+		words += fmt.Sprint(" ", e.fields[i+1])
+	}
+	return words
+}
+
+// debugSeed reports whether the seed passes.
+func debugSeed(ctx context.Context, args []string, out *console) (passes bool, err error) {
+	o, err := parseDebugOptions(args, os.Stderr)
+	if err != nil {
+		return false, err
+	}
+	delve, err := findDelve()
+	if err != nil {
+		return false, err
+	}
+	overlay, err := prepare(forDelve)
+	if err != nil {
+		return false, err
+	}
+	defer os.RemoveAll(overlay.work)
+	p := player{options: o.options, lab: overlay.lab, work: overlay.work, tally: newTally()}
+	if p.suite, p.test, err = p.lab.oneTest(o.run); err != nil {
+		return false, err
+	}
+	out.progress("building %s for Delve (the first build takes a minute or two)", p.suite.dir)
+	if p.program, err = overlay.build(ctx, p.suite.dir); err != nil {
+		return false, err
+	}
+	out.progress("%s: playing seed %d", p.test, p.seed)
+	first, err := p.play(ctx, p.seed, detailed)
+	if err != nil {
+		return false, err
+	}
+	at, where, err := p.chooseStop(first, o.at)
+	if err != nil {
+		return false, err
+	}
+	if first.failed {
+		out.line("%-*s seed %d fails: %s", nameWidth, p.test, p.seed, p.testersMessage(first))
+	}
+	out.line("Delve stops %s", where)
+	second, err := p.playInDelve(ctx, delve, at, o.listen, out)
+	if err != nil {
+		return false, err
+	}
+	return !first.failed, p.compareRuns(first, second, out)
+}
+
+// compareRuns says whether the run under Delve was the same, and writes its trace.
+func (p *player) compareRuns(first, second result, out *console) error {
+	if second.failed = first.failed; len(second.records) < len(first.records) || first.spins {
+		if p.trace != "" {
+			out.line("The run under Delve has not reached the seed's end, so no trace is written.")
+		}
+		return nil
+	}
+	second.elapsed, second.retelling = first.elapsed, p.lab.interpret(second.records, true)
+	if p.mark(&second); bytes.Equal(p.lab.traceOf(first.retelling.events), p.lab.traceOf(second.retelling.events)) {
+		out.line("The run under Delve had the same trace as without it.")
+	} else {
+		out.line("The run under Delve had another trace than without it. Delve's commands call and set can cause that.")
+	}
+	if p.trace == "" {
+		return nil
+	}
+	return p.writeRun(p.traceFile(p.seed), second.retelling)
+}
+
+// findDelve also looks where `go install` puts programs, which is often not on the PATH.
+func findDelve() (string, error) {
+	if program, err := exec.LookPath("dlv"); err == nil {
+		return program, nil
+	}
+	output, _ := exec.Command("go", "env", "GOBIN", "GOPATH").Output()
+	bin, paths, _ := strings.Cut(strings.TrimSuffix(string(output), "\n"), "\n")
+	home, _, _ := strings.Cut(paths, ":")
+	if program, err := exec.LookPath(cmp.Or(bin, home+"/bin") + "/dlv"); err == nil && len(output) > 0 {
+		return program, nil
+	}
+	return "", errors.New("debug needs Delve; get it with: " + getDelve)
+}
+
+// ---- delve.go
+
+// Plays one seed under Delve, in the terminal or for an editor.
+
+// delveArguments writes Delve's script, if it needs one. The run prints into its file 5.
+func (p *player) delveArguments(listen string) ([]string, error) {
+	// Delve refuses any Go but the three that it was tested with, although it works with more.
+	args := []string{"exec", p.program, "--check-go-version=false", "-r", "stdin:" + os.DevNull, "-r", "stdout:/dev/fd/5", "-r", "stderr:/dev/fd/5"}
+	if listen != "" {
+		// Editors let the program run when they attach, so it must not have reached its stop by then.
+		return append(args, "--headless", "--api-version=2", "--listen", listen), nil
+	}
+	script := filepath.Join(p.work, "delve-script")
+	return append(args, "--allow-non-terminal-interactive", "--init", script), os.WriteFile(script, []byte("continue\n"), 0o600)
+}
+
+func explainDelve(listen string, out *console) {
+	if listen == "" {
+		out.line("Type n for the next line, s to step into a function, p NAME to print, c to go on, and q to quit. The clock waits for you.")
+		return
+	}
+	out.line("Attach to the address below, and the run goes to that stop. The clock waits for you.")
+	printDetail(out, "VS Code", `a configuration with "type": "go", "request": "attach", "mode": "remote", and this "host" and "port"`)
+	printDetail(out, "GoLand", "a configuration Go Remote")
+	printDetail(out, "a terminal", "dlv connect ADDRESS, and then c")
+}
+
+// playInDelve returns the run's prints and records when Delve has ended. Nobody watches the clock, since it stands still in each pause.
+func (p *player) playInDelve(ctx context.Context, delve string, at stop, listen string, out *console) (r result, err error) {
+	r.seed = p.seed
+	args, err := p.delveArguments(listen)
+	if err != nil {
+		return r, err
+	}
+	dir, records, remove, err := p.newRunFiles()
+	if err != nil {
+		return r, err
+	}
+	defer remove()
+	beats, noBeats := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
+	prints, printEnd, err := os.Pipe()
+	if err = errors.Join(noBeats, err); err != nil {
+		return r, err
+	}
+	defer beats.Close()
+	defer prints.Close()
+	cmd := exec.CommandContext(ctx, delve, append(append(args, "--"), p.testArguments()...)...)
+	cmd.Dir, cmd.Env = dir, append(p.environment(p.seed, detailed, dir), "LAB_STOP="+at.String())
+	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = os.Stdout, os.Stderr, []*os.File{beats, records, printEnd}
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 2*time.Second
+	if explainDelve(listen, out); listen == "" {
+		// In Delve, Ctrl+C only pauses the run.
+		signal.Reset(os.Interrupt)
+		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+		cmd.Stdin = os.Stdin
+	}
+	err = cmd.Start()
+	if printEnd.Close(); err != nil {
+		return r, fmt.Errorf("%s cannot be started: %w", delve, err)
+	}
+	output, copied := tail{}, make(chan struct{})
+	go func() {
+		defer close(copied)
+		_, _ = io.Copy(io.MultiWriter(&output, &printReader{each: func(line printed) { p.printLine(out, line) }}), prints)
+	}()
+	err = cmd.Wait()
+	_ = prints.SetReadDeadline(time.Now().Add(time.Second)) // an editor may have left the run going
+	if <-copied; err != nil {
+		return r, errors.New("Delve has failed, for the reason above. If it is older than your Go, get the newest: " + getDelve)
+	}
+	r.prints = splitPrints(output.kept)
+	r.records, err = readRecords(records.Name())
+	return r, err
+}
+
+const getDelve = "go install github.com/go-delve/delve/cmd/dlv@latest"
+
+// ---- diagnosis.go
+
+// Chooses what explains a run best, and marks those moments in its trace.
+
+// A diagnosis is about a failed run. Each part may be nil.
+type diagnosis struct {
+	cause    *finding
+	after    *finding // what then ended the run
+	possible *finding // a wrong step, although nothing shows that it made the test fail
+	// The possible cause is of a kind that leads to this symptom, or there is no other cause.
+	possibleFirst bool
+}
+
+func (d diagnosis) likeliest() *finding {
+	if d.possibleFirst {
+		return d.possible
+	}
+	return d.cause
+}
+
+func (p *player) described(m *mistake) *finding {
+	f := p.describe(m)
+	return &f
+}
+
+// These mistakes let a server read beyond its log, or give the service the wrong entries.
+var damaging = []topic{snapshots, lostEntry, wrongCommit, wrongLog}
+
+func (p *player) diagnose(r result) (d diagnosis) {
+	s := r.retelling
+	end, ended := p.explainEnd(r)
+	if ended {
+		d.after = &end
+	} else {
+		end, ended = p.explainStall(r)
+	}
+	switch {
+	case s.mistake != nil:
+		d.cause = p.described(s.mistake)
+		return d
+	case s.lagging != nil && p.failsToApply(r, end):
+		d.cause = p.described(s.lagging)
+	case ended:
+		d.cause, d.after = &end, nil
+	}
+	// A suspect comes after the risks, and before the deviations.
+	others := slices.Concat(s.brokenRules(), s.suspects)
+	slices.SortStableFunc(others, func(a, b *mistake) int { return int(b.gravity - a.gravity) })
+	damages := slices.IndexFunc(others, func(m *mistake) bool { return slices.Contains(damaging, m.topic) })
+	if damages >= 0 && (end.topic == crashing || end.topic == applying) {
+		d.possible, d.possibleFirst = p.described(others[damages]), true
+	} else if len(others) > 0 {
+		d.possible, d.possibleFirst = p.described(others[0]), d.cause == nil
+	}
+	return d
+}
+
+// failsToApply reports whether the service got the wrong entries, or the code that applies has crashed.
+func (p *player) failsToApply(r result, end finding) bool {
+	source := p.lab.source()
+	return strings.Contains(p.testersMessage(r), "apply") || end.topic == applying || slices.ContainsFunc(end.stack, func(at spot) bool {
+		f := source.functionAt(at)
+		return f != nil && firstUse(f, appliedName) != nil
+	})
+}
+
+// mark completes the trace of a detailed run. It depends on the run alone, so `test` and `debug` number the
+// events alike.
+func (p *player) mark(r *result) {
+	s, source := r.retelling, p.lab.source()
+	marked := s.brokenRules()
+	if r.failed {
+		r.diagnosis = p.diagnose(*r)
+		for _, f := range []*finding{r.diagnosis.cause, r.diagnosis.possible} {
+			if f != nil && f.mistake != nil {
+				marked = joined(marked, f.mistake)
+			}
+		}
+	}
+	for _, m := range marked {
+		label := "A rule is broken: "
+		if m == s.stall && p.lab.tiny {
+			label = "Why the test waits: "
+		} else if slices.Contains(s.suspects, m) {
+			label = "A possible cause: "
+		}
+		s.addRemark(m.time, label+m.what, source.momentOf(m))
+	}
+	if r.failed {
+		s.addRemark(s.end, "The test fails: "+p.testersMessage(*r), lastMoment(*r))
+	}
+	var groups []string
+	for i := 0; i < len(s.events) && !p.real; i++ {
+		if e := &s.events[i]; !slices.Contains(groups, e.group) {
+			groups, e.fields = append(groups, e.group), append(slices.Clip(e.fields), "lab_test", p.test, "lab_seed", r.seed)
+			if p.testsOnly {
+				e.fields = append(e.fields, "lab_tests_only", true)
+			}
+		}
+	}
+}
+
+// eventOf returns the number of a mistake's bookmark, or 0.
+func (s *retelling) eventOf(m *mistake) int {
+	return 1 + slices.IndexFunc(s.events, func(e event) bool {
+		return m != nil && e.kind == "tester" && e.time == m.time && strings.HasSuffix(e.fields[1].(string), m.what)
+	})
+}
+
+// firstStop returns the mistake at which `debug` stops by itself. It is nil if the run's end is meant, or nothing is wrong.
+func (r result) firstStop() *mistake {
+	if f := r.diagnosis.likeliest(); f != nil {
+		return f.mistake
+	}
+	if all := r.retelling.brokenRules(); len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
+var timeOfFinding = regexp.MustCompile(`^(at [\d.]+ s|from [\d.]+ s on), `)
+
+// gist returns what happened, without the time and the advice.
+func gist(what string) string {
+	what, _, _ = strings.Cut(timeOfFinding.ReplaceAllString(what, ""), "; ")
+	return what
+}
+
+// ---- elections.go
+
+// The rules for a candidate, and for terms. The voter's rules are in votes.go.
+
+// An election holds the replies that a candidate has received in one term.
+type election struct {
+	request *message // its first one
+	voters  []int
+	timely  int      // how many of their votes came in time
+	won     *record  // the reply that made those a majority
+	late    *message // a vote of an older term that has arrived in this one
+	unclear bool     // a reply has no field that says yes or no, or was not recorded
+}
+
+// How a server came into its term.
+type termEntry struct {
+	heard   int     // the highest term of any message that has reached it
+	learned bool    // it had heard of this term before
+	line    *clue   // that has set the term
+	kept    bool    // its vote of the last term has stayed
+	newer   *record // a reply with a higher term, which it has not acted on yet
+}
+
+// A server that is still in its old state after this time has ignored a reply.
+const longestHesitation = int64(100 * time.Millisecond)
+
+func (t *teller) noteTerm(s *server, r *record) {
+	if term := t.termIn(r); term > t.termIn(s.state) {
+		s.entered.learned, s.entered.line = s.entered.heard >= term, t.changeOf(r, t.term)
+		s.entered.kept = t.voteIn(r) >= 0 && t.voteIn(r) == t.voteIn(s.state)
+	}
+}
+
+// askForVotes is called when a follower sends RequestVote in its term. The request shows only what the
+// server has sent, so its stored vote decides whether it is a candidate.
+func (t *teller) askForVotes(s *server, m *message) {
+	t.checkUncountedVotes(s)
+	votesForItself := t.vote == "" || t.storedVotes[[3]int{s.number, m.term, s.number}] || t.termIn(s.state) != m.term
+	if !votesForItself && s.entered.learned && t.ownVotes {
+		t.broken(twoLeaders, requestClue(m, "^term$"), "%s asks for votes in term %d, in which it is no candidate; build the request when the election "+
+			"starts, or check the role when you read the term", s.name, m.term)
+		return
+	}
+	vote := s.number
+	if !votesForItself {
+		vote = t.voteIn(s.state)
+	}
+	s.role = "candidate"
+	t.add(s, "role", "role", s.role, "vote", vote)
+	s.elected, s.oldMatch, t.nextSet = m, nil, nil
+	t.elections[s.number] = &election{request: m, unclear: s.entered.line == nil && t.now.Time-s.started < longestReaction}
+	if t.checkVote(s, m, s.number); !votesForItself && s.entered.line != nil {
+		s.voteLost = s.entered.line
+		t.risked(lostVote, *s.entered.line, "%s starts an election for term %d, but does not set %s to itself; so it may vote for another server in "+
+			"that term (figure 2)", s.name, m.term, lastPart(t.vote))
+	}
+}
+
+func (t *teller) noteVoteReply(s *server, m *message) {
+	switch e := t.elections[s.number]; {
+	case e == nil:
+	case m.granted == unknown:
+		e.unclear = true
+	case m.granted == 1 && m.term < e.request.term:
+		e.late = m
+	case m.granted == 1 && m.to != s.number && !slices.Contains(e.voters, m.to):
+		if e.voters = append(e.voters, m.to); t.now.Time-e.request.call.Time < shortestPatience {
+			e.timely++
+		}
+		if e.won == nil && 2*(e.timely+1) > t.peers {
+			e.won = t.now
+		}
+	}
+}
+
+// checkElection is called when a candidate first acts as leader.
+func (t *teller) checkElection(s *server) {
+	e := t.elections[s.number]
+	if delete(t.elections, s.number); e == nil || e.request.term != s.term || e.unclear || 2*(len(e.voters)+1) > t.peers {
+		return
+	}
+	if e.late != nil {
+		t.broken(lateVote, clue{stack: e.late.call.Stack, reads: grantedField, at: e.late.back}, "%s leads term %d with %d of %d votes, after a vote of "+
+			"term %d has arrived late; ignore a reply to a request of an older term (§5.1)", s.name, s.term, len(e.voters)+1, t.peers, e.late.term)
+		return
+	}
+	t.broken(twoLeaders, countingClue(e.request, t.now), "%s leads term %d with %d of %d votes; a leader needs more than half (§5.2)",
+		s.name, s.term, len(e.voters)+1, t.peers)
+}
+
+// checkUncountedVotes is called when a server starts an election. It looks at the one before.
+func (t *teller) checkUncountedVotes(s *server) {
+	e := t.elections[s.number]
+	if e == nil || e.won == nil || e.request.term != s.term-1 || s.entered.heard >= s.term || t.now.Time-e.won.Time < longestHesitation {
+		return
+	}
+	t.keepRisk(t.mistakeAt(e.won, noElection, countingClue(e.request, e.won), "%s has %d of %d votes in term %d, and does not lead; count each vote "+
+		"when it arrives (§5.2)", s.name, e.timely+1, t.peers, e.request.term))
+}
+
+func (t *teller) checkLeader(s *server, m *message) {
+	// A server's very first requests for votes may precede its record, but then its state shows its vote.
+	if vote := t.voteIn(s.state); !t.candidates[[2]int{s.number, m.term}] && len(t.candidates) > 0 && vote != unknown && vote != s.number {
+		where := requestClue(m, "^term$")
+		if s.entered.line != nil && s.entered.line.at != nil && t.now.Time-s.entered.line.at.Time > longestReaction && t.leadsOn(m) {
+			where = *s.entered.line
+		}
+		t.broken(twoLeaders, where, "%s sends %s in term %d, in which it has not asked for votes; it must step down in a new term, and check that it "+
+			"still leads when it builds the request", s.name, m.handler(), m.term)
+		return
+	}
+	if other := t.leaders[m.term]; other != nil && other != s {
+		t.broken(twoLeaders, requestClue(m, "^term$"), "%s sends %s as leader of term %d, but %s leads that term; check how it counts votes, and that it "+
+			"still leads when it builds the request", s.name, m.handler(), m.term, other.name)
+		return
+	}
+	t.leaders[m.term] = s
+}
+
+// leadsOn reports whether the server sends such a request to all others. A single one comes from a late goroutine.
+func (t *teller) leadsOn(first *message) bool {
+	var receivers []int
+	for _, m := range t.messages {
+		if t.mistake == nil && m.call.node == first.call.node && m.term == first.term && m.kind != "vote" {
+			receivers = joined(receivers, m.to)
+		}
+	}
+	return len(receivers) >= t.peers-1
+}
+
+// noteReplyTerm is called for each reply that arrives.
+func (t *teller) noteReplyTerm(s *server, m *message) {
+	s.entered.heard = max(s.entered.heard, m.replyTerm)
+	waits := m.kind == "vote" && s.role == "candidate" || m.kind != "vote" && s.role == "leader"
+	if old := s.entered.newer; waits && m.term == s.term && m.replyTerm > s.term && t.isTimely(m) && (old == nil || old.rpc.replyTerm <= s.term) {
+		s.entered.newer = t.now
+	}
+}
+
+// checkIgnoredTerm is called for each request that a server sends in its term.
+func (t *teller) checkIgnoredTerm(s *server, next *message) {
+	r := s.entered.newer
+	if r == nil || t.term == "" || t.now.Time-r.Time < longestReaction {
+		return
+	}
+	// A candidate that has won meanwhile need not read the other replies.
+	if m := r.rpc; m.replyTerm > s.term && (m.kind == "vote") == (next.kind == "vote") {
+		t.keepRisk(t.mistakeAt(r, oldLeader, replyClue(m, r), "%s gets a reply of term %d to %s, but goes on in term %d; take the newer term, and "+
+			"become a follower (figure 2)", s.name, m.replyTerm, m.handler(), s.term))
+	}
+	s.entered.newer = nil
+}
+
+// checkTermOfReply is called when a handler has returned.
+func (t *teller) checkTermOfReply(s *server, m *message) {
+	switch before := t.arrived[m].term; {
+	case t.term == "" || m.reply.Held || s.termFell != nil:
+	case m.granted == 1 && t.termIn(s.state) < m.term:
+		t.broken(oldLeader, t.clueIn(m, ""), "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
+			s.name, m.handler(), m.term, t.termIn(s.state))
+	case m.granted != 1 && m.term < before && m.replyTerm != unknown && m.replyTerm <= m.term:
+		t.deviates(oldLeader, t.clueIn(m, ""), "%s is in term %d, but its reply to %s of term %d has term %d; the sender needs the newer term to "+
+			"step down (figure 2)", s.name, before, m.handler(), m.term, m.replyTerm)
+	}
+}
+
+// isElected reports whether a candidate has a majority, and has not acted as leader yet.
+func (t *teller) isElected() bool {
+	for number, e := range t.elections {
+		if 2*(len(e.voters)+1) > t.peers && t.servers[number].term == e.request.term {
+			return true
+		}
+	}
+	return false
 }
 
 // ---- examine.go
@@ -904,11 +1598,10 @@ func (e examiner) leaveOut(what, why string) {
 	e.out.line("Left out %s: %s.", what, why)
 }
 
-// examine tests only the parts whose tests were played, since the student may not have written the others yet.
-func (e examiner) examine(ctx context.Context, suites []suite) {
-	const both = "core check and the campaign"
+// scope returns the parts whose tests were chosen, since the student may not have written the others yet, and
+// all parts of the lab. `obstacle` says why nothing can be examined.
+func (e examiner) scope(ctx context.Context, suites []suite) (parts, all []string, obstacle string) {
 	lab := e.overlay.lab
-	var parts, all []string
 	if whole, err := lab.suites(nil); err == nil {
 		all = partsOf(whole[0].tests)
 	}
@@ -920,29 +1613,50 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 	switch {
 	case lab.tiny:
-		e.leaveOut(both, "TinyKV's package raft needs the adapter that `raftarium example tinykv.go` writes")
+		obstacle = "TinyKV's package raft needs the adapter that `raftarium example tinykv.go` writes"
 	case e.real:
-		e.leaveOut(both, "they need fake time")
+		obstacle = "they need fake time"
 	case len(parts) == 0:
-		e.leaveOut(both, "no chosen test belongs to a part of the Raft lab")
+		obstacle = "no chosen test belongs to a part of the Raft lab"
 	case raftariumCommand(ctx, "--version").Run() != nil:
-		e.leaveOut(both, "they need Raftarium, and there is no program raftarium on the PATH")
+		obstacle = "they need Raftarium, and there is no program raftarium on the PATH"
+	}
+	return parts, all, obstacle
+}
+
+// shareOfBudget returns the time that the tests must leave.
+func (e examiner) shareOfBudget(ctx context.Context, suites []suite) time.Duration {
+	if _, _, obstacle := e.scope(ctx, suites); obstacle != "" || e.testsOnly {
+		return 0
+	}
+	return min(e.budget/3, max(e.budget/20, 25*time.Second))
+}
+
+const outOfTime = "the time is up; give more with -budget"
+
+func (e examiner) examine(ctx context.Context, suites []suite) {
+	const both = "core check and the campaign"
+	parts, all, obstacle := e.scope(context.WithoutCancel(ctx), suites)
+	if obstacle != "" {
+		e.leaveOut(both, obstacle)
+		return
+	}
+	e.out.progress("building your Raft as a core")
+	core := filepath.Join(e.overlay.work, "my-raft")
+	err := e.overlay.buildCore(ctx, core, false)
+	if core = shellWord(core); err == nil {
+		err = e.check(ctx, core, parts)
+	}
+	switch {
+	case ctx.Err() == context.Canceled:
+	case ctx.Err() != nil && err != nil:
+		e.leaveOut(both, outOfTime)
+	case err != nil:
+		e.leaveOut(both, oneLine(err.Error()))
+	case !slices.Contains(parts, all[len(all)-1]):
+		e.leaveOut("the campaign", "it needs the whole lab, and no test of the last part was chosen")
 	default:
-		e.out.progress("building your Raft as a core")
-		core := filepath.Join(e.overlay.work, "my-raft")
-		err := e.overlay.buildCore(ctx, core, false)
-		if core = shellWord(core); err == nil {
-			err = e.check(ctx, core, parts)
-		}
-		switch {
-		case ctx.Err() != nil:
-		case err != nil:
-			e.leaveOut(both, oneLine(err.Error()))
-		case !slices.Contains(parts, all[len(all)-1]):
-			e.leaveOut("the campaign", "it needs the whole lab, and no test of the last part was chosen")
-		default:
-			e.campaign(ctx, core)
-		}
+		e.campaign(ctx, core)
 	}
 }
 
@@ -964,6 +1678,13 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 		cmd := raftariumCommand(ctx, "core", "check", "--lab", "--json", "--part", "3"+part, core)
 		cmd.Dir, cmd.Stderr = e.overlay.work, &complaint
 		output, _ := cmd.Output()
+		if ctx.Err() == context.DeadlineExceeded && len(all) > 0 {
+			e.leaveOut("core check from part 3"+part+" on", outOfTime)
+			parts = parts[:slices.Index(parts, part)]
+			break
+		} else if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		if why := misfit.FindString(string(output) + complaint.String()); why != "" {
 			return fmt.Errorf("%s", why)
 		}
@@ -988,16 +1709,31 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 	summary := fmt.Sprintf("%d of %d behaviours hold", holding, len(all))
 	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
 		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
-		e.tally.LeftOut = append(e.tally.LeftOut, "core check: "+counted(unchecked, "behaviour")+" could not be checked")
 	}
 	if last := all[len(all)-1].Part; last != "3"+parts[len(parts)-1] {
 		summary += "; the parts after " + last + " build on these, and are left out"
 	}
 	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
+	e.reportUnchecked(all)
 	for _, b := range failing {
 		e.report("core check", b.Name, fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
 	}
 	return nil
+}
+
+// reportUnchecked gives the names and the reason. It points at no line, since nothing is known to be wrong.
+func (e examiner) reportUnchecked(all []behaviour) {
+	var reasons []string
+	titles := map[string][]string{}
+	for _, b := range all {
+		if why := strings.TrimPrefix(b.Why, "not checked: "); !b.Holds && !b.fails() {
+			reasons, titles[why] = joined(reasons, why), append(titles[why], "“"+b.Text+"”")
+		}
+	}
+	for _, why := range reasons {
+		e.tally.LeftOut = append(e.tally.LeftOut, "core check could not check "+strings.Join(titles[why], ", ")+": "+why)
+		printDetail(e.out, "not checked", abridged(titles[why])+": "+why)
+	}
 }
 
 func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
@@ -1021,6 +1757,8 @@ func (e examiner) campaign(ctx context.Context, core string) {
 	output, err := cmd.CombinedOutput()
 	match := campaignFailure.FindStringSubmatch(string(output))
 	switch {
+	case ctx.Err() == context.DeadlineExceeded:
+		e.leaveOut("the campaign", outOfTime)
 	case ctx.Err() != nil:
 	case misfit.Match(output):
 		e.leaveOut("the campaign", string(misfit.Find(output)))
@@ -1041,12 +1779,16 @@ func (e examiner) campaign(ctx context.Context, core string) {
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
 func (e examiner) report(source, name, title, why string, proven bool, again string) {
+	again = ownCommand() + " core && " + raftariumName() + " " + again
 	h, known := hints[name]
 	if !known {
 		h = snapshotHint
 	}
 	if i := slices.IndexFunc(wrongSteps, func(step wrongStep) bool { return strings.Contains(why, step.words) }); i >= 0 && !slices.Equal(h.topics, wrongSteps[i].topics) {
 		h = wrongSteps[i].hint
+	}
+	if strings.Contains(name, "snapshot") {
+		h.topics = joined(h.topics, snapshots)
 	}
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
@@ -1070,7 +1812,7 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 	}
 	if proven && !doubtful.MatchString(why) {
 		c, _ := e.tally.causeOf(f, source, 0)
-		c.Checks = append(c.Checks, title)
+		c.Checks, c.Next = append(c.Checks, title), again
 		printDetail(e.out, "finding", title+", which the lab's tests did not notice")
 		printFinding(e.out, "what went wrong", explained)
 	} else {
@@ -1078,7 +1820,137 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 		printDetail(e.out, "only a suspicion", title+", but correct code can fail in this way, too")
 		printFinding(e.out, "what happened", explained)
 	}
-	printDetail(e.out, "see the run", ownCommand()+" core && "+raftariumName()+" "+again)
+	printDetail(e.out, "see the run", again)
+}
+
+// ---- exchanges.go
+
+// Retells each request and its reply, and hands them to the rules.
+
+const longestFlight = int64(100 * time.Millisecond)
+
+func (t *teller) call(s *server, m *message) {
+	if m.kind == "" {
+		return
+	}
+	t.raiseTerm(s, m.term)
+	switch {
+	case m.term < s.term: // it was built before the server's term rose
+	case m.kind != "vote":
+		if s.role == "candidate" {
+			t.checkElection(s)
+			t.checkSavedBeforeLeading(s, m)
+		}
+		t.setRole(s, "leader")
+		t.checkLeader(s, m)
+		t.checkFirstMatch(s, m)
+		t.noteAfterSnapshot(s, m)
+	case s.role == "follower" && (s.elected == nil || s.elected.term != m.term || s.elected.call.Time < s.started):
+		t.askForVotes(s, m)
+		t.checkNeedlessElection(s)
+	}
+	if m.term == s.term {
+		t.checkRequest(s, m)
+		t.checkIgnoredTerm(s, m)
+	}
+	t.noteRequest(s, m)
+	if !t.detailed {
+		return
+	}
+	fields := []any{"message", 2 * m.call.ID, "type", m.kind, "to", m.to, "message_term", m.term, "index", m.index, "entry_term", m.entryTerm}
+	if m.kind == "append" && m.index != unknown {
+		fields = append(fields, "entries", m.entries())
+	}
+	if m.kind == "append" || m.kind == "heartbeat" {
+		fields = append(fields, "leader_commit", m.commit)
+	}
+	t.sent(m, t.add(s, "send", fields...))
+	// The network loses a request at once, although Call returns up to seven seconds later.
+	if receiver := t.servers[m.to]; m.arrival == nil && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
+		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
+	}
+}
+
+func (t *teller) arrival(s *server, m *message) {
+	if m.kind == "" {
+		return
+	}
+	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
+		s.snapshots[m.index], s.offered = m.entryTerm, max(s.offered, m.index)
+	}
+	s.entered.heard = max(s.entered.heard, m.term)
+	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
+	s.handling = append(s.handling, m)
+	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
+}
+
+func (t *teller) reply(s *server, m *message) {
+	defer delete(t.ran, t.now.Goroutine)
+	s.handling = slices.DeleteFunc(s.handling, func(other *message) bool { return other == m })
+	if m.kind != "" && t.term == "" {
+		t.raiseTerm(s, m.replyTerm)
+	}
+	if m.kind == "" {
+		return
+	}
+	term, index := m.term, unknown
+	t.checkTimer(s, m)
+	t.checkTermOfReply(s, m)
+	switch {
+	case m.kind == "snapshot":
+		if term = max(m.term, m.replyTerm); m.acceptsSnapshot() {
+			index = m.index
+		}
+	case m.granted != 1:
+		if term = m.replyTerm; m.granted == 0 && m.kind == "vote" {
+			t.checkRefusedVote(s, m)
+		} else if m.granted == 0 {
+			t.checkRefusedAppend(s, m)
+		}
+	case m.kind == "vote":
+		t.raiseTerm(s, m.term)
+		if m.term == s.term {
+			t.add(s, "vote", "candidate", m.call.node, "granted", true)
+		}
+		t.checkVoteStored(s, m)
+		t.checkVote(s, m, m.call.node)
+	default:
+		t.raiseTerm(s, m.term)
+		if m.term == s.term && s.role == "candidate" {
+			t.setRole(s, "follower")
+		}
+		if last, carried := m.lastEntry(); carried && last.Index <= s.log.last() {
+			index = last.Index
+		}
+		t.checkAcknowledgement(s, m)
+	}
+	if !t.detailed {
+		return
+	}
+	fields := []any{"message", 2*m.call.ID + 1, "type", m.kind + "-reply", "to", m.call.node}
+	if m.kind == "snapshot" {
+		fields = append(fields, "reject", !m.acceptsSnapshot())
+	} else if m.granted != unknown {
+		fields = append(fields, "reject", m.granted == 0)
+	}
+	t.setSource(t.add(s, "send", append(fields, "message_term", term, "index", index)...), t.clueIn(m, ""))
+}
+
+// outcome tells what became of a request, at its sender `s`.
+func (t *teller) outcome(s *server, m *message, answered bool) {
+	if answered && m.kind != "" && m.reply != nil {
+		t.noteReply(s, m)
+		t.noteAnswer(s, m)
+	}
+	switch {
+	case m.kind == "" || m.reply == nil || !t.detailed:
+	case answered:
+		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
+	default:
+		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
+	}
+	delete(t.arrived, m)
 }
 
 // ---- explain.go
@@ -1087,10 +1959,12 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 
 // A finding is a sentence, and the places in the student's code that it is about.
 type finding struct {
-	what   string
-	places []string
-	topic  topic // empty unless a rule is broken
-	rule   string
+	what    string
+	places  []string
+	topic   topic
+	rule    string
+	mistake *mistake // nil unless a rule has found it
+	stack   []spot   // of a crash
 }
 
 var (
@@ -1123,6 +1997,8 @@ func (p *player) testersMessage(r result) string {
 	switch {
 	case message != "": // the test failed, and then hung while it cleaned up
 		return oneLine(message)
+	case r.tooLarge:
+		return fmt.Sprintf("the run needs more than %d MB of memory", memory.run>>20)
 	case r.spins:
 		return "the clock stands still"
 	case lastRecord(r.records, "limit") != nil:
@@ -1153,16 +2029,13 @@ func (p *player) explainEnd(r result) (finding, bool) {
 	return finding{}, false
 }
 
-// explain prefers the first broken rule of Raft.
-func (p *player) explain(r result, retelling *retelling) (finding, bool) {
-	if retelling.mistake != nil {
-		return p.describe(retelling.mistake), true
-	}
-	if retelling.stall != nil {
-		return p.describe(retelling.stall), true
-	}
+// explainStall is for a run that the test has given up.
+func (p *player) explainStall(r result) (finding, bool) {
 	if strings.Contains(p.testersMessage(r), "apply out of order") {
 		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true
+	}
+	if r.retelling.stall != nil {
+		return p.describe(r.retelling.stall), true
 	}
 	if limit := lastRecord(r.records, "limit"); limit != nil {
 		return p.explainHang(limit)
@@ -1171,7 +2044,7 @@ func (p *player) explain(r result, retelling *retelling) (finding, bool) {
 }
 
 func (p *player) describe(m *mistake) finding {
-	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule}
+	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule, m, nil}
 }
 
 // A goroutine is one block of a dump of stacks.
@@ -1249,21 +2122,25 @@ func waitingFor(state string) string {
 	return "waits"
 }
 
-// explainDeadlock looks for a Raft's lock that was held for over a second and never released.
-func (p *player) explainDeadlock(r result) (finding, bool) {
-	var stuck []record
-	for _, rec := range r.records {
-		switch rec.Kind {
+// firstStuck returns the record of a Raft's lock that was held for over a second and never released, or nil.
+func firstStuck(records []record) *record {
+	var stuck []*record
+	for i := range records {
+		switch r := &records[i]; r.Kind {
 		case "stuck":
-			stuck = append(stuck, rec)
+			stuck = append(stuck, r)
 		case "released":
-			stuck = slices.DeleteFunc(stuck, func(s record) bool { return s.Server == rec.Server })
+			stuck = slices.DeleteFunc(stuck, func(s *record) bool { return s.Server == r.Server })
 		}
 	}
-	if len(stuck) == 0 || p.lab.tiny {
+	return cmp.Or(stuck...)
+}
+
+func (p *player) explainDeadlock(r result) (finding, bool) {
+	s := firstStuck(r.records)
+	if s == nil || p.lab.tiny {
 		return finding{}, false
 	}
-	s := stuck[0]
 	lockedAt := "an unknown line"
 	if len(s.Stack) > 0 {
 		lockedAt = p.lab.place(s.Stack[0].file, s.Stack[0].line)
@@ -1291,18 +2168,27 @@ func (p *player) explainCrash(r result) (finding, bool) {
 		head, _, _ := strings.Cut(exit.Text, "\n")
 		_, callers, _ := strings.Cut(exit.Text, "\nos.Exit(")
 		if all := p.lab.goroutinesIn(head + "\n" + callers); len(all) > 0 && all[0].inside {
-			return finding{what: serverName(exit.Server) + " ends the program with os.Exit or log.Fatal", places: innermost(all[0].places)}, true
+			return p.crashIn(all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
 		}
 	}
 	prints := allPrints(r)
 	for _, mark := range []string{"\npanic: ", "\nfatal error: "} {
 		if _, dump, found := strings.Cut(prints, mark); found {
 			if all := p.lab.goroutinesIn(dump); len(all) > 0 && len(all[0].places) > 0 {
-				return finding{what: "your code panics", places: innermost(all[0].places)}, true
+				return p.crashIn(all[0], "your code panics"), true
 			}
 		}
 	}
 	return finding{}, false
+}
+
+// crashIn names the caller first if a helper has only done what it was told.
+func (p *player) crashIn(g goroutine, what string) finding {
+	places := p.lab.source().placesIn(g.stack)
+	if len(places) == 0 || p.lab.source().functionAt(g.stack[0]) == nil {
+		places = innermost(g.places)
+	}
+	return finding{what: what, places: places, topic: crashing, stack: g.stack}
 }
 
 func (p *player) explainHang(limit *record) (finding, bool) {
@@ -1312,6 +2198,163 @@ func (p *player) explainHang(limit *record) (finding, bool) {
 		}
 	}
 	return finding{}, false
+}
+
+// ---- failure.go
+
+// Reports a failed seed: its cause first, and then how to see the run and how to debug it.
+
+func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
+	d, file := r.diagnosis, p.traceFile(r.seed)
+	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
+	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
+	if p.noteUnread(r); row.Suspicion {
+		printDetail(out, "only a suspicion", p.suspicion())
+	}
+	if p.repeats(d, r, out) {
+		return
+	}
+	written := p.writeRun(file, r.retelling)
+	if written == nil && d.likeliest() == nil && !p.lab.tiny {
+		if what, found := firstViolation(ctx, file); found {
+			property, _, _ := strings.Cut(what, " ")
+			if d.cause = (&finding{what: what, rule: property}); p.repeats(d, r, out) {
+				return
+			}
+		}
+	}
+	p.printDiagnosis(d, r, out)
+	p.countDiagnosis(d, r, written)
+	p.printRun(out, r, r.firstStop(), written)
+}
+
+func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
+	if d.possibleFirst {
+		printFinding(out, "possible cause", *d.possible)
+	}
+	switch {
+	case d.cause != nil:
+		printFinding(out, "what went wrong", *d.cause)
+	case r.retelling.unread:
+		printDetail(out, "not checked", "the record of this run does not fit into the memory")
+	case d.possible == nil:
+		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
+		printUnknown(out, r.retelling.unknown)
+	}
+	if d.after != nil {
+		printFinding(out, "after that", *d.after)
+	}
+	if d.isAlsoWrong() && p.tally.known(*d.possible) == nil {
+		printFinding(out, "before that", *d.possible)
+	}
+}
+
+// isAlsoWrong reports whether a rule is broken beside the cause. A mere suspect is left out then.
+func (d diagnosis) isAlsoWrong() bool {
+	return d.possible != nil && !d.possibleFirst && d.possible.mistake.gravity != symptom
+}
+
+func (p *player) countDiagnosis(d diagnosis, r result, written error) {
+	if d.cause != nil {
+		c, _ := p.tally.causeOf(*d.cause, p.test, r.seed)
+		c.Fails = joined(c.Fails, p.test)
+		p.noteRun(c, r, d.cause.mistake, written)
+	}
+	if d.possibleFirst || d.isAlsoWrong() {
+		c, _ := p.tally.causeOf(*d.possible, p.test, r.seed)
+		if p.noteRun(c, r, d.possible.mistake, written); d.possibleFirst {
+			c.MayFail = joined(c.MayFail, p.test)
+		}
+	}
+}
+
+// repeats reports a failure whose cause has been explained already.
+func (p *player) repeats(d diagnosis, r result, out *console) bool {
+	if d.likeliest() == nil || p.testsOnly || d.cause != nil && p.tally.known(*d.cause) == nil {
+		return false
+	}
+	known, label := p.tally.known(*d.likeliest()), "what went wrong"
+	switch {
+	case known == nil || d.possibleFirst && (len(known.Fails)+len(known.MayFail) == 0 || known.gravity == deviation):
+		return false // the student needs this run, since it may have another cause
+	case d.possibleFirst:
+		label = "possible cause"
+	default:
+		d.possible = nil
+	}
+	p.countDiagnosis(d, r, os.ErrNotExist)
+	printDetail(out, label, "the same as in "+known.Test+known.where())
+	return true
+}
+
+// sameRunOptions returns the options that a seed needs to be the same run again.
+func (p *player) sameRunOptions() (words string) {
+	if p.testsOnly {
+		words += " -tests-only"
+	}
+	if p.limit != usualLimit {
+		words += " -limit " + p.limit.String()
+	}
+	return words
+}
+
+func (p *player) printsCommand(seed int) string {
+	if p.real || p.seed != 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s test -run '^%s$' -seed %d%s", ownCommand(), p.test, seed, p.sameRunOptions())
+}
+
+// debugCommand stops at the mistake, which may be nil.
+func (p *player) debugCommand(r result, m *mistake) string {
+	command := fmt.Sprintf("%s debug -run %s -seed %d%s", ownCommand(), p.test, r.seed, p.sameRunOptions())
+	if event := r.retelling.eventOf(m); event != 0 && m != r.firstStop() {
+		command += fmt.Sprint(" -at ", event)
+	}
+	return command
+}
+
+// noteRun gives a cause the trace and the command of the run in which it was first seen.
+func (p *player) noteRun(c *cause, r result, m *mistake, written error) {
+	if c.Test != p.test || c.Seed != r.seed {
+		return
+	}
+	if written == nil {
+		c.Trace = p.traceFile(r.seed)
+		c.Next = p.howToSee(c.Trace)
+	}
+	if !p.real {
+		c.Next = p.debugCommand(r, m)
+	}
+}
+
+func (p *player) printRun(out *console, r result, m *mistake, written error) {
+	if written != nil {
+		printDetail(out, "see the run", written.Error())
+	} else {
+		printDetail(out, "see the run", p.howToSee(p.traceFile(r.seed)))
+	}
+	if command := p.printsCommand(r.seed); command != "" {
+		printDetail(out, "with your prints", command)
+	}
+	if !p.real {
+		printDetail(out, "in a debugger", p.debugCommand(r, m))
+	}
+}
+
+var violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
+
+// firstViolation asks Raftarium, if it is installed. It has more checks than lab.go.
+func firstViolation(ctx context.Context, trace string) (string, bool) {
+	if !strings.HasPrefix(trace, "/") {
+		trace = "." + string(os.PathSeparator) + trace
+	}
+	output, _ := raftariumCommand(ctx, "view", "--check", trace).Output()
+	match := violatedLine.FindSubmatch(output)
+	if match == nil {
+		return "", false
+	}
+	return string(match[1]), true
 }
 
 // ---- folder.go
@@ -1502,7 +2545,7 @@ func (lab *folder) suites(pattern *regexp.Regexp) (suites []suite, err error) {
 
 // ---- grades.go
 
-// The files that `class` writes for the teacher: a table, and Gradescope's results.json.
+// The table that `class` writes for the teacher.
 
 const tableName = "class.csv"
 
@@ -1556,9 +2599,7 @@ func (v *verdict) row(name string) []string {
 	for i, count := range []int{len(v.Run.Tests), len(v.Run.Tests) - len(failed), v.Run.FailedSeeds, v.Run.Findings} {
 		row[2+i] = strconv.Itoa(count)
 	}
-	if causes := v.Run.Causes; len(causes) > 0 {
-		row[7], row[8] = causes[0].What, strings.Join(causes[0].Places, ", ")
-	}
+	row[7], row[8] = v.Run.firstCause()
 	row[9] = strings.Join(slices.Concat(v.Run.NotChecked, v.Run.LeftOut), "; ")
 	return row
 }
@@ -1585,6 +2626,53 @@ func (o classOptions) writeTable(all []handIn, verdicts []*verdict) error {
 	return writeWhole(filepath.Join(o.results, tableName), b.Bytes())
 }
 
+// ---- gradescope.go
+
+// Gradescope's results.json. Without that file a student sees only that the autograder has failed.
+
+const gradescopeResults = "/autograder/results"
+
+// fitGradescope changes the defaults. Of its 8 minutes, one is left for building lab.go and for ending a run that hangs.
+func (o *classOptions) fitGradescope(flags *flag.FlagSet) {
+	preset := func(name string, value any) {
+		if !isGiven(flags, name) {
+			_ = flags.Set(name, fmt.Sprint(value))
+		}
+	}
+	preset("timeout", 7*time.Minute)
+	preset("budget", o.timeout-o.timeout/10)
+	preset("seeds", usualSeeds)
+	if preset("j", 1); exists(gradescopeResults) {
+		preset("o", gradescopeResults)
+	}
+}
+
+// gradeOne writes the file first, so that there is one even if this process is killed. `problem` is about the options.
+func (o classOptions) gradeOne(ctx context.Context, problem error, out *console) error {
+	if problem == nil && !exists(o.folder) {
+		problem = fmt.Errorf("there is no folder %s", o.folder)
+	}
+	o.folder, _ = filepath.Abs(o.folder)
+	o.results, _ = filepath.Abs(o.results)
+	excuse := func(why any) error {
+		return o.writeResults([]gradedTest{}, fmt.Sprintf("No test has a result: %v. Please tell your course's staff.", why), 0)
+	}
+	if err := errors.Join(os.MkdirAll(o.results, 0o755), excuse("the autograder was stopped before it had finished")); err != nil {
+		return err
+	}
+	if problem != nil {
+		return errors.Join(problem, excuse(problem))
+	}
+	h := handIn{filepath.Base(o.folder), labsBelow(o.folder)}
+	out.progress("testing %s for at most %v", oneLine(h.name), o.timeout)
+	v, err := o.test(ctx, h)
+	if err != nil {
+		return errors.Join(err, excuse(err))
+	}
+	out.line("%-*s %s (%.0f s)", nameWidth, oneLine(h.name), v.summary(o.testsOnly), v.Seconds)
+	return errors.Join(o.reportToGradescope(h, v, out), o.writeTable([]handIn{h}, []*verdict{v}))
+}
+
 type gradedTest struct {
 	Name     string `json:"name"`
 	Score    int    `json:"score"`
@@ -1600,10 +2688,9 @@ func graded(name string, passes bool, points int, output string) gradedTest {
 	return gradedTest{name, 0, points, "failed", output}
 }
 
-// writeGradescope gives a point for each test. With -strict, there is one more for having no finding.
-func (o classOptions) writeGradescope(h handIn, v *verdict, out *console) error {
-	var tests []gradedTest
-	score := 0
+// points gives one for each test. With -strict, there is one more for having no finding.
+func (o classOptions) points(v *verdict) []gradedTest {
+	tests := []gradedTest{}
 	for _, test := range v.Run.Tests {
 		output := counted(test.Seeds, "seed") + " played"
 		if len(test.FailedSeeds) > 0 {
@@ -1611,33 +2698,56 @@ func (o classOptions) writeGradescope(h handIn, v *verdict, out *console) error 
 		}
 		tests = append(tests, graded(test.Name, test.Passes, 1, output))
 	}
-	if !o.testsOnly && v.Run.ExitCode != exitCannotRun {
-		points, output := 0, counted(v.Run.Findings, "finding")
-		if o.strict {
-			points = 1
-		}
-		for _, c := range v.Run.Causes {
-			if c.Finding {
-				output += "\n" + c.What + c.where()
-			}
-		}
-		tests = append(tests, graded("Raft's rules", v.Run.Findings == 0, points, output))
+	for _, name := range v.Run.NotPlayed {
+		tests = append(tests, graded(name, false, 1, "not played, so it gets no point: "+oneLine(v.Run.Error)))
 	}
+	worth, output := 0, counted(v.Run.Findings, "finding")
+	if o.strict {
+		worth = 1
+	}
+	for _, c := range v.Run.Causes {
+		if c.Finding {
+			output += "\n" + c.What + c.where()
+		}
+	}
+	for _, what := range v.Run.LeftOut {
+		output += "\nLeft out: " + what
+	}
+	switch {
+	case o.testsOnly:
+	case v.Run.ExitCode != exitCannotRun:
+		tests = append(tests, graded("Raft's rules", v.Run.Findings == 0, worth, output))
+	case o.strict:
+		tests = append(tests, graded("Raft's rules", false, worth, "not checked, because the tests did not all run"))
+	}
+	return tests
+}
+
+func (o classOptions) resultsFile() string { return filepath.Join(o.results, "results.json") }
+
+func (o classOptions) writeResults(tests []gradedTest, output string, seconds float64) error {
+	score := 0
 	for _, test := range tests {
 		score += test.Score
 	}
+	object, _ := json.Marshal(map[string]any{"score": score, "execution_time": int(seconds), "output": output, "output_format": "text",
+		"test_output_format": "text", "tests": tests})
+	return writeWhole(o.resultsFile(), append(object, '\n'))
+}
+
+func (o classOptions) reportToGradescope(h handIn, v *verdict, out *console) error {
 	text, _ := os.ReadFile(o.fileOf(h, "output.txt"))
 	output := strings.TrimSpace(string(text))
-	if v.TimedOut || output == "" {
+	if !strings.Contains(output, v.Run.Error) {
 		output = strings.TrimSpace(output + "\n" + v.Run.Error)
 	}
-	object, _ := json.Marshal(map[string]any{"score": score, "execution_time": int(v.Seconds), "output": output, "output_format": "text",
-		"test_output_format": "text", "tests": append([]gradedTest{}, tests...)})
-	file := filepath.Join(o.results, "results.json")
-	if err := writeWhole(file, append(object, '\n')); err != nil {
+	if within, err := filepath.Rel(o.folder, h.src); err == nil && within != "." {
+		output = "The labs are in " + within + ".\n" + output
+	}
+	if err := o.writeResults(o.points(v), output, v.Seconds); err != nil {
 		return err
 	}
-	out.line("Wrote %s", file)
+	out.line("Wrote %s", o.resultsFile())
 	return nil
 }
 
@@ -1758,6 +2868,8 @@ var watchPatches = []patch{
 	after("runtime/chan.go", "\tchanrecv(c, elem, true)", "; labReceived(c, elem)"),
 	{"runtime/chan.go", []string{"return chanrecv(c, elem, false)"}, "if selected, received = chanrecv(c, elem, false); received { labReceived(c, elem) }; return"},
 	after("runtime/select.go", "retc:", "if recvOK { labReceived(cas.c, cas.elem) }"),
+	after("runtime/chan.go", "func chansend1(c *hchan, elem unsafe.Pointer) {", "if LabSends != nil { LabSends(unsafe.Pointer(c)) };"),
+	after("runtime/panic.go", "func gopanic(e any) {", "if LabPanics != nil { LabPanics(e) };"),
 	after("os/proc.go", "func Exit(code int) {", "if runtime.LabExits != nil { runtime.LabExits() };"),
 	after("time/sleep.go", "func AfterFunc(d Duration, f func()) *Timer {", "f = labInherit(f);"),
 	{"runtime/proc.go", []string{"if sched.disable.user && !schedEnabled(gp) {\n\t\t// Scheduling"}, "if labDrop(gp) { goto top }; $0"},
@@ -1803,7 +2915,7 @@ func (o *overlay) patchLibraryAt(version, src string) error {
 		}
 	}
 	patches, added := watchPatches, []string{"runtime", "sync", "time"}
-	if !o.real {
+	if o.purpose != inRealTime {
 		patches, added = append(seedPatches[:len(seedPatches):len(seedPatches)], patches...), append(added, "crypto/rand")
 	}
 	for _, pkg := range added {
@@ -1928,12 +3040,16 @@ func (t *teller) replaceLog(s *server, now raftLog, r *record) {
 			break
 		}
 	}
+	if from <= now.last() {
+		t.checkHandled(s, false)
+	}
 	if from <= s.log.last() {
 		t.add(s, "truncate", "from", from)
 		t.checkTruncation(s, from, r)
 	}
 	if from <= now.last() {
 		t.add(s, "append", "entries", now.entries[from-now.base-1:])
+		t.noteUnsavedEntries(s, from, r)
 		t.checkRepeats(s, now, r)
 		t.checkOrder(s, now, from, r)
 	}
@@ -1948,9 +3064,16 @@ func (t *teller) followCommit(s *server, r *record) {
 	if term, received := s.snapshots[commit]; received && commit > s.commit {
 		t.install(s, commit, term) // some servers raise it before they drop their log
 	}
+	if commit > max(s.log.last(), s.offered, s.state.Fields.get(t.commit)) {
+		t.suspect(t.mistakeNow(wrongCommit, *t.changeOf(r, t.commit), "%s sets its commit index to %d, but its log ends at entry %d; a follower may commit "+
+			"only up to the last entry of the request (figure 2)", s.name, commit, s.log.last()))
+	}
 	if commit = min(commit, s.log.last()); commit > s.commit {
 		t.add(s, "commit", "commit", commit)
 		t.checkCommit(s, commit, r)
+		if e, _ := s.log.at(commit); e.Command != "" && s.owes.apply.index <= max(s.applied, s.log.base) {
+			s.owes.apply = debt{r, commit, t.changeOf(r, t.commit)}
+		}
 		s.commit = commit
 	}
 }
@@ -1966,6 +3089,8 @@ type meaning struct {
 	log                *numbering      // nil: not recognised
 	match              []string        // by server; replies.go tests these
 	storedVotes        map[[3]int]bool // each server, term and vote that a state shows
+	ownVotes           bool            // some candidate stores its own vote
+	castVotes          map[[2]int]bool // each server and term in which it grants a vote or asks for one
 }
 
 // A numbering gives each entry of the slice its index.
@@ -2013,6 +3138,7 @@ func (c *cluster) findMeaning() (m meaning) {
 	if m.term != "" {
 		m.vote = pick(voteName, func(path string) bool { return c.isVote(m.term, path) })
 		m.storedVotes = c.votesIn(m.term, m.vote)
+		m.findCastVotes(c.messages)
 	}
 	// If a field for the term or the vote contradicts the vote requests, some may be pre-votes.
 	if m.term == "" || m.vote == "" && len(matching(fields, voteName)) > 0 {
@@ -2029,6 +3155,20 @@ func (c *cluster) findMeaning() (m meaning) {
 	}
 	c.distrustIndexes(m.log)
 	return m
+}
+
+func (m *meaning) findCastVotes(messages []*message) {
+	m.castVotes = map[[2]int]bool{}
+	for _, rpc := range messages {
+		if rpc.kind != "vote" {
+			continue
+		}
+		candidate := rpc.call.node
+		m.ownVotes = m.ownVotes || m.storedVotes[[3]int{candidate, rpc.term, candidate}]
+		if m.castVotes[[2]int{candidate, rpc.term}] = true; rpc.granted == 1 {
+			m.castVotes[[2]int{rpc.to, rpc.term}] = true
+		}
+	}
 }
 
 // everHad collects a pair of numbers from every state of every server.
@@ -2229,6 +3369,63 @@ func (c *cluster) distrustIndexes(n *numbering) {
 	}
 }
 
+// ---- memory.go
+
+// How much memory the runs and their records may take. Gradescope ends a job that needs more than 768 MB.
+
+// `class -gradescope` sets this for the `test` that it starts.
+const smallMemoryVariable = "LAB_SMALL_MEMORY"
+
+type memoryLimits struct {
+	prints  int // bytes of a run's output that are kept at least
+	garbage int // from here on, a run whose clock stands still collects its garbage
+	run     int // a larger run is ended; 0: no limit
+	records int // larger records are not read; 0: no limit
+}
+
+var memory = memoryLimits{prints: 32 << 20, garbage: 2 << 30}
+
+func limitMemory() {
+	debug.SetGCPercent(400) // records live briefly, and collecting them often would cost more than reading them
+	if os.Getenv(smallMemoryVariable) != "" {
+		memory = memoryLimits{prints: 2 << 20, garbage: 400 << 20, run: 480 << 20, records: 300 << 20}
+		debug.SetMemoryLimit(160 << 20)
+	}
+}
+
+// watchMemory kills a run that grows too large. Call its result when the run has ended, to learn if it did.
+func watchMemory(process *os.Process) (killed func() bool) {
+	if memory.run == 0 {
+		return func() bool { return false }
+	}
+	debug.FreeOSMemory() // the records of the last run must make room
+	ended, verdict := make(chan struct{}), make(chan bool, 1)
+	go func() {
+		for size, resident := 0, 0; resident*os.Getpagesize() <= memory.run; {
+			select {
+			case <-ended:
+				verdict <- false
+				return
+			case <-time.After(10 * time.Millisecond):
+				pages, _ := os.ReadFile(fmt.Sprint("/proc/", process.Pid, "/statm"))
+				_, _ = fmt.Sscan(string(pages), &size, &resident)
+			}
+		}
+		verdict <- process.Kill() == nil
+	}()
+	return func() bool {
+		close(ended)
+		return <-verdict
+	}
+}
+
+// fitsMemory reports whether the records in this file can be read.
+func fitsMemory(records *os.File) bool {
+	const growth = 20 // from the file to the records, their events and the trace
+	info, err := records.Stat()
+	return memory.records == 0 || err == nil && info.Size()*growth <= int64(memory.records)
+}
+
 // ---- messages.go
 
 // The messages between Rafts, and from a Raft to its service. meaning.go tests these readings.
@@ -2237,13 +3434,18 @@ func (c *cluster) distrustIndexes(n *numbering) {
 type message struct {
 	request
 	call, reply   *record
+	arrival, back *record  // of the request at its handler, and of the reply at the caller
+	wrong         *mistake // the receiver has accepted it, and should not have
 	to            int
-	arrives, lost bool // in the whole run: its handler is called; Call returns false
+	lost          bool // Call returns false
 	replyTerm     int
 	granted       int // 1, 0 or unknown
 }
 
 func (m *message) handler() string { return handlerOf(m.call.Method) }
+
+// acceptsSnapshot reads the reply. That of the paper has only a term.
+func (m *message) acceptsSnapshot() bool { return m.granted != 0 && m.replyTerm <= m.term }
 
 // read takes the numbers of the servers that it has seen before.
 func (m *message) read(numbered map[string]int) {
@@ -2314,6 +3516,7 @@ const (
 	timerReset    topic = "timer"
 	truncation    topic = "truncation"
 	wrongLog      topic = "wrong log"
+	wrongRequest  topic = "wrong request"
 	lostEntry     topic = "lost entry"
 	noMajority    topic = "no majority"
 	olderTerm     topic = "commit of an older term"
@@ -2321,39 +3524,84 @@ const (
 	slowSearch    topic = "search"
 	snapshots     topic = "snapshots"
 	applying      topic = "applying"
+	crashing      topic = "crash"
 	lostCallback  topic = "callback"
 	endlessLoop   topic = "endless loop"
 	noElection    topic = "election"
 	noReplication topic = "replication"
 )
 
+// How likely a broken rule is to fail a test.
+type gravity int
+
+const (
+	deviation gravity = iota // it departs from figure 2, and many solutions pass with it
+	symptom                  // the run has stalled or ended here, but the cause may lie elsewhere
+	risk                     // it may do harm later
+	harm
+)
+
 type mistake struct {
-	time  int64
-	topic topic
-	rule  string // the same text for all breaches of one rule
-	what  string
-	clue  clue
+	time    int64
+	topic   topic
+	rule    string // the same text for all breaches of one rule in one handler
+	what    string
+	clue    clue
+	gravity gravity
+	at      *record
 }
 
-func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mistake {
+func (t *teller) mistakeAt(r *record, about topic, c clue, format string, args ...any) *mistake {
 	what := fmt.Sprintf(format, args...)
 	if remark := t.origin.remark(); remark != "" {
 		what += "; " + remark
 	}
-	return &mistake{t.now.Time, about, format, what, c}
+	return &mistake{r.Time, about, format + t.workAt(r), what, c, symptom, r}
+}
+
+func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mistake {
+	return t.mistakeAt(t.now, about, c, format, args...)
+}
+
+// workAt names the request that a record belongs to, so that one handler's mistake does not hide another's.
+func (t *teller) workAt(r *record) string {
+	if r.rpc != nil {
+		return r.rpc.kind
+	}
+	if s := t.servers[r.node]; s != nil {
+		for _, m := range s.handling {
+			if m.arrival.Goroutine == r.Goroutine {
+				return m.kind
+			}
+		}
+	}
+	if m := t.answered[r.Goroutine]; m != nil {
+		return m.kind + "-reply"
+	}
+	return ""
 }
 
 func (s *retelling) keep(m *mistake) {
 	if s.mistake == nil || m.time < s.mistake.time {
-		s.mistake = m
+		s.mistake, m.gravity = m, harm
 	}
 }
 
-func (s *retelling) keepRisk(m *mistake) {
-	if !slices.ContainsFunc(s.risks, func(other *mistake) bool { return other.rule == m.rule }) {
-		s.risks = append(s.risks, m)
+// withFirst adds the first breach of a rule to a list in the order of time.
+func withFirst(list []*mistake, m *mistake) []*mistake {
+	if slices.ContainsFunc(list, func(other *mistake) bool { return other.rule == m.rule }) {
+		return list
 	}
+	list = append(list, m)
+	slices.SortStableFunc(list, func(a, b *mistake) int { return cmp.Compare(a.time, b.time) })
+	return list
 }
+
+func (s *retelling) keepRisk(m *mistake) {
+	m.gravity, s.risks = max(m.gravity, risk), withFirst(s.risks, m)
+}
+func (s *retelling) keepDeviation(m *mistake) { m.gravity, s.risks = deviation, withFirst(s.risks, m) }
+func (s *retelling) suspect(m *mistake)       { s.suspects = withFirst(s.suspects, m) }
 
 func (t *teller) broken(about topic, c clue, format string, args ...any) {
 	t.keep(t.mistakeNow(about, c, format, args...))
@@ -2363,24 +3611,27 @@ func (t *teller) risked(about topic, c clue, format string, args ...any) {
 	t.keepRisk(t.mistakeNow(about, c, format, args...))
 }
 
-func (s *retelling) firstRisk() *mistake {
-	if len(s.risks) == 0 {
-		return nil
-	}
-	return s.risks[0]
+func (t *teller) deviates(about topic, c clue, format string, args ...any) {
+	t.keepDeviation(t.mistakeNow(about, c, format, args...))
 }
 
-// brokenRules leaves out all that came after the first mistake, since it may only follow from that one.
+// brokenRules returns the gravest first, but a risk before the harm that it has done. It leaves out all
+// that came after the first mistake, since it may only follow from that one.
 func (s *retelling) brokenRules() (all []*mistake) {
-	for _, risk := range s.risks {
-		if s.mistake == nil || risk.time <= s.mistake.time {
-			all = append(all, risk)
+	for _, m := range s.risks {
+		if s.mistake == nil || m.time <= s.mistake.time && m.rule != s.mistake.rule {
+			all = append(all, m)
 		}
 	}
-	if s.mistake != nil {
-		all = append(all, s.mistake)
+	slices.SortStableFunc(all, func(a, b *mistake) int { return cmp.Compare(b.gravity, a.gravity) })
+	if s.mistake == nil {
+		return all
 	}
-	return all
+	leadsToIt := 0
+	for leadsToIt < len(all) && all[leadsToIt].topic == s.mistake.topic {
+		leadsToIt++
+	}
+	return slices.Insert(all, leadsToIt, s.mistake)
 }
 
 // breach returns how the run breaks this rule, or nil.
@@ -2395,12 +3646,25 @@ func (s *retelling) breach(rule string) *mistake {
 
 // clueAt points at the line that wrote a field, in the goroutine that made the record.
 func (t *teller) clueAt(r *record, field string) clue {
-	return clue{stack: r.Stack, field: field, ran: t.ran[r.Goroutine]}
+	return clue{stack: r.Stack, field: field, ran: t.ran[r.Goroutine], at: r}
 }
 
 // clueIn points at the line of a request's handler that wrote a field.
 func (t *teller) clueIn(m *message, field string) clue {
-	return clue{handler: "^" + strings.ToLower(strings.ReplaceAll(m.handler(), "_", "")) + "$", field: field, ran: t.ran[t.now.Goroutine]}
+	return clue{handler: "^" + strings.ToLower(strings.ReplaceAll(m.handler(), "_", "")) + "$", field: field, ran: t.ran[t.now.Goroutine], at: m.arrival}
+}
+
+// requestClue points at the line that gave a request one of its fields.
+func requestClue(m *message, field string) clue {
+	return clue{stack: m.call.Stack, builds: field, request: m.kind, at: m.call}
+}
+
+// replyClue points at the code that gets a request's reply.
+func replyClue(m *message, at *record) clue { return clue{stack: m.call.Stack, answers: true, at: at} }
+
+// countingClue points at the code that counts the votes.
+func countingClue(m *message, at *record) clue {
+	return clue{stack: m.call.Stack, counts: true, reads: grantedField, at: at}
 }
 
 // noteSite keeps the latest sites of each goroutine.
@@ -2408,6 +3672,86 @@ func (t *teller) noteSite(r *record) {
 	const most = 256
 	ran := t.ran[r.Goroutine]
 	t.ran[r.Goroutine] = append(ran[max(0, len(ran)-most):], r)
+	isNext := func(field string) bool { return strings.HasPrefix(field, "next") }
+	if m := t.answered[r.Goroutine]; (m == nil || m.kind == "vote") && t.nextSet == nil && slices.ContainsFunc(t.sites[r.ID].fields, isNext) && t.isElected() {
+		t.nextSet = []*record{r}
+	}
+}
+
+// ---- moments.go
+
+// Finds the statement of the student's that belongs to an event or a mistake. A build for Delve counts
+// all statements that run, and each of its records has that count.
+
+// A stop is the first statement that a goroutine runs from a count on. Goroutine 0 stands for any.
+type stop struct{ goroutine, step int }
+
+// String returns the value of LAB_STOP.
+func (s stop) String() string { return fmt.Sprint(s.goroutine, ":", s.step) }
+
+// momentOf returns the record of the event that is being told. A changed field is seen only when the lock
+// is released, so this goes back to the site that changed it.
+func (t *teller) momentOf(kind string) *record {
+	if t.now.Steps == 0 {
+		return t.now
+	}
+	path := map[string]string{"term": cmp.Or(t.term, "term"), "vote": cmp.Or(t.vote, "vote"), "commit": t.commit, "append": t.now.Log, "truncate": t.now.Log}[kind]
+	ran, field := t.ran[t.now.Goroutine], plain(path)
+	for _, mustCut := range []bool{kind == "truncate", false} {
+		for i := len(ran) - 1; i >= 0 && t.now.Time-ran[i].Time < longestReaction; i-- {
+			if one := t.sites[ran[i].ID]; slices.Contains(one.fields, field) && !one.ofMessage && (one.cuts || !mustCut) {
+				return ran[i]
+			}
+		}
+	}
+	return t.now
+}
+
+func (s source) momentOf(m *mistake) *record {
+	if m.clue.lost == notLost && m.clue.reads == "" {
+		return cmp.Or(s.lastWrite(m.clue), m.clue.at, m.at)
+	}
+	return cmp.Or(m.clue.at, m.at)
+}
+
+// lastMoment returns a record for the statement that has ended or stalled a failed run.
+func lastMoment(r result) *record {
+	const wellIntoALoop = 100000
+	if len(r.records) == 0 {
+		return nil
+	}
+	if r.spins {
+		return &record{Step: r.records[len(r.records)-1].Steps + wellIntoALoop}
+	}
+	// The test of Go panics once more with the same value.
+	first := slices.IndexFunc(r.records, func(one record) bool { return one.Kind == "panic" })
+	if stuck := firstStuck(r.records); stuck != nil {
+		return stuck
+	} else if first >= 0 && r.records[first].Step != 0 {
+		return &r.records[first]
+	}
+	last := cmp.Or(lastRecord(r.records, "cleanup"), &r.records[len(r.records)-1])
+	return &record{Step: last.Steps}
+}
+
+// stopAt fails if no statement of the student's belongs to the record, which may be nil.
+func stopAt(r *record, records []record) (stop, bool) {
+	switch {
+	case r == nil || r.Kind == "crash":
+		return stop{}, false
+	case r.Kind == "arrival" || r.Kind == "return" || r.Kind == "loss" && r.rpc != nil:
+		return stop{r.Goroutine, r.Steps + 1}, true
+	case r.Step != 0:
+		return stop{0, r.Step}, true
+	}
+	// The network or the service has made the record, so the server's own last statement is meant.
+	step := 0
+	for i := 0; i < len(records) && &records[i] != r; i++ {
+		if records[i].Server == r.Server && records[i].Kind == "state" {
+			step = max(step, records[i].Step)
+		}
+	}
+	return stop{0, step}, step != 0
 }
 
 // ---- names.go
@@ -2530,6 +3874,115 @@ func readRequest(method string, fields numbers, hasEntries bool) (r request) {
 	return r
 }
 
+// ---- options.go
+
+// The options of `test`, and those that the other commands share with it.
+
+type options struct {
+	run       *regexp.Regexp
+	seeds     int
+	seed      int // if it is not 0, play only this seed and show its prints
+	jobs      int
+	all       bool
+	real      bool
+	strict    bool
+	testsOnly bool
+	json      bool
+	trace     string
+	page      string        // raftarium.html; empty without -page
+	limit     time.Duration // in the test's time
+	patience  time.Duration // in real time
+	budget    time.Duration // of real time for the whole command; 0: the seeds are fixed
+	endsEarly bool          // nobody has asked for the budget, so it need not be used up
+}
+
+const (
+	mostSeeds  = 1000000000
+	usualLimit = 4 * time.Minute
+)
+
+func newFlags(name string, messages io.Writer) *flag.FlagSet {
+	flags := flag.NewFlagSet(name, flag.ContinueOnError)
+	flags.SetOutput(messages)
+	flags.Usage = func() {
+		fmt.Fprint(messages, usage, "\n")
+		flags.PrintDefaults()
+	}
+	return flags
+}
+
+func (o *options) addLimits(flags *flag.FlagSet) {
+	flags.DurationVar(&o.limit, "limit", usualLimit, "end a run after this `time` on the test's clock")
+	flags.DurationVar(&o.patience, "patience", 10*time.Second, "end a run whose clock stands still for this real `time`")
+}
+
+// addSharedOptions adds the options that test and class have in common. It returns the pattern of -run.
+func (o *options) addSharedOptions(flags *flag.FlagSet) *string {
+	flags.IntVar(&o.seeds, "seeds", usualSeeds, "play each test with the seeds 1 to `N`; with -budget, at most those")
+	flags.DurationVar(&o.budget, "budget", 0, "share this real `time` among the tests (default for test at a terminal: 3m, unless -seeds, -json, -strict or -all is given)")
+	flags.IntVar(&o.jobs, "j", runtime.NumCPU(), "play `N` runs at the same time")
+	flags.BoolVar(&o.all, "all", false, "play all seeds of a test, even after one has failed")
+	flags.BoolVar(&o.strict, "strict", false, "let a finding count as a failure")
+	flags.BoolVar(&o.testsOnly, "tests-only", false, "only play the tests: no rules in passing runs, no held replies, no core check, no campaign")
+	o.addLimits(flags)
+	return flags.String("run", "", "play the tests that match this `pattern`, as in go test (default: the Raft lab; in TinyKV, 2B and 2C)")
+}
+
+func isGiven(flags *flag.FlagSet, name string) (given bool) {
+	flags.Visit(func(f *flag.Flag) { given = given || f.Name == name })
+	return given
+}
+
+// chooseBudget leaves the seeds fixed wherever a script may read the result.
+func (o *options) chooseBudget(flags *flag.FlagSet, atTerminal bool) error {
+	switch hasSeeds := isGiven(flags, "seeds"); {
+	case !isGiven(flags, "budget"):
+		if atTerminal && !hasSeeds && !o.json && !o.strict && !o.all && o.seed == 0 {
+			o.budget, o.seeds, o.endsEarly = usualBudget, plentyOfSeeds, true
+		}
+	case o.budget <= 0:
+		return errors.New("-budget must be more than 0, such as 90s or 3m")
+	case o.seed != 0:
+		return errors.New("-seed plays one seed, so it takes no -budget")
+	case !hasSeeds:
+		o.seeds = mostSeeds
+	}
+	return nil
+}
+
+func parseOptions(args []string, atTerminal bool, messages io.Writer) (o options, err error) {
+	flags := newFlags("test", messages)
+	run := o.addSharedOptions(flags)
+	flags.IntVar(&o.seed, "seed", 0, "play only seed `N`, and show your prints with their times")
+	flags.BoolVar(&o.real, "real", false, "play in real time on all cores; such runs cannot be repeated")
+	flags.BoolVar(&o.json, "json", false, "print one JSON object at the end; the text goes to standard error")
+	flags.StringVar(&o.trace, "trace", "", "write the trace to this `file` or folder; with -seed, even if the run passes")
+	page := flags.Bool("page", false, "also write each trace as one HTML file that opens in a browser")
+	if err := flags.Parse(args); err != nil {
+		return o, err
+	}
+	switch {
+	case flags.NArg() > 0:
+		return o, fmt.Errorf("%q is not an option; to choose tests, write -run %s", flags.Arg(0), flags.Arg(0))
+	case o.seeds < 1 || o.jobs < 1 || o.limit <= 0 || o.patience <= 0:
+		return o, errors.New("-seeds, -j, -limit and -patience must be more than 0")
+	case o.seed < 0 || max(o.seed, o.seeds) > mostSeeds:
+		return o, errors.New("a seed is a number from 1 to 1000000000")
+	}
+	if err := o.chooseBudget(flags, atTerminal); err != nil {
+		return o, err
+	}
+	if *run != "" {
+		if o.run, err = regexp.Compile(*run); err != nil {
+			return o, fmt.Errorf("-run: %w", err)
+		}
+	}
+	if *page {
+		o.page, err = findPage()
+	}
+	return o, err
+}
+
 // ---- origin.go
 
 // Some correct solutions count terms from -1, or entries from 0. This file moves their numbers to
@@ -2603,12 +4056,28 @@ func (o origin) remark() string {
 
 const tapeDir = "lab_tape"
 
+// What a build is for.
+type purpose int
+
+const (
+	inFakeTime purpose = iota
+	inRealTime
+	forDelve // in fake time, without optimisation, and it counts the student's statements
+)
+
+func (o options) purpose() purpose {
+	if o.real {
+		return inRealTime
+	}
+	return inFakeTime
+}
+
 // An overlay holds the files that the compiler sees instead of those on the disk (go build -overlay).
 type overlay struct {
-	lab   *folder
-	work  string
-	real  bool
-	texts map[string]string // by the path that they replace; empty: the file is hidden
+	lab     *folder
+	work    string
+	purpose purpose
+	texts   map[string]string // by the path that they replace; empty: the file is hidden
 
 	originals map[string]string // the path that each copy replaces, by the copy's name
 
@@ -2616,7 +4085,7 @@ type overlay struct {
 }
 
 // prepare finds the labs, and makes their overlay in a new folder. The caller removes that folder.
-func prepare(real bool) (*overlay, error) {
+func prepare(why purpose) (*overlay, error) {
 	if runtime.GOOS == "windows" {
 		return nil, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
 	}
@@ -2628,15 +4097,15 @@ func prepare(real bool) (*overlay, error) {
 	if err != nil {
 		return nil, err
 	}
-	o, err := makeOverlay(lab, work, real)
+	o, err := makeOverlay(lab, work, why)
 	if err != nil {
 		os.RemoveAll(work)
 	}
 	return o, err
 }
 
-func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
-	o := &overlay{lab: lab, work: work, real: real, texts: map[string]string{}}
+func makeOverlay(lab *folder, work string, why purpose) (*overlay, error) {
+	o := &overlay{lab: lab, work: work, purpose: why, texts: map[string]string{}}
 	o.markSites()
 	if !lab.hasModule {
 		o.supplyModule()
@@ -2646,6 +4115,7 @@ func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
 	}
 	o.put(tapeDir+"/tape.go", "tape/tape.go")
 	o.put(tapeDir+"/watch.go", "tape/watch.go")
+	o.put(tapeDir+"/steps.go", "tape/steps.go")
 	if lab.tiny {
 		if err := o.hookTinyKV(); err != nil {
 			return nil, err
@@ -2797,7 +4267,7 @@ func (o *overlay) save() error {
 // goCommand prepares a go command that sees the overlay.
 func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *exec.Cmd {
 	tags := "-tags=lab,faketime"
-	if o.real {
+	if o.purpose == inRealTime {
 		tags = "-tags=lab"
 	}
 	cmd := exec.CommandContext(ctx, "go", append([]string{verb, tags, "-overlay", o.file()}, args...)...)
@@ -2810,7 +4280,14 @@ func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *e
 // build compiles the tests of one package, and returns the program's path.
 func (o *overlay) build(ctx context.Context, dir string) (string, error) {
 	program := filepath.Join(o.work, strings.ReplaceAll(dir, "/", "-")+".test")
-	output, err := o.goCommand(ctx, "test", "-c", "-vet=off", "-ldflags=-s -w", "-o", program, "./"+dir).CombinedOutput()
+	args := []string{"-ldflags=-s -w"}
+	if o.purpose == forDelve {
+		args = []string{"-ldflags=-compressdwarf=false"}
+		for _, own := range joined(o.lab.ownDirs(), dir) {
+			args = append(args, "-gcflags=./"+own+"=-N -l")
+		}
+	}
+	output, err := o.goCommand(ctx, "test", append(args, "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
 	if err != nil {
 		return "", o.buildError(dir, output)
 	}
@@ -2884,15 +4361,29 @@ func pageWith(page, name string, trace []byte) []byte {
 
 // A clue points into the source. Its parts are tried from the top down.
 type clue struct {
-	lost  lostField // it was lost in a restart
-	reads string    // a pattern of fields; the lines that read one are meant
-	field string    // a pattern of fields; the lines that write one are meant
-	ran   []*record // the sites that the goroutine has run, the latest last
-	cuts  bool      // of those, one that shortens a slice is meant
+	lost    lostField // it was lost in a restart
+	builds  string    // a pattern of fields; the line that gives one to a request is meant
+	request string    // the kind of that request
+	counts  bool      // the comparison with half of the servers is meant
+	applies bool      // the sends to applyCh are meant
+	reads   string    // a pattern of fields; the lines that read one are meant
+	field   string    // a pattern of fields; the lines that write one are meant
+	orElse  string    // the same, if the goroutine has not just written `field`
+	ran     []*record // the sites that the goroutine has run, the latest last
+	cuts    bool      // of those, one that shortens a slice is meant
+	answers bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
+	exact   bool   // the stack's first line is meant, even in a wrapper
+
+	at *record // where a debugger stops, unless a site in `ran` is meant
 }
+
+// noClue stands for all clues of a brief record.
+var noClue clue
+
+func lastPart(path string) string { return path[strings.LastIndex(path, ".")+1:] }
 
 // A lostField says on which side of a restart a field was lost, as far as the run shows it.
 type lostField int
@@ -2913,7 +4404,7 @@ func exactly(path string) string {
 func (lab *folder) placesOf(c clue) (places []string) {
 	const most = 4
 	s := lab.source()
-	for _, find := range []func(clue) []string{s.aroundRestart, s.readers, s.writers, s.assignments} {
+	for _, find := range []func(clue) []string{s.aroundRestart, s.builders, s.counters, s.appliers, s.readers, s.writers, s.replyReaders, s.assignments} {
 		if places = find(c); len(places) > 0 {
 			break
 		}
@@ -2972,20 +4463,27 @@ func (s source) saves(one site) bool {
 	return f != nil && (calls(f, "Encode") || strings.EqualFold(f.Name.Name, "persist"))
 }
 
-// writers returns the lines that wrote the field in this run, the latest first.
-func (s source) writers(c clue) (places []string) {
-	if c.field == "" {
-		return nil
-	}
-	field := regexp.MustCompile(c.field)
-	for _, mustCut := range []bool{c.cuts, false} {
-		for i := len(c.ran) - 1; i >= 0 && len(places) == 0; i-- {
-			if one := s.lab.sites[c.ran[i].ID]; slices.ContainsFunc(one.fields, field.MatchString) && (one.cuts || !mustCut) && !s.saves(one) {
-				places = s.placesIn(c.ran[i].Stack)
+// lastWrite returns the site that wrote the field last in this run, or nil.
+func (s source) lastWrite(c clue) *record {
+	for _, pattern := range []string{c.field, c.orElse} {
+		field := regexp.MustCompile(pattern)
+		for _, mustCut := range []bool{c.cuts, false} {
+			for i := len(c.ran) - 1; i >= 0 && pattern != ""; i-- {
+				one := s.lab.sites[c.ran[i].ID]
+				if slices.ContainsFunc(one.fields, field.MatchString) && (one.cuts || !mustCut) && !s.saves(one) && (!one.ofMessage || pattern == grantedField) {
+					return c.ran[i]
+				}
 			}
 		}
 	}
-	return places
+	return nil
+}
+
+func (s source) writers(c clue) []string {
+	if r := s.lastWrite(c); r != nil {
+		return s.placesIn(r.Stack)
+	}
+	return nil
 }
 
 // nearby visits the clue's functions, then those that they call, then the callers of a stack's function,
@@ -3025,18 +4523,20 @@ func (s source) assignments(c clue) []string {
 	if c.field == "" {
 		return nil
 	}
+	return s.nearby(c, func(f *ast.FuncDecl) []string { return s.assignmentsIn(f, c) })
+}
+
+func (s source) assignmentsIn(f *ast.FuncDecl, c clue) (places []string) {
 	field := regexp.MustCompile(c.field)
-	return s.nearby(c, func(f *ast.FuncDecl) (places []string) {
-		for _, one := range s.lab.sites {
-			if s.functionAt(one.spot) != f || !slices.ContainsFunc(one.fields, field.MatchString) {
-				continue
-			}
-			if places = append(places, s.placeAt(f, one.spot)); c.cuts && one.cuts {
-				places = slices.Insert(places, 0, s.placeAt(f, one.spot))
-			}
+	for _, one := range s.lab.sites {
+		if s.functionAt(one.spot) != f || !slices.ContainsFunc(one.fields, field.MatchString) {
+			continue
 		}
-		return places
-	})
+		if places = append(places, s.placeAt(f, one.spot)); c.cuts && one.cuts {
+			places = slices.Insert(places, 0, s.placeAt(f, one.spot))
+		}
+	}
+	return places
 }
 
 var printName = regexp.MustCompile(`(?i)print|debug|^log|(info|warn|error|fatal|panic|trace)f?$`)
@@ -3079,6 +4579,27 @@ func (s source) readers(c clue) []string {
 	})
 }
 
+// firstUse returns where a function first names such a field, except to print it.
+func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
+	ast.Inspect(f, func(node ast.Node) bool {
+		if found == nil && isField(node, name) {
+			found = node
+		}
+		call, isCall := node.(*ast.CallExpr)
+		return found == nil && !(isCall && printName.MatchString(lastName(call.Fun)))
+	})
+	return found
+}
+
+// undoesReading reports whether a site has run after the function that reads the disk.
+func (s source) undoesReading(c clue, last *record) bool {
+	reads := func(r *record) bool {
+		f := s.functionAt(s.lab.sites[r.ID].spot)
+		return f != nil && calls(f, "Decode")
+	}
+	return !reads(last) && slices.ContainsFunc(c.ran[:slices.Index(c.ran, last)], reads)
+}
+
 // aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
 func (s source) aroundRestart(c clue) []string {
 	if c.lost == notLost {
@@ -3089,7 +4610,7 @@ func (s source) aroundRestart(c clue) []string {
 	side := func(method string) (places []string, names bool) {
 		for _, f := range s.functions {
 			if at := firstCall(f, method); at != nil && len(places) == 0 {
-				if field := firstNode(f, func(node ast.Node) bool { return isField(node, name) }); field != nil {
+				if field := firstUse(f, name); field != nil {
 					at, names = field, true
 				}
 				places = []string{s.placeIn(f, at.Pos())}
@@ -3103,8 +4624,8 @@ func (s source) aroundRestart(c clue) []string {
 		saving = append(saving, line)
 	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
-	if c.lost == notReadBack && reads {
-		reading = append(s.writers(c), reading...)
+	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves && s.undoesReading(c, last)) {
+		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
 	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {
 		return append(reading, saving...)
@@ -3131,12 +4652,131 @@ func (s source) unwrapped(c clue) clue {
 	for len(c.stack) > 1 && s.functionAt(c.stack[0]) == nil {
 		c.stack = c.stack[1:]
 	}
-	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil {
-		if f := s.functionAt(c.stack[0]); f != nil && len(f.Body.List) <= longestWrapper {
+	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil && !c.exact {
+		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
 			c.stack = c.stack[1:]
 		}
 	}
 	return c
+}
+
+// ---- places_of_messages.go
+
+// Finds the lines that build a request, read a reply, count votes, or send to applyCh.
+
+var (
+	replyName    = regexp.MustCompile(`(?i)repl(y|ies)|resp|result|^res$|^rep$`)
+	majorityName = regexp.MustCompile(`(?i)major|quorum|half`)
+	requestTypes = map[string]string{"vote": "vote", "append": "append|beat", "heartbeat": "beat", "snapshot": "snap"}
+)
+
+// builders returns the lines that give the field to a request of this kind.
+func (s source) builders(c clue) []string {
+	if c.builds == "" {
+		return nil
+	}
+	field, kind := regexp.MustCompile(c.builds), regexp.MustCompile("(?i)"+requestTypes[c.request])
+	return s.nearby(s.unwrapped(c), func(f *ast.FuncDecl) (places []string) {
+		var whole []string // requests whose fields have no names, or are set later
+		ast.Inspect(f, func(node ast.Node) bool {
+			literal, ok := node.(*ast.CompositeLit)
+			if !ok || !kind.MatchString(lastName(literal.Type)) || replyName.MatchString(lastName(literal.Type)) {
+				return true
+			}
+			whole = append(whole, s.placeIn(f, literal.Pos()))
+			for _, element := range literal.Elts {
+				if pair, ok := element.(*ast.KeyValueExpr); ok && field.MatchString(plain(lastName(pair.Key))) {
+					places = append(places, s.placeIn(f, pair.Pos()))
+				}
+			}
+			return true
+		})
+		for _, one := range s.lab.sites {
+			if one.ofMessage && !isHandler(f) && slices.ContainsFunc(one.fields, field.MatchString) && s.functionAt(one.spot) == f {
+				places = append(places, s.placeAt(f, one.spot))
+			}
+		}
+		if len(places) == 0 {
+			return whole
+		}
+		return places
+	})
+}
+
+// replyReaders returns the function that the caller hands its reply to, or else the call.
+func (s source) replyReaders(c clue) []string {
+	c = s.unwrapped(c)
+	f := s.functionOf(c)
+	if !c.answers || f == nil {
+		return nil
+	}
+	isReply := func(e ast.Expr) bool {
+		if pointer, ok := e.(*ast.UnaryExpr); ok {
+			e = pointer.X
+		} else if value, ok := e.(*ast.StarExpr); ok {
+			e = value.X
+		}
+		name, ok := e.(*ast.Ident)
+		return ok && replyName.MatchString(name.Name)
+	}
+	next := firstNode(f, func(node ast.Node) bool {
+		call, ok := node.(*ast.CallExpr)
+		return ok && s.set.Position(call.Pos()).Line > c.stack[0].line && slices.ContainsFunc(call.Args, isReply) && !printName.MatchString(lastName(call.Fun))
+	})
+	place := s.placeAt(f, c.stack[0])
+	if next != nil {
+		if other := s.named(lastName(next.(*ast.CallExpr).Fun)); other != nil && !calls(other, "Call") {
+			f, place = other, s.placeIn(other, other.Pos())
+		}
+	}
+	if c.field == "" {
+		return []string{place}
+	}
+	return append(s.assignmentsIn(f, c), place)
+}
+
+func namesMajority(node ast.Node) bool {
+	isTwo := func(e ast.Expr) bool {
+		number, ok := e.(*ast.BasicLit)
+		return ok && number.Value == "2"
+	}
+	switch node := node.(type) {
+	case *ast.Ident:
+		return majorityName.MatchString(node.Name)
+	case *ast.BinaryExpr:
+		return (node.Op == token.QUO || node.Op == token.MUL) && (isTwo(node.X) || isTwo(node.Y))
+	}
+	return false
+}
+
+// counters returns the lines that compare a number with half of the servers. Those for the commit are left out.
+func (s source) counters(c clue) []string {
+	if !c.counts {
+		return nil
+	}
+	match := regexp.MustCompile("^match")
+	return s.nearby(s.unwrapped(c), func(f *ast.FuncDecl) (places []string) {
+		if firstUse(f, match) != nil && !contains(f, func(node ast.Node) bool {
+			name, ok := node.(*ast.Ident)
+			return ok && strings.Contains(strings.ToLower(name.Name), "vote")
+		}) {
+			return nil
+		}
+		ast.Inspect(f, func(node ast.Node) bool {
+			if test, ok := node.(*ast.BinaryExpr); ok && test.Op.Precedence() == token.EQL.Precedence() && contains(test, namesMajority) {
+				places = append(places, s.placeIn(f, test.Pos()))
+			}
+			return true
+		})
+		return places
+	})
+}
+
+func (s source) appliers(c clue) []string {
+	if !c.applies {
+		return nil
+	}
+	return append(s.writers(c), s.lab.sendsToApplyChannel()...)
 }
 
 func (lab *folder) sendsToApplyChannel() (places []string) {
@@ -3172,24 +4812,21 @@ const (
 	detailed   = "detailed"
 )
 
-type printed struct {
-	at   time.Duration // on the test's clock; 0 in real time
-	text string        // one line
-}
-
 type result struct {
 	seed      int
 	failed    bool
 	spins     bool          // the clock stood still
+	tooLarge  bool          // it was ended for its memory
 	elapsed   time.Duration // on the test's clock
 	prints    []printed
 	records   []record   // only if the run was recorded
 	retelling *retelling // likewise
+	diagnosis diagnosis  // only if it failed, and the record is detailed
 }
 
 func (p *player) environment(seed int, recording, dir string) []string {
 	// The testers of 2025 and later would write pictures of a failed run.
-	env := append(os.Environ(), "LAB_LIMIT="+p.limit.String(), "VIS_ENABLE=never", "GOTRACEBACK=single", "LAB_SEED=", "LAB_HOLD=",
+	env := append(os.Environ(), "LAB_LIMIT="+p.limit.String(), "VIS_ENABLE=never", "GOTRACEBACK=single", "LAB_SEED=", "LAB_HOLD=", "LAB_STOP=",
 		"LAB_RECORD="+recording, "TMPDIR="+dir) // TinyKV's temporary folders get their names from the seed
 	if seed%2 == 0 && !p.real && !p.testsOnly {
 		env = append(env, "LAB_HOLD=1")
@@ -3203,44 +4840,43 @@ func (p *player) environment(seed int, recording, dir string) []string {
 		env = append(env, "GODEBUG="+strings.TrimPrefix(os.Getenv("GODEBUG")+","+noLabels, ","))
 	} else {
 		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", fmt.Sprint("GOMEMLIMIT=", memory.garbage),
+			"GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
 	}
 	return env
 }
 
-// A tail keeps the last 32 MiB or more of what is written. A loop may print without end.
-type tail struct{ kept []byte }
-
-func (t *tail) Write(b []byte) (int, error) {
-	const least = 32 << 20
-	if len(t.kept) > 2*least {
-		t.kept = append(t.kept[:0], t.kept[len(t.kept)-least:]...)
+// newRunFiles makes an empty folder, because some solutions write logs where they are started, and a file for the records.
+func (p *player) newRunFiles() (dir string, records *os.File, remove func(), err error) {
+	if dir, err = os.MkdirTemp(p.work, "run"); err != nil {
+		return "", nil, nil, err
 	}
-	t.kept = append(t.kept, b...)
-	return len(b), nil
+	records, err = os.Create(dir + ".records")
+	return dir, records, func() {
+		records.Close()
+		os.Remove(dir + ".records")
+		os.RemoveAll(dir)
+	}, err
+}
+
+func (p *player) testArguments() []string {
+	return []string{"-test.run", "^" + p.test + "$", "-test.timeout", "0", "-test.v"}
 }
 
 func (p *player) play(ctx context.Context, seed int, recording string) (result, error) {
 	r := result{seed: seed}
-	// The run gets an empty folder, because some solutions write logs where they are started.
-	dir, err := os.MkdirTemp(p.work, "run")
+	dir, records, remove, err := p.newRunFiles()
 	if err != nil {
 		return r, err
 	}
-	defer os.RemoveAll(dir)
-	records, err := os.CreateTemp(p.work, "records")
-	if err != nil {
-		return r, err
-	}
-	defer os.Remove(records.Name())
-	defer records.Close()
+	defer remove()
 	beats, beatEnd, err := os.Pipe()
 	if err != nil {
 		return r, err
 	}
 	defer beats.Close()
 	var output tail
-	cmd := exec.CommandContext(ctx, p.program, "-test.run", "^"+p.test+"$", "-test.timeout", "0", "-test.v")
+	cmd := exec.CommandContext(ctx, p.program, p.testArguments()...)
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, p.environment(seed, recording, dir), &output, &output
 	cmd.ExtraFiles = []*os.File{beatEnd, records}
 	err = cmd.Start()
@@ -3248,16 +4884,26 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	if err != nil {
 		return r, err
 	}
+	killed := watchMemory(cmd.Process)
 	r.elapsed, r.spins = p.followClock(beats, cmd.Process)
 	r.failed = cmd.Wait() != nil
-	if ctx.Err() != nil {
-		return r, ctx.Err()
+	// Ctrl+C reaches the run, too, and may end it before this program has noticed.
+	if status, ok := cmd.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGINT {
+		time.Sleep(200 * time.Millisecond)
+	}
+	if r.tooLarge = killed(); ctx.Err() != nil {
+		return result{seed: seed}, ctx.Err()
 	}
 	r.prints = splitPrints(output.kept)
-	// A brief record of a failed run may lack its end.
-	if recording == detailed || recording == brief && !r.failed {
+	switch {
+	case recording == unrecorded || recording == brief && r.failed: // a brief record of a failed run may lack its end
+	case !fitsMemory(records):
+		r.retelling = &retelling{detailed: true, unread: true}
+	default:
 		r.records, err = readRecords(records.Name())
-		r.retelling = p.lab.interpret(r.records, recording == detailed)
+		if r.retelling = p.lab.interpret(r.records, recording == detailed); recording == detailed {
+			p.mark(&r)
+		}
 	}
 	return r, err
 }
@@ -3290,40 +4936,88 @@ func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.
 	}
 }
 
-// splitPrints splits the output into lines. In fake time, Go puts a header before each write: a mark,
-// the time in 8 bytes, and the length in 4.
-func splitPrints(output []byte) (prints []printed) {
-	const mark, headerSize = "\x00\x00PB", 16
-	var begin, now uint64
-	var line []byte
-	var lineAt time.Duration
-	for len(output) > 0 {
-		size := len(output)
-		if bytes.HasPrefix(output, []byte(mark)) && size >= headerSize {
-			if now = binary.BigEndian.Uint64(output[4:]); begin == 0 {
-				begin = now
-			}
-			size = min(size-headerSize, int(binary.BigEndian.Uint32(output[12:])))
-			output = output[headerSize:]
-		} else if next := bytes.Index(output[1:], []byte(mark)); next >= 0 {
-			size = next + 1
-		}
-		for _, c := range output[:size] {
-			if len(line) == 0 {
-				lineAt = time.Duration(now - begin)
-			}
-			if c != '\n' {
-				line = append(line, c)
-				continue
-			}
-			prints, line = append(prints, printed{lineAt, string(line)}), line[:0]
-		}
-		output = output[size:]
+// ---- prints.go
+
+// Splits a run's output into lines, each with its time on the test's clock.
+
+type printed struct {
+	at   time.Duration // on the test's clock; 0 in real time
+	text string        // one line
+}
+
+// A tail keeps the end of what is written. A loop may print without end.
+type tail struct{ kept []byte }
+
+func (t *tail) Write(b []byte) (int, error) {
+	if least := memory.prints; len(t.kept) > 2*least {
+		t.kept = append(t.kept[:0], t.kept[len(t.kept)-least:]...)
 	}
-	if len(line) > 0 {
-		prints = append(prints, printed{lineAt, string(line)})
+	t.kept = append(t.kept, b...)
+	return len(b), nil
+}
+
+// In fake time, Go puts a header before each write: this mark, the time in 8 bytes, and the length in 4.
+const printMark, printHeaderSize = "\x00\x00PB", 16
+
+// A printReader takes the output in pieces of any size, and hands on each whole line.
+type printReader struct {
+	each       func(printed)
+	header     []byte // what may be the beginning of a header
+	left       int    // bytes of the current write
+	begin, now uint64
+	line       []byte
+	lineAt     time.Duration
+}
+
+func (p *printReader) Write(output []byte) (int, error) {
+	for _, c := range output {
+		if p.left > 0 {
+			p.left--
+			p.addText(c)
+			continue
+		}
+		p.header = append(p.header, c)
+		for !bytes.HasPrefix([]byte(printMark), p.header[:min(len(p.header), len(printMark))]) {
+			p.addText(p.header[0])
+			p.header = append(p.header[:0], p.header[1:]...)
+		}
+		if len(p.header) < printHeaderSize {
+			continue
+		}
+		if p.now = binary.BigEndian.Uint64(p.header[4:]); p.begin == 0 {
+			p.begin = p.now
+		}
+		p.left, p.header = int(binary.BigEndian.Uint32(p.header[12:])), p.header[:0]
+	}
+	return len(output), nil
+}
+
+func (p *printReader) addText(c byte) {
+	if len(p.line) == 0 {
+		p.lineAt = time.Duration(p.now - p.begin)
+	}
+	if c != '\n' {
+		p.line = append(p.line, c)
+		return
+	}
+	p.each(printed{p.lineAt, string(p.line)})
+	p.line = p.line[:0]
+}
+
+func splitPrints(output []byte) (prints []printed) {
+	reader := printReader{each: func(line printed) { prints = append(prints, line) }}
+	if _, _ = reader.Write(output); len(reader.line) > 0 {
+		reader.addText('\n')
 	}
 	return prints
+}
+
+func (p *player) printLine(out *console, line printed) {
+	if p.real {
+		out.line("%s", line.text)
+	} else {
+		out.line("%11.6f  %s", line.at.Seconds(), line.text)
+	}
 }
 
 // ---- records.go
@@ -3349,7 +5043,7 @@ type entry struct {
 //	wait                the test waits for agreement on a command, or for a leader
 //	ran                 a statement that changes a field runs; ID is its site
 //	stuck, released     its lock has been held for a second, or is free again
-//	exit, limit         the program exits, or has run out of time
+//	exit, limit, panic  the program exits, has run out of time, or panics
 //
 // tiny_retelling.go has the kinds of TinyKV.
 type record struct {
@@ -3370,6 +5064,9 @@ type record struct {
 	Stack     []spot // innermost first; only in a detailed record
 	List      []int  // links: the servers
 	Goroutine int
+	Snapshot  int // save: 0 without a snapshot; in a detailed record, a hash of its bytes
+	// In a build for Delve: how many statements have run, and which of them has led to this record (or 0).
+	Steps, Step int
 
 	node  int      // the server's number
 	whole []entry  // start and state: the whole slice
@@ -3455,10 +5152,14 @@ func clustersOf(records []record) (clusters []*cluster) {
 			if r.rpc = messages[r.ID]; r.rpc == nil {
 				continue
 			}
-			r.rpc.arrives = r.rpc.arrives || r.Kind == "arrival"
 			r.rpc.lost = r.rpc.lost || r.Kind == "loss"
-			if r.Kind == "reply" {
+			switch r.Kind {
+			case "arrival":
+				r.rpc.arrival = r
+			case "reply":
 				r.rpc.reply = r
+			case "return":
+				r.rpc.back = r
 			}
 		}
 		c.records = append(c.records, r)
@@ -3487,18 +5188,10 @@ func (c *cluster) completeLogs() {
 
 // ---- replies.go
 
-// The rules for what a server may conclude from a reply. Elections and matchIndex must rest on
+// The rules for what a leader may conclude from a reply. A matchIndex must rest on
 // replies of the current term.
 
 var matchName = regexp.MustCompile(`^match(ed)?(index|idx|indexes|indices|indexs)?\[\d+\]$`)
-
-// An election holds the replies that a candidate has received in one term.
-type election struct {
-	term    int
-	voters  []int
-	late    *message // a vote of an older term that has arrived in this one
-	unclear bool     // a reply has no field that says yes or no
-}
 
 type replies struct {
 	elections map[int]*election // by candidate
@@ -3507,36 +5200,60 @@ type replies struct {
 	// A field counts as matchIndex only if a fair share of its new values are confirmed indexes.
 	agreeing, disagreeing int
 	wrongMatch            *mistake
+
+	raised        map[link]entry // the last matchIndex that a leader has set, with its own term
+	outlived      *mistake       // the first one that a later term still has
+	resetsMatches bool           // some election has changed one
+	nextSet       []*record      // the first site that set a nextIndex after the latest election
 }
 
 func newReplies() replies {
-	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}}
+	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}, raised: map[link]entry{}}
 }
 
 func (t *teller) noteReply(s *server, m *message) {
 	t.answered[t.now.Goroutine] = m
-	e := t.elections[s.number]
-	switch {
-	case m.kind == "vote" && e != nil && m.granted == unknown:
-		e.unclear = true
-	case m.kind == "vote" && e != nil && m.granted == 1 && m.term < e.term:
-		e.late = m
-	case m.kind == "vote" && e != nil && m.granted == 1 && m.to != s.number && !slices.Contains(e.voters, m.to):
-		e.voters = append(e.voters, m.to)
-	case m.kind != "vote" && m.granted != 0 && m.index != unknown:
-		link := [3]int{s.number, m.term, m.to}
-		t.confirmed[link] = max(t.confirmed[link], m.index+m.call.Count)
+	t.noteReplyTerm(s, m)
+	t.noteSnapshotReply(s, m)
+	if m.kind == "vote" {
+		t.noteVoteReply(s, m)
+	} else if m.granted != 0 && m.index != unknown {
+		way := [3]int{s.number, m.term, m.to}
+		t.confirmed[way] = max(t.confirmed[way], m.index+m.call.Count)
 	}
 }
 
-// checkElection is called when a candidate first acts as leader.
-func (t *teller) checkElection(s *server) {
-	e := t.elections[s.number]
-	if e == nil || e.term != s.term || e.unclear || e.late == nil || 2*(len(e.voters)+1) > t.peers {
+// confirmations counts the followers that have confirmed an entry to this leader.
+func (t *teller) confirmations(s *server, index int) (count int) {
+	for follower := 0; follower < t.peers; follower++ {
+		if follower != s.number && t.confirmed[[3]int{s.number, s.term, follower}] >= index {
+			count++
+		}
+	}
+	return count
+}
+
+// checkFirstMatch is called for each request of a leader, and looks at the first one to each follower.
+func (t *teller) checkFirstMatch(s *server, m *message) {
+	way := link{s.number, m.to}
+	old := t.raised[way]
+	if old.Index == 0 || old.Term == s.term || m.call.Held {
 		return
 	}
-	t.broken(lateVote, clue{stack: e.late.call.Stack, reads: grantedField}, "%s leads term %d with %d of %d votes, after a vote of term %d has "+
-		"arrived late; ignore a reply to a request of an older term (§5.1)", s.name, s.term, len(e.voters)+1, t.peers, e.late.term)
+	delete(t.raised, way)
+	switch index := s.state.Fields.get(t.match[m.to]); {
+	case index != old.Index:
+		t.resetsMatches = true
+	// Some leaders begin with one of these values, where the paper has 0.
+	case index != s.log.base && index != s.commit && index != s.log.last():
+		where := clue{field: "^next", ran: t.nextSet, stack: m.call.Stack}
+		if t.nextSet == nil && s.elected != nil {
+			where = countingClue(s.elected, t.now)
+		}
+		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for server %d from term %d; a new "+
+			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, m.to, old.Term)
+		t.outlived = cmp.Or(t.outlived, s.oldMatch)
+	}
 }
 
 // checkMatches looks at each matchIndex that a leader has raised.
@@ -3546,11 +5263,17 @@ func (t *teller) checkMatches(s *server, r *record) {
 	}
 	for follower, path := range t.match[:min(t.peers, len(t.match))] {
 		index, confirmed := r.Fields.get(path), t.confirmed[[3]int{s.number, s.term, follower}]
+		if follower != s.number && index != s.state.Fields.get(path) {
+			t.raised[link{s.number, follower}] = entry{Term: s.term, Index: max(0, index)}
+		}
 		if follower == s.number || index <= s.state.Fields.get(path) || index <= 0 {
 			continue
 		}
 		if index <= confirmed {
 			t.agreeing++
+			if m := t.answered[r.Goroutine]; m != nil && m.wrong != nil && m.to == follower && index == m.index+m.call.Count {
+				t.wrongMatch = cmp.Or(t.wrongMatch, m.wrong)
+			}
 			continue
 		}
 		t.disagreeing++
@@ -3580,9 +5303,12 @@ func (t *teller) judgeMatches() bool {
 	if len(t.match) == 0 || t.disagreeing > 10*t.agreeing {
 		return false
 	}
+	if t.outlived != nil && !t.resetsMatches {
+		t.keepRisk(t.outlived)
+	}
 	// One step may set the matchIndex and commit. Then the first is the cause.
 	if m := t.wrongMatch; m != nil && (t.mistake == nil || m.time <= t.mistake.time) {
-		t.mistake = m
+		t.mistake, m.gravity = m, harm
 	}
 	return true
 }
@@ -3620,19 +5346,31 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 				return false, err
 			}
 			if !r.failed {
-				out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
+				p.reportOnce(r, out)
 				continue
 			}
 			for _, failure := range c.failures {
 				row.FailedSeeds = append(row.FailedSeeds, failure.seed)
 			}
 			slices.Sort(row.FailedSeeds)
-			p.reportFailure(ctx, r, row, fmt.Sprintf(" (%d of %s, %.1f s)", len(c.failures), p.count(row.Seeds), time.Since(begin).Seconds()), out)
+			p.reportFailure(ctx, r, row, p.failureCounts(row, time.Since(begin)), out)
 			return false, p.reportUnnoticed(ctx, all, out)
 		}
 	}
-	out.line("%-*s passes %s (%.1f s)", nameWidth, p.test, p.count(row.Seeds), time.Since(begin).Seconds())
+	p.reportPass(row, time.Since(begin), out)
 	return true, p.reportUnnoticed(ctx, all, out)
+}
+
+func (p *player) reportOnce(r result, out *console) {
+	out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
+}
+
+func (p *player) reportPass(row *testRow, took time.Duration, out *console) {
+	out.line("%-*s passes %s (%.1f s)", nameWidth, p.test, p.count(row.Seeds), took.Seconds())
+}
+
+func (p *player) failureCounts(row *testRow, took time.Duration) string {
+	return fmt.Sprintf(" (%d of %s, %.1f s)", len(row.FailedSeeds), p.count(row.Seeds), took.Seconds())
 }
 
 // inDetail plays a run again, unless its record is detailed already.
@@ -3659,12 +5397,23 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 				p.reportFinding(r, again, out)
 			}
 		}
+		p.noteUnread(r)
 	}
-	if fresh := joined(p.tally.NotChecked, c.unknown...); len(fresh) > len(p.tally.NotChecked) {
+	p.reportUnknown(c.unknown, out)
+	return nil
+}
+
+func (p *player) noteUnread(r result) {
+	if r.retelling.unread {
+		p.tally.LeftOut = joined(p.tally.LeftOut, "the rules in a seed of "+p.test+": its record does not fit into the memory")
+	}
+}
+
+func (p *player) reportUnknown(parts []string, out *console) {
+	if fresh := joined(p.tally.NotChecked, parts...); len(fresh) > len(p.tally.NotChecked) {
 		printUnknown(out, fresh[len(p.tally.NotChecked):])
 		p.tally.NotChecked = fresh
 	}
-	return nil
 }
 
 func (p *player) reportFinding(r result, m *mistake, out *console) {
@@ -3673,14 +5422,18 @@ func (p *player) reportFinding(r result, m *mistake, out *console) {
 	if c.noteUnnoticed(p.test); !isNew {
 		return
 	}
+	if p.budget > 0 { // the test's own line comes only at the end
+		out.line("%s", p.test)
+	}
 	printDetail(out, "finding", fmt.Sprintf("%s %d passes, but breaks a rule that the lab's test did not notice", p.unit(), r.seed))
 	printFinding(out, "what went wrong", f)
-	r.retelling.addRemark(m.time, "A rule is broken: "+m.what)
-	if file := p.traceFile(r.seed); file == p.trace && p.tally.traced && p.seed == 0 {
-		p.printRun(out, r, c, fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file)))
-	} else {
-		p.printRun(out, r, c, p.writeRun(file, r.retelling))
+	file := p.traceFile(r.seed)
+	written := fmt.Errorf("%s holds an earlier run; name a folder with -trace to get both", shellWord(file))
+	if file != p.trace || !p.tally.traced || p.seed != 0 {
+		written = p.writeRun(file, r.retelling)
 	}
+	p.noteRun(c, r, m, written)
+	p.printRun(out, r, m, written)
 }
 
 // unit names what is counted. A run in real time has a number, but no seed.
@@ -3700,11 +5453,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 		return false, err
 	}
 	for _, line := range r.prints {
-		if p.real {
-			out.line("%s", line.text)
-		} else {
-			out.line("%11.6f  %s", line.at.Seconds(), line.text)
-		}
+		p.printLine(out, line)
 	}
 	if row.Seeds = 1; r.failed {
 		row.FailedSeeds = []int{r.seed}
@@ -3715,7 +5464,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
 		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
-	} else if m := cmp.Or(r.retelling.mistake, r.retelling.firstRisk()); wanted {
+	} else if m := r.firstStop(); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.
 		if m != nil {
 			printFinding(out, "but", p.describe(m))
@@ -3755,95 +5504,6 @@ func (p *player) suspicion() string {
 	return ""
 }
 
-func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
-	retelling, file := r.retelling, p.traceFile(r.seed)
-	row.Message = p.testersMessage(r)
-	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
-	if row.Suspicion {
-		printDetail(out, "only a suspicion", p.suspicion())
-	}
-	end, ended := p.explainEnd(r)
-	f, found := end, ended
-	if !ended || retelling.mistake != nil {
-		f, found = p.explain(r, retelling)
-	}
-	if m := cmp.Or(retelling.mistake, retelling.stall, retelling.firstRisk()); m != nil {
-		label := "A rule is broken: "
-		if m == retelling.stall && p.lab.tiny {
-			label = "Why the test waits: "
-		}
-		retelling.addRemark(m.time, label+m.what)
-	}
-	retelling.addRemark(retelling.end, "The test fails: "+row.Message)
-	if found && p.repeats(f, out) {
-		return
-	}
-	written := p.writeRun(file, retelling)
-	if written == nil && !found && len(retelling.risks) == 0 && !p.lab.tiny {
-		f.what, found = firstViolation(ctx, file)
-		if f.rule, _, _ = strings.Cut(f.what, " "); found && p.repeats(f, out) { // the first word is the property
-			return
-		}
-	}
-	var c *cause
-	if found {
-		c, _ = p.tally.causeOf(f, p.test, r.seed)
-		c.Fails = joined(c.Fails, p.test)
-	}
-	switch {
-	case ended && retelling.mistake != nil:
-		printFinding(out, "what went wrong", end)
-		printFinding(out, "before that", f)
-	case found:
-		printFinding(out, "what went wrong", f)
-	case len(retelling.risks) == 0:
-		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
-		printUnknown(out, retelling.unknown)
-	}
-	if risk := retelling.firstRisk(); risk != nil && retelling.mistake == nil {
-		p.reportRisk(r, risk, found, out)
-	}
-	p.printRun(out, r, c, written)
-}
-
-// repeats reports a failure whose cause has been explained already.
-func (p *player) repeats(f finding, out *console) bool {
-	known := p.tally.known(f)
-	if known == nil || p.testsOnly {
-		return false
-	}
-	known.Fails = joined(known.Fails, p.test)
-	printDetail(out, "what went wrong", "the same as in "+known.Test+known.where())
-	return true
-}
-
-// reportRisk names a rule that a failed run has broken, although nothing shows that this made it fail.
-func (p *player) reportRisk(r result, risk *mistake, explained bool, out *console) {
-	f := p.describe(risk)
-	_, isNew := p.tally.causeOf(f, p.test, r.seed)
-	if !explained {
-		printFinding(out, "possible cause", f)
-	} else if isNew {
-		printFinding(out, "before that", f)
-	}
-}
-
-// printRun says how to see a run. `c` may be nil.
-func (p *player) printRun(out *console, r result, c *cause, written error) {
-	if written != nil {
-		printDetail(out, "see the run", written.Error())
-	} else if printDetail(out, "see the run", p.howToSee(p.traceFile(r.seed))); c != nil {
-		c.Trace = p.traceFile(r.seed)
-	}
-	if p.seed == 0 && !p.real {
-		again := fmt.Sprintf("%s test -run '^%s$' -seed %d", ownCommand(), p.test, r.seed)
-		if p.testsOnly {
-			again += " -tests-only"
-		}
-		printDetail(out, "with your prints", again)
-	}
-}
-
 func shellWord(word string) string {
 	if regexp.MustCompile(`^[\w./-]+$`).MatchString(word) {
 		return word
@@ -3851,19 +5511,239 @@ func shellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-var violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
+// ---- requests.go
 
-// firstViolation asks Raftarium, if it is installed. It has more checks than lab.go.
-func firstViolation(ctx context.Context, trace string) (string, bool) {
-	if !strings.HasPrefix(trace, "/") {
-		trace = "." + string(os.PathSeparator) + trace
+// Compares a request with the logs of its sender and its receiver.
+
+// termAt also knows the last entry of the server's snapshot.
+func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
+	if e, held := log.at(index); held {
+		return e.Term, true
 	}
-	output, _ := raftariumCommand(ctx, "view", "--check", trace).Output()
-	match := violatedLine.FindSubmatch(output)
-	if match == nil {
-		return "", false
+	e, known := t.committed[index]
+	return e.Term, known && index == log.base
+}
+
+// checkRequest is called for each request that a server sends in its term. As long as it leads or asks
+// for votes, its entries do not change.
+func (t *teller) checkRequest(s *server, m *message) {
+	truth, known := t.termAt(s.log, m.index)
+	// Some heartbeats leave these fields empty, and their receivers know that.
+	unused := m.kind == "heartbeat" || m.kind == "append" && m.granted != 0
+	if !known || unused || m.entryTerm == unknown || m.entryTerm == truth || m.kind == "vote" && s.role != "candidate" || t.termIn(s.state) != m.term {
+		return
 	}
-	return string(match[1]), true
+	about, where, why := wrongRequest, requestClue(m, ".term$"), ""
+	if line, wrong := s.snapshot.wrongTerms[m.entryTerm]; wrong && m.index == s.log.base {
+		about, where, why = snapshots, line, whyWrongTerm(line)
+	}
+	t.broken(about, where, "%s sends %s that contradicts its own log: entry %d has term %d, not %d%s", s.name, m.handler(), m.index, truth, m.entryTerm, why)
+}
+
+func whyWrongTerm(line clue) string {
+	if line.lost == notLost {
+		return "; it has stored a wrong term for its snapshot (§7)"
+	}
+	return ", but its restart at " + strconv.FormatFloat(seconds(line.at.Time), 'f', 3, 64) + " s has lost the term of its snapshot" + restoreAdvice
+}
+
+// checkRefusedAppend finds a follower that does not recognise the end of its own snapshot.
+func (t *teller) checkRefusedAppend(s *server, m *message) {
+	before := t.arrived[m]
+	line, term, wrong := s.wrongSnapshotTerm(m.index)
+	if truth, _ := t.termAt(s.log, m.index); wrong && truth == m.entryTerm && m.term == s.term && before.log.base == m.index {
+		t.broken(snapshots, line, "%s refuses what follows its snapshot: entry %d has term %d, not %d%s", s.name, m.index, truth, term, whyWrongTerm(line))
+	}
+}
+
+// lacks reports whether the server is sure not to have this entry. A snapshot may be on its way to the log.
+func (s *server) lacks(log raftLog, index, term int) bool {
+	return index > max(s.commit, s.offered) && term != unknown && !log.covers(index, term)
+}
+
+// wrongAcceptance returns what is wrong with an append that the follower accepts, or nil. Some correct
+// followers accept every heartbeat, so it counts only once a server acts on it.
+func (t *teller) wrongAcceptance(s *server, m *message, done bool) *mistake {
+	if m.kind != "append" || m.granted != 1 || m.index == unknown || m.term != s.term {
+		return nil
+	}
+	if s.lacks(t.arrived[m].log, m.index, m.entryTerm) && s.lacks(s.log, m.index, m.entryTerm) {
+		where := t.clueIn(m, "")
+		where.reads = prevTermName.String()
+		return t.mistakeNow(wrongLog, where, "%s accepts %s, although it lacks the previous entry, %d of term %d; check that entry also in a request "+
+			"without entries (figure 2)", s.name, m.handler(), m.index, m.entryTerm)
+	}
+	if last, carried := m.lastEntry(); done && carried && s.lacks(s.log, last.Index, last.Term) {
+		return t.mistakeNow(wrongLog, t.clueIn(m, exactly(s.state.Log)), "%s accepts %s up to entry %d of term %d, but its log does not have that entry "+
+			"afterwards; replace the entries that conflict, and append the new ones (figure 2)", s.name, m.handler(), last.Index, last.Term)
+	}
+	return nil
+}
+
+// checkHandled is called when a handler changes the log, or commits a wrong entry.
+func (t *teller) checkHandled(s *server, done bool) {
+	for _, m := range s.handling {
+		if m.arrival.Goroutine != t.now.Goroutine {
+			continue
+		}
+		if wrong := t.wrongAcceptance(s, m, done); wrong != nil {
+			t.keep(wrong)
+		}
+	}
+}
+
+// ---- restarts.go
+
+// Compares each restart with what the server had promised before its crash. It follows the changes
+// that are not saved yet, so that a loss is reported at the line that made the change.
+
+// What a server has told others, and must remember after a crash.
+type promises struct {
+	voteTerm, votedFor int
+	voteIsOwn          bool   // it has only asked for votes; it may still forget that
+	voteLost           *clue  // where it forgot that vote, if it did
+	acknowledged       entry  // the last entry that it acknowledged, unless a later leader removed it
+	acknowledgedIn     int    // the term of that leader
+	counted            entry  // the last entry that it committed as leader, and only thanks to its own copy
+	termFell           *clue  // where its term last fell, if it did
+	savedVote          [2]int // the term and the vote at the last Save
+}
+
+// The lines that have changed a server since its last Save. Each is nil if that part is saved.
+type unsaved struct {
+	term, vote, log *clue
+	from            int // the first entry that is not saved
+}
+
+const (
+	persistAdvice = "; call persist() after this change (figure 2)"
+	restoreAdvice = "; save it in persist(), and read it back (figure 2)"
+)
+
+// changeOf returns the line that has changed a field before this state. A brief record has no lines.
+func (t *teller) changeOf(r *record, path string) *clue {
+	if !t.detailed {
+		return &noClue
+	}
+	where := t.clueAt(r, exactly(path))
+	return &where
+}
+
+// noteSave also learns whether the saved bytes hold the vote: do they change when only the vote does?
+func (t *teller) noteSave(s *server, r *record) {
+	now := [2]int{t.termIn(r), t.voteIn(r)}
+	if old := s.save; old != nil && t.detailed && now[0] == t.termIn(old) && now[1] != t.voteIn(old) && r.Count == old.Count && t.voteOnDisk != notSaved {
+		if t.voteOnDisk = notReadBack; r.ID == old.ID {
+			t.voteOnDisk = notSaved
+		}
+	}
+	s.savedVote, s.unsaved, t.saves = now, unsaved{}, true
+}
+
+func (t *teller) noteUnsavedVote(s *server, r *record) {
+	term, vote := t.termIn(r), t.voteIn(r)
+	if term != t.termIn(s.state) && term != s.savedVote[0] {
+		s.unsaved.term = t.changeOf(r, t.term)
+	}
+	if vote != t.voteIn(s.state) && vote != s.savedVote[1] {
+		s.unsaved.vote = t.changeOf(r, t.vote)
+	}
+}
+
+// noteUnsavedEntries is called for the entries from `from` on, which are new.
+func (t *teller) noteUnsavedEntries(s *server, from int, r *record) {
+	if slices.Contains(s.waiting, s.save) && s.save.Count >= r.Count {
+		return
+	}
+	s.unsaved.log, s.unsaved.from = t.changeOf(r, r.Log), min(from, cmp.Or(s.unsaved.from, from))
+}
+
+// checkSavedBeforeReply is called when a follower has accepted a leader's request.
+func (t *teller) checkSavedBeforeReply(s *server, m *message) {
+	if !t.saves || m.reply.Held || m.term != s.term {
+		return
+	}
+	if last, carried := m.lastEntry(); carried && s.unsaved.log != nil && s.unsaved.from <= last.Index && s.log.covers(last.Index, last.Term) {
+		t.risked(lostEntry, *s.unsaved.log, "%s acknowledges entry %d before it has saved that entry"+persistAdvice, s.name, last.Index)
+	} else if s.unsaved.term != nil {
+		t.deviates(lostVote, *s.unsaved.term, "%s accepts %s in term %d before it has saved that term"+persistAdvice, s.name, m.handler(), s.term)
+	}
+}
+
+// checkSavedBeforeLeading is called for a leader's first request. From now on its own vote counts.
+func (t *teller) checkSavedBeforeLeading(s *server, m *message) {
+	if m.call.Held || !t.saves || t.voteIn(s.state) != s.number {
+		return
+	}
+	if where := cmp.Or(s.unsaved.term, s.unsaved.vote); where != nil {
+		t.risked(lostVote, *where, "%s leads term %d before it has saved its own vote in that term"+persistAdvice, s.name, s.term)
+	}
+}
+
+// lostIn points at the lines that save a field and read it back. `r` is the restart.
+func (t *teller) lostIn(s *server, r *record, path string, side lostField) clue {
+	where := clue{lost: side, field: exactly(path), at: r}
+	// The test's goroutine has also run Start, and other servers' Make.
+	where.ran = slices.DeleteFunc(slices.Clone(t.ran[r.Goroutine]), func(one *record) bool { return r.Time-one.Time > int64(time.Millisecond) })
+	if s.save != nil {
+		where.stack = s.save.Stack
+	}
+	return where
+}
+
+// blameLoss returns the unsaved change if there is one, with the advice that fits.
+func (t *teller) blameLoss(s *server, r *record, change *clue, path string, side lostField) (clue, string) {
+	if change != nil && t.saves {
+		return *change, persistAdvice
+	}
+	return t.lostIn(s, r, path, side), restoreAdvice
+}
+
+// checkRestart is called when `s` has the state `r`. `before` is its last state before the crash.
+func (t *teller) checkRestart(s *server, before, r *record) {
+	if t.checkRestoredSnapshot(s, before, r); t.log != nil {
+		t.checkRestoredLog(s, r)
+	}
+	t.checkRestoredVote(s, r)
+}
+
+func (t *teller) checkRestoredLog(s *server, r *record) {
+	lost, format := s.acknowledged, "%s restarts without entry %d, which it has acknowledged%s"
+	if s.log.covers(lost.Index, lost.Term) {
+		lost, format = s.counted, "%s restarts without entry %d, although it has counted its own copy to commit that entry%s"
+	}
+	if s.log.covers(lost.Index, lost.Term) {
+		return
+	}
+	change := cmp.Or(s.unsaved.log, s.snapshot.unsaved)
+	if s.unsaved.log != nil && s.log.last() < s.unsaved.from-1 {
+		change = s.snapshot.unsaved // it lacks saved entries, too
+	}
+	where, advice := t.blameLoss(s, r, change, r.Log, lostSomewhere)
+	t.broken(lostEntry, where, format, s.name, lost.Index, advice)
+}
+
+func (t *teller) checkRestoredVote(s *server, r *record) {
+	forgot := func() bool {
+		return s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && t.voteIn(r) != s.votedFor
+	}
+	where, advice := t.blameLoss(s, r, s.unsaved.vote, t.vote, t.voteOnDisk)
+	if s.voteIsOwn && t.leaders[s.voteTerm] != s && (s.term < s.voteTerm || forgot() && s.unsaved.vote != nil) {
+		s.voteTerm = 0
+	}
+	if promised := max(s.voteTerm, s.acknowledgedIn); s.term < promised {
+		change := s.unsaved.term
+		if s.term < s.savedVote[0] {
+			change = nil
+		}
+		where, advice = t.blameLoss(s, r, change, t.term, lostSomewhere)
+		t.risked(lostVote, where, "%s restarts in term %d, but it has acted in term %d%s", s.name, s.term, promised, advice)
+	} else if forgot() && s.voteLost == nil {
+		t.risked(lostVote, where, "%s restarts and has forgotten its vote for server %d in term %d%s", s.name, s.votedFor, s.voteTerm, advice)
+	}
+	if forgot() && s.voteLost == nil {
+		s.voteLost = &where
+	}
 }
 
 // ---- retelling.go
@@ -3876,8 +5756,11 @@ type retelling struct {
 	end      int64      // when the test was done with its last cluster
 	mistake  *mistake   // the first broken rule that did harm
 	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
-	stall    *mistake   // why a follower had not caught up when the run ended
+	stall    *mistake   // what the cluster was waiting for when the run ended
+	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
+	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
+	unread   bool       // the records did not fit into the memory, so nothing was checked
 	unknown  []string   // what was not recognised, such as "the log"
 }
 
@@ -3892,23 +5775,24 @@ func (lab *folder) interpret(records []record, detailed bool) *retelling {
 	for i, c := range clusters {
 		s.end = c.end
 		t := newTeller(s, lab)
-		t.meaning, t.actions, t.origin = c.findMeaning(), actionsIn(c), c.origin
+		t.meaning, t.actions, t.origin, t.messages = c.findMeaning(), actionsIn(c), c.origin, c.messages
 		if len(clusters) > 1 {
 			t.label = fmt.Sprint(i+1, " ", c.group)
 		}
 		for _, r := range c.records {
 			t.tell(r)
 		}
-		t.checkProgress(c.end)
+		t.checkProgress()
+		t.judgeSnapshots()
 		s.recognised("the term", t.term != "")
 		s.recognised("the vote", t.vote != "")
 		s.recognised("the log", t.log != nil)
 		s.recognised("the commit index", t.commit != "")
 		s.recognised("matchIndex", t.judgeMatches())
 		s.recognised("the election timer", t.judgeTimers())
-		if remark := c.origin.remark(); remark != "" && i == 0 {
-			s.addRemark(0, "Note: "+remark)
-		}
+	}
+	if len(clusters) > 0 && clusters[0].origin.remark() != "" {
+		s.addRemark(0, "Note: "+clusters[0].origin.remark(), nil)
 	}
 	return s
 }
@@ -3934,6 +5818,15 @@ type server struct {
 	handling        []*message  // the requests that its handlers have not answered yet
 	numbered        raftLog     // the last result of logIn
 	numberedFrom    *entry
+	started         int64    // when this life began
+	offered         int      // the highest index of those snapshots
+	elected         *message // the first request of its last election
+	oldMatch        *mistake // it leads with a matchIndex of an older term
+	entered         termEntry
+	unsaved         unsaved
+	snapshot        ownSnapshot
+	owes            debts
+	beats           heartbeats
 	promises
 }
 
@@ -3945,18 +5838,20 @@ type teller struct {
 	actions
 	replies
 	timers
-	origin  origin
-	sites   []site
-	ran     map[int][]*record // by goroutine: its latest sites
-	label   string
-	servers map[int]*server
-	peers   int
-	now     *record
+	snapshotRules
+	messages []*message
+	origin   origin
+	sites    []site
+	ran      map[int][]*record // by goroutine: its latest sites
+	label    string
+	servers  map[int]*server
+	peers    int
+	now      *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
 	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
-		ran: map[int][]*record{}, servers: map[int]*server{}}
+		snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
 }
 
 // add tells an event of a server, and returns its id.
@@ -3965,7 +5860,7 @@ func (t *teller) add(s *server, kind string, fields ...any) int {
 		return 0
 	}
 	id := len(t.events) + 1
-	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil})
+	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, slices.Clone(fields), id, t.causeOf(s, kind), nil, t.momentOf(kind)})
 	t.noteCause(s, kind, id)
 	return id
 }
@@ -3985,13 +5880,17 @@ func (t *teller) tell(r *record) {
 		}
 		t.settle(s)
 		t.add(s, "crash")
-		s.role = "follower"
+		s.role, s.owes, s.snapshot.lagging = "follower", debts{}, nil
 	case "state":
+		base := s.log.base
 		t.raiseTerm(s, t.termIn(r))
+		t.noteTerm(s, r)
+		t.noteUnsavedVote(s, r)
 		t.checkVoteKept(s, r)
 		t.followLog(s, r)
 		t.checkMatches(s, r)
 		t.followCommit(s, r)
+		t.followSnapshot(s, base, r)
 		s.state = r
 		t.settle(s)
 	case "save":
@@ -4067,6 +5966,12 @@ func (t *teller) start(r *record) {
 		s, kind = &server{number: r.node, name: serverName(r.Server), snapshots: map[int]int{}}, "start"
 		t.servers[r.node] = s
 	}
+	before := s.state
+	s.started, s.entered, s.beats = r.Time, termEntry{}, heartbeats{}
+	delete(t.elections, s.number)
+	for follower := 0; follower < t.peers; follower++ {
+		delete(t.raised, link{s.number, follower})
+	}
 	s.role, s.commit, s.applied, s.waiting, s.handling, s.state = "follower", 0, 0, nil, nil, r
 	if t.term != "" {
 		s.term = t.termIn(r)
@@ -4084,14 +5989,19 @@ func (t *teller) start(r *record) {
 	}
 	t.add(s, kind, fields...)
 	if kind == "restart" {
-		t.checkRestart(s, r)
+		t.checkRestart(s, before, r)
 	}
+	s.savedVote, s.unsaved, s.snapshot.unsaved = [2]int{t.termIn(r), t.voteIn(r)}, unsaved{}, nil
 }
 
 // settle tells the saves and applies that happened inside the lock, now that the state is known.
 // Only the last save counts: an earlier one may have a new term with the old vote.
 func (t *teller) settle(s *server) {
 	for _, r := range s.waiting {
+		if r == s.save {
+			t.checkSavedSnapshot(s, r)
+		}
+		first := len(t.events)
 		if r.Kind == "apply" {
 			t.apply(s, r)
 		} else if r == s.save && t.vote != "" && t.log != nil {
@@ -4102,6 +6012,9 @@ func (t *teller) settle(s *server) {
 			}
 			id := t.add(s, "durable", "last", last, "stored_term", t.termIn(r), "stored_vote", t.voteIn(r))
 			t.setSource(id, clue{stack: r.Stack})
+		}
+		for i := first; i < len(t.events); i++ {
+			t.events[i].moment = r
 		}
 	}
 	s.waiting = nil
@@ -4128,139 +6041,18 @@ func (t *teller) apply(s *server, r *record) {
 	}
 }
 
-const longestFlight = int64(100 * time.Millisecond)
-
-func (t *teller) call(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	t.raiseTerm(s, m.term)
-	switch {
-	case m.term < s.term: // it was built before the server's term rose
-	case m.kind != "vote":
-		if s.role == "candidate" {
-			t.checkElection(s)
-		}
-		t.setRole(s, "leader")
-		t.checkLeader(s, m)
-	case s.role == "follower":
-		t.setRole(s, "candidate")
-		t.elections[s.number] = &election{term: s.term}
-		t.checkVote(s, m, s.number)
-	}
-	t.noteRequest(s, m)
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2 * m.call.ID, "type", m.kind, "to", m.to, "message_term", m.term, "index", m.index, "entry_term", m.entryTerm}
-	if m.kind == "append" && m.index != unknown {
-		fields = append(fields, "entries", m.entries())
-	}
-	if m.kind == "append" || m.kind == "heartbeat" {
-		fields = append(fields, "leader_commit", m.commit)
-	}
-	t.sent(m, t.add(s, "send", fields...))
-	// The network loses a request at once, although Call returns up to seven seconds later.
-	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
-		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
-	}
-}
-
-func (t *teller) arrival(s *server, m *message) {
-	if m.kind == "" {
-		return
-	}
-	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
-		s.snapshots[m.index] = m.entryTerm
-	}
-	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
-	s.handling = append(s.handling, m)
-	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
-}
-
-// hasReply reports whether the trace has a type for the reply to this request.
-func (m *message) hasReply() bool { return m.kind != "" && m.kind != "snapshot" }
-
-func (t *teller) reply(s *server, m *message) {
-	defer delete(t.ran, t.now.Goroutine)
-	s.handling = slices.DeleteFunc(s.handling, func(other *message) bool { return other == m })
-	if m.kind != "" && t.term == "" {
-		t.raiseTerm(s, m.replyTerm)
-	}
-	if !m.hasReply() {
-		return
-	}
-	term, index := m.term, unknown
-	t.checkTimer(s, m)
-	switch {
-	case m.granted != 1:
-		term = m.replyTerm
-	case m.kind == "vote":
-		t.raiseTerm(s, m.term)
-		if m.term == s.term {
-			t.add(s, "vote", "candidate", m.call.node, "granted", true)
-		}
-		t.checkVoteStored(s, m)
-		t.checkVote(s, m, m.call.node)
-	default:
-		t.raiseTerm(s, m.term)
-		if m.term == s.term && s.role == "candidate" {
-			t.setRole(s, "follower")
-		}
-		if last, carried := m.lastEntry(); carried && last.Index <= s.log.last() {
-			index = last.Index
-		}
-		t.checkAcknowledgement(s, m)
-	}
-	if !t.detailed {
-		return
-	}
-	fields := []any{"message", 2*m.call.ID + 1, "type", m.kind + "-reply", "to", m.call.node}
-	if m.granted != unknown {
-		fields = append(fields, "reject", m.granted == 0)
-	}
-	t.setSource(t.add(s, "send", append(fields, "message_term", term, "index", index)...), t.clueIn(m, ""))
-}
-
-// outcome tells what became of a request, at its sender `s`.
-func (t *teller) outcome(s *server, m *message, answered bool) {
-	if answered && m.kind != "" && m.reply != nil {
-		t.noteReply(s, m)
-		t.noteAnswer(s, m)
-	}
-	switch {
-	case !m.hasReply() || m.reply == nil || !t.detailed:
-	case answered:
-		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
-		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
-	default:
-		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
-	}
-	delete(t.arrived, m)
-}
-
 // ---- rules.go
 
-// The rules of figure 2 that one step can break. Raftarium checks more, but a student may have
+// The rules of figure 2 for logs and commits. Raftarium checks them, too, but a student may have
 // nothing except Go, and only this program knows the lines of the source.
 
 // Patterns of fields, for clues.
 const (
 	grantedField = `^(is)?(vote(granted|grant|d)|grant(ed)?)$`
 	lastLogField = `^last.*(term|index|idx)$`
+	appliedField = `^lastappl(y|ied)(index|idx)?$|^applied(index|idx)?$`
 	logField     = `^(logs?|(log)?entries)$`
 )
-
-// What a server has told others, and must remember after a crash.
-type promises struct {
-	voteTerm, votedFor int
-	voteIsOwn          bool   // it has only asked for votes; it may still forget that
-	voteLost           *clue  // where it forgot that vote, if it did
-	acknowledged       entry  // the last entry that it acknowledged, unless a later leader removed it
-	acknowledgedIn     int    // the term of that leader
-	termFell           *clue  // where its term last fell, if it did
-	savedVote          [2]int // the term and the vote at the last Save
-}
 
 // The receiver's state when a request reached it.
 type arrival struct {
@@ -4273,15 +6065,6 @@ type arrival struct {
 type committedEntry struct {
 	entry
 	by string
-}
-
-// An attempt is a leader's search for the place where a follower's log matches its own.
-type attempt struct {
-	term     int
-	last     *message // the latest refusal that answered a new request
-	at       int64    // when that refusal arrived
-	repeated int      // refusals in a row for the same previous entry
-	single   int      // steps back by one entry
 }
 
 type rules struct {
@@ -4297,88 +6080,6 @@ type rules struct {
 func newRules() rules {
 	return rules{leaders: map[int]*server{}, candidates: map[[2]int]bool{}, committed: map[int]committedEntry{}, arrived: map[*message]arrival{},
 		attempts: map[[2]int]*attempt{}, voteOnDisk: lostSomewhere}
-}
-
-func (t *teller) checkLeader(s *server, m *message) {
-	// A server's very first requests for votes may precede its record, but then its state shows its vote.
-	if vote := t.voteIn(s.state); !t.candidates[[2]int{s.number, m.term}] && len(t.candidates) > 0 && vote != unknown && vote != s.number {
-		t.broken(twoLeaders, clue{stack: m.call.Stack}, "%s sends %s in term %d, in which it has not asked for votes; check that it still leads when it "+
-			"builds the request", s.name, m.handler(), m.term)
-		return
-	}
-	if other := t.leaders[m.term]; other != nil && other != s {
-		t.broken(twoLeaders, clue{stack: m.call.Stack}, "%s sends %s as leader of term %d, but %s leads that term; check how it counts votes, and that it "+
-			"still leads when it builds the request", s.name, m.handler(), m.term, other.name)
-		return
-	}
-	t.leaders[m.term] = s
-}
-
-// checkVote checks a vote that `s` grants in a reply, or gives itself by sending a request.
-func (t *teller) checkVote(s *server, m *message, candidate int) {
-	own := candidate == s.number
-	where := t.clueIn(m, exactly(t.vote))
-	switch {
-	case s.voteTerm != m.term || s.votedFor == candidate || own:
-	case s.voteLost != nil:
-		t.broken(lostVote, *s.voteLost, "%s votes for server %d in term %d, because it has forgotten its vote for server %d in that term (§5.2)",
-			s.name, candidate, m.term, s.votedFor)
-	default:
-		t.broken(secondVote, where, "%s votes for server %d in term %d, but it has voted for server %d in that term (§5.2)", s.name, candidate, m.term, s.votedFor)
-	}
-	if m.term >= s.voteTerm {
-		s.voteTerm, s.votedFor, s.voteIsOwn, s.voteLost = m.term, candidate, own, nil
-	}
-	// Another handler may have changed the log before or after this one, so both logs must be newer.
-	newer := func(log raftLog) bool {
-		e, held := log.at(log.last())
-		return held && m.index != unknown && m.entryTerm != unknown && (e.Term > m.entryTerm || e.Term == m.entryTerm && e.Index > m.index)
-	}
-	if !own && newer(t.arrived[m].log) && newer(s.log) {
-		e, _ := s.log.at(s.log.last())
-		where.reads = lastLogField
-		t.broken(olderLog, where, "%s votes for server %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
-			s.name, candidate, m.index, m.entryTerm, e.Index, e.Term)
-	}
-}
-
-// checkVoteStored checks that a granted vote is in the field, and on the disk.
-func (t *teller) checkVoteStored(s *server, m *message) {
-	switch {
-	case t.vote == "" || m.reply.Held || m.term < t.arrived[m].term:
-	case !t.storedVotes[[3]int{s.number, m.term, m.call.node}]:
-		t.broken(secondVote, t.clueIn(m, grantedField), "%s grants its vote to server %d in term %d, but does not store it in %s; so it may "+
-			"vote again in that term (figure 2)", s.name, m.call.node, m.term, t.vote[strings.LastIndex(t.vote, ".")+1:])
-	case t.saves && s.savedVote != [2]int{m.term, m.call.node} && s.savedVote[0] <= m.term && t.voteIn(s.state) == m.call.node:
-		where := t.clueIn(m, exactly(t.vote))
-		t.risked(lostVote, where, "%s grants its vote to server %d in term %d before it has saved that vote; call persist() before the "+
-			"handler returns (figure 2)", s.name, m.call.node, m.term)
-	}
-}
-
-// noteSave also learns whether the saved bytes hold the vote: do they change when only the vote does?
-func (t *teller) noteSave(s *server, r *record) {
-	now := [2]int{t.termIn(r), t.voteIn(r)}
-	if old := s.save; old != nil && t.detailed && now[0] == t.termIn(old) && now[1] != t.voteIn(old) && r.Count == old.Count && t.voteOnDisk != notSaved {
-		if t.voteOnDisk = notReadBack; r.ID == old.ID {
-			t.voteOnDisk = notSaved
-		}
-	}
-	s.savedVote, t.saves = now, true
-}
-
-// checkVoteKept also notes where the term has fallen. That counts only when it does harm.
-func (t *teller) checkVoteKept(s *server, r *record) {
-	if t.termIn(r) < t.termIn(s.state) {
-		where := t.clueAt(r, exactly(t.term))
-		s.termFell = &where
-	}
-	if t.termIn(r) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
-		where := t.clueAt(r, exactly(t.vote))
-		s.voteLost = &where
-		t.risked(lostVote, where, "%s clears its vote for server %d, though it is still in term %d; only a new term frees the vote (§5.2)",
-			s.name, s.votedFor, s.voteTerm)
-	}
 }
 
 // checkRepeats finds a follower whose log now ends with a request's last entry, but after that entry's index.
@@ -4412,11 +6113,16 @@ func (t *teller) checkOrder(s *server, log raftLog, from int, r *record) {
 	}
 }
 
+// forgetMistakeIn is for a request that the handler should have refused. All else follows from that.
+func (t *teller) forgetMistakeIn(m *message) {
+	if t.mistake != nil && t.mistake.time >= t.arrived[m].time {
+		t.mistake = nil
+	}
+}
+
 func (t *teller) checkAcknowledgement(s *server, m *message) {
 	if term := t.arrived[m].term; m.term < term {
-		if t.mistake != nil && t.mistake.time >= t.arrived[m].time {
-			t.mistake = nil // the handler broke that rule because it accepted this request
-		}
+		t.forgetMistakeIn(m)
 		if s.termFell != nil && t.termIn(s.state) < term {
 			t.broken(oldLeader, *s.termFell, "%s accepts %s from term %d, because its term has fallen from %d; a term only rises (§5.1)", s.name, m.handler(), m.term, term)
 		}
@@ -4426,6 +6132,10 @@ func (t *teller) checkAcknowledgement(s *server, m *message) {
 	if carried && s.log.covers(last.Index, last.Term) && m.term == s.term && (m.term > s.acknowledgedIn || last.Index > s.acknowledged.Index) {
 		s.acknowledged, s.acknowledgedIn = last, m.term
 	}
+	if m.wrong = t.wrongAcceptance(s, m, true); m.wrong == nil && m.kind == "append" && m.index != unknown {
+		s.owes.commit.owe(t.now, min(m.commit, m.index+m.call.Count, s.log.last()), s.commit)
+	}
+	t.checkSavedBeforeReply(s, m)
 }
 
 func (t *teller) checkTruncation(s *server, from int, r *record) {
@@ -4443,37 +6153,8 @@ func (t *teller) checkTruncation(s *server, from int, r *record) {
 	}
 }
 
-func (t *teller) checkRestart(s *server, r *record) {
-	lost := func(field string, side lostField) clue {
-		where := clue{lost: side, field: exactly(field), ran: t.ran[r.Goroutine]}
-		if s.save != nil {
-			where.stack = s.save.Stack
-		}
-		return where
-	}
-	where := lost(t.vote, t.voteOnDisk)
-	s.savedVote = [2]int{t.termIn(r), t.voteIn(r)}
-	if s.voteIsOwn && s.term < s.voteTerm {
-		s.voteTerm = 0
-	}
-	const advice = "; call persist() after every change, and read everything back (figure 2)"
-	if t.log != nil && !s.log.covers(s.acknowledged.Index, s.acknowledged.Term) {
-		t.broken(lostEntry, lost(r.Log, lostSomewhere), "%s restarts without entry %d, which it has acknowledged"+advice, s.name, s.acknowledged.Index)
-	}
-	forgotVote := s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && t.voteIn(r) != s.votedFor
-	if promised := max(s.voteTerm, s.acknowledgedIn); s.term < promised {
-		where = lost(t.term, lostSomewhere)
-		t.risked(lostVote, where, "%s restarts in term %d, but it has answered in term %d"+advice, s.name, s.term, promised)
-	} else if forgotVote && s.voteLost == nil {
-		t.risked(lostVote, where, "%s restarts and has forgotten its vote for server %d in term %d"+advice, s.name, s.votedFor, s.voteTerm)
-	}
-	if forgotVote && s.voteLost == nil {
-		s.voteLost = &where
-	}
-}
-
 func (t *teller) checkCommit(s *server, commit int, r *record) {
-	where := t.clueAt(r, exactly(t.commit))
+	where := *t.changeOf(r, t.commit)
 	if e, held := s.log.at(commit); held && s.role == "leader" && t.committed[commit].entry != e {
 		holders := 0
 		for _, other := range t.servers {
@@ -4481,8 +6162,13 @@ func (t *teller) checkCommit(s *server, commit int, r *record) {
 				holders++
 			}
 		}
-		if 2*holders <= t.peers {
-			t.broken(noMajority, where, "%s commits entry %d, which only %d of %d servers hold; check how it sets matchIndex (§5.3)", s.name, commit, holders, t.peers)
+		if 2*t.confirmations(s, commit) <= t.peers {
+			s.counted = e
+		}
+		if 2*holders <= t.peers && s.oldMatch != nil {
+			t.keep(s.oldMatch)
+		} else if 2*holders <= t.peers {
+			t.broken(noMajority, where, "%s commits entry %d, which only %d of %d servers hold; check how it counts the copies, and how it sets matchIndex (§5.3)", s.name, commit, holders, t.peers)
 		} else if e.Term < s.term && holders < t.peers {
 			t.broken(olderTerm, where, "%s leads term %d, and commits entry %d of term %d by counting replicas (§5.4.2, figure 8)", s.name, s.term, commit, e.Term)
 		}
@@ -4492,6 +6178,7 @@ func (t *teller) checkCommit(s *server, commit int, r *record) {
 		if first, known := t.committed[index]; !known {
 			t.committed[index] = committedEntry{e, s.name}
 		} else if first.Term != e.Term {
+			t.checkHandled(s, true)
 			t.broken(wrongCommit, where, "%s commits entry %d of term %d, but %s has committed one of term %d there; a follower may commit only up to the "+
 				"last entry of the request (figure 2)", s.name, index, e.Term, first.by, first.Term)
 		}
@@ -4507,48 +6194,6 @@ func (t *teller) noteRequest(s *server, m *message) {
 	}
 }
 
-func (t *teller) noteAnswer(s *server, m *message) {
-	link := [2]int{s.number, m.to}
-	a := t.attempts[link]
-	switch {
-	case m.kind != "append" || m.index == unknown || m.term != s.term || m.replyTerm > m.term:
-	case m.granted != 0:
-		delete(t.attempts, link)
-	case a == nil || a.term != m.term:
-		t.attempts[link] = &attempt{term: m.term, last: m, at: t.now.Time, repeated: 1}
-	case m.call.Time > a.at: // the leader knew of the last refusal when it sent this request
-		if m.index == a.last.index-1 {
-			a.single++
-		}
-		if a.repeated++; m.index != a.last.index {
-			a.repeated = 1
-		}
-		a.last, a.at = m, t.now.Time
-	}
-}
-
-// checkProgress looks for a leader that was still searching when the run ended.
-func (t *teller) checkProgress(end int64) {
-	const leastRefusals, leastSteps = 5, 20
-	for leader := 0; leader < t.peers; leader++ {
-		for follower := 0; follower < t.peers && t.stall == nil; follower++ {
-			a := t.attempts[[2]int{leader, follower}]
-			if a == nil || a.term != t.servers[leader].term || end-a.at > int64(3*time.Second) {
-				continue
-			}
-			name, where := t.servers[leader].name, t.clueAt(a.last.call, "^next")
-			where.ran = slices.DeleteFunc(slices.Clone(where.ran), func(r *record) bool { return r.Time < a.at })
-			if a.repeated >= leastRefusals {
-				t.stall = &mistake{a.at, slowSearch, "", fmt.Sprintf("server %d has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
-					"back to an earlier entry (§5.3)", follower, a.repeated, a.last.index, name, a.term), where}
-			} else if a.single >= leastSteps {
-				t.stall = &mistake{a.at, slowSearch, "", fmt.Sprintf("%s has gone back %d times by a single entry, and has not reached the log of server %d yet; "+
-					"go back by a whole term at once (end of §5.3)", name, a.single, follower), where}
-			}
-		}
-	}
-}
-
 // ---- run_files.go
 
 // Writes a run as a trace and as a page, and says how to open it.
@@ -4557,6 +6202,9 @@ func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") 
 
 // writeRun writes the trace, and with -page also the page.
 func (p *player) writeRun(file string, retelling *retelling) error {
+	if retelling.unread {
+		return errors.New("there is no trace; play the seed on your own computer")
+	}
 	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")
 	}
@@ -4726,13 +6374,15 @@ func (s *silence) askForStacks(process *os.Process) {
 // A site is such a statement.
 type site struct {
 	spot
-	fields []string // the plain names on its left side: log and term for rf.log[i].Term
-	cuts   bool     // it takes the start of a slice
-	timer  string   // the field, if the statement may reset a timer
+	fields    []string // the plain names on its left side: log and term for rf.log[i].Term
+	cuts      bool     // it takes the start of a slice
+	ofMessage bool     // it changes a request or a reply
+	timer     string   // the field, if the statement may reset a timer
 }
 
 var (
-	timerName = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
+	timerName   = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
+	messageName = regexp.MustCompile(`(?i)args?$|req(uest)?$|reply$|resp(onse)?$`)
 	// A length of time is drawn anew, but nothing is reset.
 	durationName = regexp.MustCompile(`(timeout|interval|duration|ms)$`)
 )
@@ -4782,6 +6432,9 @@ func (s *site) describe(statement ast.Stmt) {
 				continue
 			}
 			s.fields, s.cuts = append(s.fields, names...), s.cuts || contains(value, cutsSlice)
+			if field, ok := target.(*ast.SelectorExpr); ok && len(statement.Lhs) == 1 {
+				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
+			}
 			last := names[len(names)-1]
 			if readsClock(value) || timerName.MatchString(last) && !durationName.MatchString(last) {
 				s.timer = last
@@ -4833,15 +6486,56 @@ import labtape %q
 func labRan(site int, timer bool) { labtape.Ran(site, timer) }
 `
 
+const delveHelper = `//go:build lab
+
+package %s
+
+import (
+	_ "unsafe"
+
+	_ %q
+)
+
+//go:linkname labRan runtime.labRan
+func labRan(site int, timer bool)
+
+//go:linkname labStep runtime.labStep
+func labStep() bool
+`
+
+// The breakpoint is in the student's own line, so Delve and all editors show that line.
+const stepCall = "if labStep() { labruntime.Breakpoint() }; "
+
+// markSteps adds the calls of a build for Delve, by offset.
+func markSteps(calls map[int]string, set *token.FileSet, file *ast.File) {
+	offset := func(at token.Pos) int { return set.PositionFor(at, false).Offset }
+	eachStatement(file, func(statement ast.Stmt) {
+		switch statement := statement.(type) {
+		case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
+			return
+		case *ast.ForStmt:
+			if len(statement.Body.List) == 0 {
+				calls[offset(statement.Body.Lbrace)+1] = stepCall
+			}
+		}
+		calls[offset(statement.Pos())] = stepCall + calls[offset(statement.Pos())]
+		calls[offset(file.Name.End())] = `; import labruntime "runtime"`
+	})
+}
+
 // markSites puts a call before each site, on the same line. REQUIRES: the overlay has not changed these files yet.
 func (o *overlay) markSites() {
 	o.lab.sites = nil
+	helper := siteHelper
+	if o.purpose == forDelve {
+		helper = delveHelper
+	}
 	for _, dir := range o.lab.ownDirs() {
 		set, files := o.lab.parse(dir)
 		for _, file := range files {
 			// A package main in this folder is a tool of the student's, which the build leaves out.
 			if name := set.PositionFor(file.Pos(), false).Filename; file.Name.Name != "main" && o.lab.isStudents(name) && o.markSitesIn(name, set, file) {
-				o.texts[o.lab.path(dir+"/lab_sites.go")] = fmt.Sprintf(siteHelper, file.Name.Name, path.Join(o.lab.prefix, tapeDir))
+				o.texts[o.lab.path(dir+"/lab_sites.go")] = fmt.Sprintf(helper, file.Name.Name, path.Join(o.lab.prefix, tapeDir))
 			}
 		}
 	}
@@ -4849,15 +6543,21 @@ func (o *overlay) markSites() {
 
 func (o *overlay) markSitesIn(name string, set *token.FileSet, file *ast.File) (marked bool) {
 	calls := map[int]string{} // by offset
-	var offsets []int
 	eachStatement(file, func(statement ast.Stmt) {
 		at := set.PositionFor(statement.Pos(), false)
 		s := site{spot: spot{name, at.Line}}
 		if s.describe(statement); len(s.fields) > 0 {
-			calls[at.Offset], offsets = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != ""), append(offsets, at.Offset)
+			calls[at.Offset] = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != "")
 			o.lab.sites = append(o.lab.sites, s)
 		}
 	})
+	if o.purpose == forDelve {
+		markSteps(calls, set, file)
+	}
+	var offsets []int
+	for offset := range calls {
+		offsets = append(offsets, offset)
+	}
 	slices.Sort(offsets)
 	var b strings.Builder
 	text, from := o.read(name), 0
@@ -4868,6 +6568,221 @@ func (o *overlay) markSitesIn(name string, set *token.FileSet, file *ast.File) (
 	o.texts[name] = b.String() + text[from:]
 	return len(offsets) > 0
 }
+
+// ---- snapshots.go
+
+// The rules for snapshots: what a server must keep of one, and how a leader goes on after it has sent one.
+
+var (
+	snapshotIndexName = regexp.MustCompile(`^((last)?included?(log)?|(last)?snap(shot)?(last)?(included?|log)?)(index|idx)$`)
+	snapshotTermName  = regexp.MustCompile(`(includ|snap|base|offset|first|start).*term$`)
+	appliedName       = regexp.MustCompile(appliedField)
+)
+
+// What a server holds of its latest snapshot.
+type ownSnapshot struct {
+	data       int          // record.Snapshot of its last Save
+	restarted  bool         // it has not saved since its restart
+	unsaved    *clue        // where it took a snapshot without a Save
+	wrongTerms map[int]clue // the lines that gave the snapshot another term than its true one, by that term
+	lagging    *mistake     // lastApplied has not followed the snapshot yet
+}
+
+// A resent snapshot is one that a follower has acknowledged, and the leader has sent nothing else since.
+type resent struct {
+	acknowledged *message
+	at           *record
+	times        int
+}
+
+type snapshotRules struct {
+	resending        map[link]*resent
+	worstResent      *resent
+	resends, movesOn int           // what leaders have sent after an acknowledged snapshot
+	keepingSaves     map[spot]bool // the calls of Save that have passed a snapshot
+	appliedFollows   bool          // some server has let its lastApplied catch up with a snapshot later
+}
+
+func newSnapshotRules() snapshotRules {
+	return snapshotRules{resending: map[link]*resent{}, keepingSaves: map[spot]bool{}}
+}
+
+// checkSavedSnapshot is called for the last Save inside a lock.
+func (t *teller) checkSavedSnapshot(s *server, r *record) {
+	var line spot
+	if len(r.Stack) > 0 {
+		line = r.Stack[0]
+	}
+	switch {
+	case r.Snapshot != 0:
+		t.keepingSaves[line] = true
+	case s.snapshot.data != 0:
+		where := clue{stack: r.Stack, at: r, exact: true}
+		if t.keepingSaves[line] && s.snapshot.restarted {
+			where.lost, where.field = notReadBack, `^(last|cur|current)?snap(shot)?(data|bytes)?$`
+		} else if t.keepingSaves[line] {
+			where.stack = r.Stack[min(1, len(r.Stack)):]
+		}
+		t.risked(snapshots, where, "%s saves its state without its snapshot, which erases the stored one; pass the snapshot to each Save, and read "+
+			"it back at a restart (§7)", s.name)
+	}
+	s.snapshot.data, s.snapshot.restarted, s.snapshot.unsaved = r.Snapshot, false, nil
+}
+
+// followSnapshot is called for each state. `base` is where the log began before it.
+func (t *teller) followSnapshot(s *server, base int, r *record) {
+	t.checkOlderSnapshot(s, r)
+	if t.log != nil && t.log.firstIn(r) > t.log.firstIn(s.state) {
+		where := t.changeOf(r, r.Log)
+		if !slices.Contains(s.waiting, s.save) {
+			s.snapshot.unsaved = where
+		} else if t.detailed && s.save.Snapshot == s.snapshot.data && s.save.Snapshot != unknown {
+			t.suspect(t.mistakeNow(snapshots, *where, "%s drops its entries up to %d, but does not pass the new snapshot to Save (§7)", s.name, s.log.base))
+		}
+		t.checkSnapshotTerm(s, r, func(path string) clue {
+			written := *t.changeOf(r, path)
+			written.orElse = where.field
+			return written
+		})
+	}
+	applied, before := valueOf(r.Fields, appliedName), valueOf(s.state.Fields, appliedName)
+	switch {
+	case applied == unknown:
+	case s.log.base > base && applied < s.log.base && s.snapshots[s.log.base] != 0:
+		t.noteLagging(s, *t.changeOf(r, r.Log), applied)
+	case s.snapshot.lagging != nil && applied >= s.log.base:
+		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base && applied > before+1, nil
+	}
+}
+
+func (t *teller) noteLagging(s *server, where clue, applied int) {
+	s.snapshot.lagging = t.mistakeNow(applying, where, "%s has a snapshot up to entry %d, but its lastApplied stays at %d; go on after the snapshot (§7)",
+		s.name, s.log.base, applied)
+}
+
+// checkOlderSnapshot goes by a field's name, because a log that moves back fits no numbering.
+func (t *teller) checkOlderSnapshot(s *server, r *record) {
+	for _, m := range s.handling {
+		if m.kind != "snapshot" {
+			continue
+		}
+		for _, path := range matching(r.Fields, snapshotIndexName) {
+			if old := s.state.Fields.get(path); r.Fields.get(path) == m.index && m.index < old && r.Kept < len(s.state.whole) {
+				t.broken(snapshots, t.clueAt(r, exactly(path)), "%s replaces its snapshot up to entry %d by an older one, up to entry %d; ignore a "+
+					"snapshot that ends at or before your commit index (§7)", s.name, old, m.index)
+			}
+		}
+	}
+}
+
+// checkSnapshotTerm is called when the log has a new base. A wrong value may be one that nobody reads, so
+// it is only noted while another place has the true term.
+func (t *teller) checkSnapshotTerm(s *server, r *record, blame func(path string) clue) {
+	s.snapshot.wrongTerms = map[int]clue{}
+	truth, known := t.committed[s.log.base]
+	if !known {
+		return
+	}
+	if len(r.whole) > 0 && t.log.firstIn(r) == s.log.base && r.whole[0].Term != truth.Term {
+		s.snapshot.wrongTerms[r.whole[0].Term] = blame(r.Log)
+	}
+	for _, path := range matching(r.Fields, snapshotTermName) {
+		if term := r.Fields.get(path); term != truth.Term {
+			s.snapshot.wrongTerms[term] = blame(path)
+		}
+	}
+}
+
+// wrongSnapshotTerm returns the line that gave the snapshot the lowest wrong term, if its last entry is at `index`.
+func (s *server) wrongSnapshotTerm(index int) (where clue, term int, wrong bool) {
+	for one, line := range s.snapshot.wrongTerms {
+		if index == s.log.base && (!wrong || one < term) {
+			where, term, wrong = line, one, true
+		}
+	}
+	return where, term, wrong
+}
+
+func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
+	s.snapshot.restarted, s.snapshot.lagging = true, nil
+	for _, path := range matching(r.Fields, snapshotIndexName) {
+		if s.save == nil || r.Fields.get(path) > 0 || s.save.Fields.get(path) <= 0 || before.Fields.get(path) <= 0 {
+			continue
+		}
+		m := t.mistakeNow(lostEntry, t.lostIn(s, r, path, lostSomewhere), "%s restarts without the index of its snapshot, which was %d"+restoreAdvice,
+			s.name, s.save.Fields.get(path))
+		if t.log != nil && t.log.offset == path {
+			t.keep(m)
+		} else {
+			t.suspect(m)
+		}
+	}
+	if t.log == nil {
+		return
+	}
+	earlier := s.snapshot.wrongTerms
+	t.checkSnapshotTerm(s, r, func(path string) clue { return t.lostIn(s, r, path, lostSomewhere) })
+	for term, where := range earlier { // it has only read back what was wrong before
+		if _, still := s.snapshot.wrongTerms[term]; still {
+			s.snapshot.wrongTerms[term] = where
+		}
+	}
+	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.log.base {
+		where := t.lostIn(s, r, "", notReadBack)
+		where.field, where.ran = appliedField, nil
+		t.noteLagging(s, where, applied)
+	}
+}
+
+// noteSnapshotReply is called for each reply that a leader gets.
+func (t *teller) noteSnapshotReply(s *server, m *message) {
+	way := link{s.number, m.to}
+	follower := t.servers[m.to]
+	switch old := t.resending[way]; {
+	case m.kind == "vote" || m.term != s.term:
+	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log == nil || !follower.log.covers(m.index, m.entryTerm):
+		delete(t.resending, way)
+	case old == nil || old.acknowledged.term != m.term || old.acknowledged.index != m.index:
+		t.resending[way] = &resent{acknowledged: m, at: t.now}
+	}
+}
+
+// noteAfterSnapshot is called for each request of a leader.
+func (t *teller) noteAfterSnapshot(s *server, m *message) {
+	way := link{s.number, m.to}
+	switch old := t.resending[way]; {
+	case old == nil || old.acknowledged.term != m.term:
+	case m.kind != "snapshot":
+		t.movesOn++
+		delete(t.resending, way)
+	case m.index == old.acknowledged.index && t.now.Time-old.at.Time > longestReaction:
+		t.resends++
+		if old.times++; t.worstResent == nil || old.times > t.worstResent.times {
+			t.worstResent = old
+		}
+	}
+}
+
+// judgeSnapshots is called at the end. Needless elections may cut each series short, so it also adds them up.
+func (t *teller) judgeSnapshots() {
+	const leastResends = 5
+	if worst := t.worstResent; worst != nil && (worst.times >= leastResends || t.resends >= leastResends && t.movesOn == 0) {
+		m := worst.acknowledged
+		t.keep(t.mistakeAt(worst.at, snapshots, replyClue(m, worst.at), "server %d has acknowledged the snapshot up to entry %d, but %s sends it "+
+			"again and again; after the reply, raise nextIndex and matchIndex (§7)", m.to, m.index, t.servers[m.call.node].name))
+	}
+	for number := 0; number < t.peers && !t.appliedFollows; number++ {
+		if s := t.servers[number]; s != nil && s.snapshot.lagging != nil && (t.lagging == nil || s.snapshot.lagging.time > t.lagging.time) {
+			t.lagging = s.snapshot.lagging
+		}
+	}
+}
+
+// Correct code may give up on a call. None does so this soon.
+const shortestPatience = int64(35 * time.Millisecond)
+
+// isTimely reports whether the caller must heed the reply that is arriving.
+func (t *teller) isTimely(m *message) bool { return t.now.Time-m.call.Time < shortestPatience }
 
 // ---- source.go
 
@@ -4982,6 +6897,236 @@ func lastName(e ast.Expr) string {
 	return ""
 }
 
+// ---- stalls.go
+
+// Finds what a cluster was still waiting for when the run ended. That counts only if the test has failed.
+
+// An attempt is a leader's search for the place where a follower's log matches its own.
+type attempt struct {
+	term     int
+	last     *message // the latest refusal that answered a new request
+	at       int64    // when that refusal arrived
+	repeated int      // refusals in a row for the same previous entry
+	single   int      // steps back by one entry
+}
+
+// A debt is a step that a server has had every reason to take since a record.
+type debt struct {
+	since *record
+	index int
+	line  *clue // that has raised the commit index
+}
+
+type debts struct{ commit, apply debt }
+
+func (d *debt) owe(r *record, index, reached int) {
+	if d.index <= reached && index > reached {
+		*d = debt{since: r, index: index}
+	}
+}
+
+func (t *teller) isOverdue(d debt, reached int) bool {
+	return d.index > reached && t.end-d.since.Time > int64(1500*time.Millisecond)
+}
+
+func (t *teller) noteAnswer(s *server, m *message) {
+	way := link{s.number, m.to}
+	a := t.attempts[way]
+	switch {
+	case m.kind != "append" || m.index == unknown || m.term != s.term || m.replyTerm > m.term:
+	case m.granted != 0:
+		delete(t.attempts, way)
+		if last, carried := m.lastEntry(); carried && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
+			s.owes.commit.owe(t.now, last.Index, s.commit)
+		}
+	case a == nil || a.term != m.term:
+		t.attempts[way] = &attempt{term: m.term, last: m, at: t.now.Time, repeated: 1}
+	case m.call.Time > a.at: // the leader knew of the last refusal when it sent this request
+		if m.index == a.last.index-1 {
+			a.single++
+		}
+		if a.repeated++; m.index != a.last.index {
+			a.repeated = 1
+		}
+		a.last, a.at = m, t.now.Time
+	}
+}
+
+func (t *teller) checkProgress() {
+	for number := 0; number < t.peers; number++ {
+		s := t.servers[number]
+		for follower := 0; s != nil && follower < t.peers; follower++ {
+			t.stall = cmp.Or(t.stall, t.endlessSearch(s, follower))
+		}
+	}
+	for number := 0; number < t.peers && t.commit != ""; number++ {
+		if s := t.servers[number]; s != nil {
+			t.stall = cmp.Or(t.stall, t.overdueStep(s))
+		}
+	}
+}
+
+func (t *teller) endlessSearch(s *server, follower int) *mistake {
+	const leastRefusals, leastSteps = 5, 20
+	a := t.attempts[link{s.number, follower}]
+	if a == nil || a.term != s.term || t.end-a.at > int64(3*time.Second) {
+		return nil
+	}
+	m, where := a.last, t.clueAt(a.last.call, "^next")
+	where.at, where.ran = m.back, slices.DeleteFunc(slices.Clone(where.ran), func(r *record) bool { return r.Time < a.at })
+	where.answers = true
+	own, held := t.servers[follower].log.at(m.index)
+	switch {
+	case a.repeated >= leastRefusals && held && own.Term == m.entryTerm:
+		return t.mistakeAt(m.reply, wrongLog, t.clueIn(m, ""), "server %d has refused %d times what follows entry %d, although it has that entry (figure 2)",
+			follower, a.repeated, m.index)
+	case a.repeated >= leastRefusals:
+		return t.mistakeAt(m.back, slowSearch, where, "server %d has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
+			"back to an earlier entry (§5.3)", follower, a.repeated, m.index, s.name, a.term)
+	case a.single >= leastSteps:
+		return t.mistakeAt(m.back, slowSearch, where, "%s has gone back %d times by a single entry, and has not reached the log of server %d yet; "+
+			"go back by a whole term at once (end of §5.3)", s.name, a.single, follower)
+	}
+	return nil
+}
+
+func (t *teller) overdueStep(s *server) *mistake {
+	if d := s.owes.apply; t.isOverdue(d, max(s.applied, s.log.base)) {
+		where := *d.line
+		where.applies = true
+		return t.mistakeAt(d.since, applying, where, "%s has committed entry %d, but does not send it to applyCh; check "+
+			"that each commit wakes the goroutine that applies (figure 2)", s.name, d.index)
+	}
+	d := s.owes.commit
+	if !t.isOverdue(d, s.commit) || d.since.rpc.term != s.term {
+		return nil
+	}
+	m := d.since.rpc
+	switch {
+	case m.call.node != s.number:
+		return t.mistakeAt(d.since, noReplication, t.clueIn(m, ""), "%s accepts %s with LeaderCommit %d, but does not commit entry %d (figure 2)",
+			s.name, m.handler(), m.commit, d.index)
+	case m.to < len(t.match) && s.state.Fields.get(t.match[m.to]) < d.index:
+		return t.mistakeAt(d.since, noReplication, replyClue(m, d.since), "server %d has acknowledged entry %d, but %s does not raise its matchIndex "+
+			"that far (figure 2)", m.to, d.index, s.name)
+	}
+	return t.mistakeAt(d.since, noReplication, clue{stack: m.call.Stack, field: exactly(t.commit), at: d.since}, "a majority has entry %d of term %d, but "+
+		"%s, the leader of that term, does not commit it (figure 2)", d.index, s.term, s.name)
+}
+
+// ---- summary.go
+
+// The last lines of `test`: each cause with its line, the likeliest first, and the command to run next.
+
+// weight says how well a cause explains the failed tests. A broken rule explains more than a symptom does.
+func (c *cause) weight() int {
+	const ofHarm, ofRisk = 4, 2
+	switch c.gravity {
+	case harm:
+		return ofHarm*len(c.Fails) + ofRisk*len(c.MayFail)
+	case deviation:
+		return 0
+	}
+	return len(c.Fails) + ofRisk*len(c.MayFail)
+}
+
+func (t *tally) rankCauses() {
+	slices.SortStableFunc(t.Causes, func(a, b *cause) int {
+		return cmp.Or(cmp.Compare(b.weight(), a.weight()), cmp.Compare(b.gravity, a.gravity), cmp.Compare(len(b.Unnoticed), len(a.Unnoticed)))
+	})
+}
+
+func someTests(names []string) string {
+	if len(names) == 1 {
+		return names[0]
+	}
+	return counted(len(names), "test")
+}
+
+func (c *cause) effect() string {
+	switch {
+	case len(c.Fails) > 0:
+		return "fails " + someTests(c.Fails)
+	case len(c.MayFail) > 0:
+		return "may fail " + someTests(c.MayFail)
+	case len(c.Unnoticed) > 0:
+		return "unnoticed in " + someTests(c.Unnoticed)
+	}
+	return "seen in " + c.Test
+}
+
+// unexplained returns the failed tests for which no cause is known.
+func (t *tally) unexplained() (rows []*testRow) {
+	for _, row := range t.Tests {
+		explains := func(c *cause) bool {
+			return slices.Contains(c.Fails, row.Name) || c.gravity != deviation && slices.Contains(c.MayFail, row.Name)
+		}
+		if len(row.FailedSeeds) > 0 && !slices.ContainsFunc(t.Causes, explains) {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+func (t *tally) printCauses(out *console) {
+	next := ""
+	for i, c := range t.Causes {
+		out.line("Cause %d%s: %s [%s]", i+1, c.where(), gist(c.What), c.effect())
+		next = cmp.Or(next, c.Next)
+	}
+	if rows := t.unexplained(); len(rows) > 0 {
+		names := rows[0].Name
+		if len(rows) > 1 {
+			names += " (and " + counted(len(rows)-1, "more test") + ")"
+		}
+		out.line("No cause is known for %s: %s", names, rows[0].Message)
+		if len(t.Causes) == 0 || t.Causes[0].weight() == 0 && t.Causes[0].gravity < risk {
+			next = rows[0].next
+		}
+	}
+	if next != "" {
+		out.line("Next: %s", next)
+	}
+}
+
+// print ends with the counts if the seeds are fixed, because scripts read that line.
+func (t *tally) print(o options, out *console) {
+	if len(t.NotPlayed) > 0 {
+		out.line("Not played: %s", abridged(t.NotPlayed))
+	} else if t.FailedSeeds+t.Findings == 0 && o.seed == 0 {
+		out.line("No seed failed. That does not prove the code correct: data races and slow code only show in `go test -race`.")
+	}
+	if o.budget > 0 && !o.testsOnly {
+		out.line("\n%s", t.counts(o.real))
+	}
+	if o.budget > 0 || !o.testsOnly {
+		t.printCauses(out)
+	}
+	if o.budget == 0 && !o.testsOnly {
+		out.line("%s", t.counts(o.real))
+	}
+}
+
+// firstCause returns the two columns of a class's table. A failed test without a broken rule shows its own message.
+func (t *tally) firstCause() (what, where string) {
+	var parts []string
+	for _, row := range t.Tests {
+		fails := func(c *cause) bool { return slices.Contains(c.Fails, row.Name) }
+		if len(row.FailedSeeds) > 0 && !slices.ContainsFunc(t.Causes, fails) {
+			parts = append(parts, row.Name+": "+row.Message)
+		}
+	}
+	if len(t.Causes) > 0 {
+		switch first := t.Causes[0]; {
+		case len(first.Fails) > 0 || parts == nil:
+			parts, where = slices.Insert(parts, 0, first.What), strings.Join(first.Places, ", ")
+		case len(first.MayFail) > 0:
+			parts, where = append(parts, "a possible cause: "+first.What), strings.Join(first.Places, ", ")
+		}
+	}
+	return strings.Join(parts, " | "), where
+}
+
 // ---- tally.go
 
 // Collects what one `test` has found. Each cause counts once. This is also the object of -json.
@@ -4994,6 +7139,8 @@ type testRow struct {
 	Message     string  `json:"message,omitempty"`
 	Suspicion   bool    `json:"failure_is_suspicion,omitempty"`
 	Seconds     float64 `json:"seconds"`
+
+	next string // the command that plays its failure again
 }
 
 type cause struct {
@@ -5006,8 +7153,11 @@ type cause struct {
 	Fails     []string `json:"fails"`
 	Unnoticed []string `json:"unnoticed_in"`
 	Checks    []string `json:"fails_in_raftarium"`
+	MayFail   []string `json:"may_fail,omitempty"` // it is a possible cause of these tests' failures
+	Next      string   `json:"next,omitempty"`     // the command that leads to it
 
-	topics []topic
+	topics  []topic
+	gravity gravity
 }
 
 type tally struct {
@@ -5021,6 +7171,7 @@ type tally struct {
 	Suspicions  []string   `json:"suspicions,omitempty"` // from core check and the campaign
 	NotChecked  []string   `json:"not_recognised"`
 	LeftOut     []string   `json:"left_out"`
+	NotPlayed   []string   `json:"not_played,omitempty"` // until the end: all chosen tests
 
 	byRule map[string]*cause
 	traced bool // a trace has been written
@@ -5086,6 +7237,11 @@ func (t *tally) causeOf(f finding, test string, seed int) (c *cause, isNew bool)
 		c = &cause{What: f.what, Places: append([]string{}, f.places...), Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
 		t.Causes, isNew = append(t.Causes, c), true
 	}
+	if f.mistake == nil {
+		c.gravity = max(c.gravity, symptom)
+	} else {
+		c.gravity = max(c.gravity, f.mistake.gravity)
+	}
 	if c.topics = joined(c.topics, f.topic); f.rule != "" {
 		t.byRule[f.rule] = c
 	}
@@ -5107,10 +7263,14 @@ func (t *tally) conclude(o options, err error) {
 	}
 	for _, row := range t.Tests {
 		t.FailedSeeds += len(row.FailedSeeds)
+		t.NotPlayed = slices.DeleteFunc(t.NotPlayed, func(name string) bool { return name == row.Name && row.Seeds > 0 })
 	}
+	t.Tests = slices.DeleteFunc(t.Tests, func(row *testRow) bool { return row.Seeds == 0 })
+	t.rankCauses()
 	for _, c := range t.Causes {
 		c.Unnoticed = slices.DeleteFunc(c.Unnoticed, func(test string) bool { return slices.Contains(c.Fails, test) })
-		if c.Finding = len(c.Fails) == 0 && !o.testsOnly; c.Finding {
+		onlySuspected := c.gravity == symptom && len(c.MayFail) > 0
+		if c.Finding = len(c.Fails) == 0 && !onlySuspected && !o.testsOnly; c.Finding {
 			t.Findings++
 		}
 	}
@@ -5131,30 +7291,6 @@ func abridged(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-func (t *tally) print(o options, out *console) {
-	if t.FailedSeeds+t.Findings == 0 && o.seed == 0 {
-		out.line("No seed failed. That does not prove the code correct: data races and slow code only show in `go test -race`.")
-	}
-	if o.testsOnly {
-		return
-	}
-	for i, c := range t.Causes {
-		if len(t.Tests) == 1 {
-			break // the lines above say it all
-		}
-		out.line("Cause %d%s; see %s", i+1, c.where(), c.Test)
-		for _, list := range []struct {
-			label string
-			names []string
-		}{{"fails", c.Fails}, {"unnoticed in", c.Unnoticed}, {"in Raftarium", c.Checks}} {
-			if len(list.names) > 0 {
-				printDetail(out, list.label, abridged(list.names))
-			}
-		}
-	}
-	out.line("%s", t.counts(o.real))
-}
-
 func (t *tally) counts(real bool) string {
 	unit := "failed seed"
 	if real {
@@ -5170,36 +7306,82 @@ func (t *tally) json() []byte {
 
 // ---- timers.go
 
-// Finds a refused request that resets the election timer. The timer is whatever field the accepted
-// requests of a leader reset. A refusal in a new term is left alone, because etcd resets its timer then, too.
+// Finds a request that resets the election timer and should not, or the reverse. The timer is whatever field
+// the accepted requests of a leader reset. A refusal in a new term is left alone, because etcd resets its timer then, too.
 
 type timers struct {
 	accepted int                 // requests of a leader
 	resets   map[string]int      // by field: how many of those reset it
-	suspects map[string]*mistake // by field
+	refusals map[string]*mistake // by field
 	order    []string
+
+	needless          *mistake // the first election although the leader's requests kept coming
+	needlessElections int
+	quietGrant        *mistake // the first granted vote that has reset nothing
+	resettingGrants   int
+}
+
+// A series of requests from a follower's leader, without a long gap. None of them has run a site of a timer.
+type heartbeats struct {
+	first, last *message
+	count       int
+}
+
+// The labs allow ten heartbeats a second, and their network adds a delay.
+const longestGap = int64(160 * time.Millisecond)
+
+func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
+	b := &s.beats
+	if resets || b.last != nil && (b.last.term != m.term || t.now.Time-b.last.reply.Time > longestGap) {
+		*b = heartbeats{}
+	}
+	if !resets {
+		b.first, b.last, b.count = cmp.Or(b.first, m), m, b.count+1
+	}
+}
+
+// checkNeedlessElection is called when a server starts an election.
+func (t *teller) checkNeedlessElection(s *server) {
+	b := s.beats
+	if b.count < 2 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+		return
+	}
+	t.needlessElections++
+	t.needless = cmp.Or(t.needless, t.mistakeNow(timerReset, t.clueIn(b.last, ""), "%s starts an election %d ms after %s from its leader, the last of %d "+
+		"in a row; each request of the current leader must reset the election timer (§5.2)", s.name,
+		time.Duration(t.now.Time-b.last.reply.Time).Milliseconds(), b.last.handler(), b.count))
 }
 
 func newTimers() timers {
-	return timers{resets: map[string]int{}, suspects: map[string]*mistake{}}
+	return timers{resets: map[string]int{}, refusals: map[string]*mistake{}}
 }
 
 // checkTimer is called when a handler has returned.
 func (t *teller) checkTimer(s *server, m *message) {
 	before := t.arrived[m]
-	accepted := m.kind != "vote" && m.granted == 1
+	accepted := m.kind != "vote" && m.kind != "snapshot" && m.granted == 1
 	refused := m.granted == 0 && t.term != "" && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
 	if accepted {
 		t.accepted++
+	}
+	resets := slices.ContainsFunc(t.ran[t.now.Goroutine], func(r *record) bool { return t.sites[r.ID].timer != "" })
+	switch {
+	case m.kind != "vote" && m.term == s.term:
+		t.noteHeartbeat(s, m, resets)
+	case m.kind == "vote" && m.granted == 1 && resets:
+		t.resettingGrants++
+	case m.kind == "vote" && m.granted == 1 && t.quietGrant == nil:
+		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(t.vote)), "%s grants its vote to server %d, but does not reset its election timer; "+
+			"so it may disturb the election that it has just voted in (figure 2)", s.name, m.call.node)
 	}
 	for _, r := range t.ran[t.now.Goroutine] {
 		switch field := t.sites[r.ID].timer; {
 		case field == "":
 		case accepted:
 			t.resets[field]++
-		case refused && t.suspects[field] == nil:
+		case refused && t.refusals[field] == nil:
 			t.order = append(t.order, field)
-			t.suspects[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
+			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
 				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), m.call.node)
 		}
 	}
@@ -5209,10 +7391,17 @@ func (t *teller) checkTimer(s *server, m *message) {
 func (t *teller) judgeTimers() bool {
 	isTimer := func(field string) bool { return t.resets[field] > 0 && t.resets[field] >= t.accepted }
 	if i := slices.IndexFunc(t.order, isTimer); i >= 0 {
-		t.keepRisk(t.suspects[t.order[i]])
+		t.keepDeviation(t.refusals[t.order[i]])
+	}
+	// One such election may be a race between the timer and a request.
+	if t.needlessElections > 1 {
+		t.keepRisk(t.needless)
 	}
 	for field := range t.resets {
 		if isTimer(field) {
+			if t.quietGrant != nil && t.resettingGrants == 0 {
+				t.keepDeviation(t.quietGrant)
+			}
 			return true
 		}
 	}
@@ -5787,7 +7976,7 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if stuck != nil {
 		for _, g := range lab.goroutinesIn(stuck.Text) {
 			if g.id == stuck.ID && len(g.stack) > 0 {
-				return t.mistakeNow(applying, clue{stack: g.stack}, "peer %s has handled nothing for %.1f s, because its goroutine %s",
+				return t.mistakeNow(applying, clue{stack: g.stack, at: stuck}, "peer %s has handled nothing for %.1f s, because its goroutine %s",
 					stuck.Server, seconds(int64(stuck.Count)), waitingFor(g.state))
 			}
 		}
@@ -6047,7 +8236,7 @@ func (o *overlay) hookTinyKV() error {
 	o.put(tinyTests+"/lab_harness.go", "tinykv/harness.go")
 	o.put(tinyStore+"/lab_store.go", "tinykv/store.go")
 	o.put(tinyStore+"/message/lab_callback.go", "tinykv/callback.go")
-	return o.patchLibraryWith(after("runtime/panic.go", "func gopanic(e any) {", "if LabPanics != nil { LabPanics(e) };"))
+	return nil
 }
 
 // ---- trace.go
@@ -6059,9 +8248,10 @@ type event struct {
 	kind      string
 	term      int
 	group     string
-	fields    []any // names and values in turn
-	id, cause int   // 0: none
-	source    *clue // for a send or a save
+	fields    []any   // names and values in turn
+	id, cause int     // 0: none
+	source    *clue   // for a send or a save
+	moment    *record // where a debugger stops; nil for what the test does
 }
 
 // A tick of the trace is 10 ms.
@@ -6153,13 +8343,105 @@ func (w *traceWriter) event(e event) {
 
 func (lab *folder) traceOf(events []event) []byte {
 	w := &traceWriter{source: lab.source(), senders: map[string]string{}, short: shortCommands(events)}
+	lines := make([]int, len(events)+1) // by id. In the file, an id is the number of its line
 	for i, e := range events {
-		if e.id == 0 {
-			e.id = len(events) + 1 + i
+		if e.id != 0 {
+			lines[e.id] = i + 1
 		}
+		e.id, e.cause = i+1, lines[e.cause]
 		w.event(e)
 	}
 	return w.Bytes()
+}
+
+// ---- votes.go
+
+// The rules for a voter.
+
+// checkVote checks a vote that `s` grants in a reply, or gives itself by sending a request.
+func (t *teller) checkVote(s *server, m *message, candidate int) {
+	own := candidate == s.number
+	where := t.clueIn(m, exactly(t.vote))
+	switch {
+	case !own && m.term < t.arrived[m].term && s.termFell == nil:
+		t.forgetMistakeIn(m)
+		t.broken(secondVote, where, "%s is in term %d, but grants its vote to a request of term %d (§5.1)", s.name, t.arrived[m].term, m.term)
+	case s.voteTerm != m.term || s.votedFor == candidate || own:
+	case s.voteLost != nil && s.votedFor == s.number && !t.storedVotes[[3]int{s.number, m.term, s.number}] && t.vote != "":
+		t.broken(lostVote, *s.voteLost, "%s votes for server %d in term %d, because it has started its own election in that term without setting %s "+
+			"to itself (figure 2)", s.name, candidate, m.term, lastPart(t.vote))
+	case s.voteLost != nil:
+		t.broken(lostVote, *s.voteLost, "%s votes for server %d in term %d, because it has forgotten its vote for server %d in that term (§5.2)",
+			s.name, candidate, m.term, s.votedFor)
+	default:
+		t.broken(secondVote, where, "%s votes for server %d in term %d, but it has voted for server %d in that term (§5.2)", s.name, candidate, m.term, s.votedFor)
+	}
+	if m.term >= s.voteTerm {
+		s.voteTerm, s.votedFor, s.voteIsOwn, s.voteLost = m.term, candidate, own, nil
+	}
+	// Another handler may have changed the log before or after this one, so both logs must be newer.
+	newer := func(log raftLog) bool {
+		term, known := t.termAt(log, log.last())
+		return known && m.index != unknown && m.entryTerm != unknown && (term > m.entryTerm || term == m.entryTerm && log.last() > m.index)
+	}
+	if !own && newer(t.arrived[m].log) && newer(s.log) {
+		term, _ := t.termAt(s.log, s.log.last())
+		where.reads = lastLogField
+		if line, _, wrong := s.wrongSnapshotTerm(s.log.last()); wrong {
+			where = line
+		}
+		t.broken(olderLog, where, "%s votes for server %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
+			s.name, candidate, m.index, m.entryTerm, s.log.last(), term)
+	}
+}
+
+// checkVoteStored checks that a granted vote is in the field, and on the disk.
+func (t *teller) checkVoteStored(s *server, m *message) {
+	switch {
+	case t.vote == "" || m.reply.Held || m.term < t.arrived[m].term:
+	case !t.storedVotes[[3]int{s.number, m.term, m.call.node}]:
+		t.broken(secondVote, t.clueIn(m, grantedField), "%s grants its vote to server %d in term %d, but does not store it in %s; so it may "+
+			"vote again in that term (figure 2)", s.name, m.call.node, m.term, lastPart(t.vote))
+	case t.saves && s.savedVote != [2]int{m.term, m.call.node} && s.savedVote[0] <= m.term && t.voteIn(s.state) == m.call.node:
+		where := t.clueIn(m, exactly(t.vote))
+		t.risked(lostVote, where, "%s grants its vote to server %d in term %d before it has saved that vote; call persist() before the "+
+			"handler returns (figure 2)", s.name, m.call.node, m.term)
+	}
+}
+
+// checkVoteKept also notes where the term has fallen. That counts only when it does harm.
+func (t *teller) checkVoteKept(s *server, r *record) {
+	if t.termIn(r) < t.termIn(s.state) {
+		where := t.clueAt(r, exactly(t.term))
+		s.termFell = &where
+	}
+	if t.termIn(r) == s.voteTerm && t.termIn(s.state) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
+		where := t.clueAt(r, exactly(t.vote))
+		s.voteLost = &where
+		t.setSource(t.add(s, "term", "vote", -1, "reason", "it clears its vote"), clue{stack: r.Stack})
+		t.risked(lostVote, where, "%s clears its vote for server %d, though it is still in term %d; only a new term frees the vote (§5.2)",
+			s.name, s.votedFor, s.voteTerm)
+	}
+}
+
+// checkRefusedVote finds a refusal without a reason. Correct code may refuse while it hears a leader,
+// so a free vote is only suspected.
+func (t *teller) checkRefusedVote(s *server, m *message) {
+	own, known := t.termAt(s.log, s.log.last())
+	isBehind := m.entryTerm < own || m.entryTerm == own && m.index < s.log.last()
+	if !known && s.log.last() > 0 || m.index == unknown || m.entryTerm == unknown || isBehind || m.reply.Held || t.termIn(s.state) != m.term ||
+		t.vote == "" || t.leaders[m.term] != nil || t.castVotes[[2]int{s.number, m.term}] {
+		return
+	}
+	if vote := t.voteIn(s.state); vote >= 0 && s.entered.kept && s.entered.learned {
+		t.risked(noElection, *s.entered.line, "%s refuses its vote in term %d, because it has kept its vote for server %d from an older term; a new term "+
+			"frees the vote (figure 2)", s.name, m.term, vote)
+	} else if vote < 0 {
+		where := t.clueIn(m, "")
+		where.reads = lastLogField
+		t.suspect(t.mistakeNow(noElection, where, "%s refuses server %d its free vote in term %d, although that log is at least as up to date: it ends "+
+			"with entry %d of term %d, and its own with %d of term %d (§5.4.1)", s.name, m.call.node, m.term, m.index, m.entryTerm, s.log.last(), own))
+	}
 }
 
 // ---- wire.go
@@ -6270,6 +8552,12 @@ func (w *wireReader) record(r *record) {
 			r.Peers = w.integer()
 		case "id":
 			r.ID = w.integer()
+		case "snapshot":
+			r.Snapshot = w.integer()
+		case "steps":
+			r.Steps = w.integer()
+		case "step":
+			r.Step = w.integer()
 		case "to":
 			r.To = w.word()
 		case "method":
@@ -8671,6 +10959,16 @@ func peek(w *watched) {
 	}
 }
 
+// digest is 0 only for no bytes. In a brief record it is 1 for all others.
+func digest(data []byte) int {
+	if !tape.Detailed || len(data) == 0 {
+		return min(1, len(data))
+	}
+	hash := fnv.New32a()
+	hash.Write(data)
+	return 1 + int(hash.Sum32())
+}
+
 func recordSave(persister any, state []byte) {
 	if !tape.Recording {
 		return
@@ -8683,10 +10981,11 @@ func recordSave(persister any, state []byte) {
 	write("save", w, func(r *tape.Record) bool {
 		w.unsettled.Store(true)
 		addNumbers(r, w.raft)
-		if tape.Detailed {
-			hash := fnv.New32a()
-			hash.Write(state)
-			r.Number("id", int(hash.Sum32()))
+		r.Number("id", digest(state))
+		if snapshot := reflect.ValueOf(persister).Elem().FieldByName("snapshot"); snapshot.IsValid() && snapshot.Type() == reflect.TypeOf(state) {
+			r.Number("snapshot", digest(snapshot.Bytes()))
+		} else {
+			r.Number("snapshot", tape.Unknown)
 		}
 		r.Stack(tape.Here())
 		return true
@@ -8789,6 +11088,14 @@ func calledByRaft() bool {
 	return len(frames) > 0 && strings.Contains(frames[0].Function, "Raft)")
 }
 
+func noteOffer(channel unsafe.Pointer) {
+	if step := tape.StepOf(runtime.LabGoroutine()); step != 0 {
+		if w := ownerOfChannel(channel); w != nil && len(w.parts.channels) == 1 {
+			w.offers = append(w.offers, step)
+		}
+	}
+}
+
 func recordApply(channel unsafe.Pointer, value any) {
 	w := ownerOfChannel(channel)
 	if w == nil {
@@ -8800,6 +11107,10 @@ func recordApply(channel unsafe.Pointer, value any) {
 		if len(w.parts.channels) > 1 && calledByRaft() {
 			return false
 		}
+		if r.Step(0); len(w.offers) > 0 {
+			r.Step(w.offers[0])
+			w.offers = w.offers[1:]
+		}
 		w.unsettled.Store(true)
 		addNumbers(r, reflect.ValueOf(value))
 		r.Text("text", commandText(reflect.ValueOf(value).FieldByName("Command")))
@@ -8810,6 +11121,7 @@ func recordApply(channel unsafe.Pointer, value any) {
 func recordStuck(w *watched, holder uint64, stacks string) {
 	write("stuck", w, func(r *tape.Record) bool {
 		r.Number("id", int(holder))
+		r.Step(tape.StepOf(holder))
 		r.Stack(w.lockedAt)
 		r.Text("text", stacks)
 		return true
@@ -8819,7 +11131,7 @@ func recordStuck(w *watched, holder uint64, stacks string) {
 func init() {
 	recorder.flying = map[*byte]*message{}
 	if tape.Recording {
-		runtime.LabReceived = recordApply
+		runtime.LabReceived, runtime.LabSends = recordApply, noteOffer
 		runtime.LabWatches = func(channel unsafe.Pointer) bool { return ownerOfChannel(channel) != nil }
 	}
 }
@@ -9116,6 +11428,7 @@ type watched struct {
 	unsettled     atomic.Bool // it has saved or applied since its state was last recorded
 	recorded      recordedState
 	held          []*heldReply
+	offers        []int // in a build for Delve: the statements whose sends to applyCh are not recorded yet
 }
 
 var live atomic.Pointer[[]*watched]
@@ -9354,6 +11667,7 @@ func LabNow() int64 { return nanotime() }
 var (
 	LabExits    func()
 	LabPanics   func(value any)
+	LabSends    func(channel unsafe.Pointer)
 	LabWatches  func(channel unsafe.Pointer) bool
 	LabReceived func(channel unsafe.Pointer, value any)
 )
@@ -9446,6 +11760,18 @@ func labReceived(c *hchan, elem unsafe.Pointer) {
 	typedmemmove(c.elemtype, e.data, elem)
 	LabReceived(unsafe.Pointer(c), value)
 }
+
+// A build for Delve calls the recorder through these two. Delve does not step into the runtime's private functions.
+var (
+	LabSteps func() bool
+	LabRuns  func(site int, timer bool)
+)
+
+//go:linkname labStep
+func labStep() bool { return LabSteps() }
+
+//go:linkname labRan
+func labRan(site int, timer bool) { LabRuns(site, timer) }
 `,
 	"std/sync.go": `//` + `go:build lab
 
@@ -9600,6 +11926,70 @@ func SpendOnWrite()   { spend(writeCost) }
 // SpendOnRequest costs more with each refusal in a row, because a client tries again at once.
 func SpendOnRequest(refusals int) { spend(messageCost << (min(refusals, 24) / 4)) }
 `,
+	"tape/steps.go": `//` + `go:build lab && go1.21
+
+package tape
+
+// In a build for Delve, each statement of the student's calls step first. The same seed runs the same
+// statements, so a count from one run says where to stop in the next.
+
+import (
+	"os"
+	"runtime"
+	"strconv"
+	"strings"
+	"syscall"
+)
+
+var (
+	steps   int
+	stepOf  []int // by goroutine: the count at its latest statement
+	stopped bool
+
+	stopGoroutine, stopStep int // 0: any goroutine, and no stop
+)
+
+// step reports whether the debugger should stop before this statement.
+func step() bool {
+	id := int(runtime.LabGoroutine())
+	for len(stepOf) <= id {
+		stepOf = append(stepOf, 0)
+	}
+	steps++
+	if stepOf[id] = steps; stopped || stopStep == 0 || steps < stopStep || stopGoroutine != 0 && stopGoroutine != id {
+		return false
+	}
+	stopped = true
+	return true
+}
+
+// StepOf returns the count at a goroutine's latest statement. It is 0 in any other build.
+func StepOf(goroutine uint64) int {
+	if goroutine >= uint64(len(stepOf)) {
+		return 0
+	}
+	return stepOf[goroutine]
+}
+
+// Step names the statement that has led to this record. A later call replaces an earlier one.
+func (r *Record) Step(count int) {
+	if steps > 0 {
+		r.Number("steps", steps)
+		r.Number("step", count)
+	}
+}
+
+func init() {
+	runtime.LabSteps, runtime.LabRuns = step, Ran
+	if goroutine, count, stops := strings.Cut(os.Getenv("LAB_STOP"), ":"); stops {
+		stopGoroutine, _ = strconv.Atoi(goroutine)
+		stopStep, _ = strconv.Atoi(count)
+		// Delve's command restart starts the program again, with the same file.
+		_ = syscall.Ftruncate(recordFile, 0)
+		_, _ = syscall.Seek(recordFile, 0, 0)
+	}
+}
+`,
 	"tape/tape.go": `//` + `go:build lab && go1.21
 
 // Package tape writes down what the servers do, without interpreting it. Recording never blocks and
@@ -9661,6 +12051,7 @@ func Write(kind string, fill func(r *Record) bool) {
 		r.integer(runtime.LabNow() - begin)
 		r.integer(int64(runtime.LabGoroutine()))
 		r.word(kind)
+		r.Step(StepOf(runtime.LabGoroutine()))
 		if fill != nil && !fill(r) {
 			for _, word := range r.words[words:] {
 				delete(r.known, word)
@@ -9799,6 +12190,7 @@ func Ran(site int, timer bool) {
 	if !Detailed && !(timer && Recording) {
 		return
 	}
+	here := Here()
 	Write("ran", func(r *Record) bool {
 		if now := runtime.LabNow() >> 20; now != sitesAtOnce.instant {
 			sitesAtOnce.instant, sitesAtOnce.count = now, 0
@@ -9807,7 +12199,7 @@ func Ran(site int, timer bool) {
 			return false
 		}
 		r.Number("id", site)
-		r.Stack(Here())
+		r.Stack(here)
 		return true
 	})
 }
@@ -9835,6 +12227,9 @@ func recordExit() {
 func init() {
 	if Recording {
 		runtime.LabExits = recordExit
+	}
+	if Detailed {
+		runtime.LabPanics = func(any) { Write("panic", nil) }
 	}
 }
 `,
@@ -10140,6 +12535,8 @@ func labPanics(value any) {
 			r.Text("text", text)
 			return true
 		})
+	} else {
+		tape.Write("panic", nil)
 	}
 }
 
@@ -10406,6 +12803,7 @@ func LabStuck(least int64) {
 			return false
 		}
 		r.Number("id", int(first))
+		r.Step(tape.StepOf(first))
 		r.Number("count", int(waits))
 		r.Word("server", strconv.FormatInt(labBusy[first][1], 10))
 		r.Text("text", tape.Stacks(true))

@@ -174,6 +174,16 @@ func peek(w *watched) {
 	}
 }
 
+// digest is 0 only for no bytes. In a brief record it is 1 for all others.
+func digest(data []byte) int {
+	if !tape.Detailed || len(data) == 0 {
+		return min(1, len(data))
+	}
+	hash := fnv.New32a()
+	hash.Write(data)
+	return 1 + int(hash.Sum32())
+}
+
 func recordSave(persister any, state []byte) {
 	if !tape.Recording {
 		return
@@ -186,10 +196,11 @@ func recordSave(persister any, state []byte) {
 	write("save", w, func(r *tape.Record) bool {
 		w.unsettled.Store(true)
 		addNumbers(r, w.raft)
-		if tape.Detailed {
-			hash := fnv.New32a()
-			hash.Write(state)
-			r.Number("id", int(hash.Sum32()))
+		r.Number("id", digest(state))
+		if snapshot := reflect.ValueOf(persister).Elem().FieldByName("snapshot"); snapshot.IsValid() && snapshot.Type() == reflect.TypeOf(state) {
+			r.Number("snapshot", digest(snapshot.Bytes()))
+		} else {
+			r.Number("snapshot", tape.Unknown)
 		}
 		r.Stack(tape.Here())
 		return true
@@ -292,6 +303,14 @@ func calledByRaft() bool {
 	return len(frames) > 0 && strings.Contains(frames[0].Function, "Raft)")
 }
 
+func noteOffer(channel unsafe.Pointer) {
+	if step := tape.StepOf(runtime.LabGoroutine()); step != 0 {
+		if w := ownerOfChannel(channel); w != nil && len(w.parts.channels) == 1 {
+			w.offers = append(w.offers, step)
+		}
+	}
+}
+
 func recordApply(channel unsafe.Pointer, value any) {
 	w := ownerOfChannel(channel)
 	if w == nil {
@@ -303,6 +322,10 @@ func recordApply(channel unsafe.Pointer, value any) {
 		if len(w.parts.channels) > 1 && calledByRaft() {
 			return false
 		}
+		if r.Step(0); len(w.offers) > 0 {
+			r.Step(w.offers[0])
+			w.offers = w.offers[1:]
+		}
 		w.unsettled.Store(true)
 		addNumbers(r, reflect.ValueOf(value))
 		r.Text("text", commandText(reflect.ValueOf(value).FieldByName("Command")))
@@ -313,6 +336,7 @@ func recordApply(channel unsafe.Pointer, value any) {
 func recordStuck(w *watched, holder uint64, stacks string) {
 	write("stuck", w, func(r *tape.Record) bool {
 		r.Number("id", int(holder))
+		r.Step(tape.StepOf(holder))
 		r.Stack(w.lockedAt)
 		r.Text("text", stacks)
 		return true
@@ -322,7 +346,7 @@ func recordStuck(w *watched, holder uint64, stacks string) {
 func init() {
 	recorder.flying = map[*byte]*message{}
 	if tape.Recording {
-		runtime.LabReceived = recordApply
+		runtime.LabReceived, runtime.LabSends = recordApply, noteOffer
 		runtime.LabWatches = func(channel unsafe.Pointer) bool { return ownerOfChannel(channel) != nil }
 	}
 }

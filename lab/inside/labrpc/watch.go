@@ -29,6 +29,7 @@ type watched struct {
 	unsettled     atomic.Bool // it has saved or applied since its state was last recorded
 	recorded      recordedState
 	held          []*heldReply
+	offers        []int // in a build for Delve: the statements whose sends to applyCh are not recorded yet
 }
 
 var live atomic.Pointer[[]*watched]

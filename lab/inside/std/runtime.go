@@ -23,6 +23,7 @@ func LabNow() int64 { return nanotime() }
 var (
 	LabExits    func()
 	LabPanics   func(value any)
+	LabSends    func(channel unsafe.Pointer)
 	LabWatches  func(channel unsafe.Pointer) bool
 	LabReceived func(channel unsafe.Pointer, value any)
 )
@@ -115,3 +116,15 @@ func labReceived(c *hchan, elem unsafe.Pointer) {
 	typedmemmove(c.elemtype, e.data, elem)
 	LabReceived(unsafe.Pointer(c), value)
 }
+
+// A build for Delve calls the recorder through these two. Delve does not step into the runtime's private functions.
+var (
+	LabSteps func() bool
+	LabRuns  func(site int, timer bool)
+)
+
+//go:linkname labStep
+func labStep() bool { return LabSteps() }
+
+//go:linkname labRan
+func labRan(site int, timer bool) { LabRuns(site, timer) }

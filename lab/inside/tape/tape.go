@@ -59,6 +59,7 @@ func Write(kind string, fill func(r *Record) bool) {
 		r.integer(runtime.LabNow() - begin)
 		r.integer(int64(runtime.LabGoroutine()))
 		r.word(kind)
+		r.Step(StepOf(runtime.LabGoroutine()))
 		if fill != nil && !fill(r) {
 			for _, word := range r.words[words:] {
 				delete(r.known, word)
@@ -197,6 +198,7 @@ func Ran(site int, timer bool) {
 	if !Detailed && !(timer && Recording) {
 		return
 	}
+	here := Here()
 	Write("ran", func(r *Record) bool {
 		if now := runtime.LabNow() >> 20; now != sitesAtOnce.instant {
 			sitesAtOnce.instant, sitesAtOnce.count = now, 0
@@ -205,7 +207,7 @@ func Ran(site int, timer bool) {
 			return false
 		}
 		r.Number("id", site)
-		r.Stack(Here())
+		r.Stack(here)
 		return true
 	})
 }
@@ -233,5 +235,8 @@ func recordExit() {
 func init() {
 	if Recording {
 		runtime.LabExits = recordExit
+	}
+	if Detailed {
+		runtime.LabPanics = func(any) { Write("panic", nil) }
 	}
 }

@@ -74,6 +74,8 @@ func labPanics(value any) {
 			r.Text("text", text)
 			return true
 		})
+	} else {
+		tape.Write("panic", nil)
 	}
 }
 

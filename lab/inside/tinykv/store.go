@@ -255,6 +255,7 @@ func LabStuck(least int64) {
 			return false
 		}
 		r.Number("id", int(first))
+		r.Step(tape.StepOf(first))
 		r.Number("count", int(waits))
 		r.Word("server", strconv.FormatInt(labBusy[first][1], 10))
 		r.Text("text", tape.Stacks(true))

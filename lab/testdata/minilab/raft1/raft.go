@@ -266,10 +266,10 @@ func (rf *Raft) replicate(peer, term int) {
 		go rf.sendSnapshot(peer, InstallSnapshotArgs{term, rf.trimmed, rf.log[0].Term, rf.snapshot})
 		return
 	}
-	args := AppendEntriesArgs{term, prev, rf.termAt(prev), rf.commitIndex, slices.Clone(rf.log[prev+1-rf.trimmed:])}
+	args := AppendEntriesArgs{term, prev, rf.termAt(prev), rf.commitIndex, slices.Clone(rf.log[prev+1-rf.trimmed:])} // wrong: late-goroutine
 	reply := AppendEntriesReply{}
 	rf.mu.Unlock()
-	answered := rf.peers[peer].Call("Raft.AppendEntries", &args, &reply) // wrong: late-goroutine
+	answered := rf.peers[peer].Call("Raft.AppendEntries", &args, &reply)
 	rf.mu.Lock()
 	switch rf.see(reply.Term); {
 	case !answered || !rf.leadsIn(term):
