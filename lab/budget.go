@@ -30,11 +30,14 @@ func (s *share) failed() bool { return len(s.row.FailedSeeds) > 0 }
 
 func (s *share) timeOfASeed() time.Duration { return s.spent / time.Duration(max(1, s.ended)) }
 
-// claim also counts the seeds that are being played.
-func (s *share) claim() time.Duration { return s.timeOfASeed() * time.Duration(s.started) }
+// claim is the time that a test has had, with the seeds that are being played. Beyond the usual number of
+// seeds it weighs more, because the slow tests find the most.
+func (s *share) claim() time.Duration {
+	const weightOfExtraSeeds = 4
+	return s.timeOfASeed() * time.Duration(min(s.started, usualSeeds)+weightOfExtraSeeds*max(0, s.started-usualSeeds))
+}
 
-// nextShare returns the test whose turn it is, or nil. Quick tests wait at the usual number of seeds until
-// the slow ones have it, too, because those find the most.
+// nextShare returns the test whose turn it is, or nil.
 func nextShare(shares []*share, most int, left time.Duration) *share {
 	var open []*share
 	for _, s := range shares {
@@ -48,9 +51,7 @@ func nextShare(shares []*share, most int, left time.Duration) *share {
 	if len(open) == 0 {
 		return nil
 	}
-	return slices.MinFunc(open, func(a, b *share) int {
-		return cmp.Or(cmp.Compare(min(1, a.started/usualSeeds), min(1, b.started/usualSeeds)), cmp.Compare(a.claim(), b.claim()))
-	})
+	return slices.MinFunc(open, func(a, b *share) int { return cmp.Compare(a.claim(), b.claim()) })
 }
 
 // A turn is one seed of one test.

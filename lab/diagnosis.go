@@ -52,11 +52,13 @@ func (p *player) diagnose(r result) (d diagnosis) {
 	// A suspect comes after the risks, and before the deviations.
 	others := slices.Concat(s.brokenRules(), s.suspects)
 	slices.SortStableFunc(others, func(a, b *mistake) int { return int(b.gravity - a.gravity) })
-	damages := slices.IndexFunc(others, func(m *mistake) bool { return slices.Contains(damaging, m.topic) })
-	if damages >= 0 && (end.topic == crashing || end.topic == applying) {
+	couldFail := func(m *mistake) bool { return s.restarts || m.topic != lostVote && m.topic != lostEntry }
+	damages := slices.IndexFunc(others, func(m *mistake) bool { return couldFail(m) && slices.Contains(damaging, m.topic) })
+	switch first := slices.IndexFunc(others, couldFail); {
+	case damages >= 0 && (end.topic == crashing || end.topic == applying):
 		d.possible, d.possibleFirst = p.described(others[damages]), true
-	} else if len(others) > 0 {
-		d.possible, d.possibleFirst = p.described(others[0]), d.cause == nil
+	case len(others) > 0:
+		d.possible, d.possibleFirst = p.described(others[max(0, first)]), first >= 0 && d.cause == nil
 	}
 	return d
 }

@@ -43,7 +43,9 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 		printFinding(out, "what went wrong", *d.cause)
 	case r.retelling.unread:
 		printDetail(out, "not checked", "the record of this run does not fit into the memory")
-	case d.possible == nil:
+	case d.isAlsoWrong():
+		printDetail(out, "what went wrong", "no broken rule explains this; start from the test's message and your prints")
+	case !d.possibleFirst:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, r.retelling.unknown)
 	}

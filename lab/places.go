@@ -242,13 +242,14 @@ func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
 	return found
 }
 
-// undoesReading reports whether a site has run after the function that reads the disk.
-func (s source) undoesReading(c clue, last *record) bool {
-	reads := func(r *record) bool {
-		f := s.functionAt(s.lab.sites[r.ID].spot)
-		return f != nil && calls(f, "Decode")
+// undoesReading reports whether a site comes after the call that reads the disk.
+func (s source) undoesReading(one site) bool {
+	f, reader := s.functionAt(one.spot), s.first(func(f *ast.FuncDecl) bool { return calls(f, "Decode") })
+	if f == nil || reader == nil {
+		return false
 	}
-	return !reads(last) && slices.ContainsFunc(c.ran[:slices.Index(c.ran, last)], reads)
+	call := firstCall(f, reader.Name.Name)
+	return call != nil && s.set.Position(call.Pos()).Line < one.line
 }
 
 // aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
@@ -275,7 +276,7 @@ func (s source) aroundRestart(c clue) []string {
 		saving = append(saving, line)
 	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
-	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves && s.undoesReading(c, last)) {
+	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
 		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
 	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {

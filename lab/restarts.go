@@ -113,10 +113,11 @@ func (t *teller) blameLoss(s *server, r *record, change *clue, path string, side
 
 // checkRestart is called when `s` has the state `r`. `before` is its last state before the crash.
 func (t *teller) checkRestart(s *server, before, r *record) {
+	t.restarts = true
 	if t.checkRestoredSnapshot(s, before, r); t.log != nil {
 		t.checkRestoredLog(s, r)
 	}
-	t.checkRestoredVote(s, r)
+	t.checkRestoredVote(s, before, r)
 }
 
 func (t *teller) checkRestoredLog(s *server, r *record) {
@@ -135,9 +136,11 @@ func (t *teller) checkRestoredLog(s *server, r *record) {
 	t.broken(lostEntry, where, format, s.name, lost.Index, advice)
 }
 
-func (t *teller) checkRestoredVote(s *server, r *record) {
+func (t *teller) checkRestoredVote(s *server, before, r *record) {
+	// Some servers replace their vote by the leader of the term. That frees no vote.
+	keeps := t.voteIn(r) == s.votedFor || t.voteIn(r) >= 0 && t.voteIn(r) == t.voteIn(before)
 	forgot := func() bool {
-		return s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && t.voteIn(r) != s.votedFor
+		return s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && !keeps
 	}
 	where, advice := t.blameLoss(s, r, s.unsaved.vote, t.vote, t.voteOnDisk)
 	if s.voteIsOwn && t.leaders[s.voteTerm] != s && (s.term < s.voteTerm || forgot() && s.unsaved.vote != nil) {

@@ -16,6 +16,7 @@ type retelling struct {
 	stall    *mistake   // what the cluster was waiting for when the run ended
 	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
 	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
 	unread   bool       // the records did not fit into the memory, so nothing was checked
 	unknown  []string   // what was not recognised, such as "the log"

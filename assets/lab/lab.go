@@ -360,11 +360,14 @@ func (s *share) failed() bool { return len(s.row.FailedSeeds) > 0 }
 
 func (s *share) timeOfASeed() time.Duration { return s.spent / time.Duration(max(1, s.ended)) }
 
-// claim also counts the seeds that are being played.
-func (s *share) claim() time.Duration { return s.timeOfASeed() * time.Duration(s.started) }
+// claim is the time that a test has had, with the seeds that are being played. Beyond the usual number of
+// seeds it weighs more, because the slow tests find the most.
+func (s *share) claim() time.Duration {
+	const weightOfExtraSeeds = 4
+	return s.timeOfASeed() * time.Duration(min(s.started, usualSeeds)+weightOfExtraSeeds*max(0, s.started-usualSeeds))
+}
 
-// nextShare returns the test whose turn it is, or nil. Quick tests wait at the usual number of seeds until
-// the slow ones have it, too, because those find the most.
+// nextShare returns the test whose turn it is, or nil.
 func nextShare(shares []*share, most int, left time.Duration) *share {
 	var open []*share
 	for _, s := range shares {
@@ -378,9 +381,7 @@ func nextShare(shares []*share, most int, left time.Duration) *share {
 	if len(open) == 0 {
 		return nil
 	}
-	return slices.MinFunc(open, func(a, b *share) int {
-		return cmp.Or(cmp.Compare(min(1, a.started/usualSeeds), min(1, b.started/usualSeeds)), cmp.Compare(a.claim(), b.claim()))
-	})
+	return slices.MinFunc(open, func(a, b *share) int { return cmp.Compare(a.claim(), b.claim()) })
 }
 
 // A turn is one seed of one test.
@@ -1240,11 +1241,13 @@ func (p *player) diagnose(r result) (d diagnosis) {
 	// A suspect comes after the risks, and before the deviations.
 	others := slices.Concat(s.brokenRules(), s.suspects)
 	slices.SortStableFunc(others, func(a, b *mistake) int { return int(b.gravity - a.gravity) })
-	damages := slices.IndexFunc(others, func(m *mistake) bool { return slices.Contains(damaging, m.topic) })
-	if damages >= 0 && (end.topic == crashing || end.topic == applying) {
+	couldFail := func(m *mistake) bool { return s.restarts || m.topic != lostVote && m.topic != lostEntry }
+	damages := slices.IndexFunc(others, func(m *mistake) bool { return couldFail(m) && slices.Contains(damaging, m.topic) })
+	switch first := slices.IndexFunc(others, couldFail); {
+	case damages >= 0 && (end.topic == crashing || end.topic == applying):
 		d.possible, d.possibleFirst = p.described(others[damages]), true
-	} else if len(others) > 0 {
-		d.possible, d.possibleFirst = p.described(others[0]), d.cause == nil
+	case len(others) > 0:
+		d.possible, d.possibleFirst = p.described(others[max(0, first)]), first >= 0 && d.cause == nil
 	}
 	return d
 }
@@ -2237,7 +2240,9 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 		printFinding(out, "what went wrong", *d.cause)
 	case r.retelling.unread:
 		printDetail(out, "not checked", "the record of this run does not fit into the memory")
-	case d.possible == nil:
+	case d.isAlsoWrong():
+		printDetail(out, "what went wrong", "no broken rule explains this; start from the test's message and your prints")
+	case !d.possibleFirst:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, r.retelling.unknown)
 	}
@@ -4591,13 +4596,14 @@ func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
 	return found
 }
 
-// undoesReading reports whether a site has run after the function that reads the disk.
-func (s source) undoesReading(c clue, last *record) bool {
-	reads := func(r *record) bool {
-		f := s.functionAt(s.lab.sites[r.ID].spot)
-		return f != nil && calls(f, "Decode")
+// undoesReading reports whether a site comes after the call that reads the disk.
+func (s source) undoesReading(one site) bool {
+	f, reader := s.functionAt(one.spot), s.first(func(f *ast.FuncDecl) bool { return calls(f, "Decode") })
+	if f == nil || reader == nil {
+		return false
 	}
-	return !reads(last) && slices.ContainsFunc(c.ran[:slices.Index(c.ran, last)], reads)
+	call := firstCall(f, reader.Name.Name)
+	return call != nil && s.set.Position(call.Pos()).Line < one.line
 }
 
 // aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
@@ -4624,7 +4630,7 @@ func (s source) aroundRestart(c clue) []string {
 		saving = append(saving, line)
 	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
-	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves && s.undoesReading(c, last)) {
+	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
 		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
 	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {
@@ -5701,10 +5707,11 @@ func (t *teller) blameLoss(s *server, r *record, change *clue, path string, side
 
 // checkRestart is called when `s` has the state `r`. `before` is its last state before the crash.
 func (t *teller) checkRestart(s *server, before, r *record) {
+	t.restarts = true
 	if t.checkRestoredSnapshot(s, before, r); t.log != nil {
 		t.checkRestoredLog(s, r)
 	}
-	t.checkRestoredVote(s, r)
+	t.checkRestoredVote(s, before, r)
 }
 
 func (t *teller) checkRestoredLog(s *server, r *record) {
@@ -5723,9 +5730,11 @@ func (t *teller) checkRestoredLog(s *server, r *record) {
 	t.broken(lostEntry, where, format, s.name, lost.Index, advice)
 }
 
-func (t *teller) checkRestoredVote(s *server, r *record) {
+func (t *teller) checkRestoredVote(s *server, before, r *record) {
+	// Some servers replace their vote by the leader of the term. That frees no vote.
+	keeps := t.voteIn(r) == s.votedFor || t.voteIn(r) >= 0 && t.voteIn(r) == t.voteIn(before)
 	forgot := func() bool {
-		return s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && t.voteIn(r) != s.votedFor
+		return s.term < s.voteTerm || t.vote != "" && s.term == s.voteTerm && s.voteTerm > 0 && !keeps
 	}
 	where, advice := t.blameLoss(s, r, s.unsaved.vote, t.vote, t.voteOnDisk)
 	if s.voteIsOwn && t.leaders[s.voteTerm] != s && (s.term < s.voteTerm || forgot() && s.unsaved.vote != nil) {
@@ -5759,6 +5768,7 @@ type retelling struct {
 	stall    *mistake   // what the cluster was waiting for when the run ended
 	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
 	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
 	unread   bool       // the records did not fit into the memory, so nothing was checked
 	unknown  []string   // what was not recognised, such as "the log"

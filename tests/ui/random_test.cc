@@ -78,7 +78,8 @@ class RandomUser {
       case Opened::kPuzzle:
         return open_file(file_in("puzzles", ".md"));
       case Opened::kTrace:
-        return open_file(in_source_tree("assets/own-raft.jsonl"));
+        return open_file(in_source_tree(rng_.below(2) == 0 ? "assets/own-raft.jsonl"
+                                                           : "tests/ui/lab.jsonl"));
       case Opened::kDrawn:
         EXPECT_TRUE(h_.app().files().play_scenario(
             drawn::boot_lines(drawn::random_drawing(rng_.next(), 1 + rng_.below(7))) + "tick 30\n",
