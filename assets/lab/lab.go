@@ -9085,6 +9085,7 @@ type network struct {
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
+	sentIn       int            // the last term in which it sent a request as leader
 	acknowledged map[inTerm]int // the highest index, by follower and term
 }
 
@@ -9201,6 +9202,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 		}
 	default:
 		stop("lab.go does not recognise the fields of %s; a core needs those of the paper's figure 2", method)
+	}
+	if r.kind != "vote" {
+		s.sentIn = max(s.sentIn, r.term)
 	}
 	s.term = max(s.term, r.term)
 	return m
@@ -9489,7 +9493,12 @@ func (s *server) answer(c call) answer {
 		// Some servers start an election at once. Its requests are lost, so that a scenario decides who asks first.
 		s.outbox, s.asked = nil, 0
 	}
-	return answer{Ready: s.ready(), Status: s.status()}
+	wasEmptied := s.outdated
+	r := s.ready()
+	if s.outdated && !wasEmptied {
+		s.checkEmptiedLog(c.Message)
+	}
+	return answer{Ready: r, Status: s.status()}
 }
 
 func main() {
@@ -9653,6 +9662,18 @@ func (s *server) changedEntries() []entry {
 	return entries
 }
 
+// checkEmptiedLog judges a request that has removed all entries, since Raftarium cannot see that.
+// Committed entries, and those from the current leader, never conflict with that leader's log.
+func (s *server) checkEmptiedLog(m message) {
+	switch {
+	case s.commit <= s.dropped && s.at(s.last()).Term < s.term:
+	case m.Type == "MsgAppend", m.Type == "MsgHeartbeat":
+		stop("server %d removes all its entries in AppendEntries; remove entries only where they conflict (§5.3)", s.id-1)
+	case m.Snapshot != nil && m.Snapshot.Metadata.Index <= s.dropped:
+		stop("server %d removes all its entries for a snapshot that it already has; ignore such a snapshot (§7)", s.id-1)
+	}
+}
+
 // committedEntries hands on what came from applyCh. After a restart, the labs apply their log again.
 func (s *server) committedEntries() (entries []entry) {
 	hand := func(e entry) {
@@ -9706,7 +9727,8 @@ func (s *server) progress() map[int]progress {
 			next = list
 		}
 	}
-	if len(match) != s.peers || len(next) != s.peers {
+	// Some leaders reset both lists only just before their first request.
+	if s.sentIn != s.term || len(match) != s.peers || len(next) != s.peers {
 		return nil
 	}
 	if s.matchedIn != s.term {
@@ -9769,7 +9791,7 @@ type server struct {
 	applied   []entry     // from applyCh, not yet handed on
 	numbers   map[int]int // the CommandIndex of each entry; it is lower if the Raft hides empty entries
 	service   int         // the index up to which the service has the log
-	delivered position    // the latest snapshot from applyCh
+	latest    position    // the latest snapshot from applyCh or in the Persister
 	compacted position    // Raftarium has dropped its log up to here
 	offered   int         // the index of the last call of Snapshot
 }
@@ -9855,7 +9877,8 @@ func (s *server) takeSnapshot(data []byte) {
 	}
 	// Until 2022, the service asks the Raft before it installs a snapshot.
 	if agrees := s.invoke("CondInstallSnapshot", at.Term, at.Index, data); agrees == nil || agrees[0].Bool() {
-		s.delivered, s.service = at, at.Index
+		s.noteSnapshot(at)
+		s.service = at.Index
 	}
 }
 
@@ -10023,12 +10046,16 @@ func (d disk) bytes(outdated bool) []byte {
 	return append(append(binary.AppendUvarint(head, uint64(len(state))), state...), d.read("ReadSnapshot")...)
 }
 
-// base returns the last entry of the server's latest snapshot.
+// base returns the last entry of the server's latest snapshot, even if a later Save has erased it.
 func (s *server) base() position {
-	if saved := s.disk.snapshot(); saved.Index > s.delivered.Index {
-		return saved
+	s.noteSnapshot(s.disk.snapshot())
+	return s.latest
+}
+
+func (s *server) noteSnapshot(at position) {
+	if at.Index > s.latest.Index {
+		s.latest = at
 	}
-	return s.delivered
 }
 
 // firstIndexIn returns the index of a slice's first element, or -1 if none of our commands shows it.

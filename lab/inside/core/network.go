@@ -22,6 +22,7 @@ type network struct {
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
+	sentIn       int            // the last term in which it sent a request as leader
 	acknowledged map[inTerm]int // the highest index, by follower and term
 }
 
@@ -138,6 +139,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 		}
 	default:
 		stop("lab.go does not recognise the fields of %s; a core needs those of the paper's figure 2", method)
+	}
+	if r.kind != "vote" {
+		s.sentIn = max(s.sentIn, r.term)
 	}
 	s.term = max(s.term, r.term)
 	return m

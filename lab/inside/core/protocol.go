@@ -132,7 +132,12 @@ func (s *server) answer(c call) answer {
 		// Some servers start an election at once. Its requests are lost, so that a scenario decides who asks first.
 		s.outbox, s.asked = nil, 0
 	}
-	return answer{Ready: s.ready(), Status: s.status()}
+	wasEmptied := s.outdated
+	r := s.ready()
+	if s.outdated && !wasEmptied {
+		s.checkEmptiedLog(c.Message)
+	}
+	return answer{Ready: r, Status: s.status()}
 }
 
 func main() {

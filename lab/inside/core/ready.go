@@ -140,6 +140,18 @@ func (s *server) changedEntries() []entry {
 	return entries
 }
 
+// checkEmptiedLog judges a request that has removed all entries, since Raftarium cannot see that.
+// Committed entries, and those from the current leader, never conflict with that leader's log.
+func (s *server) checkEmptiedLog(m message) {
+	switch {
+	case s.commit <= s.dropped && s.at(s.last()).Term < s.term:
+	case m.Type == "MsgAppend", m.Type == "MsgHeartbeat":
+		stop("server %d removes all its entries in AppendEntries; remove entries only where they conflict (§5.3)", s.id-1)
+	case m.Snapshot != nil && m.Snapshot.Metadata.Index <= s.dropped:
+		stop("server %d removes all its entries for a snapshot that it already has; ignore such a snapshot (§7)", s.id-1)
+	}
+}
+
 // committedEntries hands on what came from applyCh. After a restart, the labs apply their log again.
 func (s *server) committedEntries() (entries []entry) {
 	hand := func(e entry) {
@@ -193,7 +205,8 @@ func (s *server) progress() map[int]progress {
 			next = list
 		}
 	}
-	if len(match) != s.peers || len(next) != s.peers {
+	// Some leaders reset both lists only just before their first request.
+	if s.sentIn != s.term || len(match) != s.peers || len(next) != s.peers {
 		return nil
 	}
 	if s.matchedIn != s.term {

@@ -36,7 +36,7 @@ type server struct {
 	applied   []entry     // from applyCh, not yet handed on
 	numbers   map[int]int // the CommandIndex of each entry; it is lower if the Raft hides empty entries
 	service   int         // the index up to which the service has the log
-	delivered position    // the latest snapshot from applyCh
+	latest    position    // the latest snapshot from applyCh or in the Persister
 	compacted position    // Raftarium has dropped its log up to here
 	offered   int         // the index of the last call of Snapshot
 }
@@ -122,7 +122,8 @@ func (s *server) takeSnapshot(data []byte) {
 	}
 	// Until 2022, the service asks the Raft before it installs a snapshot.
 	if agrees := s.invoke("CondInstallSnapshot", at.Term, at.Index, data); agrees == nil || agrees[0].Bool() {
-		s.delivered, s.service = at, at.Index
+		s.noteSnapshot(at)
+		s.service = at.Index
 	}
 }
 

@@ -68,12 +68,16 @@ func (d disk) bytes(outdated bool) []byte {
 	return append(append(binary.AppendUvarint(head, uint64(len(state))), state...), d.read("ReadSnapshot")...)
 }
 
-// base returns the last entry of the server's latest snapshot.
+// base returns the last entry of the server's latest snapshot, even if a later Save has erased it.
 func (s *server) base() position {
-	if saved := s.disk.snapshot(); saved.Index > s.delivered.Index {
-		return saved
+	s.noteSnapshot(s.disk.snapshot())
+	return s.latest
+}
+
+func (s *server) noteSnapshot(at position) {
+	if at.Index > s.latest.Index {
+		s.latest = at
 	}
-	return s.delivered
 }
 
 // firstIndexIn returns the index of a slice's first element, or -1 if none of our commands shows it.
