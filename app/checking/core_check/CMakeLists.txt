@@ -2,6 +2,7 @@ raftarium_library(core_check COLD
   behaviour.cc
   causes.cc
   play.cc
+  resignation.cc
   ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc)
 target_link_libraries(core_check PUBLIC session own)
 # The scenarios become a part of the program.

@@ -5,7 +5,9 @@
 // The first line of a file names the part of the lab that asks for the behaviour, and gives a
 // title. The second line may name earlier behaviours, as in "# Builds on: write one-vote". The
 // comment after an `until`, `never` or `expect` is the message that the user sees if that line
-// fails. If a correct core may fail the line, its comment begins with "not checked: ".
+// fails. If the line only sets up the situation, or confirms it, its comment begins with
+// "not checked: ". If no correct core fails such a line, a behaviour that this one builds on must
+// test the same thing.
 #pragma once
 
 #include <cstdint>

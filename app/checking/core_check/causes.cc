@@ -27,14 +27,18 @@ std::string without_details(std::string_view cause) {
 
 }  // namespace
 
-std::optional<std::string> Causes::add(const Behaviour& behaviour, const Outcome& outcome) {
-  if (outcome.holds) return std::nullopt;
-  std::optional<std::string> earlier;
+std::optional<std::string> Causes::failed_basis(const Behaviour& behaviour) const {
   for (const std::string& basis : behaviour.builds_on) {
     const auto found = by_behaviour_.find(basis);
-    if (!earlier && found != by_behaviour_.end()) earlier = found->second;
+    if (found != by_behaviour_.end()) return found->second;
   }
-  if (!outcome.checked && !earlier) return std::nullopt;
+  return std::nullopt;
+}
+
+std::optional<std::string> Causes::add(const Behaviour& behaviour, const Outcome& outcome) {
+  if (outcome.holds) return std::nullopt;
+  std::optional<std::string> earlier = failed_basis(behaviour);
+  if (!outcome.checked) return earlier;
   const std::string cause = without_details(outcome.cause);
   if (const auto same = by_cause_.find(cause); same != by_cause_.end()) {
     earlier = same->second;

@@ -16,6 +16,8 @@ class Causes {
   // Takes the outcomes in the order of their behaviours. If an earlier failure explains this one,
   // returns the name of that earlier behaviour. This behaviour then counts as not checked.
   std::optional<std::string> add(const Behaviour& behaviour, const Outcome& outcome);
+  // Returns the first reported failure among the behaviours that this one builds on.
+  std::optional<std::string> failed_basis(const Behaviour& behaviour) const;
 
  private:
   // Both give the name of the behaviour whose failure was reported.

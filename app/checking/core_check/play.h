@@ -20,6 +20,7 @@ struct Outcome {
   // property was violated. If none of these happened, it describes the failed expectation. It is
   // empty if the behaviour holds.
   std::string why;
+  std::string difference;    // the name of the difference or suspicion that `why` begins with
   std::string cause;         // the part of `why` that does not depend on the behaviour, if any
   std::string suspicion;     // the first difference that rests on waiting; it fails nothing
   bool breaks_rule = false;  // the core took a wrong step; otherwise something did not happen

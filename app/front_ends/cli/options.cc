@@ -246,6 +246,7 @@ constexpr std::array kCoreCheckOptions = {
     OptionSpec{"--lab", "", "check only what the labs of MIT's 6.5840 ask for"},
     OptionSpec{"--part", "P",
                "check only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
+    OptionSpec{"--only", "NAME", "check only this behaviour, such as late-append"},
     OptionSpec{"--out", "DIR", "save a recording of each failing behaviour in this folder"},
     OptionSpec{"--json", "", "print a line of JSON per behaviour"},
 };
