@@ -38,8 +38,8 @@ func raftarium(t *testing.T, args ...string) (string, error) {
 
 func TestCorrectCodeHoldsAsACoreWithTheSameOutputEachTime(t *testing.T) {
 	for says, args := range map[string][]string{
-		"holds  3D":    {"core", "check", "--lab", minilabCore()},
-		`"done":"yes"`: {"run", "testdata/core.scenario", "--core", minilabCore(), "--state"},
+		"31 of 31 behaviours hold": {"core", "check", "--lab", minilabCore()},
+		`"done":"yes"`:             {"run", "testdata/core.scenario", "--core", minilabCore(), "--state"},
 	} {
 		first, err := raftarium(t, args...)
 		if err != nil || !strings.Contains(first, says) {
@@ -79,27 +79,6 @@ func TestAnEventLeadsToItsLinesAndIntoDelve(t *testing.T) {
 	}
 }
 
-func TestCoreCheckNamesEachMistake(t *testing.T) {
-	for _, c := range []struct{ mistake, part, says string }{
-		{"vote-twice", "3A", "votes once in a term: .*I already voted for n1"},
-		{"no-log-check", "3B", "is not elected: .*is older than mine"},
-		{"old-leader", "3B", "refuses the entries of an old leader: "},
-		{"always-truncate", "3B", "a late AppendEntries removes nothing: "},
-		{"commit-old-term", "3B", "by counting"},
-		{"match-too-high", "3B", "waits for a majority"},
-		{"no-back-up", "3B", "go back to an earlier entry"},
-		{"apply-in-goroutines", "3B", "to applyCh, but the next one is"},
-		{"panic", "3B", "panic at " + filepath.Base(markedLine(t, "panic"))},
-		{"vote-not-saved", "3C", "survive a restart: .*I already voted for n1"},
-		{"log-not-saved", "3C", "restarts without entry 1"},
-	} {
-		t.Setenv("MISTAKE", c.mistake)
-		if output, err := raftarium(t, "core", "check", "--lab", "--part", c.part, minilabCore()); err == nil || !regexp.MustCompile("FAILS .*"+c.says).MatchString(output) {
-			t.Errorf("%s: want %q in:\n%s", c.mistake, c.says, output)
-		}
-	}
-}
-
 // Each edit of minilab's raft.go acts only if MISTAKE has its name.
 var lateAndSnapshotEdits = strings.NewReplacer(
 	"|| rf.currentTerm != args.Term ||", `|| rf.currentTerm != args.Term && mistake != "old-vote" ||`,
@@ -113,32 +92,6 @@ var lateAndSnapshotEdits = strings.NewReplacer(
 	"\tfree := rf.votedFor", "if mistake == \"candidate-votes\" && rf.state == candidate {\nrf.state, rf.votedFor = follower, -1\n}\n"+
 		"fresh = fresh || len(rf.log) == 1 && mistake == \"empty-log-votes\"\nfree := rf.votedFor",
 )
-
-func TestCoreCheckNamesLateRepliesTimersAndSnapshots(t *testing.T) {
-	core := coreOf(copyOfMinilab(t, func(_, text string) string { return lateAndSnapshotEdits.Replace(text) }))
-	for _, c := range []struct{ mistake, part, title string }{
-		{"candidate-votes", "3A", "a server votes once in a term"},
-		{"old-vote", "3A", "a vote from an older term"},
-		{"old-reply", "3B", "an acknowledgement from an older term"},
-		{"refusal-resets", "3B", "a refused vote request"},
-		{"no-install", "3D", "a follower gets a snapshot"},
-		{"any-snapshot", "3D", "a late copy of a snapshot"},
-		{"drops-all", "3D", "a snapshot that matches"},
-		{"keeps-conflict", "3D", "a snapshot that conflicts"},
-		{"empty-log-votes", "3D", "in an election, a snapshot counts"},
-	} {
-		t.Setenv("MISTAKE", c.mistake)
-		if output, err := raftarium(t, "core", "check", "--lab", "--part", c.part, core); err == nil || !strings.Contains(output, "FAILS  "+c.part+"   "+c.title) {
-			t.Errorf("%s: want a failure of %q in:\n%s", c.mistake, c.title, output)
-		}
-	}
-	for _, harmless := range []string{"new-term-resets", "empty-snapshot"} { // etcd does the first, too
-		t.Setenv("MISTAKE", harmless)
-		if output, err := raftarium(t, "core", "check", "--lab", core); err != nil || strings.Contains(output, "not checked") {
-			t.Errorf("%s: %s", harmless, output)
-		}
-	}
-}
 
 func TestACampaignSparesCorrectCodeAndFindsAMistake(t *testing.T) {
 	if output, err := raftarium(t, "fuzz", "--seeds", "1..6", "--core", minilabCore()); err != nil {

@@ -72,14 +72,16 @@ class CoreCase(unittest.TestCase):
 
 
 class Changed:
-    """A copy of a core with one line changed."""
+    """A copy of a core with a few changes: each right text is followed by its wrong one."""
 
-    def __init__(self, core: Path, right: str, wrong: str) -> None:
+    def __init__(self, core: Path, *changes: str) -> None:
         text = core.read_text()
-        assert text.count(right) == 1, right
+        for right, wrong in zip(changes[::2], changes[1::2]):
+            assert text.count(right) == 1, right
+            text = text.replace(right, wrong)
         self.folder = tempfile.TemporaryDirectory()
         self.path = Path(self.folder.name) / core.name
-        self.path.write_text(text.replace(right, wrong))
+        self.path.write_text(text)
 
 
 __all__ = ["CORES", "Changed", "CoreCase", "Violation", "carried_out", "start"]
