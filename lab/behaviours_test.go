@@ -40,6 +40,7 @@ var behaviourEdits = [][2]string{
 	// Restarts and snapshots.
 	{"go rf.ticker()", `if mistake == "restart-commits" { rf.commitIndex = rf.lastIndex() }
 		if mistake == "offset-not-restored" { rf.trimmed = 0 }; $0`},
+	{"rf.trim(index, rf.termAt(index), snapshot)", "$0\nif mistake == \"snapshot-of-now\" {\nrf.log[0].Term = rf.currentTerm\n}"},
 	{"if index > rf.trimmed", `$0 && mistake != "never-trims"`},
 	{"rf.matched(peer, args.LastIncludedIndex)", `if mistake != "snapshot-reply-ignored" { $0 }`},
 	{"args.LastIncludedIndex > rf.commitIndex", `$0 || mistake == "compares-snapshots" && args.LastIncludedIndex > rf.trimmed`},
@@ -97,6 +98,7 @@ var caughtMistakes = []caughtMistake{
 	{"log-survives", "log-not-saved", "", "restarts without entry 1"},
 	{"restart-applies", "restart-commits", "", "no leader has committed"},
 	{"compaction", "offset-not-restored", "", "n2 restarts from its snapshot"},
+	{"compaction", "snapshot-of-now", "", "gives its snapshot the term 2, but its last entry has term 1"},
 	{"snapshot", "never-trims", "", "must drop the entries"},
 	{"snapshot", "no-install", "", "does not save the snapshot"},
 	{"snapshot", "snapshot-reply-ignored", "snapshot-again", "has sent it 5 more times"},

@@ -6,6 +6,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"regexp"
 	"slices"
 	"time"
 )
@@ -16,6 +17,8 @@ const (
 	// The usual budget ends early once each test has had so many seeds.
 	plentyOfSeeds = 100
 )
+
+var slowTest = regexp.MustCompile(`Churn|Figure8Unreliable`)
 
 // A share is what one test has got so far.
 type share struct {
@@ -115,6 +118,13 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 	for _, p := range players {
 		shares = append(shares, &share{player: p, row: tally.addTest(p.test, p.suspicion() != "")})
 	}
+	// With one run at a time, a slow test would keep the others from their first seed.
+	order := slices.Clone(shares)
+	if o.jobs == 1 {
+		slices.SortStableFunc(order, func(a, b *share) int {
+			return cmp.Compare(len(slowTest.FindString(a.test)), len(slowTest.FindString(b.test)))
+		})
+	}
 	turns, running, played := make(chan turn, o.jobs), 0, 0
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
@@ -123,7 +133,7 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 		if o.endsEarly && slices.ContainsFunc(shares, (*share).failed) {
 			most = usualSeeds // the student has something to mend
 		}
-		if s := nextShare(shares, most, time.Until(deadline)); s != nil && running < o.jobs && err == nil {
+		if s := nextShare(order, most, time.Until(deadline)); s != nil && running < o.jobs && err == nil {
 			s.started, running = s.started+1, running+1
 			go func(seed int, known bool) { turns <- s.take(ctx, seed, deadline, known) }(s.started, s.failed())
 			continue

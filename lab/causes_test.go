@@ -48,7 +48,7 @@ var causeEdits = []string{
 	"\treply := AppendEntriesReply{}\n", `if has("snapshot-term") && prev == rf.trimmed { args.PrevLogTerm = rf.snapshotTerm }` + "\n$0",
 	"Term, Vote, Trimmed int", "SnapshotTerm, $0",
 	"disk{rf.currentTerm,", "disk{rf.snapshotTerm, rf.currentTerm,",
-	"Decode(&d)\n", "Decode(&d) // wrong: snapshot-term\n",
+	"Decode(&d)\n", "Decode(&d) // wrong: snapshot-term, applied-stays\n",
 	"\trf.persister.Save(", `if has("erases-snapshot") && len(rf.log) > 3 {
 		rf.persister.Save(b.Bytes(), nil) // wrong: erases-snapshot
 		return
@@ -66,6 +66,21 @@ var causeEdits = []string{
 	"!= args.PrevLogTerm {", `!= args.PrevLogTerm && !(has("empty-skips-check") && len(args.Entries) == 0) { // wrong: empty-skips-check`,
 	"rf.currentTerm, rf.votedFor, rf.state = term, -1, follower", `rf.currentTerm, rf.state = term, follower // wrong: vote-kept
 		if !has("vote-kept") { rf.votedFor = -1 }`,
+	"rf.trim(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)", `if has("install-not-saved") {
+			rf.log, rf.trimmed, rf.snapshot = []LogEntry{{Term: args.LastIncludedTerm}}, args.LastIncludedIndex, args.Data // wrong: install-not-saved
+			return
+		}` + "\n$0",
+	"rf.me, rf.lastIndex(), rf.termAt(rf.lastIndex())}, 1", `$0
+		if has("asks-with-length") {
+			args.LastLogIndex = len(rf.log) - 1 // wrong: asks-with-length
+		}`,
+	"\t\trf.matched(peer, prev+len(args.Entries))", `$0
+		if has("next-adds") {
+			rf.nextIndex[peer] += len(args.Entries) // wrong: next-adds
+		}`,
+	"if rf.lastApplied < rf.trimmed {", `if rf.lastApplied < rf.trimmed && !has("applied-stays") {`,
+	"func (rf *Raft) ticker() {", `$0 // wrong: no-timer
+		if has("no-timer") { return }`,
 	"&args, &reply)\n\trf.mu.Lock()\n", `&args, &reply) // wrong: ignores-term
 		rf.mu.Lock()
 		if has("ignores-term") && reply.Term > term { return }` + "\n",
@@ -156,6 +171,11 @@ func TestTheFirstThingSaidIsTheCause(t *testing.T) {
 		{"reply-clears-vote", "TestSnapshots3D", "clears its vote"},
 		{"append-not-saved", "TestHeartbeatMeetsConflict3B", "(acknowledges|restarts without) entry .* call persist"},
 		{"election-not-saved", "TestTwoServers3A", "before it has saved its own vote"},
+		{"install-not-saved", "TestSnapshots3D", "acknowledges the snapshot .* before it has saved it"},
+		{"asks-with-length", "TestSnapshots3D", "contradicts its own log: it ends at entry"},
+		{"next-adds", "TestBackUp3B", "sets the nextIndex .* outside its log"},
+		{"applied-stays", "TestRestartsAtASnapshot3D", "its lastApplied stays at 0"},
+		{"no-timer", "TestTwoServers3A", "starts no election"},
 		{"few-votes", "TestPartitions3C", "with 2 of 5 votes"},
 		{"keeps-conflict", "TestHeartbeatMeetsConflict3B", "does not have that entry afterwards"},
 		{"erases-snapshot", "TestSnapshots3D", "without its snapshot"},
@@ -209,5 +229,14 @@ func TestTheTraceShowsWhatTheFindingSays(t *testing.T) {
 	event := regexp.MustCompile(`\d+`).FindString(hits)
 	if step, _ := raftarium(t, "explain", trace, "--at", "event:"+event); !strings.Contains(step, "has acknowledged the snapshot") {
 		t.Error(hits, step)
+	}
+}
+
+func TestABehaviourThatWasNotCheckedHasItsNameAndNoLine(t *testing.T) {
+	var printed strings.Builder
+	e := examiner{tally: newTally(), out: &console{results: &printed}}
+	e.reportUnchecked([]behaviour{{Text: "it holds", Holds: true}, {Text: "a title", Why: "not checked: n1 stepped down", Checked: new(bool)}})
+	if printed.String() != "  not checked:      “a title”: n1 stepped down\n" || len(e.tally.LeftOut) != 1 || len(e.tally.Causes) != 0 {
+		t.Error(printed.String())
 	}
 }

@@ -23,6 +23,8 @@ type termEntry struct {
 	learned bool    // it had heard of this term before
 	line    *clue   // that has set the term
 	kept    bool    // its vote of the last term has stayed
+	last    int     // index of its log at that moment
+	deposed bool    // it has led, and has started no election since
 	newer   *record // a reply with a higher term, which it has not acted on yet
 }
 
@@ -31,7 +33,8 @@ const longestHesitation = int64(100 * time.Millisecond)
 
 func (t *teller) noteTerm(s *server, r *record) {
 	if term := t.termIn(r); term > t.termIn(s.state) {
-		s.entered.learned, s.entered.line = s.entered.heard >= term, t.changeOf(r, t.term)
+		s.entered.learned, s.entered.line = s.entered.heard >= term, t.incompleteChange(r, t.term, false)
+		s.entered.last, s.entered.deposed = s.log.last(), t.leaders[t.termIn(s.state)] == s || s.entered.deposed && s.entered.learned
 		s.entered.kept = t.voteIn(r) >= 0 && t.voteIn(r) == t.voteIn(s.state)
 	}
 }

@@ -37,59 +37,6 @@ type examiner struct {
 	out     *console
 }
 
-// A hint says where to look for what Raftarium reports, and which causes may explain it.
-type hint struct {
-	topics []topic
-	clue   clue
-}
-
-const (
-	voteHandler, appendHandler, snapshotHandler = "vote", "append", ".snap"
-	voteField, commitField                      = `^voted?(for|to)?(id)?$`, `^commit(t?ed)?(index|idx|id)?$`
-	timerField                                  = `time|elect|heard|deadline|beat|last(recv|recei|contact|active)`
-)
-
-var (
-	votingHint   = hint{[]topic{secondVote, lostVote}, clue{handler: voteHandler, field: voteField}}
-	countingHint = hint{[]topic{twoLeaders, lateVote, secondVote, lostVote}, clue{reads: grantedField}}
-	logCheckHint = hint{[]topic{olderLog}, clue{handler: voteHandler, reads: lastLogField}}
-	appendHint   = hint{[]topic{truncation, wrongLog}, clue{handler: appendHandler, field: logField, cuts: true}}
-	matchHint    = hint{[]topic{noMajority, lateReply, wrongCommit}, clue{reads: `^(success|succeed|ok)$`}}
-	commitHint   = hint{[]topic{olderTerm, noMajority, wrongCommit}, clue{field: commitField}}
-	storageHint  = hint{[]topic{lostEntry}, clue{lost: lostSomewhere, field: logField}}
-	timerHint    = hint{[]topic{timerReset}, clue{handler: "^ticker$|elect"}}
-	snapshotHint = hint{[]topic{snapshots, truncation}, clue{handler: snapshotHandler, field: logField}}
-
-	// By the names of behaviours, and of properties. Any other is about snapshots.
-	hints = map[string]hint{
-		"election": countingHint, "majority": countingHint, "late-vote": countingHint, "election-safety": countingHint,
-		"one-vote": votingHint, "vote-once": votingHint, "timeout": timerHint, "split-vote": timerHint, "heartbeat": timerHint, "liveness": timerHint,
-		"complete-log": logCheckHint, "vote-after-snapshot": logCheckHint,
-		"write": appendHint, "conflict": appendHint, "late-append": appendHint, "log-matching": appendHint, "leader-append-only": appendHint,
-		"disk-log-matching": appendHint, "commit-by-majority": matchHint, "late-acknowledgement": matchHint,
-		"earlier-terms": commitHint, "restart-applies": commitHint, "monotonic": commitHint, "state-machine-safety": commitHint,
-		"linearizability": commitHint, "applied-equals-log": commitHint, "log-survives": storageHint, "durable-before-ack": storageHint,
-		"leader-completeness": {[]topic{olderLog, olderTerm, noMajority, truncation}, commitHint.clue},
-		"newer-term":          {[]topic{twoLeaders, oldLeader}, clue{handler: voteHandler, reads: "^term$"}},
-		"gives-in":            {[]topic{twoLeaders}, clue{handler: appendHandler, reads: "^term$"}},
-		"old-leader":          {[]topic{oldLeader}, clue{handler: appendHandler, reads: "^term$"}},
-		"vote-lasts":          {votingHint.topics, clue{handler: appendHandler, field: voteField}},
-		"vote-survives":       {votingHint.topics, clue{lost: lostSomewhere, field: voteField}},
-		"catch-up":            {[]topic{slowSearch}, clue{field: "^next"}},
-		"refusal-keeps-timer": {[]topic{timerReset}, clue{handler: voteHandler, field: timerField}},
-	}
-)
-
-// A behaviour may fail at a wrong step that has nothing to do with its title. Then Raftarium names that step.
-type wrongStep struct {
-	words string
-	hint
-}
-
-var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
-	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry}, clue{lost: lostSomewhere, field: "snap"}}},
-	{"I already voted", votingHint}, {"(vote-once)", votingHint}}
-
 var (
 	testPart  = regexp.MustCompile(`[23]([A-D])$`)
 	namedLine = regexp.MustCompile(`\b(\w+\.go):(\d+)`)
@@ -180,16 +127,17 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 
 // A behaviour is a line of `core check --json`.
 type behaviour struct {
-	Name, Part, Text, Why string
-	Holds                 bool
-	Checked               *bool
-	TimedOut              bool `json:"timed_out"`
+	Name, Part, Text, Why, Difference string
+	Holds                             bool
+	Checked                           *bool
+	TimedOut                          bool `json:"timed_out"`
 }
 
 // check returns an error if there is no verdict.
 func (e examiner) check(ctx context.Context, core string, parts []string) error {
 	begin := time.Now()
 	var all []behaviour
+	var last string // part
 	for _, part := range parts {
 		e.out.progress("core check: part %s", part)
 		var complaint bytes.Buffer
@@ -214,8 +162,12 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 			if err := decoder.Decode(&b); err != nil {
 				return fmt.Errorf("the output of raftarium core check cannot be read: %w", err)
 			}
-			all = append(all, b)
+			// A part repeats a failure of an earlier one that it builds on.
+			if !slices.ContainsFunc(all, func(other behaviour) bool { return other.Name == b.Name }) {
+				all = append(all, b)
+			}
 		}
+		last = part
 		if i := slices.IndexFunc(all, behaviour.blocks); i >= 0 && e.tally.passes(part) {
 			return fmt.Errorf("lab.go seems to misread your RPCs, because the tests pass and “%s” fails", all[i].Text)
 		} else if i >= 0 {
@@ -228,13 +180,13 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
 		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
 	}
-	if last := all[len(all)-1].Part; last != "3"+parts[len(parts)-1] {
-		summary += "; the parts after " + last + " build on these, and are left out"
+	if last != parts[len(parts)-1] {
+		summary += "; the parts after 3" + last + " build on these, and are left out"
 	}
 	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
 	e.reportUnchecked(all)
 	for _, b := range failing {
-		e.report("core check", b.Name, fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
+		e.report("core check", hintFor(b.Name, b.Difference, b.Why), fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
 	}
 	return nil
 }
@@ -256,10 +208,10 @@ func (e examiner) reportUnchecked(all []behaviour) {
 
 func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 
-// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits, or
-// step down without a majority. Only the test of the timer has no other way to fail than by waiting.
+// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
+// Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
-	return !b.TimedOut || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
+	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
 }
 
 // blocks reports whether a cluster cannot even elect a leader, or replicate an entry.
@@ -291,23 +243,13 @@ func (e examiner) campaign(ctx context.Context, core string) {
 	default:
 		e.out.line("%-*s seed %s fails (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 		_, why, _ := strings.Cut(match[0], ": ")
-		e.report("campaign", cmp.Or(match[2], "liveness"), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
+		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
 	}
 }
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
-func (e examiner) report(source, name, title, why string, proven bool, again string) {
+func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
 	again = ownCommand() + " core && " + raftariumName() + " " + again
-	h, known := hints[name]
-	if !known {
-		h = snapshotHint
-	}
-	if i := slices.IndexFunc(wrongSteps, func(step wrongStep) bool { return strings.Contains(why, step.words) }); i >= 0 && !slices.Equal(h.topics, wrongSteps[i].topics) {
-		h = wrongSteps[i].hint
-	}
-	if strings.Contains(name, "snapshot") {
-		h.topics = joined(h.topics, snapshots)
-	}
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {

@@ -10,7 +10,7 @@ import (
 const longestFlight = int64(100 * time.Millisecond)
 
 func (t *teller) call(s *server, m *message) {
-	if m.kind == "" {
+	if s.active = t.now; m.kind == "" {
 		return
 	}
 	t.raiseTerm(s, m.term)
@@ -58,6 +58,10 @@ func (t *teller) arrival(s *server, m *message) {
 	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
 		s.snapshots[m.index], s.offered = m.entryTerm, max(s.offered, m.index)
 	}
+	if m.term >= s.term {
+		t.checkIdle(s, t.now.Time)
+		s.active = t.now
+	}
 	s.entered.heard = max(s.entered.heard, m.term)
 	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
 	s.handling = append(s.handling, m)
@@ -80,6 +84,7 @@ func (t *teller) reply(s *server, m *message) {
 	case m.kind == "snapshot":
 		if term = max(m.term, m.replyTerm); m.acceptsSnapshot() {
 			index = m.index
+			t.checkSavedBeforeReply(s, m)
 		}
 	case m.granted != 1:
 		if term = m.replyTerm; m.granted == 0 && m.kind == "vote" {

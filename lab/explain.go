@@ -86,8 +86,8 @@ func (p *player) explainEnd(r result) (finding, bool) {
 
 // explainStall is for a run that the test has given up.
 func (p *player) explainStall(r result) (finding, bool) {
-	if strings.Contains(p.testersMessage(r), "apply out of order") {
-		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true
+	if f, known := p.explainMessage(p.testersMessage(r)); known {
+		return f, true
 	}
 	if r.retelling.stall != nil {
 		return p.describe(r.retelling.stall), true

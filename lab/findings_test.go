@@ -217,7 +217,7 @@ func TestWhatCorrectCodeMayDoIsOnlyASuspicion(t *testing.T) {
 	} {
 		var printed strings.Builder
 		e := examiner{overlay: &overlay{lab: &folder{}}, tally: newTally(), out: &console{results: &printed}}
-		e.report("core check", c.Name, "it fails", c.Why, c.proves(), "")
+		e.report("core check", hintFor(c.Name, "", c.Why), "it fails", c.Why, c.proves(), "")
 		if len(e.tally.Causes) != c.findings || len(e.tally.Suspicions) != 1-c.findings || !strings.Contains(printed.String(), c.Why) {
 			t.Errorf("%s: %s", c.Why, printed.String())
 		}

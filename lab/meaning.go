@@ -165,6 +165,9 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
 	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
+		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) {
+			continue // in a short run, these may equal the snapshot's index by chance
+		}
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
 	}
 	var emptying *numbering

@@ -22,6 +22,8 @@ type clue struct {
 	orElse  string    // the same, if the goroutine has not just written `field`
 	ran     []*record // the sites that the goroutine has run, the latest last
 	cuts    bool      // of those, one that shortens a slice is meant
+	misses  bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
+	unsaved bool      // that statement is persist(), which may be the job of the callers
 	answers bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
@@ -131,10 +133,44 @@ func (s source) lastWrite(c clue) *record {
 }
 
 func (s source) writers(c clue) []string {
-	if r := s.lastWrite(c); r != nil {
-		return s.placesIn(r.Stack)
+	r := s.lastWrite(c)
+	if r == nil {
+		return nil
 	}
-	return nil
+	for _, at := range r.Stack {
+		f := s.functionAt(at)
+		if f == nil || !c.misses || c.unsaved && s.callersSave(f) {
+			break
+		}
+		if !decidesNothing(f) || len(f.Body.List) > 2 || len(s.fieldsSetIn(f)) > 1 {
+			return append([]string{s.placeAt(f, at)}, s.placesIn(r.Stack)...)
+		}
+	}
+	return s.placesIn(r.Stack)
+}
+
+func (s source) fieldsSetIn(f *ast.FuncDecl) (fields []string) {
+	for _, one := range s.lab.sites {
+		if s.functionAt(one.spot) == f {
+			fields = joined(fields, one.fields...)
+		}
+	}
+	return fields
+}
+
+// callersSave reports whether some caller of a helper calls persist right after it.
+func (s source) callersSave(helper *ast.FuncDecl) bool {
+	const mostLines = 2
+	return slices.ContainsFunc(s.functions, func(f *ast.FuncDecl) bool {
+		called := -mostLines
+		return contains(f, func(node ast.Node) bool {
+			call, isCall := node.(*ast.CallExpr)
+			if isCall && lastName(call.Fun) == helper.Name.Name {
+				called = s.set.Position(call.Pos()).Line
+			}
+			return isCall && strings.HasPrefix(plain(lastName(call.Fun)), "persist") && s.set.Position(call.Pos()).Line-called <= mostLines
+		})
+	})
 }
 
 // nearby visits the clue's functions, then those that they call, then the callers of a stack's function,
@@ -274,6 +310,9 @@ func (s source) aroundRestart(c clue) []string {
 	reading, reads := side("Decode")
 	if line := s.lineOf(c); line != "" {
 		saving = append(saving, line)
+	}
+	if c.orElse != "" && !reads { // it belongs beside the line that restores a similar field
+		return append(s.writers(clue{field: c.orElse, ran: c.ran, misses: true}), reading...)
 	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
 	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {

@@ -43,8 +43,9 @@ func (s source) builders(c clue) []string {
 			}
 		}
 		if len(places) == 0 {
-			return whole
+			places = whole
 		}
+		slices.Reverse(places) // the last one is nearest to the call
 		return places
 	})
 }

@@ -100,13 +100,13 @@ func clustersOf(records []record) (clusters []*cluster) {
 	names, messages := map[string]name{}, map[int]*message{}
 	for i := range records {
 		r := &records[i]
-		if r.Kind == "network" || r.Kind == "cleanup" {
-			current = nil
-		}
 		for _, c := range current {
 			if c.end = r.Time; r.Kind == "wait" || r.Kind == "ran" {
 				c.records = append(c.records, r)
 			}
+		}
+		if r.Kind == "network" || r.Kind == "cleanup" {
+			current = nil
 		}
 		if _, known := names[r.Server]; !known {
 			group, node := splitName(r.Server)

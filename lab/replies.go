@@ -65,7 +65,7 @@ func (t *teller) checkFirstMatch(s *server, m *message) {
 		t.resetsMatches = true
 	// Some leaders begin with one of these values, where the paper has 0.
 	case index != s.log.base && index != s.commit && index != s.log.last():
-		where := clue{field: "^next", ran: t.nextSet, stack: m.call.Stack}
+		where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
 		if t.nextSet == nil && s.elected != nil {
 			where = countingClue(s.elected, t.now)
 		}
@@ -98,6 +98,26 @@ func (t *teller) checkMatches(s *server, r *record) {
 		t.disagreeing++
 		if t.wrongMatch == nil && index > s.commit {
 			t.wrongMatch = t.blameMatch(s, follower, index, r)
+		}
+	}
+}
+
+var nextName = regexp.MustCompile(`^next(index|idx|indexes|indices)?\[\d+\]$`)
+
+// checkNext notes a nextIndex that points outside the leader's log. Only a detailed record has those.
+func (t *teller) checkNext(s *server, r *record) {
+	old, paths := s.oddNext, matching(r.Fields, nextName)
+	if s.oddNext = nil; s.role != "leader" || t.log == nil || t.origin.indexes != 0 {
+		return
+	}
+	for follower, path := range paths[:min(t.peers, len(paths))] {
+		switch next := r.Fields.get(path); {
+		case follower == s.number || next == unknown || next >= 1 && next <= s.log.last()+1:
+		case next == s.state.Fields.get(path):
+			s.oddNext = cmp.Or(s.oddNext, old)
+		default:
+			s.oddNext = t.mistakeNow(wrongLog, t.clueAt(r, "^next"), "%s sets the nextIndex of server %d to %d, outside its log, which ends at entry %d; "+
+				"take the value from the request, since replies may be late or repeated (figure 2)", s.name, follower, next, s.log.last())
 		}
 	}
 }

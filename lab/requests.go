@@ -2,7 +2,12 @@ package main
 
 // Compares a request with the logs of its sender and its receiver.
 
-import "strconv"
+import (
+	"regexp"
+	"strconv"
+)
+
+var lastLogIndexName = regexp.MustCompile(`^last(log)?(index|idx)$`)
 
 // termAt also knows the last entry of the server's snapshot.
 func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
@@ -16,6 +21,9 @@ func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
 // checkRequest is called for each request that a server sends in its term. As long as it leads or asks
 // for votes, its entries do not change.
 func (t *teller) checkRequest(s *server, m *message) {
+	if m.kind == "vote" && s.role == "candidate" {
+		t.checkLastIndex(s, m)
+	}
 	truth, known := t.termAt(s.log, m.index)
 	// Some heartbeats leave these fields empty, and their receivers know that.
 	unused := m.kind == "heartbeat" || m.kind == "append" && m.granted != 0
@@ -27,6 +35,22 @@ func (t *teller) checkRequest(s *server, m *message) {
 		about, where, why = snapshots, line, whyWrongTerm(line)
 	}
 	t.broken(about, where, "%s sends %s that contradicts its own log: entry %d has term %d, not %d%s", s.name, m.handler(), m.index, truth, m.entryTerm, why)
+}
+
+// checkLastIndex reads the field itself, because meaning.go distrusts an index that does not fit. Some
+// correct servers all count from another number, or count an empty log in another way.
+func (t *teller) checkLastIndex(s *server, m *message) {
+	asked := valueOf(m.call.Fields, lastLogIndexName)
+	if asked == unknown || t.log == nil || t.termIn(s.state) != m.term {
+		return
+	}
+	if t.askingOffset == unknown {
+		t.askingOffset = asked - s.log.last()
+	}
+	if asked-t.askingOffset < min(s.entered.last, s.log.last())-1 {
+		t.risked(wrongRequest, requestClue(m, lastLogIndexName.String()), "%s sends %s that contradicts its own log: it ends at entry %d, not %d (§5.4.1)",
+			s.name, m.handler(), s.log.last(), asked)
+	}
 }
 
 func whyWrongTerm(line clue) string {

@@ -41,6 +41,15 @@ func (t *teller) changeOf(r *record, path string) *clue {
 	return &where
 }
 
+// incompleteChange is for a change beside which another statement may be missing.
+func (t *teller) incompleteChange(r *record, path string, unsaved bool) *clue {
+	where := t.changeOf(r, path)
+	if t.detailed {
+		where.misses, where.unsaved = true, unsaved
+	}
+	return where
+}
+
 // noteSave also learns whether the saved bytes hold the vote: do they change when only the vote does?
 func (t *teller) noteSave(s *server, r *record) {
 	now := [2]int{t.termIn(r), t.voteIn(r)}
@@ -55,10 +64,10 @@ func (t *teller) noteSave(s *server, r *record) {
 func (t *teller) noteUnsavedVote(s *server, r *record) {
 	term, vote := t.termIn(r), t.voteIn(r)
 	if term != t.termIn(s.state) && term != s.savedVote[0] {
-		s.unsaved.term = t.changeOf(r, t.term)
+		s.unsaved.term = t.incompleteChange(r, t.term, true)
 	}
 	if vote != t.voteIn(s.state) && vote != s.savedVote[1] {
-		s.unsaved.vote = t.changeOf(r, t.vote)
+		s.unsaved.vote = t.incompleteChange(r, t.vote, true)
 	}
 }
 
@@ -67,7 +76,7 @@ func (t *teller) noteUnsavedEntries(s *server, from int, r *record) {
 	if slices.Contains(s.waiting, s.save) && s.save.Count >= r.Count {
 		return
 	}
-	s.unsaved.log, s.unsaved.from = t.changeOf(r, r.Log), min(from, cmp.Or(s.unsaved.from, from))
+	s.unsaved.log, s.unsaved.from = t.incompleteChange(r, r.Log, true), min(from, cmp.Or(s.unsaved.from, from))
 }
 
 // checkSavedBeforeReply is called when a follower has accepted a leader's request.
@@ -77,6 +86,8 @@ func (t *teller) checkSavedBeforeReply(s *server, m *message) {
 	}
 	if last, carried := m.lastEntry(); carried && s.unsaved.log != nil && s.unsaved.from <= last.Index && s.log.covers(last.Index, last.Term) {
 		t.risked(lostEntry, *s.unsaved.log, "%s acknowledges entry %d before it has saved that entry"+persistAdvice, s.name, last.Index)
+	} else if m.kind == "snapshot" && s.snapshot.unsaved != nil && m.index == s.log.base && t.arrived[m].log.last() < m.index {
+		t.risked(lostEntry, *s.snapshot.unsaved, "%s acknowledges the snapshot up to entry %d before it has saved it"+persistAdvice, s.name, m.index)
 	} else if s.unsaved.term != nil {
 		t.deviates(lostVote, *s.unsaved.term, "%s accepts %s in term %d before it has saved that term"+persistAdvice, s.name, m.handler(), s.term)
 	}

@@ -16,6 +16,7 @@ type retelling struct {
 	stall    *mistake   // what the cluster was waiting for when the run ended
 	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
 	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	deadlock bool       // some server never releases its lock
 	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
 	unread   bool       // the records did not fit into the memory, so nothing was checked
@@ -29,6 +30,7 @@ func (lab *folder) interpret(records []record, detailed bool) *retelling {
 		tellTinyKV(s, lab, records)
 		return s
 	}
+	s.deadlock = firstStuck(records) != nil
 	clusters := clustersOf(records)
 	for i, c := range clusters {
 		s.end = c.end
@@ -83,6 +85,8 @@ type server struct {
 	entered         termEntry
 	unsaved         unsaved
 	snapshot        ownSnapshot
+	active          *record  // its start, or the last request that it has sent or got; nil while it is down
+	oddNext         *mistake // it has a nextIndex outside its log
 	owes            debts
 	beats           heartbeats
 	promises
@@ -97,19 +101,20 @@ type teller struct {
 	replies
 	timers
 	snapshotRules
-	messages []*message
-	origin   origin
-	sites    []site
-	ran      map[int][]*record // by goroutine: its latest sites
-	label    string
-	servers  map[int]*server
-	peers    int
-	now      *record
+	messages     []*message
+	askingOffset int // by how much the first RequestVote's index differs from its sender's last one
+	origin       origin
+	sites        []site
+	ran          map[int][]*record // by goroutine: its latest sites
+	label        string
+	servers      map[int]*server
+	peers        int
+	now          *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
 	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
-		snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
+		askingOffset: unknown, snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
 }
 
 // add tells an event of a server, and returns its id.
@@ -138,7 +143,7 @@ func (t *teller) tell(r *record) {
 		}
 		t.settle(s)
 		t.add(s, "crash")
-		s.role, s.owes, s.snapshot.lagging = "follower", debts{}, nil
+		s.role, s.owes, s.snapshot.lagging, s.active, s.oddNext = "follower", debts{}, nil, nil, nil
 	case "state":
 		base := s.log.base
 		t.raiseTerm(s, t.termIn(r))
@@ -147,6 +152,7 @@ func (t *teller) tell(r *record) {
 		t.checkVoteKept(s, r)
 		t.followLog(s, r)
 		t.checkMatches(s, r)
+		t.checkNext(s, r)
 		t.followCommit(s, r)
 		t.followSnapshot(s, base, r)
 		s.state = r
@@ -225,7 +231,7 @@ func (t *teller) start(r *record) {
 		t.servers[r.node] = s
 	}
 	before := s.state
-	s.started, s.entered, s.beats = r.Time, termEntry{}, heartbeats{}
+	s.started, s.active, s.entered, s.beats = r.Time, r, termEntry{}, heartbeats{}
 	delete(t.elections, s.number)
 	for follower := 0; follower < t.peers; follower++ {
 		delete(t.raised, link{s.number, follower})
@@ -289,6 +295,9 @@ func (t *teller) apply(s *server, r *record) {
 		t.install(s, d.index, d.term)
 		s.applied = d.index
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
+	case d.snapshot && d.index < s.applied:
+		t.suspect(t.mistakeAt(r, snapshots, clue{handler: snapshotHandler}, "%s sends a snapshot up to entry %d to applyCh, after it has applied entry %d; "+
+			"ignore a snapshot that ends at or before your commit index (§7)", s.name, d.index, s.applied))
 	case !d.snapshot && d.index <= s.commit:
 		e, held := s.log.at(d.index)
 		if !held {

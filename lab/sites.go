@@ -25,6 +25,7 @@ type site struct {
 var (
 	timerName   = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
 	messageName = regexp.MustCompile(`(?i)args?$|req(uest)?$|reply$|resp(onse)?$`)
+	heardName   = regexp.MustCompile(`^(has|got)?(recei|recv).*(beat|hb|rpc)|(beat|hb|rpc)(recei|recv)`) // of a flag that the ticker clears
 	// A length of time is drawn anew, but nothing is reset.
 	durationName = regexp.MustCompile(`(timeout|interval|duration|ms)$`)
 )
@@ -78,7 +79,7 @@ func (s *site) describe(statement ast.Stmt) {
 				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
 			}
 			last := names[len(names)-1]
-			if readsClock(value) || timerName.MatchString(last) && !durationName.MatchString(last) {
+			if readsClock(value) || lastName(value) == "true" && heardName.MatchString(last) || timerName.MatchString(last) && !durationName.MatchString(last) {
 				s.timer = last
 			}
 		}

@@ -35,7 +35,9 @@ type snapshotRules struct {
 	worstResent      *resent
 	resends, movesOn int           // what leaders have sent after an acknowledged snapshot
 	keepingSaves     map[spot]bool // the calls of Save that have passed a snapshot
-	appliedFollows   bool          // some server has let its lastApplied catch up with a snapshot later
+	wrongDrop        *mistake      // the first snapshot that has dropped more or fewer entries than it covers
+	dropsRightly     bool
+	appliedFollows   bool // some server has let its lastApplied catch up with a snapshot later
 }
 
 func newSnapshotRules() snapshotRules {
@@ -67,10 +69,11 @@ func (t *teller) checkSavedSnapshot(s *server, r *record) {
 // followSnapshot is called for each state. `base` is where the log began before it.
 func (t *teller) followSnapshot(s *server, base int, r *record) {
 	t.checkOlderSnapshot(s, r)
+	t.checkNewSnapshot(s, r)
 	if t.log != nil && t.log.firstIn(r) > t.log.firstIn(s.state) {
 		where := t.changeOf(r, r.Log)
 		if !slices.Contains(s.waiting, s.save) {
-			s.snapshot.unsaved = where
+			s.snapshot.unsaved = t.incompleteChange(r, r.Log, true)
 		} else if t.detailed && s.save.Snapshot == s.snapshot.data && s.save.Snapshot != unknown {
 			t.suspect(t.mistakeNow(snapshots, *where, "%s drops its entries up to %d, but does not pass the new snapshot to Save (§7)", s.name, s.log.base))
 		}
@@ -106,6 +109,28 @@ func (t *teller) checkOlderSnapshot(s *server, r *record) {
 				t.broken(snapshots, t.clueAt(r, exactly(path)), "%s replaces its snapshot up to entry %d by an older one, up to entry %d; ignore a "+
 					"snapshot that ends at or before your commit index (§7)", s.name, old, m.index)
 			}
+		}
+	}
+}
+
+// checkNewSnapshot goes by the names, too. A first snapshot may drop or add a placeholder, so a wrong count
+// of entries is suspect only until a later one is right.
+func (t *teller) checkNewSnapshot(s *server, r *record) {
+	index, old := valueOf(r.Fields, snapshotIndexName), valueOf(s.state.Fields, snapshotIndexName)
+	if index <= old || old == unknown || t.origin != (origin{}) {
+		return
+	}
+	if dropped := s.state.Count - r.Count; dropped == index-old && old > 0 {
+		t.dropsRightly = true
+	} else if dropped != index-old && dropped > 0 && s.snapshots[index] == 0 && t.wrongDrop == nil {
+		t.wrongDrop = t.mistakeNow(snapshots, *t.changeOf(r, r.Log), "%s moves its snapshot from entry %d to %d, but its log gets shorter by %d; the other "+
+			"entries must keep their indexes (§7)", s.name, old, index, dropped)
+	}
+	truth, known := t.committed[index]
+	for _, path := range matching(r.Fields, snapshotTermName) {
+		if term := r.Fields.get(path); known && index == s.log.base && term != truth.Term && term > 0 && term != s.state.Fields.get(path) {
+			t.risked(snapshots, t.clueAt(r, exactly(path)), "%s gives its snapshot up to entry %d the term %d, but that entry has term %d (§7)",
+				s.name, index, term, truth.Term)
 		}
 	}
 }
@@ -164,7 +189,7 @@ func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
 	}
 	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.log.base {
 		where := t.lostIn(s, r, "", notReadBack)
-		where.field, where.ran = appliedField, nil
+		where.field, where.orElse = appliedField, commitField
 		t.noteLagging(s, where, applied)
 	}
 }
@@ -205,6 +230,9 @@ func (t *teller) judgeSnapshots() {
 		m := worst.acknowledged
 		t.keep(t.mistakeAt(worst.at, snapshots, replyClue(m, worst.at), "server %d has acknowledged the snapshot up to entry %d, but %s sends it "+
 			"again and again; after the reply, raise nextIndex and matchIndex (§7)", m.to, m.index, t.servers[m.call.node].name))
+	}
+	if t.wrongDrop != nil && !t.dropsRightly {
+		t.suspect(t.wrongDrop)
 	}
 	for number := 0; number < t.peers && !t.appliedFollows; number++ {
 		if s := t.servers[number]; s != nil && s.snapshot.lagging != nil && (t.lagging == nil || s.snapshot.lagging.time > t.lagging.time) {

@@ -62,7 +62,13 @@ func (t *teller) noteAnswer(s *server, m *message) {
 func (t *teller) checkProgress() {
 	for number := 0; number < t.peers; number++ {
 		s := t.servers[number]
-		for follower := 0; s != nil && follower < t.peers; follower++ {
+		if s == nil {
+			continue
+		}
+		if t.checkIdle(s, t.end); s.oddNext != nil {
+			t.suspect(s.oddNext)
+		}
+		for follower := 0; follower < t.peers; follower++ {
 			t.stall = cmp.Or(t.stall, t.endlessSearch(s, follower))
 		}
 	}

@@ -101,7 +101,7 @@ func (t *tally) print(o options, out *console) {
 func (t *tally) firstCause() (what, where string) {
 	var parts []string
 	for _, row := range t.Tests {
-		fails := func(c *cause) bool { return slices.Contains(c.Fails, row.Name) }
+		fails := func(c *cause) bool { return c.gravity >= risk && slices.Contains(c.Fails, row.Name) }
 		if len(row.FailedSeeds) > 0 && !slices.ContainsFunc(t.Causes, fails) {
 			parts = append(parts, row.Name+": "+row.Message)
 		}

@@ -17,6 +17,7 @@ type timers struct {
 
 	needless          *mistake // the first election although the leader's requests kept coming
 	needlessElections int
+	resetsUnseen      bool     // such requests have kept a follower quiet for longer than any timeout, perhaps through a channel
 	quietGrant        *mistake // the first granted vote that has reset nothing
 	resettingGrants   int
 }
@@ -37,13 +38,14 @@ func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
 	}
 	if !resets {
 		b.first, b.last, b.count = cmp.Or(b.first, m), m, b.count+1
+		t.resetsUnseen = t.resetsUnseen || t.now.Time-b.first.reply.Time > int64(2*time.Second)
 	}
 }
 
 // checkNeedlessElection is called when a server starts an election.
 func (t *teller) checkNeedlessElection(s *server) {
 	b := s.beats
-	if b.count < 2 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
 		return
 	}
 	t.needlessElections++
@@ -94,7 +96,7 @@ func (t *teller) judgeTimers() bool {
 		t.keepDeviation(t.refusals[t.order[i]])
 	}
 	// One such election may be a race between the timer and a request.
-	if t.needlessElections > 1 {
+	if t.needlessElections > 1 && !t.resetsUnseen {
 		t.keepRisk(t.needless)
 	}
 	for field := range t.resets {
@@ -106,4 +108,18 @@ func (t *teller) judgeTimers() bool {
 		}
 	}
 	return t.accepted == 0
+}
+
+// checkIdle finds a follower whose timer does not fire. The tests allow five seconds for a whole election.
+func (t *teller) checkIdle(s *server, now int64) {
+	const longestTimeout = int64(3 * time.Second)
+	if s.active == nil || s.role != "follower" || now-s.active.Time < longestTimeout || t.peers < 2 || t.deadlock {
+		return
+	}
+	where := timerHint.clue
+	if s.entered.deposed {
+		where = *s.entered.line
+	}
+	t.keepRisk(t.mistakeAt(s.active, noElection, where, "%s is a follower and hears no leader for the next %.1f s, but starts no election; its "+
+		"election timer must run whenever it does not lead (§5.2)", s.name, seconds(now-s.active.Time)))
 }

@@ -53,11 +53,12 @@ func (t *teller) checkVoteStored(s *server, m *message) {
 	}
 }
 
-// checkVoteKept also notes where the term has fallen. That counts only when it does harm.
+// checkVoteKept also notes where the term has fallen.
 func (t *teller) checkVoteKept(s *server, r *record) {
 	if t.termIn(r) < t.termIn(s.state) {
 		where := t.clueAt(r, exactly(t.term))
 		s.termFell = &where
+		t.risked(oldLeader, where, "%s goes back from term %d to term %d; a term only rises (§5.1)", s.name, t.termIn(s.state), t.termIn(r))
 	}
 	if t.termIn(r) == s.voteTerm && t.termIn(s.state) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
 		where := t.clueAt(r, exactly(t.vote))

@@ -347,6 +347,8 @@ const (
 	plentyOfSeeds = 100
 )
 
+var slowTest = regexp.MustCompile(`Churn|Figure8Unreliable`)
+
 // A share is what one test has got so far.
 type share struct {
 	*player
@@ -445,6 +447,13 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 	for _, p := range players {
 		shares = append(shares, &share{player: p, row: tally.addTest(p.test, p.suspicion() != "")})
 	}
+	// With one run at a time, a slow test would keep the others from their first seed.
+	order := slices.Clone(shares)
+	if o.jobs == 1 {
+		slices.SortStableFunc(order, func(a, b *share) int {
+			return cmp.Compare(len(slowTest.FindString(a.test)), len(slowTest.FindString(b.test)))
+		})
+	}
 	turns, running, played := make(chan turn, o.jobs), 0, 0
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
@@ -453,7 +462,7 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 		if o.endsEarly && slices.ContainsFunc(shares, (*share).failed) {
 			most = usualSeeds // the student has something to mend
 		}
-		if s := nextShare(shares, most, time.Until(deadline)); s != nil && running < o.jobs && err == nil {
+		if s := nextShare(order, most, time.Until(deadline)); s != nil && running < o.jobs && err == nil {
 			s.started, running = s.started+1, running+1
 			go func(seed int, known bool) { turns <- s.take(ctx, seed, deadline, known) }(s.started, s.failed())
 			continue
@@ -1343,6 +1352,8 @@ type termEntry struct {
 	learned bool    // it had heard of this term before
 	line    *clue   // that has set the term
 	kept    bool    // its vote of the last term has stayed
+	last    int     // index of its log at that moment
+	deposed bool    // it has led, and has started no election since
 	newer   *record // a reply with a higher term, which it has not acted on yet
 }
 
@@ -1351,7 +1362,8 @@ const longestHesitation = int64(100 * time.Millisecond)
 
 func (t *teller) noteTerm(s *server, r *record) {
 	if term := t.termIn(r); term > t.termIn(s.state) {
-		s.entered.learned, s.entered.line = s.entered.heard >= term, t.changeOf(r, t.term)
+		s.entered.learned, s.entered.line = s.entered.heard >= term, t.incompleteChange(r, t.term, false)
+		s.entered.last, s.entered.deposed = s.log.last(), t.leaders[t.termIn(s.state)] == s || s.entered.deposed && s.entered.learned
 		s.entered.kept = t.voteIn(r) >= 0 && t.voteIn(r) == t.voteIn(s.state)
 	}
 }
@@ -1522,59 +1534,6 @@ type examiner struct {
 	out     *console
 }
 
-// A hint says where to look for what Raftarium reports, and which causes may explain it.
-type hint struct {
-	topics []topic
-	clue   clue
-}
-
-const (
-	voteHandler, appendHandler, snapshotHandler = "vote", "append", ".snap"
-	voteField, commitField                      = `^voted?(for|to)?(id)?$`, `^commit(t?ed)?(index|idx|id)?$`
-	timerField                                  = `time|elect|heard|deadline|beat|last(recv|recei|contact|active)`
-)
-
-var (
-	votingHint   = hint{[]topic{secondVote, lostVote}, clue{handler: voteHandler, field: voteField}}
-	countingHint = hint{[]topic{twoLeaders, lateVote, secondVote, lostVote}, clue{reads: grantedField}}
-	logCheckHint = hint{[]topic{olderLog}, clue{handler: voteHandler, reads: lastLogField}}
-	appendHint   = hint{[]topic{truncation, wrongLog}, clue{handler: appendHandler, field: logField, cuts: true}}
-	matchHint    = hint{[]topic{noMajority, lateReply, wrongCommit}, clue{reads: `^(success|succeed|ok)$`}}
-	commitHint   = hint{[]topic{olderTerm, noMajority, wrongCommit}, clue{field: commitField}}
-	storageHint  = hint{[]topic{lostEntry}, clue{lost: lostSomewhere, field: logField}}
-	timerHint    = hint{[]topic{timerReset}, clue{handler: "^ticker$|elect"}}
-	snapshotHint = hint{[]topic{snapshots, truncation}, clue{handler: snapshotHandler, field: logField}}
-
-	// By the names of behaviours, and of properties. Any other is about snapshots.
-	hints = map[string]hint{
-		"election": countingHint, "majority": countingHint, "late-vote": countingHint, "election-safety": countingHint,
-		"one-vote": votingHint, "vote-once": votingHint, "timeout": timerHint, "split-vote": timerHint, "heartbeat": timerHint, "liveness": timerHint,
-		"complete-log": logCheckHint, "vote-after-snapshot": logCheckHint,
-		"write": appendHint, "conflict": appendHint, "late-append": appendHint, "log-matching": appendHint, "leader-append-only": appendHint,
-		"disk-log-matching": appendHint, "commit-by-majority": matchHint, "late-acknowledgement": matchHint,
-		"earlier-terms": commitHint, "restart-applies": commitHint, "monotonic": commitHint, "state-machine-safety": commitHint,
-		"linearizability": commitHint, "applied-equals-log": commitHint, "log-survives": storageHint, "durable-before-ack": storageHint,
-		"leader-completeness": {[]topic{olderLog, olderTerm, noMajority, truncation}, commitHint.clue},
-		"newer-term":          {[]topic{twoLeaders, oldLeader}, clue{handler: voteHandler, reads: "^term$"}},
-		"gives-in":            {[]topic{twoLeaders}, clue{handler: appendHandler, reads: "^term$"}},
-		"old-leader":          {[]topic{oldLeader}, clue{handler: appendHandler, reads: "^term$"}},
-		"vote-lasts":          {votingHint.topics, clue{handler: appendHandler, field: voteField}},
-		"vote-survives":       {votingHint.topics, clue{lost: lostSomewhere, field: voteField}},
-		"catch-up":            {[]topic{slowSearch}, clue{field: "^next"}},
-		"refusal-keeps-timer": {[]topic{timerReset}, clue{handler: voteHandler, field: timerField}},
-	}
-)
-
-// A behaviour may fail at a wrong step that has nothing to do with its title. Then Raftarium names that step.
-type wrongStep struct {
-	words string
-	hint
-}
-
-var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
-	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry}, clue{lost: lostSomewhere, field: "snap"}}},
-	{"I already voted", votingHint}, {"(vote-once)", votingHint}}
-
 var (
 	testPart  = regexp.MustCompile(`[23]([A-D])$`)
 	namedLine = regexp.MustCompile(`\b(\w+\.go):(\d+)`)
@@ -1665,16 +1624,17 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 
 // A behaviour is a line of `core check --json`.
 type behaviour struct {
-	Name, Part, Text, Why string
-	Holds                 bool
-	Checked               *bool
-	TimedOut              bool `json:"timed_out"`
+	Name, Part, Text, Why, Difference string
+	Holds                             bool
+	Checked                           *bool
+	TimedOut                          bool `json:"timed_out"`
 }
 
 // check returns an error if there is no verdict.
 func (e examiner) check(ctx context.Context, core string, parts []string) error {
 	begin := time.Now()
 	var all []behaviour
+	var last string // part
 	for _, part := range parts {
 		e.out.progress("core check: part %s", part)
 		var complaint bytes.Buffer
@@ -1699,8 +1659,12 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 			if err := decoder.Decode(&b); err != nil {
 				return fmt.Errorf("the output of raftarium core check cannot be read: %w", err)
 			}
-			all = append(all, b)
+			// A part repeats a failure of an earlier one that it builds on.
+			if !slices.ContainsFunc(all, func(other behaviour) bool { return other.Name == b.Name }) {
+				all = append(all, b)
+			}
 		}
+		last = part
 		if i := slices.IndexFunc(all, behaviour.blocks); i >= 0 && e.tally.passes(part) {
 			return fmt.Errorf("lab.go seems to misread your RPCs, because the tests pass and “%s” fails", all[i].Text)
 		} else if i >= 0 {
@@ -1713,13 +1677,13 @@ func (e examiner) check(ctx context.Context, core string, parts []string) error 
 	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
 		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
 	}
-	if last := all[len(all)-1].Part; last != "3"+parts[len(parts)-1] {
-		summary += "; the parts after " + last + " build on these, and are left out"
+	if last != parts[len(parts)-1] {
+		summary += "; the parts after 3" + last + " build on these, and are left out"
 	}
 	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
 	e.reportUnchecked(all)
 	for _, b := range failing {
-		e.report("core check", b.Name, fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
+		e.report("core check", hintFor(b.Name, b.Difference, b.Why), fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
 	}
 	return nil
 }
@@ -1741,10 +1705,10 @@ func (e examiner) reportUnchecked(all []behaviour) {
 
 func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 
-// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits, or
-// step down without a majority. Only the test of the timer has no other way to fail than by waiting.
+// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
+// Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
-	return !b.TimedOut || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
+	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
 }
 
 // blocks reports whether a cluster cannot even elect a leader, or replicate an entry.
@@ -1776,23 +1740,13 @@ func (e examiner) campaign(ctx context.Context, core string) {
 	default:
 		e.out.line("%-*s seed %s fails (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 		_, why, _ := strings.Cut(match[0], ": ")
-		e.report("campaign", cmp.Or(match[2], "liveness"), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
+		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
 	}
 }
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
-func (e examiner) report(source, name, title, why string, proven bool, again string) {
+func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
 	again = ownCommand() + " core && " + raftariumName() + " " + again
-	h, known := hints[name]
-	if !known {
-		h = snapshotHint
-	}
-	if i := slices.IndexFunc(wrongSteps, func(step wrongStep) bool { return strings.Contains(why, step.words) }); i >= 0 && !slices.Equal(h.topics, wrongSteps[i].topics) {
-		h = wrongSteps[i].hint
-	}
-	if strings.Contains(name, "snapshot") {
-		h.topics = joined(h.topics, snapshots)
-	}
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
@@ -1833,7 +1787,7 @@ func (e examiner) report(source, name, title, why string, proven bool, again str
 const longestFlight = int64(100 * time.Millisecond)
 
 func (t *teller) call(s *server, m *message) {
-	if m.kind == "" {
+	if s.active = t.now; m.kind == "" {
 		return
 	}
 	t.raiseTerm(s, m.term)
@@ -1881,6 +1835,10 @@ func (t *teller) arrival(s *server, m *message) {
 	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
 		s.snapshots[m.index], s.offered = m.entryTerm, max(s.offered, m.index)
 	}
+	if m.term >= s.term {
+		t.checkIdle(s, t.now.Time)
+		s.active = t.now
+	}
 	s.entered.heard = max(s.entered.heard, m.term)
 	t.arrived[m] = arrival{t.now.Time, s.term, s.log, s.role == "leader"}
 	s.handling = append(s.handling, m)
@@ -1903,6 +1861,7 @@ func (t *teller) reply(s *server, m *message) {
 	case m.kind == "snapshot":
 		if term = max(m.term, m.replyTerm); m.acceptsSnapshot() {
 			index = m.index
+			t.checkSavedBeforeReply(s, m)
 		}
 	case m.granted != 1:
 		if term = m.replyTerm; m.granted == 0 && m.kind == "vote" {
@@ -2034,8 +1993,8 @@ func (p *player) explainEnd(r result) (finding, bool) {
 
 // explainStall is for a run that the test has given up.
 func (p *player) explainStall(r result) (finding, bool) {
-	if strings.Contains(p.testersMessage(r), "apply out of order") {
-		return finding{what: "a server sends entries to applyCh out of order, or sends one twice", places: p.lab.sendsToApplyChannel(), topic: applying}, true
+	if f, known := p.explainMessage(p.testersMessage(r)); known {
+		return f, true
 	}
 	if r.retelling.stall != nil {
 		return p.describe(r.retelling.stall), true
@@ -2756,6 +2715,97 @@ func (o classOptions) reportToGradescope(h handIn, v *verdict, out *console) err
 	return nil
 }
 
+// ---- hints.go
+
+// Says where to look for what `core check` and the campaign report. These lines are a guess from the source.
+
+// A hint says where to look for what Raftarium reports, and which causes may explain it.
+type hint struct {
+	topics []topic
+	clue   clue
+}
+
+const (
+	voteHandler, appendHandler, snapshotHandler = "vote", "append", ".snap"
+	voteField, commitField                      = `^voted?(for|to)?(id)?$`, `^commit(t?ed)?(index|idx|id)?$`
+	timerField                                  = `time|elect|heard|deadline|beat|last(recv|recei|contact|active)`
+)
+
+var (
+	votingHint   = hint{[]topic{secondVote, lostVote}, clue{handler: voteHandler, field: voteField}}
+	countingHint = hint{[]topic{twoLeaders, lateVote, secondVote, lostVote}, clue{reads: grantedField}}
+	logCheckHint = hint{[]topic{olderLog}, clue{handler: voteHandler, reads: lastLogField}}
+	appendHint   = hint{[]topic{truncation, wrongLog}, clue{handler: appendHandler, field: logField, cuts: true}}
+	matchHint    = hint{[]topic{noMajority, lateReply, wrongCommit}, clue{reads: `^(success|succeed|ok)$`}}
+	commitHint   = hint{[]topic{olderTerm, noMajority, wrongCommit}, clue{field: commitField}}
+	storageHint  = hint{[]topic{lostEntry}, clue{lost: lostSomewhere, field: logField}}
+	timerHint    = hint{[]topic{timerReset}, clue{handler: "^ticker$|elect"}}
+	snapshotHint = hint{[]topic{snapshots, truncation}, clue{handler: snapshotHandler, field: logField}}
+
+	// By the names of behaviours, and of properties. Any other is about snapshots.
+	hints = map[string]hint{
+		"election": countingHint, "majority": countingHint, "late-vote": countingHint, "election-safety": countingHint,
+		"one-vote": votingHint, "vote-once": votingHint, "timeout": timerHint, "split-vote": timerHint, "heartbeat": timerHint, "liveness": timerHint,
+		"complete-log": logCheckHint, "vote-after-snapshot": logCheckHint,
+		"write": appendHint, "conflict": appendHint, "late-append": appendHint, "log-matching": appendHint, "leader-append-only": appendHint,
+		"disk-log-matching": appendHint, "commit-by-majority": matchHint, "late-acknowledgement": matchHint,
+		"earlier-terms": commitHint, "restart-applies": commitHint, "monotonic": commitHint, "state-machine-safety": commitHint,
+		"linearizability": commitHint, "applied-equals-log": commitHint, "log-survives": storageHint, "durable-before-ack": storageHint,
+		"leader-completeness": {[]topic{olderLog, olderTerm, noMajority, truncation}, commitHint.clue},
+		"newer-term":          {[]topic{twoLeaders, oldLeader}, clue{handler: voteHandler, reads: "^term$"}},
+		"gives-in":            {[]topic{twoLeaders}, clue{handler: appendHandler, reads: "^term$"}},
+		"old-leader":          {[]topic{oldLeader}, clue{handler: appendHandler, reads: "^term$"}},
+		"vote-lasts":          {votingHint.topics, clue{handler: appendHandler, field: voteField}},
+		"vote-survives":       {votingHint.topics, clue{lost: lostSomewhere, field: voteField}},
+		"catch-up":            {[]topic{slowSearch}, clue{field: "^next"}},
+		"refusal-keeps-timer": {[]topic{timerReset}, clue{handler: voteHandler, field: timerField}},
+	}
+)
+
+// A behaviour may fail at a wrong step that has nothing to do with its title. Then Raftarium names that step.
+type wrongStep struct {
+	words string
+	hint
+}
+
+var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
+	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry, snapshots}, clue{lost: lostSomewhere, field: "snap"}}},
+	{"I already voted", votingHint}, {"(vote-once)", votingHint}, {"all its entries in", appendHint}, {"servers commit nothing", commitHint},
+	{"gives its snapshot the term", hint{[]topic{snapshots}, clue{handler: "^snapshot$", field: "term$"}}}}
+
+// By the names of Raftarium's differences from Raft's rules.
+var differenceHints = map[string]hint{
+	"vote-for-older-log": logCheckHint, "vote-refused": {[]topic{noElection}, logCheckHint.clue}, "vote-not-kept": votingHint,
+	"own-vote-not-stored":  {[]topic{lostVote}, clue{field: "^(current)?term$"}},
+	"majority-not-leading": {[]topic{noElection}, clue{counts: true, reads: grantedField}},
+	"needless-election":    {[]topic{timerReset}, clue{handler: appendHandler}},
+	"append-accepted":      {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
+	"commits-too-much":     {[]topic{wrongCommit}, clue{handler: appendHandler, field: commitField}},
+	"wrong-previous-term":  {[]topic{wrongRequest, snapshots}, clue{builds: prevTermName.String(), request: "append"}},
+	"match-outlived":       {[]topic{noMajority}, clue{counts: true, field: "^next"}},
+	"match-unacknowledged": matchHint, "refused-again": hints["catch-up"],
+	"snapshot-again":         {[]topic{snapshots}, clue{builds: ".", request: "snapshot"}},
+	"majority-not-committed": {[]topic{noReplication}, commitHint.clue},
+}
+
+// hintFor takes the name of a behaviour or a property. A wrong step says more than that name.
+func hintFor(name, difference, why string) hint {
+	h, known := hints[name]
+	if !known {
+		h = snapshotHint
+	}
+	step := slices.IndexFunc(wrongSteps, func(step wrongStep) bool { return strings.Contains(why, step.words) })
+	if other, named := differenceHints[difference]; named {
+		h = other
+	} else if step >= 0 && !slices.Equal(h.topics, wrongSteps[step].topics) {
+		h = wrongSteps[step].hint
+	}
+	if strings.Contains(name, "snapshot") {
+		h.topics = joined(h.topics, snapshots)
+	}
+	return h
+}
+
 // ---- hunt.go
 
 // After the first failing seed, this many more are played, in case one of them fails sooner.
@@ -3245,6 +3295,9 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
 	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
+		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) {
+			continue // in a short run, these may equal the snapshot's index by chance
+		}
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
 	}
 	var emptying *numbering
@@ -4376,6 +4429,8 @@ type clue struct {
 	orElse  string    // the same, if the goroutine has not just written `field`
 	ran     []*record // the sites that the goroutine has run, the latest last
 	cuts    bool      // of those, one that shortens a slice is meant
+	misses  bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
+	unsaved bool      // that statement is persist(), which may be the job of the callers
 	answers bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
@@ -4485,10 +4540,44 @@ func (s source) lastWrite(c clue) *record {
 }
 
 func (s source) writers(c clue) []string {
-	if r := s.lastWrite(c); r != nil {
-		return s.placesIn(r.Stack)
+	r := s.lastWrite(c)
+	if r == nil {
+		return nil
 	}
-	return nil
+	for _, at := range r.Stack {
+		f := s.functionAt(at)
+		if f == nil || !c.misses || c.unsaved && s.callersSave(f) {
+			break
+		}
+		if !decidesNothing(f) || len(f.Body.List) > 2 || len(s.fieldsSetIn(f)) > 1 {
+			return append([]string{s.placeAt(f, at)}, s.placesIn(r.Stack)...)
+		}
+	}
+	return s.placesIn(r.Stack)
+}
+
+func (s source) fieldsSetIn(f *ast.FuncDecl) (fields []string) {
+	for _, one := range s.lab.sites {
+		if s.functionAt(one.spot) == f {
+			fields = joined(fields, one.fields...)
+		}
+	}
+	return fields
+}
+
+// callersSave reports whether some caller of a helper calls persist right after it.
+func (s source) callersSave(helper *ast.FuncDecl) bool {
+	const mostLines = 2
+	return slices.ContainsFunc(s.functions, func(f *ast.FuncDecl) bool {
+		called := -mostLines
+		return contains(f, func(node ast.Node) bool {
+			call, isCall := node.(*ast.CallExpr)
+			if isCall && lastName(call.Fun) == helper.Name.Name {
+				called = s.set.Position(call.Pos()).Line
+			}
+			return isCall && strings.HasPrefix(plain(lastName(call.Fun)), "persist") && s.set.Position(call.Pos()).Line-called <= mostLines
+		})
+	})
 }
 
 // nearby visits the clue's functions, then those that they call, then the callers of a stack's function,
@@ -4629,6 +4718,9 @@ func (s source) aroundRestart(c clue) []string {
 	if line := s.lineOf(c); line != "" {
 		saving = append(saving, line)
 	}
+	if c.orElse != "" && !reads { // it belongs beside the line that restores a similar field
+		return append(s.writers(clue{field: c.orElse, ran: c.ran, misses: true}), reading...)
+	}
 	// The last write before the start is to blame if the reader names the field: it may undo the reading.
 	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
 		return slices.Concat(s.placesIn(last.Stack), reading, saving)
@@ -4703,8 +4795,9 @@ func (s source) builders(c clue) []string {
 			}
 		}
 		if len(places) == 0 {
-			return whole
+			places = whole
 		}
+		slices.Reverse(places) // the last one is nearest to the call
 		return places
 	})
 }
@@ -5121,13 +5214,13 @@ func clustersOf(records []record) (clusters []*cluster) {
 	names, messages := map[string]name{}, map[int]*message{}
 	for i := range records {
 		r := &records[i]
-		if r.Kind == "network" || r.Kind == "cleanup" {
-			current = nil
-		}
 		for _, c := range current {
 			if c.end = r.Time; r.Kind == "wait" || r.Kind == "ran" {
 				c.records = append(c.records, r)
 			}
+		}
+		if r.Kind == "network" || r.Kind == "cleanup" {
+			current = nil
 		}
 		if _, known := names[r.Server]; !known {
 			group, node := splitName(r.Server)
@@ -5252,7 +5345,7 @@ func (t *teller) checkFirstMatch(s *server, m *message) {
 		t.resetsMatches = true
 	// Some leaders begin with one of these values, where the paper has 0.
 	case index != s.log.base && index != s.commit && index != s.log.last():
-		where := clue{field: "^next", ran: t.nextSet, stack: m.call.Stack}
+		where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
 		if t.nextSet == nil && s.elected != nil {
 			where = countingClue(s.elected, t.now)
 		}
@@ -5285,6 +5378,26 @@ func (t *teller) checkMatches(s *server, r *record) {
 		t.disagreeing++
 		if t.wrongMatch == nil && index > s.commit {
 			t.wrongMatch = t.blameMatch(s, follower, index, r)
+		}
+	}
+}
+
+var nextName = regexp.MustCompile(`^next(index|idx|indexes|indices)?\[\d+\]$`)
+
+// checkNext notes a nextIndex that points outside the leader's log. Only a detailed record has those.
+func (t *teller) checkNext(s *server, r *record) {
+	old, paths := s.oddNext, matching(r.Fields, nextName)
+	if s.oddNext = nil; s.role != "leader" || t.log == nil || t.origin.indexes != 0 {
+		return
+	}
+	for follower, path := range paths[:min(t.peers, len(paths))] {
+		switch next := r.Fields.get(path); {
+		case follower == s.number || next == unknown || next >= 1 && next <= s.log.last()+1:
+		case next == s.state.Fields.get(path):
+			s.oddNext = cmp.Or(s.oddNext, old)
+		default:
+			s.oddNext = t.mistakeNow(wrongLog, t.clueAt(r, "^next"), "%s sets the nextIndex of server %d to %d, outside its log, which ends at entry %d; "+
+				"take the value from the request, since replies may be late or repeated (figure 2)", s.name, follower, next, s.log.last())
 		}
 	}
 }
@@ -5521,6 +5634,8 @@ func shellWord(word string) string {
 
 // Compares a request with the logs of its sender and its receiver.
 
+var lastLogIndexName = regexp.MustCompile(`^last(log)?(index|idx)$`)
+
 // termAt also knows the last entry of the server's snapshot.
 func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
 	if e, held := log.at(index); held {
@@ -5533,6 +5648,9 @@ func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
 // checkRequest is called for each request that a server sends in its term. As long as it leads or asks
 // for votes, its entries do not change.
 func (t *teller) checkRequest(s *server, m *message) {
+	if m.kind == "vote" && s.role == "candidate" {
+		t.checkLastIndex(s, m)
+	}
 	truth, known := t.termAt(s.log, m.index)
 	// Some heartbeats leave these fields empty, and their receivers know that.
 	unused := m.kind == "heartbeat" || m.kind == "append" && m.granted != 0
@@ -5544,6 +5662,22 @@ func (t *teller) checkRequest(s *server, m *message) {
 		about, where, why = snapshots, line, whyWrongTerm(line)
 	}
 	t.broken(about, where, "%s sends %s that contradicts its own log: entry %d has term %d, not %d%s", s.name, m.handler(), m.index, truth, m.entryTerm, why)
+}
+
+// checkLastIndex reads the field itself, because meaning.go distrusts an index that does not fit. Some
+// correct servers all count from another number, or count an empty log in another way.
+func (t *teller) checkLastIndex(s *server, m *message) {
+	asked := valueOf(m.call.Fields, lastLogIndexName)
+	if asked == unknown || t.log == nil || t.termIn(s.state) != m.term {
+		return
+	}
+	if t.askingOffset == unknown {
+		t.askingOffset = asked - s.log.last()
+	}
+	if asked-t.askingOffset < min(s.entered.last, s.log.last())-1 {
+		t.risked(wrongRequest, requestClue(m, lastLogIndexName.String()), "%s sends %s that contradicts its own log: it ends at entry %d, not %d (§5.4.1)",
+			s.name, m.handler(), s.log.last(), asked)
+	}
 }
 
 func whyWrongTerm(line clue) string {
@@ -5635,6 +5769,15 @@ func (t *teller) changeOf(r *record, path string) *clue {
 	return &where
 }
 
+// incompleteChange is for a change beside which another statement may be missing.
+func (t *teller) incompleteChange(r *record, path string, unsaved bool) *clue {
+	where := t.changeOf(r, path)
+	if t.detailed {
+		where.misses, where.unsaved = true, unsaved
+	}
+	return where
+}
+
 // noteSave also learns whether the saved bytes hold the vote: do they change when only the vote does?
 func (t *teller) noteSave(s *server, r *record) {
 	now := [2]int{t.termIn(r), t.voteIn(r)}
@@ -5649,10 +5792,10 @@ func (t *teller) noteSave(s *server, r *record) {
 func (t *teller) noteUnsavedVote(s *server, r *record) {
 	term, vote := t.termIn(r), t.voteIn(r)
 	if term != t.termIn(s.state) && term != s.savedVote[0] {
-		s.unsaved.term = t.changeOf(r, t.term)
+		s.unsaved.term = t.incompleteChange(r, t.term, true)
 	}
 	if vote != t.voteIn(s.state) && vote != s.savedVote[1] {
-		s.unsaved.vote = t.changeOf(r, t.vote)
+		s.unsaved.vote = t.incompleteChange(r, t.vote, true)
 	}
 }
 
@@ -5661,7 +5804,7 @@ func (t *teller) noteUnsavedEntries(s *server, from int, r *record) {
 	if slices.Contains(s.waiting, s.save) && s.save.Count >= r.Count {
 		return
 	}
-	s.unsaved.log, s.unsaved.from = t.changeOf(r, r.Log), min(from, cmp.Or(s.unsaved.from, from))
+	s.unsaved.log, s.unsaved.from = t.incompleteChange(r, r.Log, true), min(from, cmp.Or(s.unsaved.from, from))
 }
 
 // checkSavedBeforeReply is called when a follower has accepted a leader's request.
@@ -5671,6 +5814,8 @@ func (t *teller) checkSavedBeforeReply(s *server, m *message) {
 	}
 	if last, carried := m.lastEntry(); carried && s.unsaved.log != nil && s.unsaved.from <= last.Index && s.log.covers(last.Index, last.Term) {
 		t.risked(lostEntry, *s.unsaved.log, "%s acknowledges entry %d before it has saved that entry"+persistAdvice, s.name, last.Index)
+	} else if m.kind == "snapshot" && s.snapshot.unsaved != nil && m.index == s.log.base && t.arrived[m].log.last() < m.index {
+		t.risked(lostEntry, *s.snapshot.unsaved, "%s acknowledges the snapshot up to entry %d before it has saved it"+persistAdvice, s.name, m.index)
 	} else if s.unsaved.term != nil {
 		t.deviates(lostVote, *s.unsaved.term, "%s accepts %s in term %d before it has saved that term"+persistAdvice, s.name, m.handler(), s.term)
 	}
@@ -5768,6 +5913,7 @@ type retelling struct {
 	stall    *mistake   // what the cluster was waiting for when the run ended
 	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
 	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	deadlock bool       // some server never releases its lock
 	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
 	unread   bool       // the records did not fit into the memory, so nothing was checked
@@ -5781,6 +5927,7 @@ func (lab *folder) interpret(records []record, detailed bool) *retelling {
 		tellTinyKV(s, lab, records)
 		return s
 	}
+	s.deadlock = firstStuck(records) != nil
 	clusters := clustersOf(records)
 	for i, c := range clusters {
 		s.end = c.end
@@ -5835,6 +5982,8 @@ type server struct {
 	entered         termEntry
 	unsaved         unsaved
 	snapshot        ownSnapshot
+	active          *record  // its start, or the last request that it has sent or got; nil while it is down
+	oddNext         *mistake // it has a nextIndex outside its log
 	owes            debts
 	beats           heartbeats
 	promises
@@ -5849,19 +5998,20 @@ type teller struct {
 	replies
 	timers
 	snapshotRules
-	messages []*message
-	origin   origin
-	sites    []site
-	ran      map[int][]*record // by goroutine: its latest sites
-	label    string
-	servers  map[int]*server
-	peers    int
-	now      *record
+	messages     []*message
+	askingOffset int // by how much the first RequestVote's index differs from its sender's last one
+	origin       origin
+	sites        []site
+	ran          map[int][]*record // by goroutine: its latest sites
+	label        string
+	servers      map[int]*server
+	peers        int
+	now          *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
 	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
-		snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
+		askingOffset: unknown, snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
 }
 
 // add tells an event of a server, and returns its id.
@@ -5890,7 +6040,7 @@ func (t *teller) tell(r *record) {
 		}
 		t.settle(s)
 		t.add(s, "crash")
-		s.role, s.owes, s.snapshot.lagging = "follower", debts{}, nil
+		s.role, s.owes, s.snapshot.lagging, s.active, s.oddNext = "follower", debts{}, nil, nil, nil
 	case "state":
 		base := s.log.base
 		t.raiseTerm(s, t.termIn(r))
@@ -5899,6 +6049,7 @@ func (t *teller) tell(r *record) {
 		t.checkVoteKept(s, r)
 		t.followLog(s, r)
 		t.checkMatches(s, r)
+		t.checkNext(s, r)
 		t.followCommit(s, r)
 		t.followSnapshot(s, base, r)
 		s.state = r
@@ -5977,7 +6128,7 @@ func (t *teller) start(r *record) {
 		t.servers[r.node] = s
 	}
 	before := s.state
-	s.started, s.entered, s.beats = r.Time, termEntry{}, heartbeats{}
+	s.started, s.active, s.entered, s.beats = r.Time, r, termEntry{}, heartbeats{}
 	delete(t.elections, s.number)
 	for follower := 0; follower < t.peers; follower++ {
 		delete(t.raised, link{s.number, follower})
@@ -6041,6 +6192,9 @@ func (t *teller) apply(s *server, r *record) {
 		t.install(s, d.index, d.term)
 		s.applied = d.index
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
+	case d.snapshot && d.index < s.applied:
+		t.suspect(t.mistakeAt(r, snapshots, clue{handler: snapshotHandler}, "%s sends a snapshot up to entry %d to applyCh, after it has applied entry %d; "+
+			"ignore a snapshot that ends at or before your commit index (§7)", s.name, d.index, s.applied))
 	case !d.snapshot && d.index <= s.commit:
 		e, held := s.log.at(d.index)
 		if !held {
@@ -6393,6 +6547,7 @@ type site struct {
 var (
 	timerName   = regexp.MustCompile(`elect.*(time|deadline|elapsed|start|reset|due)|time(r|out)|deadline|heard|last.*(beat|contact|recei|recv|active|reset)`)
 	messageName = regexp.MustCompile(`(?i)args?$|req(uest)?$|reply$|resp(onse)?$`)
+	heardName   = regexp.MustCompile(`^(has|got)?(recei|recv).*(beat|hb|rpc)|(beat|hb|rpc)(recei|recv)`) // of a flag that the ticker clears
 	// A length of time is drawn anew, but nothing is reset.
 	durationName = regexp.MustCompile(`(timeout|interval|duration|ms)$`)
 )
@@ -6446,7 +6601,7 @@ func (s *site) describe(statement ast.Stmt) {
 				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
 			}
 			last := names[len(names)-1]
-			if readsClock(value) || timerName.MatchString(last) && !durationName.MatchString(last) {
+			if readsClock(value) || lastName(value) == "true" && heardName.MatchString(last) || timerName.MatchString(last) && !durationName.MatchString(last) {
 				s.timer = last
 			}
 		}
@@ -6610,7 +6765,9 @@ type snapshotRules struct {
 	worstResent      *resent
 	resends, movesOn int           // what leaders have sent after an acknowledged snapshot
 	keepingSaves     map[spot]bool // the calls of Save that have passed a snapshot
-	appliedFollows   bool          // some server has let its lastApplied catch up with a snapshot later
+	wrongDrop        *mistake      // the first snapshot that has dropped more or fewer entries than it covers
+	dropsRightly     bool
+	appliedFollows   bool // some server has let its lastApplied catch up with a snapshot later
 }
 
 func newSnapshotRules() snapshotRules {
@@ -6642,10 +6799,11 @@ func (t *teller) checkSavedSnapshot(s *server, r *record) {
 // followSnapshot is called for each state. `base` is where the log began before it.
 func (t *teller) followSnapshot(s *server, base int, r *record) {
 	t.checkOlderSnapshot(s, r)
+	t.checkNewSnapshot(s, r)
 	if t.log != nil && t.log.firstIn(r) > t.log.firstIn(s.state) {
 		where := t.changeOf(r, r.Log)
 		if !slices.Contains(s.waiting, s.save) {
-			s.snapshot.unsaved = where
+			s.snapshot.unsaved = t.incompleteChange(r, r.Log, true)
 		} else if t.detailed && s.save.Snapshot == s.snapshot.data && s.save.Snapshot != unknown {
 			t.suspect(t.mistakeNow(snapshots, *where, "%s drops its entries up to %d, but does not pass the new snapshot to Save (§7)", s.name, s.log.base))
 		}
@@ -6681,6 +6839,28 @@ func (t *teller) checkOlderSnapshot(s *server, r *record) {
 				t.broken(snapshots, t.clueAt(r, exactly(path)), "%s replaces its snapshot up to entry %d by an older one, up to entry %d; ignore a "+
 					"snapshot that ends at or before your commit index (§7)", s.name, old, m.index)
 			}
+		}
+	}
+}
+
+// checkNewSnapshot goes by the names, too. A first snapshot may drop or add a placeholder, so a wrong count
+// of entries is suspect only until a later one is right.
+func (t *teller) checkNewSnapshot(s *server, r *record) {
+	index, old := valueOf(r.Fields, snapshotIndexName), valueOf(s.state.Fields, snapshotIndexName)
+	if index <= old || old == unknown || t.origin != (origin{}) {
+		return
+	}
+	if dropped := s.state.Count - r.Count; dropped == index-old && old > 0 {
+		t.dropsRightly = true
+	} else if dropped != index-old && dropped > 0 && s.snapshots[index] == 0 && t.wrongDrop == nil {
+		t.wrongDrop = t.mistakeNow(snapshots, *t.changeOf(r, r.Log), "%s moves its snapshot from entry %d to %d, but its log gets shorter by %d; the other "+
+			"entries must keep their indexes (§7)", s.name, old, index, dropped)
+	}
+	truth, known := t.committed[index]
+	for _, path := range matching(r.Fields, snapshotTermName) {
+		if term := r.Fields.get(path); known && index == s.log.base && term != truth.Term && term > 0 && term != s.state.Fields.get(path) {
+			t.risked(snapshots, t.clueAt(r, exactly(path)), "%s gives its snapshot up to entry %d the term %d, but that entry has term %d (§7)",
+				s.name, index, term, truth.Term)
 		}
 	}
 }
@@ -6739,7 +6919,7 @@ func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
 	}
 	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.log.base {
 		where := t.lostIn(s, r, "", notReadBack)
-		where.field, where.ran = appliedField, nil
+		where.field, where.orElse = appliedField, commitField
 		t.noteLagging(s, where, applied)
 	}
 }
@@ -6780,6 +6960,9 @@ func (t *teller) judgeSnapshots() {
 		m := worst.acknowledged
 		t.keep(t.mistakeAt(worst.at, snapshots, replyClue(m, worst.at), "server %d has acknowledged the snapshot up to entry %d, but %s sends it "+
 			"again and again; after the reply, raise nextIndex and matchIndex (§7)", m.to, m.index, t.servers[m.call.node].name))
+	}
+	if t.wrongDrop != nil && !t.dropsRightly {
+		t.suspect(t.wrongDrop)
 	}
 	for number := 0; number < t.peers && !t.appliedFollows; number++ {
 		if s := t.servers[number]; s != nil && s.snapshot.lagging != nil && (t.lagging == nil || s.snapshot.lagging.time > t.lagging.time) {
@@ -6965,7 +7148,13 @@ func (t *teller) noteAnswer(s *server, m *message) {
 func (t *teller) checkProgress() {
 	for number := 0; number < t.peers; number++ {
 		s := t.servers[number]
-		for follower := 0; s != nil && follower < t.peers; follower++ {
+		if s == nil {
+			continue
+		}
+		if t.checkIdle(s, t.end); s.oddNext != nil {
+			t.suspect(s.oddNext)
+		}
+		for follower := 0; follower < t.peers; follower++ {
 			t.stall = cmp.Or(t.stall, t.endlessSearch(s, follower))
 		}
 	}
@@ -7121,7 +7310,7 @@ func (t *tally) print(o options, out *console) {
 func (t *tally) firstCause() (what, where string) {
 	var parts []string
 	for _, row := range t.Tests {
-		fails := func(c *cause) bool { return slices.Contains(c.Fails, row.Name) }
+		fails := func(c *cause) bool { return c.gravity >= risk && slices.Contains(c.Fails, row.Name) }
 		if len(row.FailedSeeds) > 0 && !slices.ContainsFunc(t.Causes, fails) {
 			parts = append(parts, row.Name+": "+row.Message)
 		}
@@ -7135,6 +7324,37 @@ func (t *tally) firstCause() (what, where string) {
 		}
 	}
 	return strings.Join(parts, " | "), where
+}
+
+// ---- symptoms.go
+
+// Some messages of the course's tests say which function to read, even if no rule was broken.
+
+type knownMessage struct {
+	words *regexp.Regexp
+	what  string
+	topic topic
+	clue  clue
+}
+
+var knownMessages = []knownMessage{
+	{regexp.MustCompile(`apply out of order`), "a server sends entries to applyCh out of order, or sends one twice", applying, clue{applies: true}},
+	{regexp.MustCompile(`apply error: commit index`), "two servers send different commands to applyCh for one index", applying, clue{applies: true}},
+	{regexp.MustCompile(`(?i)snapshot (decode|doesn't match)|nil snapshot`), "the service gets a snapshot that is empty, or has another index than it says",
+		applying, clue{handler: snapshotHandler}},
+	{regexp.MustCompile(`(got|expected|wrong) index \d`), "Start returns another index than the test expects; the tests allow no entries of your own",
+		"", clue{handler: "^start$"}},
+	{regexp.MustCompile(`(?i)log size too large`), "the saved state does not shrink; Snapshot must drop the entries that it covers, and save",
+		snapshots, clue{handler: "^snapshot$"}},
+}
+
+func (p *player) explainMessage(message string) (finding, bool) {
+	for _, known := range knownMessages {
+		if known.words.MatchString(message) && !p.lab.tiny {
+			return finding{what: known.what, places: p.lab.placesOf(known.clue), topic: known.topic, rule: known.what}, true
+		}
+	}
+	return finding{}, false
 }
 
 // ---- tally.go
@@ -7327,6 +7547,7 @@ type timers struct {
 
 	needless          *mistake // the first election although the leader's requests kept coming
 	needlessElections int
+	resetsUnseen      bool     // such requests have kept a follower quiet for longer than any timeout, perhaps through a channel
 	quietGrant        *mistake // the first granted vote that has reset nothing
 	resettingGrants   int
 }
@@ -7347,13 +7568,14 @@ func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
 	}
 	if !resets {
 		b.first, b.last, b.count = cmp.Or(b.first, m), m, b.count+1
+		t.resetsUnseen = t.resetsUnseen || t.now.Time-b.first.reply.Time > int64(2*time.Second)
 	}
 }
 
 // checkNeedlessElection is called when a server starts an election.
 func (t *teller) checkNeedlessElection(s *server) {
 	b := s.beats
-	if b.count < 2 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
 		return
 	}
 	t.needlessElections++
@@ -7404,7 +7626,7 @@ func (t *teller) judgeTimers() bool {
 		t.keepDeviation(t.refusals[t.order[i]])
 	}
 	// One such election may be a race between the timer and a request.
-	if t.needlessElections > 1 {
+	if t.needlessElections > 1 && !t.resetsUnseen {
 		t.keepRisk(t.needless)
 	}
 	for field := range t.resets {
@@ -7416,6 +7638,20 @@ func (t *teller) judgeTimers() bool {
 		}
 	}
 	return t.accepted == 0
+}
+
+// checkIdle finds a follower whose timer does not fire. The tests allow five seconds for a whole election.
+func (t *teller) checkIdle(s *server, now int64) {
+	const longestTimeout = int64(3 * time.Second)
+	if s.active == nil || s.role != "follower" || now-s.active.Time < longestTimeout || t.peers < 2 || t.deadlock {
+		return
+	}
+	where := timerHint.clue
+	if s.entered.deposed {
+		where = *s.entered.line
+	}
+	t.keepRisk(t.mistakeAt(s.active, noElection, where, "%s is a follower and hears no leader for the next %.1f s, but starts no election; its "+
+		"election timer must run whenever it does not lead (§5.2)", s.name, seconds(now-s.active.Time)))
 }
 
 // ---- tiny_retelling.go
@@ -8419,11 +8655,12 @@ func (t *teller) checkVoteStored(s *server, m *message) {
 	}
 }
 
-// checkVoteKept also notes where the term has fallen. That counts only when it does harm.
+// checkVoteKept also notes where the term has fallen.
 func (t *teller) checkVoteKept(s *server, r *record) {
 	if t.termIn(r) < t.termIn(s.state) {
 		where := t.clueAt(r, exactly(t.term))
 		s.termFell = &where
+		t.risked(oldLeader, where, "%s goes back from term %d to term %d; a term only rises (§5.1)", s.name, t.termIn(s.state), t.termIn(r))
 	}
 	if t.termIn(r) == s.voteTerm && t.termIn(s.state) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
 		where := t.clueAt(r, exactly(t.vote))
@@ -9186,6 +9423,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 		m.Type, m.LogTerm, m.Snapshot = "MsgSnapshot", 0, &snapshot{snapshotIn(request)}
 		if m.Snapshot.Metadata.Index == 0 {
 			stop("server %d sends %s without its snapshot; pass the snapshot to each Save, and read it back at a restart", s.id-1, method)
+		}
+		if at := m.Snapshot.Metadata; r.index == at.Index && r.entryTerm > 0 && r.entryTerm != at.Term {
+			stop("server %d gives its snapshot the term %d, but its last entry has term %d (§7)", s.id-1, r.entryTerm, at.Term)
 		}
 	case r.kind == "heartbeat", r.kind == "append" && len(carried) == 0 && r.index+s.shift <= 0 && s.last() > 0:
 		m.Type, m.LogTerm, m.Commit = "MsgHeartbeat", 0, max(0, r.commit+s.shift)
@@ -10388,6 +10628,10 @@ const mostPeers = 7
 
 func isInteger(t reflect.Type) bool { return t.Kind() >= reflect.Int && t.Kind() <= reflect.Uintptr }
 
+func isProgress(path string) bool {
+	return strings.Contains(path, "match") || tape.Detailed && strings.Contains(path, "next")
+}
+
 func (l *layout) add(s slot, home string, above []reflect.Type) {
 	for s.typ.Kind() == reflect.Pointer {
 		s.typ = s.typ.Elem()
@@ -10398,7 +10642,7 @@ func (l *layout) add(s slot, home string, above []reflect.Type) {
 		l.numbers = append(l.numbers, s)
 	case isInteger(s.typ) && s.typ.PkgPath() != "time", kind == reflect.Interface && s.typ.NumMethod() == 0:
 		l.numbers = append(l.numbers, s)
-	case kind == reflect.Slice && isInteger(s.typ.Elem()) && strings.Contains(strings.ToLower(s.path), "match"):
+	case kind == reflect.Slice && isInteger(s.typ.Elem()) && isProgress(strings.ToLower(s.path)):
 		for path := s.path; s.element+1 < mostPeers; {
 			s.element++
 			s.path = path + "[" + strconv.Itoa(s.element) + "]"

@@ -124,6 +124,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 		if m.Snapshot.Metadata.Index == 0 {
 			stop("server %d sends %s without its snapshot; pass the snapshot to each Save, and read it back at a restart", s.id-1, method)
 		}
+		if at := m.Snapshot.Metadata; r.index == at.Index && r.entryTerm > 0 && r.entryTerm != at.Term {
+			stop("server %d gives its snapshot the term %d, but its last entry has term %d (§7)", s.id-1, r.entryTerm, at.Term)
+		}
 	case r.kind == "heartbeat", r.kind == "append" && len(carried) == 0 && r.index+s.shift <= 0 && s.last() > 0:
 		m.Type, m.LogTerm, m.Commit = "MsgHeartbeat", 0, max(0, r.commit+s.shift)
 	case r.kind == "append" && r.index != unknown && r.entryTerm != unknown && r.commit != unknown:

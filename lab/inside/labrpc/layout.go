@@ -67,6 +67,10 @@ const mostPeers = 7
 
 func isInteger(t reflect.Type) bool { return t.Kind() >= reflect.Int && t.Kind() <= reflect.Uintptr }
 
+func isProgress(path string) bool {
+	return strings.Contains(path, "match") || tape.Detailed && strings.Contains(path, "next")
+}
+
 func (l *layout) add(s slot, home string, above []reflect.Type) {
 	for s.typ.Kind() == reflect.Pointer {
 		s.typ = s.typ.Elem()
@@ -77,7 +81,7 @@ func (l *layout) add(s slot, home string, above []reflect.Type) {
 		l.numbers = append(l.numbers, s)
 	case isInteger(s.typ) && s.typ.PkgPath() != "time", kind == reflect.Interface && s.typ.NumMethod() == 0:
 		l.numbers = append(l.numbers, s)
-	case kind == reflect.Slice && isInteger(s.typ.Elem()) && strings.Contains(strings.ToLower(s.path), "match"):
+	case kind == reflect.Slice && isInteger(s.typ.Elem()) && isProgress(strings.ToLower(s.path)):
 		for path := s.path; s.element+1 < mostPeers; {
 			s.element++
 			s.path = path + "[" + strconv.Itoa(s.element) + "]"
