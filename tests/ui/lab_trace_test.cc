@@ -138,6 +138,21 @@ TEST_F(LabTrace, AnEventLeadsToTheSeedInDelve) {
   EXPECT_STREQ(ImGui::GetClipboardText(), "raftarium lab debug -run TestBackUp3B -seed 17 -at 7");
 }
 
+TEST_F(LabTrace, StepKeepsTheServersNumbers) {
+  Harness h(with_leader(), 1440, 900);
+  open(h);
+  ASSERT_TRUE(h.click("mode:Step"));
+  for (std::uint64_t event = 4; event <= 12; ++event) {
+    h.app().playback().go_to(session::AtEvent{event});
+    h.frame(3);
+    EXPECT_TRUE(h.draws("S1"));
+    for (const Fonts::Drawn& drawn : h.drawn()) {
+      for (const char* name : {"n1", "n2", "n3"})
+        EXPECT_EQ(drawn.text.find(name), std::string::npos) << event << ": " << drawn.text;
+    }
+  }
+}
+
 TEST_F(LabTrace, OnlyATestsNameEntersTheCommand) {
   for (const std::string& text : {with_seed("TestA; echo"), with_seed(""), std::string(kBegin)}) {
     explain::TraceRun run = *explain::TraceRun::read(text, "trace");

@@ -309,10 +309,10 @@ bool App::shows_demo_parts() const {
 }
 
 void App::draw_panels() {
-  stepping_.follow();
-  asking_.follow();
   Run& run = playback_.run();
   const words::ServerNumbers numbers(run.first_server());
+  stepping_.follow();
+  asking_.follow();
   // Drop the result of the history check if the user has rewound to an earlier event.
   if (state_.history_check && state_.history_check->event > view().position.events)
     state_.history_check.reset();

@@ -2,13 +2,13 @@
 
 #include <cctype>
 
-#include "raft/node_name.h"
+#include "app/support/words/server_names.h"
 
 namespace lesson {
 
 std::string name_of_node(raft::NodeId node, const std::vector<std::string>& names) {
   const bool named = node.value > 0 && node.value <= names.size();
-  return named ? names[static_cast<std::size_t>(node.value - 1)] : raft::node_name(node);
+  return named ? names[static_cast<std::size_t>(node.value - 1)] : words::short_name(node);
 }
 
 std::string with_names(std::string_view text, const std::vector<std::string>& names) {

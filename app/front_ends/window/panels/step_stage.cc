@@ -22,8 +22,9 @@ void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) 
   Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
   const scene::Style& style = c.layout.small ? title.type().subtitle : title.type().title;
   title.line({piece::text(c.state.told.what.capitalised().text(), style)});
-  const class_picture::Content content =
+  class_picture::Content content =
       presenting::step_content(c.stage, c.stepping->node(), marked_message(c));
+  content.warning = {};  // the stage has its own frame and pills for that
   const class_picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
   if (!c.gui.picture) touch_class_marks(c, s, marks);
 }
