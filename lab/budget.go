@@ -47,7 +47,8 @@ func nextShare(shares []*share, most int, left time.Duration) *share {
 		if s.started == 0 {
 			return s
 		}
-		if s.ended > 0 && s.started < most && (s.all || !s.failed()) && s.timeOfASeed() < left {
+		fits := 2*s.timeOfASeed() < left // a seed that shows something is played again
+		if s.ended > 0 && s.started < most && (s.all || !s.failed()) && fits {
 			open = append(open, s)
 		}
 	}

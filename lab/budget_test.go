@@ -39,7 +39,7 @@ func TestASlowTestCannotTakeTheWholeBudget(t *testing.T) {
 		i := slices.Index(shares, s)
 		s.started, s.ended, s.spent, left, order = s.started+1, s.ended+1, s.spent+costs[i]*time.Second, left-costs[i]*time.Second, append(order, i)
 	}
-	if !slices.Equal(order[:4], []int{0, 1, 2, 3}) || left < 0 || shares[0].ended != 2 || shares[1].ended < 20 || shares[2].ended < 20 || shares[3].ended < 10 {
+	if !slices.Equal(order[:4], []int{0, 1, 2, 3}) || left < 0 || shares[0].ended != 2 || shares[1].ended < 20 || shares[2].ended < 20 || shares[3].spent < 180*time.Second/4 {
 		t.Errorf("%v, and %v left", order, left)
 	}
 }

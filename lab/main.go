@@ -73,8 +73,9 @@ func testAll(ctx context.Context, args []string, out *console) (passes bool, err
 var errCancelled = errors.New("cancelled")
 
 func playAll(ctx context.Context, o options, t *tally, out *console) error {
+	begin := time.Now()
 	// The last runs and their reports take a moment, too.
-	deadline := time.Now().Add(o.budget - min(o.budget/30, 10*time.Second))
+	deadline := begin.Add(o.budget - min(o.budget/30, 10*time.Second))
 	overlay, err := prepare(o.purpose())
 	if err != nil {
 		return err
@@ -109,8 +110,12 @@ func playAll(ctx context.Context, o options, t *tally, out *console) error {
 	}
 	e := examiner{o, overlay, t, out}
 	if o.budget > 0 {
-		if err := playWithin(ctx, players, deadline.Add(-e.shareOfBudget(ctx, suites)), out); err != nil {
+		share := e.shareOfBudget(ctx, suites)
+		if err := playWithin(ctx, players, deadline.Add(-share), out); err != nil {
 			return err
+		}
+		if o.endsEarly && time.Since(begin) > o.budget { // or slow code would never be examined
+			deadline = time.Now().Add(share)
 		}
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithDeadline(ctx, deadline)

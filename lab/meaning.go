@@ -165,7 +165,7 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
 	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
-		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) {
+		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) || anyTermName.MatchString(name) {
 			continue // in a short run, these may equal the snapshot's index by chance
 		}
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})

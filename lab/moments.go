@@ -15,12 +15,16 @@ type stop struct{ goroutine, step int }
 // String returns the value of LAB_STOP.
 func (s stop) String() string { return fmt.Sprint(s.goroutine, ":", s.step) }
 
-// momentOf returns the record of the event that is being told. A changed field is seen only when the lock
-// is released, so this goes back to the site that changed it.
+// momentOf returns the record of the event that is being told.
 func (t *teller) momentOf(kind string) *record {
 	if t.now.Steps == 0 {
 		return t.now
 	}
+	return t.siteOf(kind)
+}
+
+// siteOf goes back to the site that has changed the field, since a change is seen only when the lock is released.
+func (t *teller) siteOf(kind string) *record {
 	path := map[string]string{"term": cmp.Or(t.term, "term"), "vote": cmp.Or(t.vote, "vote"), "commit": t.commit, "append": t.now.Log, "truncate": t.now.Log}[kind]
 	ran, field := t.ran[t.now.Goroutine], plain(path)
 	for _, mustCut := range []bool{kind == "truncate", false} {

@@ -286,6 +286,9 @@ func (t *teller) settle(s *server) {
 
 func (t *teller) apply(s *server, r *record) {
 	d, ok := deliveryOf(r)
+	if ok && !d.snapshot && d.index <= s.log.base && r.Text == "" && s.snapshot.lagging != nil {
+		t.suspect(s.snapshot.lagging) // it has applied its placeholder
+	}
 	if ok {
 		s.settled = max(s.settled, d.index)
 	}
@@ -293,7 +296,9 @@ func (t *teller) apply(s *server, r *record) {
 	case !ok || t.commit == "":
 	case d.snapshot && d.index > s.applied:
 		t.install(s, d.index, d.term)
-		s.applied = d.index
+		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.log.base {
+			s.snapshot.lagging = nil
+		}
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
 	case d.snapshot && d.index < s.applied:
 		t.suspect(t.mistakeAt(r, snapshots, clue{handler: snapshotHandler}, "%s sends a snapshot up to entry %d to applyCh, after it has applied entry %d; "+

@@ -88,8 +88,8 @@ func (t *teller) followSnapshot(s *server, base int, r *record) {
 	case applied == unknown:
 	case s.log.base > base && applied < s.log.base && s.snapshots[s.log.base] != 0:
 		t.noteLagging(s, *t.changeOf(r, r.Log), applied)
-	case s.snapshot.lagging != nil && applied >= s.log.base:
-		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base && applied > before+1, nil
+	case s.snapshot.lagging != nil && applied >= s.log.base && (applied > before+1 || applied > s.log.base):
+		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base, nil
 	}
 }
 

@@ -63,7 +63,10 @@ func (t *teller) checkVoteKept(s *server, r *record) {
 	if t.termIn(r) == s.voteTerm && t.termIn(s.state) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
 		where := t.clueAt(r, exactly(t.vote))
 		s.voteLost = &where
-		t.setSource(t.add(s, "term", "vote", -1, "reason", "it clears its vote"), clue{stack: r.Stack})
+		if id := t.add(s, "term", "vote", -1, "reason", "it clears its vote"); id != 0 {
+			t.events[id-1].moment = t.siteOf("vote")
+			t.setSource(id, clue{stack: t.events[id-1].moment.Stack, exact: true})
+		}
 		t.risked(lostVote, where, "%s clears its vote for server %d, though it is still in term %d; only a new term frees the vote (§5.2)",
 			s.name, s.votedFor, s.voteTerm)
 	}

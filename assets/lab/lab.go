@@ -106,8 +106,9 @@ func testAll(ctx context.Context, args []string, out *console) (passes bool, err
 var errCancelled = errors.New("cancelled")
 
 func playAll(ctx context.Context, o options, t *tally, out *console) error {
+	begin := time.Now()
 	// The last runs and their reports take a moment, too.
-	deadline := time.Now().Add(o.budget - min(o.budget/30, 10*time.Second))
+	deadline := begin.Add(o.budget - min(o.budget/30, 10*time.Second))
 	overlay, err := prepare(o.purpose())
 	if err != nil {
 		return err
@@ -142,8 +143,12 @@ func playAll(ctx context.Context, o options, t *tally, out *console) error {
 	}
 	e := examiner{o, overlay, t, out}
 	if o.budget > 0 {
-		if err := playWithin(ctx, players, deadline.Add(-e.shareOfBudget(ctx, suites)), out); err != nil {
+		share := e.shareOfBudget(ctx, suites)
+		if err := playWithin(ctx, players, deadline.Add(-share), out); err != nil {
 			return err
+		}
+		if o.endsEarly && time.Since(begin) > o.budget { // or slow code would never be examined
+			deadline = time.Now().Add(share)
 		}
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithDeadline(ctx, deadline)
@@ -376,7 +381,8 @@ func nextShare(shares []*share, most int, left time.Duration) *share {
 		if s.started == 0 {
 			return s
 		}
-		if s.ended > 0 && s.started < most && (s.all || !s.failed()) && s.timeOfASeed() < left {
+		fits := 2*s.timeOfASeed() < left // a seed that shows something is played again
+		if s.ended > 0 && s.started < most && (s.all || !s.failed()) && fits {
 			open = append(open, s)
 		}
 	}
@@ -3295,7 +3301,7 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
 	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
-		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) {
+		if name := plain(offset); appliedName.MatchString(name) || commitName.MatchString(name) || anyTermName.MatchString(name) {
 			continue // in a short run, these may equal the snapshot's index by chance
 		}
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
@@ -3747,12 +3753,16 @@ type stop struct{ goroutine, step int }
 // String returns the value of LAB_STOP.
 func (s stop) String() string { return fmt.Sprint(s.goroutine, ":", s.step) }
 
-// momentOf returns the record of the event that is being told. A changed field is seen only when the lock
-// is released, so this goes back to the site that changed it.
+// momentOf returns the record of the event that is being told.
 func (t *teller) momentOf(kind string) *record {
 	if t.now.Steps == 0 {
 		return t.now
 	}
+	return t.siteOf(kind)
+}
+
+// siteOf goes back to the site that has changed the field, since a change is seen only when the lock is released.
+func (t *teller) siteOf(kind string) *record {
 	path := map[string]string{"term": cmp.Or(t.term, "term"), "vote": cmp.Or(t.vote, "vote"), "commit": t.commit, "append": t.now.Log, "truncate": t.now.Log}[kind]
 	ran, field := t.ran[t.now.Goroutine], plain(path)
 	for _, mustCut := range []bool{kind == "truncate", false} {
@@ -6183,6 +6193,9 @@ func (t *teller) settle(s *server) {
 
 func (t *teller) apply(s *server, r *record) {
 	d, ok := deliveryOf(r)
+	if ok && !d.snapshot && d.index <= s.log.base && r.Text == "" && s.snapshot.lagging != nil {
+		t.suspect(s.snapshot.lagging) // it has applied its placeholder
+	}
 	if ok {
 		s.settled = max(s.settled, d.index)
 	}
@@ -6190,7 +6203,9 @@ func (t *teller) apply(s *server, r *record) {
 	case !ok || t.commit == "":
 	case d.snapshot && d.index > s.applied:
 		t.install(s, d.index, d.term)
-		s.applied = d.index
+		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.log.base {
+			s.snapshot.lagging = nil
+		}
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
 	case d.snapshot && d.index < s.applied:
 		t.suspect(t.mistakeAt(r, snapshots, clue{handler: snapshotHandler}, "%s sends a snapshot up to entry %d to applyCh, after it has applied entry %d; "+
@@ -6818,8 +6833,8 @@ func (t *teller) followSnapshot(s *server, base int, r *record) {
 	case applied == unknown:
 	case s.log.base > base && applied < s.log.base && s.snapshots[s.log.base] != 0:
 		t.noteLagging(s, *t.changeOf(r, r.Log), applied)
-	case s.snapshot.lagging != nil && applied >= s.log.base:
-		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base && applied > before+1, nil
+	case s.snapshot.lagging != nil && applied >= s.log.base && (applied > before+1 || applied > s.log.base):
+		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base, nil
 	}
 }
 
@@ -8665,7 +8680,10 @@ func (t *teller) checkVoteKept(s *server, r *record) {
 	if t.termIn(r) == s.voteTerm && t.termIn(s.state) == s.voteTerm && t.voteIn(s.state) == s.votedFor && t.voteIn(r) == -1 {
 		where := t.clueAt(r, exactly(t.vote))
 		s.voteLost = &where
-		t.setSource(t.add(s, "term", "vote", -1, "reason", "it clears its vote"), clue{stack: r.Stack})
+		if id := t.add(s, "term", "vote", -1, "reason", "it clears its vote"); id != 0 {
+			t.events[id-1].moment = t.siteOf("vote")
+			t.setSource(id, clue{stack: t.events[id-1].moment.Stack, exact: true})
+		}
 		t.risked(lostVote, where, "%s clears its vote for server %d, though it is still in term %d; only a new term frees the vote (§5.2)",
 			s.name, s.votedFor, s.voteTerm)
 	}
