@@ -16,7 +16,7 @@ var causeEdits = []string{
 	"type LogEntry struct", "func has(name string) bool { return slices.Contains(strings.Fields(mistake), name) }\n\n$0",
 	`"slices"`, `$0; "strings"`,
 	"\tstate                    int\n", "$0snapshotTerm int\n",
-	"command})\n\t\trf.persist()", `command}) // wrong: start-not-saved
+	"command})\n\t\trf.persist()", `command}) // wrong: start-not-saved, anyone-appends
 		if !has("start-not-saved") { rf.persist() }`,
 	"// wrong: always-truncate\n\t\t\trf.persist()", `// wrong: append-not-saved, keeps-conflict
 		if !has("append-not-saved") { rf.persist() }`,
@@ -78,8 +78,23 @@ var causeEdits = []string{
 		if has("next-adds") {
 			rf.nextIndex[peer] += len(args.Entries) // wrong: next-adds
 		}`,
+	"// wrong: late-goroutine", `
+		if has("no-entries") {
+			args.Entries = nil // wrong: no-entries
+		}
+		if has("no-commit-index") {
+			args.LeaderCommit = 0 // wrong: no-commit-index
+		}`,
+	"\tif rf.state == leader {", `if rf.state == leader || has("anyone-appends") {`,
+	"go rf.replicate(peer, term)\n", `$0if has("heartbeats-apart") && peer != rf.me {
+			rf.mu.Lock()
+			beat := AppendEntriesArgs{term, rf.lastIndex(), rf.termAt(rf.lastIndex()), 0, nil}
+			if rf.leadsIn(term) { go rf.peers[peer].Call("Raft.AppendEntries", &beat, &AppendEntriesReply{}) }
+			rf.mu.Unlock()
+		}` + "\n",
+	"\t\ttime.Sleep(timeout)", `if has("same-timeout") { timeout = time.Until(time.Now().Truncate(time.Second).Add(time.Second)); rf.heard = time.Time{} }` + "\n$0",
 	"if rf.lastApplied < rf.trimmed {", `if rf.lastApplied < rf.trimmed && !has("applied-stays") {`,
-	"func (rf *Raft) ticker() {", `$0 // wrong: no-timer
+	"func (rf *Raft) ticker() {", `$0 // wrong: no-timer, same-timeout
 		if has("no-timer") { return }`,
 	"&args, &reply)\n\trf.mu.Lock()\n", `&args, &reply) // wrong: ignores-term
 		rf.mu.Lock()
@@ -176,6 +191,11 @@ func TestTheFirstThingSaidIsTheCause(t *testing.T) {
 		{"next-adds", "TestBackUp3B", "sets the nextIndex .* outside its log"},
 		{"applied-stays", "TestRestartsAtASnapshot3D", "its lastApplied stays at 0"},
 		{"no-timer", "TestTwoServers3A", "starts no election"},
+		{"no-entries", "TestBackUp3B", "but does not send it entry 1"},
+		{"no-commit-index", "TestBackUp3B", "still has LeaderCommit 0"},
+		{"anyone-appends", "TestHeartbeatMeetsConflict3B", "although it does not lead"},
+		{"ignores-snapshot-reply heartbeats-apart", "TestSnapshots3D", "has acknowledged the snapshot .* again and again"},
+		{"same-timeout", "TestTwoServers3A", "the votes are split in"},
 		{"few-votes", "TestPartitions3C", "with 2 of 5 votes"},
 		{"keeps-conflict", "TestHeartbeatMeetsConflict3B", "does not have that entry afterwards"},
 		{"erases-snapshot", "TestSnapshots3D", "without its snapshot"},
@@ -199,6 +219,7 @@ func TestTheFirstThingSaidIsTheCause(t *testing.T) {
 
 // Without a mistake, the field snapshotTerm is still lost at each restart. But nobody reads it.
 func TestTheEditedLabIsCorrectWithoutAMistake(t *testing.T) {
+	t.Setenv("MISTAKE", "heartbeats-apart") // that is a design, and no mistake
 	p := causesLab()
 	p.seeds = 4
 	for _, test := range p.suite.tests {

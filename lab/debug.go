@@ -156,6 +156,9 @@ func debugSeed(ctx context.Context, args []string, out *console) (passes bool, e
 	if err != nil {
 		return false, err
 	}
+	if first.retelling.unread != "" {
+		return false, errors.New("this seed cannot be debugged, because " + first.retelling.unread)
+	}
 	at, where, err := p.chooseStop(first, o.at)
 	if err != nil {
 		return false, err
@@ -179,8 +182,8 @@ func (p *player) compareRuns(first, second result, out *console) error {
 		}
 		return nil
 	}
-	second.elapsed, second.retelling = first.elapsed, p.lab.interpret(second.records, true)
-	if p.mark(&second); bytes.Equal(p.lab.traceOf(first.retelling.events), p.lab.traceOf(second.retelling.events)) {
+	second.elapsed = first.elapsed
+	if p.retell(&second, true); bytes.Equal(p.lab.traceOf(first.retelling.events), p.lab.traceOf(second.retelling.events)) {
 		out.line("The run under Delve had the same trace as without it.")
 	} else {
 		out.line("The run under Delve had another trace than without it. Delve's commands call and set can cause that.")

@@ -45,7 +45,9 @@ func (p *player) diagnose(r result) (d diagnosis) {
 		d.cause = p.described(s.mistake)
 		return d
 	case s.lagging != nil && p.failsToApply(r, end):
+		s.lagging.gravity = harm
 		d.cause = p.described(s.lagging)
+		return d
 	case ended:
 		d.cause, d.after = &end, nil
 	}

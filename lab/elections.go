@@ -58,8 +58,9 @@ func (t *teller) askForVotes(s *server, m *message) {
 	s.elected, s.oldMatch, t.nextSet = m, nil, nil
 	t.elections[s.number] = &election{request: m, unclear: s.entered.line == nil && t.now.Time-s.started < longestReaction}
 	if t.checkVote(s, m, s.number); !votesForItself && s.entered.line != nil {
-		s.voteLost = s.entered.line
-		t.risked(lostVote, *s.entered.line, "%s starts an election for term %d, but does not set %s to itself; so it may vote for another server in "+
+		where := *s.entered.line
+		where.unshared, s.voteLost = true, &where
+		t.risked(lostVote, where, "%s starts an election for term %d, but does not set %s to itself; so it may vote for another server in "+
 			"that term (figure 2)", s.name, m.term, lastPart(t.vote))
 	}
 }

@@ -43,6 +43,8 @@ var (
 	// If Raftarium rejects an answer of the core, lab.go may have misread the student's log. And a follower
 	// may keep a conflicting entry if it refuses the request, as some do with the first one of a new term.
 	doubtful = regexp.MustCompile(`with its answer to call|keeps another entry`)
+	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
+	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* … )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
 	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
 )
@@ -211,6 +213,10 @@ func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 // proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
 // Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
+	// A follower may commit beyond a request if those entries are from the same leader.
+	if b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
+		return false
+	}
 	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
 }
 
@@ -249,6 +255,7 @@ func (e examiner) campaign(ctx context.Context, core string) {
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
 func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
+	why = ownHalt.ReplaceAllString(why, "$1")
 	again = ownCommand() + " core && " + raftariumName() + " " + again
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
@@ -265,8 +272,10 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 		}
 	}
 	explained := finding{what: why + " (n1 is server 0)", places: f.places}
-	// What fails the lab's tests tends to fail behaviours of any topic.
-	if i := slices.IndexFunc(e.tally.Causes, func(c *cause) bool { return len(c.Fails) > 0 }); i >= 0 {
+	// What fails the lab's tests tends to fail behaviours of any topic. But a wrong step says more than a symptom.
+	isWrongStep := proven && !strings.Contains(why, " halts")
+	explains := func(c *cause) bool { return len(c.Fails) > 0 && (c.gravity > symptom || !isWrongStep) }
+	if i := slices.IndexFunc(e.tally.Causes, explains); i >= 0 {
 		printDetail(e.out, "also", fmt.Sprintf("%s, perhaps for the cause in %s: %s", title, e.tally.Causes[i].Test, explained.what))
 		return
 	}

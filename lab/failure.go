@@ -14,7 +14,7 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	d, file := r.diagnosis, p.traceFile(r.seed)
 	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
-	if p.noteUnread(r); row.Suspicion {
+	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
 	}
 	if p.repeats(d, r, out) {
@@ -41,8 +41,7 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 	switch {
 	case d.cause != nil:
 		printFinding(out, "what went wrong", *d.cause)
-	case r.retelling.unread:
-		printDetail(out, "not checked", "the record of this run does not fit into the memory")
+	case r.retelling.unread != "":
 	case d.isAlsoWrong():
 		printDetail(out, "what went wrong", "no broken rule explains this; start from the test's message and your prints")
 	case !d.possibleFirst:

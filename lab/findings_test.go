@@ -213,6 +213,8 @@ func TestWhatCorrectCodeMayDoIsOnlyASuspicion(t *testing.T) {
 		{behaviour{Name: "compaction", Why: "n1 halts: its program replaces entries, with its answer to call 46"}, 0},
 		{behaviour{Name: "conflict", Why: "your n1 keeps another entry 1 than n3 has sent"}, 0},
 		{behaviour{Name: "refusal-keeps-timer", Why: "reset the timer when you grant a vote", TimedOut: true}, 1},
+		{behaviour{Name: "matching-snapshot", Why: "your n3 commits up to 4", Difference: "commits-too-much"}, 0},
+		{behaviour{Name: "split-vote", Why: "n1 has 2 of 2 votes", Difference: "majority-not-leading", TimedOut: true}, 1},
 		{behaviour{Name: "late-vote", Why: "n1 leads term 2 with a vote of term 1"}, 1},
 	} {
 		var printed strings.Builder

@@ -45,7 +45,7 @@ var (
 		"old-leader":          {[]topic{oldLeader}, clue{handler: appendHandler, reads: "^term$"}},
 		"vote-lasts":          {votingHint.topics, clue{handler: appendHandler, field: voteField}},
 		"vote-survives":       {votingHint.topics, clue{lost: lostSomewhere, field: voteField}},
-		"catch-up":            {[]topic{slowSearch}, clue{field: "^next"}},
+		"catch-up":            {[]topic{slowSearch}, matchHint.clue},
 		"refusal-keeps-timer": {[]topic{timerReset}, clue{handler: voteHandler, field: timerField}},
 	}
 )
@@ -59,19 +59,21 @@ type wrongStep struct {
 var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
 	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry, snapshots}, clue{lost: lostSomewhere, field: "snap"}}},
 	{"I already voted", votingHint}, {"(vote-once)", votingHint}, {"all its entries in", appendHint}, {"servers commit nothing", commitHint},
+	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler, reads: lastIndexName.String()}}},
 	{"gives its snapshot the term", hint{[]topic{snapshots}, clue{handler: "^snapshot$", field: "term$"}}}}
 
 // By the names of Raftarium's differences from Raft's rules.
 var differenceHints = map[string]hint{
 	"vote-for-older-log": logCheckHint, "vote-refused": {[]topic{noElection}, logCheckHint.clue}, "vote-not-kept": votingHint,
-	"own-vote-not-stored":  {[]topic{lostVote}, clue{field: "^(current)?term$"}},
-	"majority-not-leading": {[]topic{noElection}, clue{counts: true, reads: grantedField}},
-	"needless-election":    {[]topic{timerReset}, clue{handler: appendHandler}},
-	"append-accepted":      {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
-	"commits-too-much":     {[]topic{wrongCommit}, clue{handler: appendHandler, field: commitField}},
-	"wrong-previous-term":  {[]topic{wrongRequest, snapshots}, clue{builds: prevTermName.String(), request: "append"}},
-	"match-outlived":       {[]topic{noMajority}, clue{counts: true, field: "^next"}},
-	"match-unacknowledged": matchHint, "refused-again": hints["catch-up"],
+	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: "^(current)?term$"}},
+	"majority-not-leading":     {[]topic{noElection}, clue{counts: true, reads: grantedField}},
+	"needless-election":        {[]topic{timerReset}, clue{handler: appendHandler}},
+	"append-accepted":          {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
+	"commits-too-much":         {[]topic{wrongCommit}, clue{handler: appendHandler, field: commitField}},
+	"wrong-previous-term":      {[]topic{wrongRequest, snapshots}, clue{builds: prevTermName.String(), request: "append"}},
+	"match-outlived":           {[]topic{noMajority}, clue{counts: true, field: "^next"}},
+	"commits-without-majority": {matchHint.topics, commitHint.clue},
+	"match-unacknowledged":     matchHint, "refused-again": hints["catch-up"],
 	"snapshot-again":         {[]topic{snapshots}, clue{builds: ".", request: "snapshot"}},
 	"majority-not-committed": {[]topic{noReplication}, commitHint.clue},
 }

@@ -32,7 +32,7 @@ func (c *catch) notePass(r result) {
 	isNew := func(m *mistake) bool {
 		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}
-	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) {
+	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) || r.retelling.unread != "" {
 		c.unnoticed = append(c.unnoticed, r)
 	}
 }

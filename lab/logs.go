@@ -100,6 +100,7 @@ func (t *teller) replaceLog(s *server, now raftLog, r *record) {
 	if from <= now.last() {
 		t.add(s, "append", "entries", now.entries[from-now.base-1:])
 		t.noteUnsavedEntries(s, from, r)
+		t.checkAuthor(s, now, r)
 		t.checkRepeats(s, now, r)
 		t.checkOrder(s, now, from, r)
 	}

@@ -12,19 +12,20 @@ import (
 
 // A clue points into the source. Its parts are tried from the top down.
 type clue struct {
-	lost    lostField // it was lost in a restart
-	builds  string    // a pattern of fields; the line that gives one to a request is meant
-	request string    // the kind of that request
-	counts  bool      // the comparison with half of the servers is meant
-	applies bool      // the sends to applyCh are meant
-	reads   string    // a pattern of fields; the lines that read one are meant
-	field   string    // a pattern of fields; the lines that write one are meant
-	orElse  string    // the same, if the goroutine has not just written `field`
-	ran     []*record // the sites that the goroutine has run, the latest last
-	cuts    bool      // of those, one that shortens a slice is meant
-	misses  bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
-	unsaved bool      // that statement is persist(), which may be the job of the callers
-	answers bool      // the code that gets the reply to the stack's call is meant
+	lost     lostField // it was lost in a restart
+	builds   string    // a pattern of fields; the line that gives one to a request is meant
+	request  string    // the kind of that request
+	counts   bool      // the comparison with half of the servers is meant
+	applies  bool      // the sends to applyCh are meant
+	reads    string    // a pattern of fields; the lines that read one are meant
+	field    string    // a pattern of fields; the lines that write one are meant
+	orElse   string    // the same, if the goroutine has not just written `field`
+	ran      []*record // the sites that the goroutine has run, the latest last
+	cuts     bool      // of those, one that shortens a slice is meant
+	misses   bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
+	unsaved  bool      // that statement is persist(), which may be the job of the callers
+	unshared bool      // that statement is a candidate's vote, which has no place in the helper that frees the vote
+	answers  bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
@@ -142,11 +143,23 @@ func (s source) writers(c clue) []string {
 		if f == nil || !c.misses || c.unsaved && s.callersSave(f) {
 			break
 		}
+		if c.unshared && s.callersOf(f) > 1 && len(s.assignmentsIn(f, clue{field: voteField})) > 0 {
+			continue
+		}
 		if !decidesNothing(f) || len(f.Body.List) > 2 || len(s.fieldsSetIn(f)) > 1 {
 			return append([]string{s.placeAt(f, at)}, s.placesIn(r.Stack)...)
 		}
 	}
 	return s.placesIn(r.Stack)
+}
+
+func (s source) callersOf(helper *ast.FuncDecl) (count int) {
+	for _, f := range s.functions {
+		if calls(f, helper.Name.Name) {
+			count++
+		}
+	}
+	return count
 }
 
 func (s source) fieldsSetIn(f *ast.FuncDecl) (fields []string) {
@@ -210,7 +223,16 @@ func (s source) assignments(c clue) []string {
 	if c.field == "" {
 		return nil
 	}
-	return s.nearby(c, func(f *ast.FuncDecl) []string { return s.assignmentsIn(f, c) })
+	return s.nearby(c, func(f *ast.FuncDecl) []string {
+		places := s.assignmentsIn(f, c)
+		// A helper that also serves Snapshot does what the handler has decided.
+		if c.handler == snapshotHandler && len(places) > 0 && s.callersOf(f) > 1 {
+			if call := firstCall(s.functionOf(c), f.Name.Name); call != nil {
+				return append([]string{s.placeIn(s.functionOf(c), call.Pos())}, places...)
+			}
+		}
+		return places
+	})
 }
 
 func (s source) assignmentsIn(f *ast.FuncDecl, c clue) (places []string) {
@@ -272,8 +294,16 @@ func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
 		if found == nil && isField(node, name) {
 			found = node
 		}
-		call, isCall := node.(*ast.CallExpr)
-		return found == nil && !(isCall && printName.MatchString(lastName(call.Fun)))
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			if method, ok := node.Fun.(*ast.SelectorExpr); ok && found == nil && isField(method.X, name) {
+				found = method.X
+			}
+			return !printName.MatchString(lastName(node.Fun))
+		case *ast.SelectorExpr:
+			return !isField(node.X, name) // that is another field of the same struct
+		}
+		return found == nil
 	})
 	return found
 }
@@ -318,7 +348,7 @@ func (s source) aroundRestart(c clue) []string {
 	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
 		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
-	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {
+	if c.lost == notReadBack || c.lost == lostSomewhere && saves {
 		return append(reading, saving...)
 	}
 	return append(saving, reading...)

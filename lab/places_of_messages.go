@@ -126,15 +126,39 @@ func (s source) appliers(c clue) []string {
 	return append(s.writers(c), s.lab.sendsToApplyChannel()...)
 }
 
-func (lab *folder) sendsToApplyChannel() (places []string) {
+// sendsToApplyChannel returns the sends of entries before those of snapshots. One in a goroutine of its own comes first.
+func (lab *folder) sendsToApplyChannel() []string {
+	var unordered, entries, others []string
 	s := lab.source()
 	for _, f := range s.functions {
+		var goEnd token.Pos
 		ast.Inspect(f, func(node ast.Node) bool {
-			if send, ok := node.(*ast.SendStmt); ok && strings.Contains(strings.ToLower(lastName(send.Chan)), "apply") {
-				places = append(places, s.placeIn(f, send.Pos()))
+			if _, starts := node.(*ast.GoStmt); starts {
+				goEnd = node.End()
+			}
+			send, ok := node.(*ast.SendStmt)
+			switch {
+			case !ok || !strings.Contains(strings.ToLower(lastName(send.Chan)), "apply"):
+			case strings.Contains(plain(f.Name.Name), "snap") || isSignal(send.Value):
+				others = append(others, s.placeIn(f, send.Pos()))
+			case send.Pos() < goEnd:
+				unordered = append(unordered, s.placeIn(f, send.Pos()))
+			default:
+				entries = append(entries, s.placeIn(f, send.Pos()))
 			}
 			return true
 		})
 	}
-	return places
+	return slices.Concat(unordered, entries, others)
+}
+
+// isSignal reports whether a sent value only wakes another goroutine.
+func isSignal(value ast.Expr) bool {
+	switch value := value.(type) {
+	case *ast.CompositeLit:
+		return len(value.Elts) == 0
+	case *ast.BasicLit:
+		return true
+	}
+	return lastName(value) == "true"
 }

@@ -116,14 +116,25 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	switch {
 	case recording == unrecorded || recording == brief && r.failed: // a brief record of a failed run may lack its end
 	case !fitsMemory(records):
-		r.retelling = &retelling{detailed: true, unread: true}
+		r.retelling = &retelling{detailed: true, unread: "its record does not fit into the memory"}
 	default:
 		r.records, err = readRecords(records.Name())
-		if r.retelling = p.lab.interpret(r.records, recording == detailed); recording == detailed {
-			p.mark(&r)
-		}
+		p.retell(&r, recording == detailed)
 	}
 	return r, err
+}
+
+// retell applies the rules. If they fail on some unusual code, the tests' own results still count.
+func (p *player) retell(r *result, detailed bool) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			r.retelling = &retelling{detailed: true, unread: fmt.Sprintf("lab.go has failed to read it (%v); please report this", problem)}
+			r.diagnosis = diagnosis{}
+		}
+	}()
+	if r.retelling = p.lab.interpret(r.records, detailed); detailed {
+		p.mark(r)
+	}
 }
 
 // followClock reads the run's reports of its time until the run ends. If they stop coming, it asks

@@ -82,15 +82,16 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 				p.reportFinding(r, again, out)
 			}
 		}
-		p.noteUnread(r)
+		p.reportUnread(r, out)
 	}
 	p.reportUnknown(c.unknown, out)
 	return nil
 }
 
-func (p *player) noteUnread(r result) {
-	if r.retelling.unread {
-		p.tally.LeftOut = joined(p.tally.LeftOut, "the rules in a seed of "+p.test+": its record does not fit into the memory")
+func (p *player) reportUnread(r result, out *console) {
+	if what := "the rules in a seed of " + p.test + ": " + r.retelling.unread; r.retelling.unread != "" && !slices.Contains(p.tally.LeftOut, what) {
+		p.tally.LeftOut = append(p.tally.LeftOut, what)
+		out.line("Left out %s.", what)
 	}
 }
 

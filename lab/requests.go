@@ -10,12 +10,12 @@ import (
 var lastLogIndexName = regexp.MustCompile(`^last(log)?(index|idx)$`)
 
 // termAt also knows the last entry of the server's snapshot.
-func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
+func (t *teller) termAt(s *server, log raftLog, index int) (term int, known bool) {
 	if e, held := log.at(index); held {
 		return e.Term, true
 	}
 	e, known := t.committed[index]
-	return e.Term, known && index == log.base
+	return e.Term, known && (index == log.base || index == s.snapshot.end && index == log.base-1)
 }
 
 // checkRequest is called for each request that a server sends in its term. As long as it leads or asks
@@ -24,14 +24,14 @@ func (t *teller) checkRequest(s *server, m *message) {
 	if m.kind == "vote" && s.role == "candidate" {
 		t.checkLastIndex(s, m)
 	}
-	truth, known := t.termAt(s.log, m.index)
+	truth, known := t.termAt(s, s.log, m.index)
 	// Some heartbeats leave these fields empty, and their receivers know that.
 	unused := m.kind == "heartbeat" || m.kind == "append" && m.granted != 0
 	if !known || unused || m.entryTerm == unknown || m.entryTerm == truth || m.kind == "vote" && s.role != "candidate" || t.termIn(s.state) != m.term {
 		return
 	}
 	about, where, why := wrongRequest, requestClue(m, ".term$"), ""
-	if line, wrong := s.snapshot.wrongTerms[m.entryTerm]; wrong && m.index == s.log.base {
+	if line, wrong := s.snapshot.wrongTerms[m.entryTerm]; wrong && m.index == s.snapshot.end {
 		about, where, why = snapshots, line, whyWrongTerm(line)
 	}
 	t.broken(about, where, "%s sends %s that contradicts its own log: entry %d has term %d, not %d%s", s.name, m.handler(), m.index, truth, m.entryTerm, why)
@@ -64,7 +64,7 @@ func whyWrongTerm(line clue) string {
 func (t *teller) checkRefusedAppend(s *server, m *message) {
 	before := t.arrived[m]
 	line, term, wrong := s.wrongSnapshotTerm(m.index)
-	if truth, _ := t.termAt(s.log, m.index); wrong && truth == m.entryTerm && m.term == s.term && before.log.base == m.index {
+	if truth, _ := t.termAt(s, s.log, m.index); wrong && truth == m.entryTerm && m.term == s.term && before.log.base == s.log.base {
 		t.broken(snapshots, line, "%s refuses what follows its snapshot: entry %d has term %d, not %d%s", s.name, m.index, truth, term, whyWrongTerm(line))
 	}
 }

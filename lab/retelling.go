@@ -19,7 +19,7 @@ type retelling struct {
 	deadlock bool       // some server never releases its lock
 	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
-	unread   bool       // the records did not fit into the memory, so nothing was checked
+	unread   string     // why nothing was checked; empty if the records were read
 	unknown  []string   // what was not recognised, such as "the log"
 }
 
@@ -286,8 +286,8 @@ func (t *teller) settle(s *server) {
 
 func (t *teller) apply(s *server, r *record) {
 	d, ok := deliveryOf(r)
-	if ok && !d.snapshot && d.index <= s.log.base && r.Text == "" && s.snapshot.lagging != nil {
-		t.suspect(s.snapshot.lagging) // it has applied its placeholder
+	if ok && !d.snapshot {
+		t.checkDelivered(s, d.index, r)
 	}
 	if ok {
 		s.settled = max(s.settled, d.index)
@@ -296,7 +296,7 @@ func (t *teller) apply(s *server, r *record) {
 	case !ok || t.commit == "":
 	case d.snapshot && d.index > s.applied:
 		t.install(s, d.index, d.term)
-		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.log.base {
+		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.snapshot.end {
 			s.snapshot.lagging = nil
 		}
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")

@@ -241,3 +241,14 @@ func TestALogThatIsEmptiedWithoutASnapshotIsAMistake(t *testing.T) {
 		t.Error("the loss is not found")
 	}
 }
+
+func TestRecordsThatBreakTheRulesCodeAreLeftOutByName(t *testing.T) {
+	s := started()
+	s.add(record{Kind: "crash", Server: "7"}) // it has never started
+	p, r := player{lab: new(folder), test: "TestA", tally: newTally()}, result{records: s.records}
+	var printed strings.Builder
+	p.retell(&r, false)
+	if p.reportUnread(r, &console{results: &printed}); len(p.tally.LeftOut) != 1 || !strings.HasPrefix(printed.String(), "Left out the rules in a seed of TestA") {
+		t.Error(printed.String())
+	}
+}

@@ -29,14 +29,14 @@ type rules struct {
 	candidates map[[2]int]bool // by server and term
 	committed  map[int]committedEntry
 	arrived    map[*message]arrival
-	attempts   map[[2]int]*attempt // by leader and follower
-	saves      bool                // a server has called Save
-	voteOnDisk lostField           // what a lost vote would prove
+	attempts   map[search]*attempt
+	saves      bool      // a server has called Save
+	voteOnDisk lostField // what a lost vote would prove
 }
 
 func newRules() rules {
 	return rules{leaders: map[int]*server{}, candidates: map[[2]int]bool{}, committed: map[int]committedEntry{}, arrived: map[*message]arrival{},
-		attempts: map[[2]int]*attempt{}, voteOnDisk: lostSomewhere}
+		attempts: map[search]*attempt{}, voteOnDisk: lostSomewhere}
 }
 
 // checkRepeats finds a follower whose log now ends with a request's last entry, but after that entry's index.
@@ -55,6 +55,18 @@ func (t *teller) checkRepeats(s *server, log raftLog, r *record) {
 	if repeated != nil && s.role == "follower" && end.Index > s.log.last() {
 		t.broken(wrongLog, t.clueAt(r, exactly(r.Log)), "%s appends entry %d a second time, as entry %d; a request may arrive twice, so skip the "+
 			"entries that the log already has (figure 2)", s.name, repeated.index+repeated.call.Count, end.Index)
+	}
+}
+
+// checkAuthor finds a server that makes an entry although it does not lead.
+func (t *teller) checkAuthor(s *server, log raftLog, r *record) {
+	e, _ := log.at(log.last())
+	election, leader := t.elections[s.number], t.leaders[s.term]
+	follows := s.role == "follower" && t.voteIn(r) != s.number
+	waits := s.role == "candidate" && election != nil && !election.unclear && election.late == nil && len(election.voters) == 0 && t.peers > 1
+	if t.vote != "" && (follows || waits) && len(s.handling) == 0 && e.Term == s.term && e.Command != "" &&
+		(leader == nil || leader.term == s.term && leader.role == "leader" && !leader.log.covers(e.Index, e.Term)) && !s.entered.deposed {
+		t.broken(wrongLog, t.clueAt(r, exactly(r.Log)), "%s appends a command as entry %d, although it does not lead term %d (figure 2)", s.name, e.Index, s.term)
 	}
 }
 
@@ -89,8 +101,8 @@ func (t *teller) checkAcknowledgement(s *server, m *message) {
 	if carried && s.log.covers(last.Index, last.Term) && m.term == s.term && (m.term > s.acknowledgedIn || last.Index > s.acknowledged.Index) {
 		s.acknowledged, s.acknowledgedIn = last, m.term
 	}
-	if m.wrong = t.wrongAcceptance(s, m, true); m.wrong == nil && m.kind == "append" && m.index != unknown {
-		s.owes.commit.owe(t.now, min(m.commit, m.index+m.call.Count, s.log.last()), s.commit)
+	if m.wrong = t.wrongAcceptance(s, m, true); m.wrong == nil {
+		t.noteAccepted(s, m)
 	}
 	t.checkSavedBeforeReply(s, m)
 }
@@ -147,6 +159,9 @@ func (t *teller) noteRequest(s *server, m *message) {
 		t.candidates[[2]int{s.number, m.term}] = true
 	}
 	if m.kind == "snapshot" {
-		delete(t.attempts, [2]int{s.number, m.to})
+		delete(t.attempts, search{link{s.number, m.to}, true})
+	}
+	if m.kind == "snapshot" || m.call.Count > 0 {
+		delete(t.attempts, search{link{s.number, m.to}, false})
 	}
 }

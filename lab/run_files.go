@@ -15,8 +15,8 @@ func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") 
 
 // writeRun writes the trace, and with -page also the page.
 func (p *player) writeRun(file string, retelling *retelling) error {
-	if retelling.unread {
-		return errors.New("there is no trace; play the seed on your own computer")
+	if retelling.unread != "" {
+		return errors.New("there is no trace, because " + retelling.unread)
 	}
 	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")

@@ -45,6 +45,18 @@ func selected(e ast.Expr) []string {
 	return nil
 }
 
+// written returns those of them that an assignment changes as a whole, or in one element: b and d.
+func written(e ast.Expr) (names []string) {
+	all := selected(e)
+	ast.Inspect(e, func(node ast.Node) bool {
+		if element, ok := node.(*ast.IndexExpr); ok && slices.Contains(all, plain(lastName(element.X))) {
+			names = joined(names, plain(lastName(element.X)))
+		}
+		return true
+	})
+	return joined(names, all[max(0, len(all)-1):]...)
+}
+
 func contains(node ast.Node, is func(ast.Node) bool) (found bool) {
 	ast.Inspect(node, func(inner ast.Node) bool {
 		found = found || inner != nil && is(inner)
@@ -74,7 +86,7 @@ func (s *site) describe(statement ast.Stmt) {
 			if len(names) == 0 {
 				continue
 			}
-			s.fields, s.cuts = append(s.fields, names...), s.cuts || contains(value, cutsSlice)
+			s.fields, s.cuts = append(s.fields, written(target)...), s.cuts || contains(value, cutsSlice)
 			if field, ok := target.(*ast.SelectorExpr); ok && len(statement.Lhs) == 1 {
 				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
 			}
@@ -84,7 +96,7 @@ func (s *site) describe(statement ast.Stmt) {
 			}
 		}
 	case *ast.IncDecStmt:
-		s.fields = append(s.fields, selected(statement.X)...)
+		s.fields = append(s.fields, written(statement.X)...)
 	case *ast.ExprStmt:
 		call, isCall := statement.X.(*ast.CallExpr)
 		if !isCall {

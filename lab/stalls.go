@@ -8,6 +8,12 @@ import (
 	"time"
 )
 
+// Some leaders send their heartbeats apart from their entries, so each kind has its own attempt.
+type search struct {
+	link
+	withEntries bool
+}
+
 // An attempt is a leader's search for the place where a follower's log matches its own.
 type attempt struct {
 	term     int
@@ -24,10 +30,67 @@ type debt struct {
 	line  *clue // that has raised the commit index
 }
 
-type debts struct{ commit, apply debt }
+type debts struct {
+	commit, apply debt
+	news, entries debt    // its leader owes it the commit index, and entries
+	accepted      *record // its latest reply that has accepted a request
+}
+
+// noteAccepted is called when a follower has accepted a request, and nothing is wrong with that.
+func (t *teller) noteAccepted(s *server, m *message) {
+	if m.kind == "append" && m.index != unknown {
+		s.owes.commit.owe(t.now, min(m.commit, m.index+m.call.Count, s.log.last()), s.commit)
+	}
+	leader := t.servers[m.call.node]
+	if s.owes.accepted = t.now; m.term != leader.term {
+		return
+	}
+	if e, held := leader.log.at(leader.commit); held && e.Term == m.term && m.commit != unknown && m.commit < e.Index && s.log.covers(e.Index, e.Term) {
+		s.owes.news.owe(t.now, e.Index, s.commit)
+	}
+	if e, _ := leader.log.at(leader.log.last()); e.Term == m.term {
+		s.owes.entries.owe(t.now, e.Index, s.log.last())
+	}
+}
+
+// withheld finds a leader whose requests reach a follower, but lack what it needs.
+func (t *teller) withheld(s *server) *mistake {
+	last := s.owes.accepted
+	isOwed := func(d debt, reached int) bool {
+		return t.isOverdue(d, reached) && d.since.rpc.term == last.rpc.term && last.Time-d.since.Time > int64(time.Second)
+	}
+	if d := s.owes.news; isOwed(d, s.commit) && last.rpc.commit < d.index {
+		return t.mistakeAt(last, noReplication, requestClue(last.rpc, "commit"), "server %d has committed entry %d, but its %s to %s still has "+
+			"LeaderCommit %d (figure 2)", last.rpc.call.node, d.index, last.rpc.handler(), s.name, last.rpc.commit)
+	}
+	if d := s.owes.entries; isOwed(d, s.log.last()) && last.rpc.index+last.rpc.call.Count < d.index {
+		return t.mistakeAt(last, noReplication, requestClue(last.rpc, logField), "server %d leads and reaches %s, but does not send it entry %d (figure 2)",
+			last.rpc.call.node, s.name, d.index)
+	}
+	return nil
+}
+
+// endlessTies finds candidates that keep starting their elections together.
+func (t *teller) endlessTies() *mistake {
+	const leastTies = 4
+	var last *message
+	var tied []int // terms
+	for _, m := range t.messages {
+		if m.kind != "vote" && last != nil && m.term >= last.term {
+			tied = nil
+		} else if m.kind == "vote" && m.granted == 0 && m.replyTerm == m.term && t.candidates[[2]int{m.to, m.term}] {
+			last, tied = m, joined(tied, m.term)
+		}
+	}
+	if len(tied) < leastTies || 2*len(tied) <= last.term-tied[0] {
+		return nil
+	}
+	return t.mistakeAt(last.call, noElection, clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$", at: last.call}, "the votes are split in %d terms, "+
+		"and nobody has led since; draw a new random timeout for each election, from a wide range (§5.2)", len(tied))
+}
 
 func (d *debt) owe(r *record, index, reached int) {
-	if d.index <= reached && index > reached {
+	if (d.index <= reached || d.since.rpc.term != r.rpc.term) && index > reached {
 		*d = debt{since: r, index: index}
 	}
 }
@@ -37,12 +100,15 @@ func (t *teller) isOverdue(d debt, reached int) bool {
 }
 
 func (t *teller) noteAnswer(s *server, m *message) {
-	way := link{s.number, m.to}
+	way := search{link{s.number, m.to}, m.call.Count > 0}
 	a := t.attempts[way]
 	switch {
 	case m.kind != "append" || m.index == unknown || m.term != s.term || m.replyTerm > m.term:
 	case m.granted != 0:
 		delete(t.attempts, way)
+		if other := t.attempts[search{way.link, true}]; other != nil && m.index >= other.last.index {
+			delete(t.attempts, search{way.link, true})
+		}
 		if last, carried := m.lastEntry(); carried && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
 			s.owes.commit.owe(t.now, last.Index, s.commit)
 		}
@@ -69,19 +135,23 @@ func (t *teller) checkProgress() {
 			t.suspect(s.oddNext)
 		}
 		for follower := 0; follower < t.peers; follower++ {
-			t.stall = cmp.Or(t.stall, t.endlessSearch(s, follower))
+			t.stall = cmp.Or(t.stall, t.endlessSearch(s, search{link{number, follower}, true}), t.endlessSearch(s, search{link{number, follower}, false}))
 		}
 	}
 	for number := 0; number < t.peers && t.commit != ""; number++ {
 		if s := t.servers[number]; s != nil {
-			t.stall = cmp.Or(t.stall, t.overdueStep(s))
+			t.stall = cmp.Or(t.stall, t.overdueStep(s), t.withheld(s))
 		}
+	}
+	if ties := t.endlessTies(); ties != nil {
+		t.suspect(ties)
 	}
 }
 
-func (t *teller) endlessSearch(s *server, follower int) *mistake {
+func (t *teller) endlessSearch(s *server, way search) *mistake {
 	const leastRefusals, leastSteps = 5, 20
-	a := t.attempts[link{s.number, follower}]
+	a := t.attempts[way]
+	follower := way.link[1]
 	if a == nil || a.term != s.term || t.end-a.at > int64(3*time.Second) {
 		return nil
 	}

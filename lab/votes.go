@@ -25,11 +25,11 @@ func (t *teller) checkVote(s *server, m *message, candidate int) {
 	}
 	// Another handler may have changed the log before or after this one, so both logs must be newer.
 	newer := func(log raftLog) bool {
-		term, known := t.termAt(log, log.last())
+		term, known := t.termAt(s, log, log.last())
 		return known && m.index != unknown && m.entryTerm != unknown && (term > m.entryTerm || term == m.entryTerm && log.last() > m.index)
 	}
 	if !own && newer(t.arrived[m].log) && newer(s.log) {
-		term, _ := t.termAt(s.log, s.log.last())
+		term, _ := t.termAt(s, s.log, s.log.last())
 		where.reads = lastLogField
 		if line, _, wrong := s.wrongSnapshotTerm(s.log.last()); wrong {
 			where = line
@@ -75,7 +75,7 @@ func (t *teller) checkVoteKept(s *server, r *record) {
 // checkRefusedVote finds a refusal without a reason. Correct code may refuse while it hears a leader,
 // so a free vote is only suspected.
 func (t *teller) checkRefusedVote(s *server, m *message) {
-	own, known := t.termAt(s.log, s.log.last())
+	own, known := t.termAt(s, s.log, s.log.last())
 	isBehind := m.entryTerm < own || m.entryTerm == own && m.index < s.log.last()
 	if !known && s.log.last() > 0 || m.index == unknown || m.entryTerm == unknown || isBehind || m.reply.Held || t.termIn(s.state) != m.term ||
 		t.vote == "" || t.leaders[m.term] != nil || t.castVotes[[2]int{s.number, m.term}] {

@@ -1082,6 +1082,9 @@ func debugSeed(ctx context.Context, args []string, out *console) (passes bool, e
 	if err != nil {
 		return false, err
 	}
+	if first.retelling.unread != "" {
+		return false, errors.New("this seed cannot be debugged, because " + first.retelling.unread)
+	}
 	at, where, err := p.chooseStop(first, o.at)
 	if err != nil {
 		return false, err
@@ -1105,8 +1108,8 @@ func (p *player) compareRuns(first, second result, out *console) error {
 		}
 		return nil
 	}
-	second.elapsed, second.retelling = first.elapsed, p.lab.interpret(second.records, true)
-	if p.mark(&second); bytes.Equal(p.lab.traceOf(first.retelling.events), p.lab.traceOf(second.retelling.events)) {
+	second.elapsed = first.elapsed
+	if p.retell(&second, true); bytes.Equal(p.lab.traceOf(first.retelling.events), p.lab.traceOf(second.retelling.events)) {
 		out.line("The run under Delve had the same trace as without it.")
 	} else {
 		out.line("The run under Delve had another trace than without it. Delve's commands call and set can cause that.")
@@ -1249,7 +1252,9 @@ func (p *player) diagnose(r result) (d diagnosis) {
 		d.cause = p.described(s.mistake)
 		return d
 	case s.lagging != nil && p.failsToApply(r, end):
+		s.lagging.gravity = harm
 		d.cause = p.described(s.lagging)
+		return d
 	case ended:
 		d.cause, d.after = &end, nil
 	}
@@ -1393,8 +1398,9 @@ func (t *teller) askForVotes(s *server, m *message) {
 	s.elected, s.oldMatch, t.nextSet = m, nil, nil
 	t.elections[s.number] = &election{request: m, unclear: s.entered.line == nil && t.now.Time-s.started < longestReaction}
 	if t.checkVote(s, m, s.number); !votesForItself && s.entered.line != nil {
-		s.voteLost = s.entered.line
-		t.risked(lostVote, *s.entered.line, "%s starts an election for term %d, but does not set %s to itself; so it may vote for another server in "+
+		where := *s.entered.line
+		where.unshared, s.voteLost = true, &where
+		t.risked(lostVote, where, "%s starts an election for term %d, but does not set %s to itself; so it may vote for another server in "+
 			"that term (figure 2)", s.name, m.term, lastPart(t.vote))
 	}
 }
@@ -1546,6 +1552,8 @@ var (
 	// If Raftarium rejects an answer of the core, lab.go may have misread the student's log. And a follower
 	// may keep a conflicting entry if it refuses the request, as some do with the first one of a new term.
 	doubtful = regexp.MustCompile(`with its answer to call|keeps another entry`)
+	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
+	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* … )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
 	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
 )
@@ -1714,6 +1722,10 @@ func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 // proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
 // Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
+	// A follower may commit beyond a request if those entries are from the same leader.
+	if b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
+		return false
+	}
 	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
 }
 
@@ -1752,6 +1764,7 @@ func (e examiner) campaign(ctx context.Context, core string) {
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
 func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
+	why = ownHalt.ReplaceAllString(why, "$1")
 	again = ownCommand() + " core && " + raftariumName() + " " + again
 	lab := e.overlay.lab
 	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
@@ -1768,8 +1781,10 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 		}
 	}
 	explained := finding{what: why + " (n1 is server 0)", places: f.places}
-	// What fails the lab's tests tends to fail behaviours of any topic.
-	if i := slices.IndexFunc(e.tally.Causes, func(c *cause) bool { return len(c.Fails) > 0 }); i >= 0 {
+	// What fails the lab's tests tends to fail behaviours of any topic. But a wrong step says more than a symptom.
+	isWrongStep := proven && !strings.Contains(why, " halts")
+	explains := func(c *cause) bool { return len(c.Fails) > 0 && (c.gravity > symptom || !isWrongStep) }
+	if i := slices.IndexFunc(e.tally.Causes, explains); i >= 0 {
 		printDetail(e.out, "also", fmt.Sprintf("%s, perhaps for the cause in %s: %s", title, e.tally.Causes[i].Test, explained.what))
 		return
 	}
@@ -2176,7 +2191,7 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	d, file := r.diagnosis, p.traceFile(r.seed)
 	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
-	if p.noteUnread(r); row.Suspicion {
+	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
 	}
 	if p.repeats(d, r, out) {
@@ -2203,8 +2218,7 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 	switch {
 	case d.cause != nil:
 		printFinding(out, "what went wrong", *d.cause)
-	case r.retelling.unread:
-		printDetail(out, "not checked", "the record of this run does not fit into the memory")
+	case r.retelling.unread != "":
 	case d.isAlsoWrong():
 		printDetail(out, "what went wrong", "no broken rule explains this; start from the test's message and your prints")
 	case !d.possibleFirst:
@@ -2763,7 +2777,7 @@ var (
 		"old-leader":          {[]topic{oldLeader}, clue{handler: appendHandler, reads: "^term$"}},
 		"vote-lasts":          {votingHint.topics, clue{handler: appendHandler, field: voteField}},
 		"vote-survives":       {votingHint.topics, clue{lost: lostSomewhere, field: voteField}},
-		"catch-up":            {[]topic{slowSearch}, clue{field: "^next"}},
+		"catch-up":            {[]topic{slowSearch}, matchHint.clue},
 		"refusal-keeps-timer": {[]topic{timerReset}, clue{handler: voteHandler, field: timerField}},
 	}
 )
@@ -2777,19 +2791,21 @@ type wrongStep struct {
 var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
 	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry, snapshots}, clue{lost: lostSomewhere, field: "snap"}}},
 	{"I already voted", votingHint}, {"(vote-once)", votingHint}, {"all its entries in", appendHint}, {"servers commit nothing", commitHint},
+	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler, reads: lastIndexName.String()}}},
 	{"gives its snapshot the term", hint{[]topic{snapshots}, clue{handler: "^snapshot$", field: "term$"}}}}
 
 // By the names of Raftarium's differences from Raft's rules.
 var differenceHints = map[string]hint{
 	"vote-for-older-log": logCheckHint, "vote-refused": {[]topic{noElection}, logCheckHint.clue}, "vote-not-kept": votingHint,
-	"own-vote-not-stored":  {[]topic{lostVote}, clue{field: "^(current)?term$"}},
-	"majority-not-leading": {[]topic{noElection}, clue{counts: true, reads: grantedField}},
-	"needless-election":    {[]topic{timerReset}, clue{handler: appendHandler}},
-	"append-accepted":      {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
-	"commits-too-much":     {[]topic{wrongCommit}, clue{handler: appendHandler, field: commitField}},
-	"wrong-previous-term":  {[]topic{wrongRequest, snapshots}, clue{builds: prevTermName.String(), request: "append"}},
-	"match-outlived":       {[]topic{noMajority}, clue{counts: true, field: "^next"}},
-	"match-unacknowledged": matchHint, "refused-again": hints["catch-up"],
+	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: "^(current)?term$"}},
+	"majority-not-leading":     {[]topic{noElection}, clue{counts: true, reads: grantedField}},
+	"needless-election":        {[]topic{timerReset}, clue{handler: appendHandler}},
+	"append-accepted":          {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
+	"commits-too-much":         {[]topic{wrongCommit}, clue{handler: appendHandler, field: commitField}},
+	"wrong-previous-term":      {[]topic{wrongRequest, snapshots}, clue{builds: prevTermName.String(), request: "append"}},
+	"match-outlived":           {[]topic{noMajority}, clue{counts: true, field: "^next"}},
+	"commits-without-majority": {matchHint.topics, commitHint.clue},
+	"match-unacknowledged":     matchHint, "refused-again": hints["catch-up"],
 	"snapshot-again":         {[]topic{snapshots}, clue{builds: ".", request: "snapshot"}},
 	"majority-not-committed": {[]topic{noReplication}, commitHint.clue},
 }
@@ -2840,7 +2856,7 @@ func (c *catch) notePass(r result) {
 	isNew := func(m *mistake) bool {
 		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}
-	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) {
+	if slices.ContainsFunc(r.retelling.brokenRules(), isNew) || r.retelling.unread != "" {
 		c.unnoticed = append(c.unnoticed, r)
 	}
 }
@@ -3111,6 +3127,7 @@ func (t *teller) replaceLog(s *server, now raftLog, r *record) {
 	if from <= now.last() {
 		t.add(s, "append", "entries", now.entries[from-now.base-1:])
 		t.noteUnsavedEntries(s, from, r)
+		t.checkAuthor(s, now, r)
 		t.checkRepeats(s, now, r)
 		t.checkOrder(s, now, from, r)
 	}
@@ -4429,19 +4446,20 @@ func pageWith(page, name string, trace []byte) []byte {
 
 // A clue points into the source. Its parts are tried from the top down.
 type clue struct {
-	lost    lostField // it was lost in a restart
-	builds  string    // a pattern of fields; the line that gives one to a request is meant
-	request string    // the kind of that request
-	counts  bool      // the comparison with half of the servers is meant
-	applies bool      // the sends to applyCh are meant
-	reads   string    // a pattern of fields; the lines that read one are meant
-	field   string    // a pattern of fields; the lines that write one are meant
-	orElse  string    // the same, if the goroutine has not just written `field`
-	ran     []*record // the sites that the goroutine has run, the latest last
-	cuts    bool      // of those, one that shortens a slice is meant
-	misses  bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
-	unsaved bool      // that statement is persist(), which may be the job of the callers
-	answers bool      // the code that gets the reply to the stack's call is meant
+	lost     lostField // it was lost in a restart
+	builds   string    // a pattern of fields; the line that gives one to a request is meant
+	request  string    // the kind of that request
+	counts   bool      // the comparison with half of the servers is meant
+	applies  bool      // the sends to applyCh are meant
+	reads    string    // a pattern of fields; the lines that read one are meant
+	field    string    // a pattern of fields; the lines that write one are meant
+	orElse   string    // the same, if the goroutine has not just written `field`
+	ran      []*record // the sites that the goroutine has run, the latest last
+	cuts     bool      // of those, one that shortens a slice is meant
+	misses   bool      // a statement is missing beside that site, so a helper that does several things comes before its caller
+	unsaved  bool      // that statement is persist(), which may be the job of the callers
+	unshared bool      // that statement is a candidate's vote, which has no place in the helper that frees the vote
+	answers  bool      // the code that gets the reply to the stack's call is meant
 
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
@@ -4559,11 +4577,23 @@ func (s source) writers(c clue) []string {
 		if f == nil || !c.misses || c.unsaved && s.callersSave(f) {
 			break
 		}
+		if c.unshared && s.callersOf(f) > 1 && len(s.assignmentsIn(f, clue{field: voteField})) > 0 {
+			continue
+		}
 		if !decidesNothing(f) || len(f.Body.List) > 2 || len(s.fieldsSetIn(f)) > 1 {
 			return append([]string{s.placeAt(f, at)}, s.placesIn(r.Stack)...)
 		}
 	}
 	return s.placesIn(r.Stack)
+}
+
+func (s source) callersOf(helper *ast.FuncDecl) (count int) {
+	for _, f := range s.functions {
+		if calls(f, helper.Name.Name) {
+			count++
+		}
+	}
+	return count
 }
 
 func (s source) fieldsSetIn(f *ast.FuncDecl) (fields []string) {
@@ -4627,7 +4657,16 @@ func (s source) assignments(c clue) []string {
 	if c.field == "" {
 		return nil
 	}
-	return s.nearby(c, func(f *ast.FuncDecl) []string { return s.assignmentsIn(f, c) })
+	return s.nearby(c, func(f *ast.FuncDecl) []string {
+		places := s.assignmentsIn(f, c)
+		// A helper that also serves Snapshot does what the handler has decided.
+		if c.handler == snapshotHandler && len(places) > 0 && s.callersOf(f) > 1 {
+			if call := firstCall(s.functionOf(c), f.Name.Name); call != nil {
+				return append([]string{s.placeIn(s.functionOf(c), call.Pos())}, places...)
+			}
+		}
+		return places
+	})
 }
 
 func (s source) assignmentsIn(f *ast.FuncDecl, c clue) (places []string) {
@@ -4689,8 +4728,16 @@ func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
 		if found == nil && isField(node, name) {
 			found = node
 		}
-		call, isCall := node.(*ast.CallExpr)
-		return found == nil && !(isCall && printName.MatchString(lastName(call.Fun)))
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			if method, ok := node.Fun.(*ast.SelectorExpr); ok && found == nil && isField(method.X, name) {
+				found = method.X
+			}
+			return !printName.MatchString(lastName(node.Fun))
+		case *ast.SelectorExpr:
+			return !isField(node.X, name) // that is another field of the same struct
+		}
+		return found == nil
 	})
 	return found
 }
@@ -4735,7 +4782,7 @@ func (s source) aroundRestart(c clue) []string {
 	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
 		return slices.Concat(s.placesIn(last.Stack), reading, saving)
 	}
-	if c.lost == notReadBack || c.lost == lostSomewhere && saves && !reads {
+	if c.lost == notReadBack || c.lost == lostSomewhere && saves {
 		return append(reading, saving...)
 	}
 	return append(saving, reading...)
@@ -4888,17 +4935,41 @@ func (s source) appliers(c clue) []string {
 	return append(s.writers(c), s.lab.sendsToApplyChannel()...)
 }
 
-func (lab *folder) sendsToApplyChannel() (places []string) {
+// sendsToApplyChannel returns the sends of entries before those of snapshots. One in a goroutine of its own comes first.
+func (lab *folder) sendsToApplyChannel() []string {
+	var unordered, entries, others []string
 	s := lab.source()
 	for _, f := range s.functions {
+		var goEnd token.Pos
 		ast.Inspect(f, func(node ast.Node) bool {
-			if send, ok := node.(*ast.SendStmt); ok && strings.Contains(strings.ToLower(lastName(send.Chan)), "apply") {
-				places = append(places, s.placeIn(f, send.Pos()))
+			if _, starts := node.(*ast.GoStmt); starts {
+				goEnd = node.End()
+			}
+			send, ok := node.(*ast.SendStmt)
+			switch {
+			case !ok || !strings.Contains(strings.ToLower(lastName(send.Chan)), "apply"):
+			case strings.Contains(plain(f.Name.Name), "snap") || isSignal(send.Value):
+				others = append(others, s.placeIn(f, send.Pos()))
+			case send.Pos() < goEnd:
+				unordered = append(unordered, s.placeIn(f, send.Pos()))
+			default:
+				entries = append(entries, s.placeIn(f, send.Pos()))
 			}
 			return true
 		})
 	}
-	return places
+	return slices.Concat(unordered, entries, others)
+}
+
+// isSignal reports whether a sent value only wakes another goroutine.
+func isSignal(value ast.Expr) bool {
+	switch value := value.(type) {
+	case *ast.CompositeLit:
+		return len(value.Elts) == 0
+	case *ast.BasicLit:
+		return true
+	}
+	return lastName(value) == "true"
 }
 
 // ---- play.go
@@ -5007,14 +5078,25 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	switch {
 	case recording == unrecorded || recording == brief && r.failed: // a brief record of a failed run may lack its end
 	case !fitsMemory(records):
-		r.retelling = &retelling{detailed: true, unread: true}
+		r.retelling = &retelling{detailed: true, unread: "its record does not fit into the memory"}
 	default:
 		r.records, err = readRecords(records.Name())
-		if r.retelling = p.lab.interpret(r.records, recording == detailed); recording == detailed {
-			p.mark(&r)
-		}
+		p.retell(&r, recording == detailed)
 	}
 	return r, err
+}
+
+// retell applies the rules. If they fail on some unusual code, the tests' own results still count.
+func (p *player) retell(r *result, detailed bool) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			r.retelling = &retelling{detailed: true, unread: fmt.Sprintf("lab.go has failed to read it (%v); please report this", problem)}
+			r.diagnosis = diagnosis{}
+		}
+	}()
+	if r.retelling = p.lab.interpret(r.records, detailed); detailed {
+		p.mark(r)
+	}
 }
 
 // followClock reads the run's reports of its time until the run ends. If they stop coming, it asks
@@ -5526,15 +5608,16 @@ func (p *player) reportUnnoticed(ctx context.Context, c catch, out *console) (er
 				p.reportFinding(r, again, out)
 			}
 		}
-		p.noteUnread(r)
+		p.reportUnread(r, out)
 	}
 	p.reportUnknown(c.unknown, out)
 	return nil
 }
 
-func (p *player) noteUnread(r result) {
-	if r.retelling.unread {
-		p.tally.LeftOut = joined(p.tally.LeftOut, "the rules in a seed of "+p.test+": its record does not fit into the memory")
+func (p *player) reportUnread(r result, out *console) {
+	if what := "the rules in a seed of " + p.test + ": " + r.retelling.unread; r.retelling.unread != "" && !slices.Contains(p.tally.LeftOut, what) {
+		p.tally.LeftOut = append(p.tally.LeftOut, what)
+		out.line("Left out %s.", what)
 	}
 }
 
@@ -5647,12 +5730,12 @@ func shellWord(word string) string {
 var lastLogIndexName = regexp.MustCompile(`^last(log)?(index|idx)$`)
 
 // termAt also knows the last entry of the server's snapshot.
-func (t *teller) termAt(log raftLog, index int) (term int, known bool) {
+func (t *teller) termAt(s *server, log raftLog, index int) (term int, known bool) {
 	if e, held := log.at(index); held {
 		return e.Term, true
 	}
 	e, known := t.committed[index]
-	return e.Term, known && index == log.base
+	return e.Term, known && (index == log.base || index == s.snapshot.end && index == log.base-1)
 }
 
 // checkRequest is called for each request that a server sends in its term. As long as it leads or asks
@@ -5661,14 +5744,14 @@ func (t *teller) checkRequest(s *server, m *message) {
 	if m.kind == "vote" && s.role == "candidate" {
 		t.checkLastIndex(s, m)
 	}
-	truth, known := t.termAt(s.log, m.index)
+	truth, known := t.termAt(s, s.log, m.index)
 	// Some heartbeats leave these fields empty, and their receivers know that.
 	unused := m.kind == "heartbeat" || m.kind == "append" && m.granted != 0
 	if !known || unused || m.entryTerm == unknown || m.entryTerm == truth || m.kind == "vote" && s.role != "candidate" || t.termIn(s.state) != m.term {
 		return
 	}
 	about, where, why := wrongRequest, requestClue(m, ".term$"), ""
-	if line, wrong := s.snapshot.wrongTerms[m.entryTerm]; wrong && m.index == s.log.base {
+	if line, wrong := s.snapshot.wrongTerms[m.entryTerm]; wrong && m.index == s.snapshot.end {
 		about, where, why = snapshots, line, whyWrongTerm(line)
 	}
 	t.broken(about, where, "%s sends %s that contradicts its own log: entry %d has term %d, not %d%s", s.name, m.handler(), m.index, truth, m.entryTerm, why)
@@ -5701,7 +5784,7 @@ func whyWrongTerm(line clue) string {
 func (t *teller) checkRefusedAppend(s *server, m *message) {
 	before := t.arrived[m]
 	line, term, wrong := s.wrongSnapshotTerm(m.index)
-	if truth, _ := t.termAt(s.log, m.index); wrong && truth == m.entryTerm && m.term == s.term && before.log.base == m.index {
+	if truth, _ := t.termAt(s, s.log, m.index); wrong && truth == m.entryTerm && m.term == s.term && before.log.base == s.log.base {
 		t.broken(snapshots, line, "%s refuses what follows its snapshot: entry %d has term %d, not %d%s", s.name, m.index, truth, term, whyWrongTerm(line))
 	}
 }
@@ -5926,7 +6009,7 @@ type retelling struct {
 	deadlock bool       // some server never releases its lock
 	restarts bool       // some server has restarted
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
-	unread   bool       // the records did not fit into the memory, so nothing was checked
+	unread   string     // why nothing was checked; empty if the records were read
 	unknown  []string   // what was not recognised, such as "the log"
 }
 
@@ -6193,8 +6276,8 @@ func (t *teller) settle(s *server) {
 
 func (t *teller) apply(s *server, r *record) {
 	d, ok := deliveryOf(r)
-	if ok && !d.snapshot && d.index <= s.log.base && r.Text == "" && s.snapshot.lagging != nil {
-		t.suspect(s.snapshot.lagging) // it has applied its placeholder
+	if ok && !d.snapshot {
+		t.checkDelivered(s, d.index, r)
 	}
 	if ok {
 		s.settled = max(s.settled, d.index)
@@ -6203,7 +6286,7 @@ func (t *teller) apply(s *server, r *record) {
 	case !ok || t.commit == "":
 	case d.snapshot && d.index > s.applied:
 		t.install(s, d.index, d.term)
-		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.log.base {
+		if s.applied = d.index; valueOf(s.state.Fields, appliedName) >= s.snapshot.end {
 			s.snapshot.lagging = nil
 		}
 		t.add(s, "note", "applied", d.index, "commit", s.commit, "reason", "the service takes the snapshot")
@@ -6251,14 +6334,14 @@ type rules struct {
 	candidates map[[2]int]bool // by server and term
 	committed  map[int]committedEntry
 	arrived    map[*message]arrival
-	attempts   map[[2]int]*attempt // by leader and follower
-	saves      bool                // a server has called Save
-	voteOnDisk lostField           // what a lost vote would prove
+	attempts   map[search]*attempt
+	saves      bool      // a server has called Save
+	voteOnDisk lostField // what a lost vote would prove
 }
 
 func newRules() rules {
 	return rules{leaders: map[int]*server{}, candidates: map[[2]int]bool{}, committed: map[int]committedEntry{}, arrived: map[*message]arrival{},
-		attempts: map[[2]int]*attempt{}, voteOnDisk: lostSomewhere}
+		attempts: map[search]*attempt{}, voteOnDisk: lostSomewhere}
 }
 
 // checkRepeats finds a follower whose log now ends with a request's last entry, but after that entry's index.
@@ -6277,6 +6360,18 @@ func (t *teller) checkRepeats(s *server, log raftLog, r *record) {
 	if repeated != nil && s.role == "follower" && end.Index > s.log.last() {
 		t.broken(wrongLog, t.clueAt(r, exactly(r.Log)), "%s appends entry %d a second time, as entry %d; a request may arrive twice, so skip the "+
 			"entries that the log already has (figure 2)", s.name, repeated.index+repeated.call.Count, end.Index)
+	}
+}
+
+// checkAuthor finds a server that makes an entry although it does not lead.
+func (t *teller) checkAuthor(s *server, log raftLog, r *record) {
+	e, _ := log.at(log.last())
+	election, leader := t.elections[s.number], t.leaders[s.term]
+	follows := s.role == "follower" && t.voteIn(r) != s.number
+	waits := s.role == "candidate" && election != nil && !election.unclear && election.late == nil && len(election.voters) == 0 && t.peers > 1
+	if t.vote != "" && (follows || waits) && len(s.handling) == 0 && e.Term == s.term && e.Command != "" &&
+		(leader == nil || leader.term == s.term && leader.role == "leader" && !leader.log.covers(e.Index, e.Term)) && !s.entered.deposed {
+		t.broken(wrongLog, t.clueAt(r, exactly(r.Log)), "%s appends a command as entry %d, although it does not lead term %d (figure 2)", s.name, e.Index, s.term)
 	}
 }
 
@@ -6311,8 +6406,8 @@ func (t *teller) checkAcknowledgement(s *server, m *message) {
 	if carried && s.log.covers(last.Index, last.Term) && m.term == s.term && (m.term > s.acknowledgedIn || last.Index > s.acknowledged.Index) {
 		s.acknowledged, s.acknowledgedIn = last, m.term
 	}
-	if m.wrong = t.wrongAcceptance(s, m, true); m.wrong == nil && m.kind == "append" && m.index != unknown {
-		s.owes.commit.owe(t.now, min(m.commit, m.index+m.call.Count, s.log.last()), s.commit)
+	if m.wrong = t.wrongAcceptance(s, m, true); m.wrong == nil {
+		t.noteAccepted(s, m)
 	}
 	t.checkSavedBeforeReply(s, m)
 }
@@ -6369,7 +6464,10 @@ func (t *teller) noteRequest(s *server, m *message) {
 		t.candidates[[2]int{s.number, m.term}] = true
 	}
 	if m.kind == "snapshot" {
-		delete(t.attempts, [2]int{s.number, m.to})
+		delete(t.attempts, search{link{s.number, m.to}, true})
+	}
+	if m.kind == "snapshot" || m.call.Count > 0 {
+		delete(t.attempts, search{link{s.number, m.to}, false})
 	}
 }
 
@@ -6381,8 +6479,8 @@ func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") 
 
 // writeRun writes the trace, and with -page also the page.
 func (p *player) writeRun(file string, retelling *retelling) error {
-	if retelling.unread {
-		return errors.New("there is no trace; play the seed on your own computer")
+	if retelling.unread != "" {
+		return errors.New("there is no trace, because " + retelling.unread)
 	}
 	if len(retelling.events) == 0 {
 		return errors.New("there is no trace, because no Raft has started")
@@ -6582,6 +6680,18 @@ func selected(e ast.Expr) []string {
 	return nil
 }
 
+// written returns those of them that an assignment changes as a whole, or in one element: b and d.
+func written(e ast.Expr) (names []string) {
+	all := selected(e)
+	ast.Inspect(e, func(node ast.Node) bool {
+		if element, ok := node.(*ast.IndexExpr); ok && slices.Contains(all, plain(lastName(element.X))) {
+			names = joined(names, plain(lastName(element.X)))
+		}
+		return true
+	})
+	return joined(names, all[max(0, len(all)-1):]...)
+}
+
 func contains(node ast.Node, is func(ast.Node) bool) (found bool) {
 	ast.Inspect(node, func(inner ast.Node) bool {
 		found = found || inner != nil && is(inner)
@@ -6611,7 +6721,7 @@ func (s *site) describe(statement ast.Stmt) {
 			if len(names) == 0 {
 				continue
 			}
-			s.fields, s.cuts = append(s.fields, names...), s.cuts || contains(value, cutsSlice)
+			s.fields, s.cuts = append(s.fields, written(target)...), s.cuts || contains(value, cutsSlice)
 			if field, ok := target.(*ast.SelectorExpr); ok && len(statement.Lhs) == 1 {
 				s.ofMessage = len(names) == 1 && messageName.MatchString(lastName(field.X))
 			}
@@ -6621,7 +6731,7 @@ func (s *site) describe(statement ast.Stmt) {
 			}
 		}
 	case *ast.IncDecStmt:
-		s.fields = append(s.fields, selected(statement.X)...)
+		s.fields = append(s.fields, written(statement.X)...)
 	case *ast.ExprStmt:
 		call, isCall := statement.X.(*ast.CallExpr)
 		if !isCall {
@@ -6762,17 +6872,20 @@ var (
 // What a server holds of its latest snapshot.
 type ownSnapshot struct {
 	data       int          // record.Snapshot of its last Save
+	end        int          // the index of its last entry
+	installed  *clue        // where it took one from the leader in this life
 	restarted  bool         // it has not saved since its restart
 	unsaved    *clue        // where it took a snapshot without a Save
 	wrongTerms map[int]clue // the lines that gave the snapshot another term than its true one, by that term
 	lagging    *mistake     // lastApplied has not followed the snapshot yet
 }
 
-// A resent snapshot is one that a follower has acknowledged, and the leader has sent nothing else since.
+// A resent snapshot is one that a follower has acknowledged, and the leader has sent no entries since.
 type resent struct {
 	acknowledged *message
 	at           *record
 	times        int
+	answered     bool // since it was last counted
 }
 
 type snapshotRules struct {
@@ -6780,9 +6893,7 @@ type snapshotRules struct {
 	worstResent      *resent
 	resends, movesOn int           // what leaders have sent after an acknowledged snapshot
 	keepingSaves     map[spot]bool // the calls of Save that have passed a snapshot
-	wrongDrop        *mistake      // the first snapshot that has dropped more or fewer entries than it covers
-	dropsRightly     bool
-	appliedFollows   bool // some server has let its lastApplied catch up with a snapshot later
+	appliedFollows   bool          // some server has let its lastApplied catch up with a snapshot later
 }
 
 func newSnapshotRules() snapshotRules {
@@ -6820,27 +6931,30 @@ func (t *teller) followSnapshot(s *server, base int, r *record) {
 		if !slices.Contains(s.waiting, s.save) {
 			s.snapshot.unsaved = t.incompleteChange(r, r.Log, true)
 		} else if t.detailed && s.save.Snapshot == s.snapshot.data && s.save.Snapshot != unknown {
-			t.suspect(t.mistakeNow(snapshots, *where, "%s drops its entries up to %d, but does not pass the new snapshot to Save (§7)", s.name, s.log.base))
+			t.suspect(t.mistakeNow(snapshots, *where, "%s drops its entries up to %d, but does not pass the new snapshot to Save (§7)", s.name, t.snapshotEnd(s, r)))
 		}
 		t.checkSnapshotTerm(s, r, func(path string) clue {
 			written := *t.changeOf(r, path)
 			written.orElse = where.field
 			return written
 		})
+		if s.snapshot.installed = nil; s.snapshots[s.snapshot.end] != 0 {
+			s.snapshot.installed = where
+		}
 	}
 	applied, before := valueOf(r.Fields, appliedName), valueOf(s.state.Fields, appliedName)
 	switch {
 	case applied == unknown:
-	case s.log.base > base && applied < s.log.base && s.snapshots[s.log.base] != 0:
+	case s.log.base > base && applied < s.snapshot.end && s.snapshot.installed != nil:
 		t.noteLagging(s, *t.changeOf(r, r.Log), applied)
-	case s.snapshot.lagging != nil && applied >= s.log.base && (applied > before+1 || applied > s.log.base):
-		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.log.base, nil
+	case s.snapshot.lagging != nil && applied >= s.snapshot.end && (applied > before+1 || applied > s.snapshot.end):
+		t.appliedFollows, s.snapshot.lagging = t.appliedFollows || applied == s.snapshot.end, nil
 	}
 }
 
 func (t *teller) noteLagging(s *server, where clue, applied int) {
 	s.snapshot.lagging = t.mistakeNow(applying, where, "%s has a snapshot up to entry %d, but its lastApplied stays at %d; go on after the snapshot (§7)",
-		s.name, s.log.base, applied)
+		s.name, s.snapshot.end, applied)
 }
 
 // checkOlderSnapshot goes by a field's name, because a log that moves back fits no numbering.
@@ -6858,37 +6972,53 @@ func (t *teller) checkOlderSnapshot(s *server, r *record) {
 	}
 }
 
-// checkNewSnapshot goes by the names, too. A first snapshot may drop or add a placeholder, so a wrong count
-// of entries is suspect only until a later one is right.
+// checkNewSnapshot goes by the names, too. A first snapshot may drop or add a placeholder, so its entries are not counted.
 func (t *teller) checkNewSnapshot(s *server, r *record) {
 	index, old := valueOf(r.Fields, snapshotIndexName), valueOf(s.state.Fields, snapshotIndexName)
 	if index <= old || old == unknown || t.origin != (origin{}) {
 		return
 	}
-	if dropped := s.state.Count - r.Count; dropped == index-old && old > 0 {
-		t.dropsRightly = true
-	} else if dropped != index-old && dropped > 0 && s.snapshots[index] == 0 && t.wrongDrop == nil {
-		t.wrongDrop = t.mistakeNow(snapshots, *t.changeOf(r, r.Log), "%s moves its snapshot from entry %d to %d, but its log gets shorter by %d; the other "+
-			"entries must keep their indexes (§7)", s.name, old, index, dropped)
+	if dropped := s.state.Count - r.Count; dropped != index-old && dropped > 0 && old > 0 && s.snapshots[index] == 0 && s.snapshots[old] == 0 {
+		t.suspect(t.mistakeNow(snapshots, *t.changeOf(r, r.Log), "%s moves its snapshot from entry %d to %d, but its log gets shorter by %d; the other "+
+			"entries must keep their indexes (§7)", s.name, old, index, dropped))
 	}
 	truth, known := t.committed[index]
 	for _, path := range matching(r.Fields, snapshotTermName) {
-		if term := r.Fields.get(path); known && index == s.log.base && term != truth.Term && term > 0 && term != s.state.Fields.get(path) {
+		if term := r.Fields.get(path); known && index == t.snapshotEnd(s, r) && term != truth.Term && term > 0 && term != s.state.Fields.get(path) {
 			t.risked(snapshots, t.clueAt(r, exactly(path)), "%s gives its snapshot up to entry %d the term %d, but that entry has term %d (§7)",
 				s.name, index, term, truth.Term)
 		}
 	}
 }
 
+// snapshotEnd differs from the log's base if logIn has taken a real first entry for a placeholder.
+func (t *teller) snapshotEnd(s *server, r *record) int {
+	if t.log != nil && t.log.firstIn(r) == s.log.base && (t.log.after == 1 || valueOf(r.Fields, snapshotIndexName) == s.log.base-1) {
+		return s.log.base - 1
+	}
+	return s.log.base
+}
+
+// checkDelivered is called for each entry that the service gets.
+func (t *teller) checkDelivered(s *server, index int, r *record) {
+	if index <= s.snapshot.end && r.Text == "" && s.snapshot.lagging != nil {
+		t.suspect(s.snapshot.lagging) // it has applied its placeholder
+	}
+	if where := s.snapshot.installed; where != nil && t.commit != "" && s.applied < s.snapshot.end && index > s.snapshot.end {
+		t.suspect(t.mistakeAt(r, snapshots, *where, "%s sends entry %d to applyCh before the snapshot up to entry %d that it has installed (§7)",
+			s.name, index, s.snapshot.end))
+	}
+}
+
 // checkSnapshotTerm is called when the log has a new base. A wrong value may be one that nobody reads, so
 // it is only noted while another place has the true term.
 func (t *teller) checkSnapshotTerm(s *server, r *record, blame func(path string) clue) {
-	s.snapshot.wrongTerms = map[int]clue{}
-	truth, known := t.committed[s.log.base]
+	s.snapshot.wrongTerms, s.snapshot.end = map[int]clue{}, t.snapshotEnd(s, r)
+	truth, known := t.committed[s.snapshot.end]
 	if !known {
 		return
 	}
-	if len(r.whole) > 0 && t.log.firstIn(r) == s.log.base && r.whole[0].Term != truth.Term {
+	if len(r.whole) > 0 && t.log.firstIn(r) == s.snapshot.end && r.whole[0].Term != truth.Term {
 		s.snapshot.wrongTerms[r.whole[0].Term] = blame(r.Log)
 	}
 	for _, path := range matching(r.Fields, snapshotTermName) {
@@ -6901,7 +7031,7 @@ func (t *teller) checkSnapshotTerm(s *server, r *record, blame func(path string)
 // wrongSnapshotTerm returns the line that gave the snapshot the lowest wrong term, if its last entry is at `index`.
 func (s *server) wrongSnapshotTerm(index int) (where clue, term int, wrong bool) {
 	for one, line := range s.snapshot.wrongTerms {
-		if index == s.log.base && (!wrong || one < term) {
+		if index == s.snapshot.end && (!wrong || one < term) {
 			where, term, wrong = line, one, true
 		}
 	}
@@ -6909,7 +7039,7 @@ func (s *server) wrongSnapshotTerm(index int) (where clue, term int, wrong bool)
 }
 
 func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
-	s.snapshot.restarted, s.snapshot.lagging = true, nil
+	s.snapshot.restarted, s.snapshot.lagging, s.snapshot.installed = true, nil, nil
 	for _, path := range matching(r.Fields, snapshotIndexName) {
 		if s.save == nil || r.Fields.get(path) > 0 || s.save.Fields.get(path) <= 0 || before.Fields.get(path) <= 0 {
 			continue
@@ -6932,7 +7062,7 @@ func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
 			s.snapshot.wrongTerms[term] = where
 		}
 	}
-	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.log.base {
+	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.snapshot.end {
 		where := t.lostIn(s, r, "", notReadBack)
 		where.field, where.orElse = appliedField, commitField
 		t.noteLagging(s, where, applied)
@@ -6945,10 +7075,14 @@ func (t *teller) noteSnapshotReply(s *server, m *message) {
 	follower := t.servers[m.to]
 	switch old := t.resending[way]; {
 	case m.kind == "vote" || m.term != s.term:
+	// Some leaders send their heartbeats apart from their entries, and ignore the replies.
+	case old != nil && m.kind != "snapshot" && m.call.Count == 0 && (m.granted != 0 || t.isTimely(m) && m.index > old.acknowledged.index):
 	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log == nil || !follower.log.covers(m.index, m.entryTerm):
 		delete(t.resending, way)
 	case old == nil || old.acknowledged.term != m.term || old.acknowledged.index != m.index:
-		t.resending[way] = &resent{acknowledged: m, at: t.now}
+		t.resending[way] = &resent{acknowledged: m, at: t.now, answered: true}
+	default:
+		old.answered = true
 	}
 }
 
@@ -6958,10 +7092,11 @@ func (t *teller) noteAfterSnapshot(s *server, m *message) {
 	switch old := t.resending[way]; {
 	case old == nil || old.acknowledged.term != m.term:
 	case m.kind != "snapshot":
-		t.movesOn++
-		delete(t.resending, way)
-	case m.index == old.acknowledged.index && t.now.Time-old.at.Time > longestReaction:
-		t.resends++
+		if t.movesOn++; m.call.Count > 0 {
+			delete(t.resending, way)
+		}
+	case old.answered && m.index == old.acknowledged.index && t.now.Time-old.at.Time > longestReaction:
+		t.resends, old.answered = t.resends+1, false
 		if old.times++; t.worstResent == nil || old.times > t.worstResent.times {
 			t.worstResent = old
 		}
@@ -6975,9 +7110,6 @@ func (t *teller) judgeSnapshots() {
 		m := worst.acknowledged
 		t.keep(t.mistakeAt(worst.at, snapshots, replyClue(m, worst.at), "server %d has acknowledged the snapshot up to entry %d, but %s sends it "+
 			"again and again; after the reply, raise nextIndex and matchIndex (§7)", m.to, m.index, t.servers[m.call.node].name))
-	}
-	if t.wrongDrop != nil && !t.dropsRightly {
-		t.suspect(t.wrongDrop)
 	}
 	for number := 0; number < t.peers && !t.appliedFollows; number++ {
 		if s := t.servers[number]; s != nil && s.snapshot.lagging != nil && (t.lagging == nil || s.snapshot.lagging.time > t.lagging.time) {
@@ -7109,6 +7241,12 @@ func lastName(e ast.Expr) string {
 
 // Finds what a cluster was still waiting for when the run ended. That counts only if the test has failed.
 
+// Some leaders send their heartbeats apart from their entries, so each kind has its own attempt.
+type search struct {
+	link
+	withEntries bool
+}
+
 // An attempt is a leader's search for the place where a follower's log matches its own.
 type attempt struct {
 	term     int
@@ -7125,10 +7263,67 @@ type debt struct {
 	line  *clue // that has raised the commit index
 }
 
-type debts struct{ commit, apply debt }
+type debts struct {
+	commit, apply debt
+	news, entries debt    // its leader owes it the commit index, and entries
+	accepted      *record // its latest reply that has accepted a request
+}
+
+// noteAccepted is called when a follower has accepted a request, and nothing is wrong with that.
+func (t *teller) noteAccepted(s *server, m *message) {
+	if m.kind == "append" && m.index != unknown {
+		s.owes.commit.owe(t.now, min(m.commit, m.index+m.call.Count, s.log.last()), s.commit)
+	}
+	leader := t.servers[m.call.node]
+	if s.owes.accepted = t.now; m.term != leader.term {
+		return
+	}
+	if e, held := leader.log.at(leader.commit); held && e.Term == m.term && m.commit != unknown && m.commit < e.Index && s.log.covers(e.Index, e.Term) {
+		s.owes.news.owe(t.now, e.Index, s.commit)
+	}
+	if e, _ := leader.log.at(leader.log.last()); e.Term == m.term {
+		s.owes.entries.owe(t.now, e.Index, s.log.last())
+	}
+}
+
+// withheld finds a leader whose requests reach a follower, but lack what it needs.
+func (t *teller) withheld(s *server) *mistake {
+	last := s.owes.accepted
+	isOwed := func(d debt, reached int) bool {
+		return t.isOverdue(d, reached) && d.since.rpc.term == last.rpc.term && last.Time-d.since.Time > int64(time.Second)
+	}
+	if d := s.owes.news; isOwed(d, s.commit) && last.rpc.commit < d.index {
+		return t.mistakeAt(last, noReplication, requestClue(last.rpc, "commit"), "server %d has committed entry %d, but its %s to %s still has "+
+			"LeaderCommit %d (figure 2)", last.rpc.call.node, d.index, last.rpc.handler(), s.name, last.rpc.commit)
+	}
+	if d := s.owes.entries; isOwed(d, s.log.last()) && last.rpc.index+last.rpc.call.Count < d.index {
+		return t.mistakeAt(last, noReplication, requestClue(last.rpc, logField), "server %d leads and reaches %s, but does not send it entry %d (figure 2)",
+			last.rpc.call.node, s.name, d.index)
+	}
+	return nil
+}
+
+// endlessTies finds candidates that keep starting their elections together.
+func (t *teller) endlessTies() *mistake {
+	const leastTies = 4
+	var last *message
+	var tied []int // terms
+	for _, m := range t.messages {
+		if m.kind != "vote" && last != nil && m.term >= last.term {
+			tied = nil
+		} else if m.kind == "vote" && m.granted == 0 && m.replyTerm == m.term && t.candidates[[2]int{m.to, m.term}] {
+			last, tied = m, joined(tied, m.term)
+		}
+	}
+	if len(tied) < leastTies || 2*len(tied) <= last.term-tied[0] {
+		return nil
+	}
+	return t.mistakeAt(last.call, noElection, clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$", at: last.call}, "the votes are split in %d terms, "+
+		"and nobody has led since; draw a new random timeout for each election, from a wide range (§5.2)", len(tied))
+}
 
 func (d *debt) owe(r *record, index, reached int) {
-	if d.index <= reached && index > reached {
+	if (d.index <= reached || d.since.rpc.term != r.rpc.term) && index > reached {
 		*d = debt{since: r, index: index}
 	}
 }
@@ -7138,12 +7333,15 @@ func (t *teller) isOverdue(d debt, reached int) bool {
 }
 
 func (t *teller) noteAnswer(s *server, m *message) {
-	way := link{s.number, m.to}
+	way := search{link{s.number, m.to}, m.call.Count > 0}
 	a := t.attempts[way]
 	switch {
 	case m.kind != "append" || m.index == unknown || m.term != s.term || m.replyTerm > m.term:
 	case m.granted != 0:
 		delete(t.attempts, way)
+		if other := t.attempts[search{way.link, true}]; other != nil && m.index >= other.last.index {
+			delete(t.attempts, search{way.link, true})
+		}
 		if last, carried := m.lastEntry(); carried && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
 			s.owes.commit.owe(t.now, last.Index, s.commit)
 		}
@@ -7170,19 +7368,23 @@ func (t *teller) checkProgress() {
 			t.suspect(s.oddNext)
 		}
 		for follower := 0; follower < t.peers; follower++ {
-			t.stall = cmp.Or(t.stall, t.endlessSearch(s, follower))
+			t.stall = cmp.Or(t.stall, t.endlessSearch(s, search{link{number, follower}, true}), t.endlessSearch(s, search{link{number, follower}, false}))
 		}
 	}
 	for number := 0; number < t.peers && t.commit != ""; number++ {
 		if s := t.servers[number]; s != nil {
-			t.stall = cmp.Or(t.stall, t.overdueStep(s))
+			t.stall = cmp.Or(t.stall, t.overdueStep(s), t.withheld(s))
 		}
+	}
+	if ties := t.endlessTies(); ties != nil {
+		t.suspect(ties)
 	}
 }
 
-func (t *teller) endlessSearch(s *server, follower int) *mistake {
+func (t *teller) endlessSearch(s *server, way search) *mistake {
 	const leastRefusals, leastSteps = 5, 20
-	a := t.attempts[link{s.number, follower}]
+	a := t.attempts[way]
+	follower := way.link[1]
 	if a == nil || a.term != s.term || t.end-a.at > int64(3*time.Second) {
 		return nil
 	}
@@ -8642,11 +8844,11 @@ func (t *teller) checkVote(s *server, m *message, candidate int) {
 	}
 	// Another handler may have changed the log before or after this one, so both logs must be newer.
 	newer := func(log raftLog) bool {
-		term, known := t.termAt(log, log.last())
+		term, known := t.termAt(s, log, log.last())
 		return known && m.index != unknown && m.entryTerm != unknown && (term > m.entryTerm || term == m.entryTerm && log.last() > m.index)
 	}
 	if !own && newer(t.arrived[m].log) && newer(s.log) {
-		term, _ := t.termAt(s.log, s.log.last())
+		term, _ := t.termAt(s, s.log, s.log.last())
 		where.reads = lastLogField
 		if line, _, wrong := s.wrongSnapshotTerm(s.log.last()); wrong {
 			where = line
@@ -8692,7 +8894,7 @@ func (t *teller) checkVoteKept(s *server, r *record) {
 // checkRefusedVote finds a refusal without a reason. Correct code may refuse while it hears a leader,
 // so a free vote is only suspected.
 func (t *teller) checkRefusedVote(s *server, m *message) {
-	own, known := t.termAt(s.log, s.log.last())
+	own, known := t.termAt(s, s.log, s.log.last())
 	isBehind := m.entryTerm < own || m.entryTerm == own && m.index < s.log.last()
 	if !known && s.log.last() > 0 || m.index == unknown || m.entryTerm == unknown || isBehind || m.reply.Held || t.termIn(s.state) != m.term ||
 		t.vote == "" || t.leaders[m.term] != nil || t.castVotes[[2]int{s.number, m.term}] {
@@ -10130,11 +10332,15 @@ func (s *server) serve(applyCh reflect.Value) {
 
 func (s *server) takeSnapshot(data []byte) {
 	at := snapshotIn(data)
-	if at.Index <= s.service {
+	if at.Index == s.service || at.Index == 0 {
 		return
 	}
 	// Until 2022, the service asks the Raft before it installs a snapshot.
 	if agrees := s.invoke("CondInstallSnapshot", at.Term, at.Index, data); agrees == nil || agrees[0].Bool() {
+		if at.Index < s.service {
+			stop("server %d takes its service back from entry %d to a snapshot up to entry %d; ignore a snapshot that ends at or before your "+
+				"commit index (§7)", s.id-1, s.service, at.Index)
+		}
 		s.noteSnapshot(at)
 		s.service = at.Index
 	}

@@ -130,7 +130,10 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
 
   std::optional<Trouble> trouble = watcher.first;
   // The watcher's sentence about the same event also gives the reference core's reason.
-  const std::optional<Trouble> proven = first_difference(session, false);
+  std::optional<Trouble> proven = first_difference(session, false);
+  // By figure 2, a leader may wait for its next entry before it goes back. A scenario that ends
+  // while it sets up its situation has not given it one.
+  if (proven && !out.checked && proven->difference == "refused-again") proven.reset();
   const bool differs = proven && (!trouble || proven->event < trouble->event);
   if (differs) {
     trouble = proven;

@@ -117,11 +117,15 @@ func (s *server) serve(applyCh reflect.Value) {
 
 func (s *server) takeSnapshot(data []byte) {
 	at := snapshotIn(data)
-	if at.Index <= s.service {
+	if at.Index == s.service || at.Index == 0 {
 		return
 	}
 	// Until 2022, the service asks the Raft before it installs a snapshot.
 	if agrees := s.invoke("CondInstallSnapshot", at.Term, at.Index, data); agrees == nil || agrees[0].Bool() {
+		if at.Index < s.service {
+			stop("server %d takes its service back from entry %d to a snapshot up to entry %d; ignore a snapshot that ends at or before your "+
+				"commit index (§7)", s.id-1, s.service, at.Index)
+		}
 		s.noteSnapshot(at)
 		s.service = at.Index
 	}
