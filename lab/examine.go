@@ -213,8 +213,8 @@ func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 // proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
 // Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
-	// A follower may commit beyond a request if those entries are from the same leader.
-	if b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
+	// A follower may commit beyond a request if those entries are from the same leader. And it may refuse a late request.
+	if b.Difference == "append-refused" && !b.blocks() || b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
 		return false
 	}
 	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")

@@ -127,6 +127,7 @@ func (t *teller) outcome(s *server, m *message, answered bool) {
 		t.noteReply(s, m)
 		t.noteAnswer(s, m)
 	}
+	t.retrying[t.now.Goroutine] = !answered
 	switch {
 	case m.kind == "" || m.reply == nil || !t.detailed:
 	case answered:

@@ -33,7 +33,11 @@ func (c *cluster) moveOrigin() {
 	// An empty log that ends at -1 has its first entry at 0. The snapshots of such logs are counted either way.
 	asksWithNone := func(m *message) bool { return valueOf(m.call.Fields, entryIndexName) == -1 }
 	sendsSnapshot := func(m *message) bool { return readRequest(m.call.Method, m.call.Fields, false).kind == "snapshot" }
-	if start.Log != "" && start.Count == 0 && slices.ContainsFunc(c.messages, asksWithNone) && !slices.ContainsFunc(c.messages, sendsSnapshot) {
+	savesSnapshot := func(r *record) bool { return r.Snapshot > 0 }
+	hasSnapshots := func() bool {
+		return slices.ContainsFunc(c.messages, sendsSnapshot) || slices.ContainsFunc(c.records, savesSnapshot)
+	}
+	if start.Log != "" && start.Count == 0 && slices.ContainsFunc(c.messages, asksWithNone) && !hasSnapshots() {
 		c.origin.indexes = 1
 	}
 	if c.origin == (origin{}) {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"time"
 )
 
 var matchName = regexp.MustCompile(`^match(ed)?(index|idx|indexes|indices|indexs)?\[\d+\]$`)
@@ -16,6 +17,7 @@ type replies struct {
 	elections map[int]*election // by candidate
 	confirmed map[[3]int]int    // by leader, term and follower: the highest index that a reply has confirmed
 	answered  map[int]*message  // by goroutine: the request whose reply it has last received
+	retrying  map[int]bool      // by goroutine: its last call has failed
 	// A field counts as matchIndex only if a fair share of its new values are confirmed indexes.
 	agreeing, disagreeing int
 	wrongMatch            *mistake
@@ -27,7 +29,8 @@ type replies struct {
 }
 
 func newReplies() replies {
-	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}, raised: map[link]entry{}}
+	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{},
+		retrying: map[int]bool{}, raised: map[link]entry{}}
 }
 
 func (t *teller) noteReply(s *server, m *message) {
@@ -159,4 +162,13 @@ func matchPaths(fields numbers) (paths []string) {
 		paths = append(paths, fmt.Sprintf("%s%d]", all[0][:len(all[0])-2], i))
 	}
 	return paths
+}
+
+// Correct code may give up on a call. None does so this soon.
+const shortestPatience = int64(35 * time.Millisecond)
+
+// isTimely reports whether the caller must heed the reply that is arriving. A goroutine that tries
+// again after a loss may have been given up meanwhile.
+func (t *teller) isTimely(m *message) bool {
+	return !t.retrying[t.now.Goroutine] && t.now.Time-m.call.Time < shortestPatience
 }

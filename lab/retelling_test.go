@@ -252,3 +252,37 @@ func TestRecordsThatBreakTheRulesCodeAreLeftOutByName(t *testing.T) {
 		t.Error(printed.String())
 	}
 }
+
+// Server 0 leads term 1, and goes on although a reply has term 2.
+func TestOnlyAReplyThatTheCallerStillAwaitsMustBeHeeded(t *testing.T) {
+	for _, retries := range []bool{false, true} {
+		s := started()
+		s.state("state", "0", 1, 0)
+		s.state("state", "1", 2, -1)
+		call := func(id int) {
+			s.add(record{Kind: "call", Server: "0", To: "1", ID: id, Method: "Raft.AppendEntries", Fields: numbered(map[string]int{"Term": 1})})
+		}
+		if retries {
+			call(1)
+			s.add(record{Kind: "loss", Server: "0", ID: 1})
+		}
+		call(2)
+		s.add(record{Kind: "arrival", Server: "1", ID: 2})
+		s.add(record{Kind: "reply", Server: "1", ID: 2, Fields: numbered(map[string]int{"Term": 2, "Success?": 0})})
+		s.add(record{Kind: "return", Server: "0", ID: 2})
+		call(3)
+		if s.records[len(s.records)-1].Time = 1e8; (s.retelling().risks == nil) != retries {
+			t.Errorf("it retries: %t, the risks: %v", retries, s.retelling().risks)
+		}
+	}
+}
+
+func TestAVoteMayBeReplacedByTheLeaderBeforeARestart(t *testing.T) {
+	s := started()
+	s.state("state", "0", 1, 0)
+	s.request("0", "RequestVote", map[string]int{"Term": 1}, nil, func() { s.state("state", "1", 1, 0) })
+	s.state("state", "1", 1, 2)
+	s.add(record{Kind: "crash", Server: "1"})
+	s.state("start", "1", 1, 2)
+	s.expectNoAccusation(t)
+}

@@ -5,7 +5,6 @@ package main
 import (
 	"regexp"
 	"slices"
-	"time"
 )
 
 var (
@@ -138,7 +137,12 @@ func (t *teller) checkNewSnapshot(s *server, r *record) {
 
 // snapshotEnd differs from the log's base if logIn has taken a real first entry for a placeholder.
 func (t *teller) snapshotEnd(s *server, r *record) int {
-	if t.log != nil && t.log.firstIn(r) == s.log.base && (t.log.after == 1 || valueOf(r.Fields, snapshotIndexName) == s.log.base-1) {
+	if t.log == nil || s.log.base == 0 || t.log.firstIn(r) != s.log.base {
+		return s.log.base
+	}
+	named := valueOf(r.Fields, snapshotIndexName)
+	isFirstEntry := s.log.base == 1 && named != 1 && len(r.whole) > 0 && r.whole[0].Command != ""
+	if t.log.after == 1 || named == s.log.base-1 || isFirstEntry {
 		return s.log.base - 1
 	}
 	return s.log.base
@@ -207,7 +211,7 @@ func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
 			s.snapshot.wrongTerms[term] = where
 		}
 	}
-	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.snapshot.end {
+	if applied := valueOf(r.Fields, appliedName); applied != unknown && max(0, applied) < s.snapshot.end {
 		where := t.lostIn(s, r, "", notReadBack)
 		where.field, where.orElse = appliedField, commitField
 		t.noteLagging(s, where, applied)
@@ -222,7 +226,7 @@ func (t *teller) noteSnapshotReply(s *server, m *message) {
 	case m.kind == "vote" || m.term != s.term:
 	// Some leaders send their heartbeats apart from their entries, and ignore the replies.
 	case old != nil && m.kind != "snapshot" && m.call.Count == 0 && (m.granted != 0 || t.isTimely(m) && m.index > old.acknowledged.index):
-	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log == nil || !follower.log.covers(m.index, m.entryTerm):
+	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log != nil && !follower.log.covers(m.index, m.entryTerm):
 		delete(t.resending, way)
 	case old == nil || old.acknowledged.term != m.term || old.acknowledged.index != m.index:
 		t.resending[way] = &resent{acknowledged: m, at: t.now, answered: true}
@@ -262,9 +266,3 @@ func (t *teller) judgeSnapshots() {
 		}
 	}
 }
-
-// Correct code may give up on a call. None does so this soon.
-const shortestPatience = int64(35 * time.Millisecond)
-
-// isTimely reports whether the caller must heed the reply that is arriving.
-func (t *teller) isTimely(m *message) bool { return t.now.Time-m.call.Time < shortestPatience }

@@ -1722,8 +1722,8 @@ func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
 // proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
 // Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
 func (b behaviour) proves() bool {
-	// A follower may commit beyond a request if those entries are from the same leader.
-	if b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
+	// A follower may commit beyond a request if those entries are from the same leader. And it may refuse a late request.
+	if b.Difference == "append-refused" && !b.blocks() || b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
 		return false
 	}
 	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
@@ -1925,6 +1925,7 @@ func (t *teller) outcome(s *server, m *message, answered bool) {
 		t.noteReply(s, m)
 		t.noteAnswer(s, m)
 	}
+	t.retrying[t.now.Goroutine] = !answered
 	switch {
 	case m.kind == "" || m.reply == nil || !t.detailed:
 	case answered:
@@ -4098,7 +4099,11 @@ func (c *cluster) moveOrigin() {
 	// An empty log that ends at -1 has its first entry at 0. The snapshots of such logs are counted either way.
 	asksWithNone := func(m *message) bool { return valueOf(m.call.Fields, entryIndexName) == -1 }
 	sendsSnapshot := func(m *message) bool { return readRequest(m.call.Method, m.call.Fields, false).kind == "snapshot" }
-	if start.Log != "" && start.Count == 0 && slices.ContainsFunc(c.messages, asksWithNone) && !slices.ContainsFunc(c.messages, sendsSnapshot) {
+	savesSnapshot := func(r *record) bool { return r.Snapshot > 0 }
+	hasSnapshots := func() bool {
+		return slices.ContainsFunc(c.messages, sendsSnapshot) || slices.ContainsFunc(c.records, savesSnapshot)
+	}
+	if start.Log != "" && start.Count == 0 && slices.ContainsFunc(c.messages, asksWithNone) && !hasSnapshots() {
 		c.origin.indexes = 1
 	}
 	if c.origin == (origin{}) {
@@ -4574,8 +4579,11 @@ func (s source) writers(c clue) []string {
 	}
 	for _, at := range r.Stack {
 		f := s.functionAt(at)
-		if f == nil || !c.misses || c.unsaved && s.callersSave(f) {
+		if f == nil || !c.misses {
 			break
+		}
+		if c.unsaved && (!hasRaft(f) || decidesNothing(f) && s.callersSave(f)) {
+			continue
 		}
 		if c.unshared && s.callersOf(f) > 1 && len(s.assignmentsIn(f, clue{field: voteField})) > 0 {
 			continue
@@ -4605,32 +4613,22 @@ func (s source) fieldsSetIn(f *ast.FuncDecl) (fields []string) {
 	return fields
 }
 
-// callersSave reports whether some caller of a helper calls persist right after it.
-func (s source) callersSave(helper *ast.FuncDecl) bool {
-	const mostLines = 2
-	return slices.ContainsFunc(s.functions, func(f *ast.FuncDecl) bool {
-		called := -mostLines
-		return contains(f, func(node ast.Node) bool {
-			call, isCall := node.(*ast.CallExpr)
-			if isCall && lastName(call.Fun) == helper.Name.Name {
-				called = s.set.Position(call.Pos()).Line
-			}
-			return isCall && strings.HasPrefix(plain(lastName(call.Fun)), "persist") && s.set.Position(call.Pos()).Line-called <= mostLines
-		})
-	})
-}
-
 // nearby visits the clue's functions, then those that they call, then the callers of a stack's function,
 // and so on, until `search` has found something. Without a function, it visits all but the handlers.
 func (s source) nearby(c clue, search func(*ast.FuncDecl) []string) (places []string) {
 	first := s.functionOf(c)
 	if first == nil {
+		var ofSnapshots []string // these set the same fields, but seldom wrongly
 		for _, f := range s.functions {
-			if c.handler == "" && c.stack == nil && !isHandler(f) && f.Name.Name != "Make" && !calls(f, "Decode") {
+			switch {
+			case c.handler != "" || c.stack != nil || isHandler(f) || f.Name.Name == "Make" || calls(f, "Decode"):
+			case strings.Contains(plain(f.Name.Name), "snap"):
+				ofSnapshots = append(ofSnapshots, search(f)...)
+			default:
 				places = append(places, search(f)...)
 			}
 		}
-		return places
+		return append(places, ofSnapshots...)
 	}
 	seen := []*ast.FuncDecl{first}
 	places = search(first)
@@ -4720,72 +4718,6 @@ func (s source) readers(c clue) []string {
 		})
 		return places
 	})
-}
-
-// firstUse returns where a function first names such a field, except to print it.
-func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
-	ast.Inspect(f, func(node ast.Node) bool {
-		if found == nil && isField(node, name) {
-			found = node
-		}
-		switch node := node.(type) {
-		case *ast.CallExpr:
-			if method, ok := node.Fun.(*ast.SelectorExpr); ok && found == nil && isField(method.X, name) {
-				found = method.X
-			}
-			return !printName.MatchString(lastName(node.Fun))
-		case *ast.SelectorExpr:
-			return !isField(node.X, name) // that is another field of the same struct
-		}
-		return found == nil
-	})
-	return found
-}
-
-// undoesReading reports whether a site comes after the call that reads the disk.
-func (s source) undoesReading(one site) bool {
-	f, reader := s.functionAt(one.spot), s.first(func(f *ast.FuncDecl) bool { return calls(f, "Decode") })
-	if f == nil || reader == nil {
-		return false
-	}
-	call := firstCall(f, reader.Name.Name)
-	return call != nil && s.set.Position(call.Pos()).Line < one.line
-}
-
-// aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
-func (s source) aroundRestart(c clue) []string {
-	if c.lost == notLost {
-		return nil
-	}
-	name := regexp.MustCompile(c.field)
-	// side returns where the first function that calls `method` names the field, or else that call.
-	side := func(method string) (places []string, names bool) {
-		for _, f := range s.functions {
-			if at := firstCall(f, method); at != nil && len(places) == 0 {
-				if field := firstUse(f, name); field != nil {
-					at, names = field, true
-				}
-				places = []string{s.placeIn(f, at.Pos())}
-			}
-		}
-		return places, names
-	}
-	saving, saves := side("Encode")
-	reading, reads := side("Decode")
-	if line := s.lineOf(c); line != "" {
-		saving = append(saving, line)
-	}
-	if c.orElse != "" && !reads { // it belongs beside the line that restores a similar field
-		return append(s.writers(clue{field: c.orElse, ran: c.ran, misses: true}), reading...)
-	}
-	// The last write before the start is to blame if the reader names the field: it may undo the reading.
-	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
-		return slices.Concat(s.placesIn(last.Stack), reading, saving)
-	}
-	if c.lost == notReadBack || c.lost == lostSomewhere && saves {
-		return append(reading, saving...)
-	}
-	return append(saving, reading...)
 }
 
 // lineOf returns the place itself. It looks past a wrapper, such as the skeleton's sendRequestVote.
@@ -4970,6 +4902,100 @@ func isSignal(value ast.Expr) bool {
 		return true
 	}
 	return lastName(value) == "true"
+}
+
+// ---- places_of_restarts.go
+
+// Finds the lines that save a field and read it back, and the function that should have called persist.
+
+// firstUse returns where a function first names such a field, except to print it.
+func firstUse(f *ast.FuncDecl, name *regexp.Regexp) (found ast.Node) {
+	ast.Inspect(f, func(node ast.Node) bool {
+		if found == nil && isField(node, name) {
+			found = node
+		}
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			if method, ok := node.Fun.(*ast.SelectorExpr); ok && found == nil && isField(method.X, name) {
+				found = method.X
+			}
+			return !printName.MatchString(lastName(node.Fun))
+		case *ast.SelectorExpr:
+			return !isField(node.X, name) // that is another field of the same struct
+		}
+		return found == nil
+	})
+	return found
+}
+
+// undoesReading reports whether a site comes after the call that reads the disk.
+func (s source) undoesReading(one site) bool {
+	f, reader := s.functionAt(one.spot), s.first(func(f *ast.FuncDecl) bool { return calls(f, "Decode") })
+	if f == nil || reader == nil {
+		return false
+	}
+	call := firstCall(f, reader.Name.Name)
+	return call != nil && s.set.Position(call.Pos()).Line < one.line
+}
+
+// aroundRestart returns the lines that save a field and read it back. The side that has lost it comes first.
+func (s source) aroundRestart(c clue) []string {
+	if c.lost == notLost {
+		return nil
+	}
+	name := regexp.MustCompile(c.field)
+	// side returns where the first function that calls `method` names the field, or else that call.
+	side := func(method string) (places []string, names bool) {
+		for _, f := range s.functions {
+			if at := firstCall(f, method); at != nil && len(places) == 0 {
+				if field := firstUse(f, name); field != nil {
+					at, names = field, true
+				}
+				places = []string{s.placeIn(f, at.Pos())}
+			}
+		}
+		return places, names
+	}
+	saving, saves := side("Encode")
+	reading, reads := side("Decode")
+	if line := s.lineOf(c); line != "" {
+		saving = append(saving, line)
+	}
+	if c.orElse != "" && !reads { // it belongs beside the line that restores a similar field
+		return append(s.writers(clue{field: c.orElse, ran: c.ran, misses: true}), reading...)
+	}
+	// The last write before the start is to blame if the reader names the field: it may undo the reading.
+	if last := s.lastWrite(c); last != nil && reads && (c.lost == notReadBack || saves) && s.undoesReading(s.lab.sites[last.ID]) {
+		return slices.Concat(s.placesIn(last.Stack), reading, saving)
+	}
+	if c.lost == notReadBack || c.lost == lostSomewhere && saves {
+		return append(reading, saving...)
+	}
+	return append(saving, reading...)
+}
+
+// hasRaft reports whether a function could call persist. A method of the log cannot.
+func hasRaft(f *ast.FuncDecl) bool {
+	isRaft := func(node ast.Node) bool {
+		name, ok := node.(*ast.Ident)
+		return ok && name.Name == "Raft"
+	}
+	return f.Recv != nil && contains(f.Recv, isRaft) || contains(f.Type, isRaft)
+}
+
+// callersSave reports whether some caller of a helper calls persist right after it.
+func (s source) callersSave(helper *ast.FuncDecl) bool {
+	const mostLines = 2
+	return slices.ContainsFunc(s.functions, func(f *ast.FuncDecl) bool {
+		called := -mostLines
+		return contains(f, func(node ast.Node) bool {
+			call, isCall := node.(*ast.CallExpr)
+			if isCall && lastName(call.Fun) == helper.Name.Name {
+				called = s.set.Position(call.Pos()).Line
+			}
+			return isCall && strings.HasPrefix(plain(lastName(call.Fun)), "persist") && s.set.Position(call.Pos()).Line-called <= mostLines
+		})
+	})
 }
 
 // ---- play.go
@@ -5388,6 +5414,7 @@ type replies struct {
 	elections map[int]*election // by candidate
 	confirmed map[[3]int]int    // by leader, term and follower: the highest index that a reply has confirmed
 	answered  map[int]*message  // by goroutine: the request whose reply it has last received
+	retrying  map[int]bool      // by goroutine: its last call has failed
 	// A field counts as matchIndex only if a fair share of its new values are confirmed indexes.
 	agreeing, disagreeing int
 	wrongMatch            *mistake
@@ -5399,7 +5426,8 @@ type replies struct {
 }
 
 func newReplies() replies {
-	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{}, raised: map[link]entry{}}
+	return replies{elections: map[int]*election{}, confirmed: map[[3]int]int{}, answered: map[int]*message{},
+		retrying: map[int]bool{}, raised: map[link]entry{}}
 }
 
 func (t *teller) noteReply(s *server, m *message) {
@@ -5531,6 +5559,15 @@ func matchPaths(fields numbers) (paths []string) {
 		paths = append(paths, fmt.Sprintf("%s%d]", all[0][:len(all[0])-2], i))
 	}
 	return paths
+}
+
+// Correct code may give up on a call. None does so this soon.
+const shortestPatience = int64(35 * time.Millisecond)
+
+// isTimely reports whether the caller must heed the reply that is arriving. A goroutine that tries
+// again after a loss may have been given up meanwhile.
+func (t *teller) isTimely(m *message) bool {
+	return !t.retrying[t.now.Goroutine] && t.now.Time-m.call.Time < shortestPatience
 }
 
 // ---- report.go
@@ -6993,7 +7030,12 @@ func (t *teller) checkNewSnapshot(s *server, r *record) {
 
 // snapshotEnd differs from the log's base if logIn has taken a real first entry for a placeholder.
 func (t *teller) snapshotEnd(s *server, r *record) int {
-	if t.log != nil && t.log.firstIn(r) == s.log.base && (t.log.after == 1 || valueOf(r.Fields, snapshotIndexName) == s.log.base-1) {
+	if t.log == nil || s.log.base == 0 || t.log.firstIn(r) != s.log.base {
+		return s.log.base
+	}
+	named := valueOf(r.Fields, snapshotIndexName)
+	isFirstEntry := s.log.base == 1 && named != 1 && len(r.whole) > 0 && r.whole[0].Command != ""
+	if t.log.after == 1 || named == s.log.base-1 || isFirstEntry {
 		return s.log.base - 1
 	}
 	return s.log.base
@@ -7062,7 +7104,7 @@ func (t *teller) checkRestoredSnapshot(s *server, before, r *record) {
 			s.snapshot.wrongTerms[term] = where
 		}
 	}
-	if applied := valueOf(r.Fields, appliedName); applied != unknown && applied < s.snapshot.end {
+	if applied := valueOf(r.Fields, appliedName); applied != unknown && max(0, applied) < s.snapshot.end {
 		where := t.lostIn(s, r, "", notReadBack)
 		where.field, where.orElse = appliedField, commitField
 		t.noteLagging(s, where, applied)
@@ -7077,7 +7119,7 @@ func (t *teller) noteSnapshotReply(s *server, m *message) {
 	case m.kind == "vote" || m.term != s.term:
 	// Some leaders send their heartbeats apart from their entries, and ignore the replies.
 	case old != nil && m.kind != "snapshot" && m.call.Count == 0 && (m.granted != 0 || t.isTimely(m) && m.index > old.acknowledged.index):
-	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log == nil || !follower.log.covers(m.index, m.entryTerm):
+	case m.kind != "snapshot" || !m.acceptsSnapshot() || !t.isTimely(m) || t.log != nil && !follower.log.covers(m.index, m.entryTerm):
 		delete(t.resending, way)
 	case old == nil || old.acknowledged.term != m.term || old.acknowledged.index != m.index:
 		t.resending[way] = &resent{acknowledged: m, at: t.now, answered: true}
@@ -7117,12 +7159,6 @@ func (t *teller) judgeSnapshots() {
 		}
 	}
 }
-
-// Correct code may give up on a call. None does so this soon.
-const shortestPatience = int64(35 * time.Millisecond)
-
-// isTimely reports whether the caller must heed the reply that is arriving.
-func (t *teller) isTimely(m *message) bool { return t.now.Time-m.call.Time < shortestPatience }
 
 // ---- source.go
 
