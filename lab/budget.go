@@ -6,8 +6,8 @@ package main
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -18,7 +18,8 @@ const (
 	plentyOfSeeds = 100
 )
 
-var slowTest = regexp.MustCompile(`Churn|Figure8Unreliable`)
+// The slowest comes last.
+var slowTests = []string{"UnreliableChurn", "Figure8Unreliable", "ReliableChurn"}
 
 // A share is what one test has got so far.
 type share struct {
@@ -28,6 +29,8 @@ type share struct {
 	spent          time.Duration
 	unknown        []string
 }
+
+func (s *share) isNamed(part string) bool { return strings.Contains(s.test, part) }
 
 func (s *share) failed() bool { return len(s.row.FailedSeeds) > 0 }
 
@@ -119,13 +122,11 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 	for _, p := range players {
 		shares = append(shares, &share{player: p, row: tally.addTest(p.test, p.suspicion() != "")})
 	}
-	// With one run at a time, a slow test would keep the others from their first seed.
+	// The slow tests must not keep the others from their first seed.
 	order := slices.Clone(shares)
-	if o.jobs == 1 {
-		slices.SortStableFunc(order, func(a, b *share) int {
-			return cmp.Compare(len(slowTest.FindString(a.test)), len(slowTest.FindString(b.test)))
-		})
-	}
+	slices.SortStableFunc(order, func(a, b *share) int {
+		return cmp.Compare(slices.IndexFunc(slowTests, a.isNamed), slices.IndexFunc(slowTests, b.isNamed))
+	})
 	turns, running, played := make(chan turn, o.jobs), 0, 0
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()

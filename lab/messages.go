@@ -28,7 +28,7 @@ func (m *message) read(numbered map[string]int) {
 	m.to = numbered[m.call.To]
 	m.replyTerm, m.granted = unknown, unknown
 	if m.reply != nil {
-		m.replyTerm, m.granted = valueOf(m.reply.Fields, termName), valueOf(m.reply.Fields, grantedName)
+		m.replyTerm, m.granted = valueOf(m.reply.Fields, termName), valueOf(m.reply.Fields, grantedName, okName)
 	}
 }
 

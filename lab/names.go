@@ -88,7 +88,8 @@ var (
 	prevIndexName = regexp.MustCompile(`^pre.*(index|idx)$|(index|idx)before`)
 	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
 	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
-	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
+	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|accept(ed)?)\?$`)
+	okName        = regexp.MustCompile(`^(is)?ok\?$`) // beside one of those, it only says that the call has arrived
 	voteName      = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
 	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
 )

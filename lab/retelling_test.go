@@ -286,3 +286,12 @@ func TestAVoteMayBeReplacedByTheLeaderBeforeARestart(t *testing.T) {
 	s.state("start", "1", 1, 2)
 	s.expectNoAccusation(t)
 }
+
+func TestOkIsTheAnswerOnlyIfNoOtherFieldIs(t *testing.T) {
+	for want, fields := range []map[string]int{{"Ok?": 1, "VoteGranted?": 0}, {"Ok?": 1}} {
+		m := message{call: &record{}, reply: &record{Fields: numbered(fields)}}
+		if m.read(map[string]int{}); m.granted != want {
+			t.Errorf("%v: %d", fields, m.granted)
+		}
+	}
+}

@@ -352,7 +352,8 @@ const (
 	plentyOfSeeds = 100
 )
 
-var slowTest = regexp.MustCompile(`Churn|Figure8Unreliable`)
+// The slowest comes last.
+var slowTests = []string{"UnreliableChurn", "Figure8Unreliable", "ReliableChurn"}
 
 // A share is what one test has got so far.
 type share struct {
@@ -362,6 +363,8 @@ type share struct {
 	spent          time.Duration
 	unknown        []string
 }
+
+func (s *share) isNamed(part string) bool { return strings.Contains(s.test, part) }
 
 func (s *share) failed() bool { return len(s.row.FailedSeeds) > 0 }
 
@@ -453,13 +456,11 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 	for _, p := range players {
 		shares = append(shares, &share{player: p, row: tally.addTest(p.test, p.suspicion() != "")})
 	}
-	// With one run at a time, a slow test would keep the others from their first seed.
+	// The slow tests must not keep the others from their first seed.
 	order := slices.Clone(shares)
-	if o.jobs == 1 {
-		slices.SortStableFunc(order, func(a, b *share) int {
-			return cmp.Compare(len(slowTest.FindString(a.test)), len(slowTest.FindString(b.test)))
-		})
-	}
+	slices.SortStableFunc(order, func(a, b *share) int {
+		return cmp.Compare(slices.IndexFunc(slowTests, a.isNamed), slices.IndexFunc(slowTests, b.isNamed))
+	})
 	turns, running, played := make(chan turn, o.jobs), 0, 0
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
@@ -3538,7 +3539,7 @@ func (m *message) read(numbered map[string]int) {
 	m.to = numbered[m.call.To]
 	m.replyTerm, m.granted = unknown, unknown
 	if m.reply != nil {
-		m.replyTerm, m.granted = valueOf(m.reply.Fields, termName), valueOf(m.reply.Fields, grantedName)
+		m.replyTerm, m.granted = valueOf(m.reply.Fields, termName), valueOf(m.reply.Fields, grantedName, okName)
 	}
 }
 
@@ -3924,7 +3925,8 @@ var (
 	prevIndexName = regexp.MustCompile(`^pre.*(index|idx)$|(index|idx)before`)
 	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
 	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
-	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
+	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|accept(ed)?)\?$`)
+	okName        = regexp.MustCompile(`^(is)?ok\?$`) // beside one of those, it only says that the call has arrived
 	voteName      = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
 	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
 )
@@ -9739,7 +9741,7 @@ func (s *server) receive(m message) {
 func (s *server) reply(to message, fields numbers, answer []byte) {
 	// A reply may carry the term from before the request. That does no harm.
 	m := message{Type: replyTypes[to.Type], From: s.id, To: to.From, Term: max(to.Term, valueOf(fields, termName)), RPC: rpc{ID: to.RPC.ID, Data: answer}}
-	granted := valueOf(fields, grantedName)
+	granted := valueOf(fields, grantedName, okName)
 	if granted == unknown {
 		granted = s.agreed(to, m.Term)
 	}
@@ -13461,7 +13463,8 @@ var (
 	prevIndexName = regexp.MustCompile(` + "`" + `^pre.*(index|idx)$|(index|idx)before` + "`" + `)
 	prevTermName  = regexp.MustCompile(` + "`" + `^pre.*term$|termbefore` + "`" + `)
 	commitName    = regexp.MustCompile(` + "`" + `commit(t?ed)?(index|idx|id)?$` + "`" + `)
-	grantedName   = regexp.MustCompile(` + "`" + `^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$` + "`" + `)
+	grantedName   = regexp.MustCompile(` + "`" + `^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|accept(ed)?)\?$` + "`" + `)
+	okName        = regexp.MustCompile(` + "`" + `^(is)?ok\?$` + "`" + `) // beside one of those, it only says that the call has arrived
 	voteName      = regexp.MustCompile(` + "`" + `^voted?(for|to)?(id)?$` + "`" + `)
 	preVoteName   = regexp.MustCompile(` + "`" + `^(is)?pre.*\?$` + "`" + `)
 )

@@ -89,8 +89,8 @@ void Acknowledgements::see(const sim::NodeView& leader, const sim::Position& at,
     const std::optional<Index> before = std::exchange(peer.match, match);
     if (match <= peer.most || match <= before.value_or(Index{})) continue;
     const bool outlived = !before && match == peer.old_match;
-    // Some programs begin with the index of their snapshot, where the paper has 0.
-    if (!before && match == leader.snapshot_index) continue;
+    // Some programs keep each match at least at the index of their snapshot. That commits nothing.
+    if (match == leader.snapshot_index) continue;
     Difference out{.at = at, .evidence = at, .node = leader.id, .peer = view.node};
     out.cite = "figure 2";
     if (outlived) {

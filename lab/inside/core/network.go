@@ -183,7 +183,7 @@ func (s *server) receive(m message) {
 func (s *server) reply(to message, fields numbers, answer []byte) {
 	// A reply may carry the term from before the request. That does no harm.
 	m := message{Type: replyTypes[to.Type], From: s.id, To: to.From, Term: max(to.Term, valueOf(fields, termName)), RPC: rpc{ID: to.RPC.ID, Data: answer}}
-	granted := valueOf(fields, grantedName)
+	granted := valueOf(fields, grantedName, okName)
 	if granted == unknown {
 		granted = s.agreed(to, m.Term)
 	}
