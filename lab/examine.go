@@ -44,7 +44,7 @@ var (
 	// may keep a conflicting entry if it refuses the request, as some do with the first one of a new term.
 	doubtful = regexp.MustCompile(`with its answer to call|keeps another entry`)
 	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
-	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* … )?(server \d+ [a-z])`)
+	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* […/] )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
 	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
 )

@@ -59,7 +59,7 @@ type wrongStep struct {
 var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
 	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry, snapshots}, clue{lost: lostSomewhere, field: "snap"}}},
 	{"I already voted", votingHint}, {"(vote-once)", votingHint}, {"all its entries in", appendHint}, {"servers commit nothing", commitHint},
-	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler, reads: lastIndexName.String()}}},
+	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler}}},
 	{"gives its snapshot the term", hint{[]topic{snapshots}, clue{handler: "^snapshot$", field: "term$"}}}}
 
 // By the names of Raftarium's differences from Raft's rules.

@@ -44,8 +44,9 @@ func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
 
 // checkNeedlessElection is called when a server starts an election.
 func (t *teller) checkNeedlessElection(s *server) {
+	const belowAnyTimeout = int64(100 * time.Millisecond)
 	b := s.beats
-	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > belowAnyTimeout || t.now.Time-b.first.reply.Time < longestGap {
 		return
 	}
 	t.needlessElections++

@@ -1554,7 +1554,7 @@ var (
 	// may keep a conflicting entry if it refuses the request, as some do with the first one of a new term.
 	doubtful = regexp.MustCompile(`with its answer to call|keeps another entry`)
 	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
-	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* … )?(server \d+ [a-z])`)
+	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* […/] )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
 	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
 )
@@ -2793,7 +2793,7 @@ type wrongStep struct {
 var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint.clue}}, {"is older than mine", logCheckHint},
 	{"with the votes of", hint{[]topic{twoLeaders, lateVote}, countingHint.clue}}, {"without its snapshot", hint{[]topic{lostEntry, snapshots}, clue{lost: lostSomewhere, field: "snap"}}},
 	{"I already voted", votingHint}, {"(vote-once)", votingHint}, {"all its entries in", appendHint}, {"servers commit nothing", commitHint},
-	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler, reads: lastIndexName.String()}}},
+	{"takes its service back", hint{[]topic{snapshots}, clue{handler: snapshotHandler}}},
 	{"gives its snapshot the term", hint{[]topic{snapshots}, clue{handler: "^snapshot$", field: "term$"}}}}
 
 // By the names of Raftarium's differences from Raft's rules.
@@ -7829,8 +7829,9 @@ func (t *teller) noteHeartbeat(s *server, m *message, resets bool) {
 
 // checkNeedlessElection is called when a server starts an election.
 func (t *teller) checkNeedlessElection(s *server) {
+	const belowAnyTimeout = int64(100 * time.Millisecond)
 	b := s.beats
-	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > longestGap || t.now.Time-b.first.reply.Time < longestGap {
+	if b.count < 3 || b.last.term != s.term-1 || s.entered.learned || t.now.Time-b.last.reply.Time > belowAnyTimeout || t.now.Time-b.first.reply.Time < longestGap {
 		return
 	}
 	t.needlessElections++
