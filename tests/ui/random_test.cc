@@ -8,6 +8,7 @@
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/support/words/server_names.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/same_moment.h"
@@ -78,8 +79,8 @@ class RandomUser {
       case Opened::kPuzzle:
         return open_file(file_in("puzzles", ".md"));
       case Opened::kTrace:
-        return open_file(in_source_tree(rng_.below(2) == 0 ? "assets/own-raft.jsonl"
-                                                           : "tests/ui/lab.jsonl"));
+        return open_file(
+            in_source_tree(rng_.below(2) == 0 ? "assets/own-raft.jsonl" : "tests/ui/lab.jsonl"));
       case Opened::kDrawn:
         EXPECT_TRUE(h_.app().files().play_scenario(
             drawn::boot_lines(drawn::random_drawing(rng_.next(), 1 + rng_.below(7))) + "tick 30\n",
@@ -252,6 +253,7 @@ class RandomUser {
     if (open == nullptr) return "";
     if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
     const explain::TraceRun* trace = h_.app().playback().run().trace();
+    const words::ServerNumbers numbers(h_.app().playback().run().first_server());
     const Result<why::Answer> fresh = trace != nullptr ? why::answer(*trace, open->question)
                                                        : why::answer(h_.session(), open->question);
     const bool same =

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/support/words/server_names.h"
 
 namespace ui {
 
@@ -21,6 +22,7 @@ const std::string& branch_name(const session::Session& session) {
 }
 
 Result<why::Answer> answer_in(Run& run, const why::Question& question) {
+  const words::ServerNumbers numbers(run.first_server());
   const explain::TraceRun* trace = run.trace();
   return trace != nullptr ? why::answer(*trace, question) : why::answer(*run.session(), question);
 }
