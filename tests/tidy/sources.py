@@ -1,5 +1,6 @@
 """The project's files, and their text without what a compiler ignores. Shared by the checks."""
 
+import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,15 +23,12 @@ def files(root, *suffixes, below=("",)):
     """Paths relative to `root`, sorted, of all files with one of the suffixes below the given folders."""
     found = set()
     for folder in below:
-        top = Path(root) / folder
-        for path in top.rglob("*") if top.is_dir() else []:
-            relative = path.relative_to(root)
-            if any(SKIPPED_FOLDERS.match(part) for part in relative.parts[:-1]):
-                continue
-            if path.name == ".git":
-                continue  # in a worktree a file: it says where the repository lies on this machine
-            if path.is_file() and not path.is_symlink() and (not suffixes or path.suffix in suffixes):
-                found.add(relative.as_posix())
+        for place, folders, names in os.walk(Path(root) / folder):
+            folders[:] = [name for name in folders if not SKIPPED_FOLDERS.match(name)]
+            # In a worktree, .git is a file that says where the repository lies on this machine.
+            for path in (Path(place, name) for name in names if name != ".git"):
+                if (not suffixes or path.suffix in suffixes) and path.is_file() and not path.is_symlink():
+                    found.add(path.relative_to(root).as_posix())
     return sorted(found)
 
 
