@@ -62,10 +62,23 @@ PARTS = [
 ]
 
 
+def keep(night: Sequence[Part], arguments: Sequence[str], results: Results) -> int:
+    known = [part.name for part in night]
+    if not arguments or not arguments[0].strip() or arguments[0] in known or not set(arguments[1:]) <= set(known):
+        print(f"usage: scripts/night --keep REASON [PART...]. The parts are: {', '.join(map(repr, known))}.", file=sys.stderr)
+        return 1
+    reason, *names = arguments
+    kept = results.carry_over([part for part in night if not names or part.name in names], reason)
+    print(f"These parts keep their results: {', '.join(kept)}." if kept else "No such part has passed with other code, so nothing was kept.")
+    return 0
+
+
 def main(night: Sequence[Part], arguments: Sequence[str], results: Results) -> int:
     if arguments and arguments[0] == "--status":
         results.print_status(night)
         return 0
+    if arguments and arguments[0] == "--keep":
+        return keep(night, arguments[1:], results)
     if arguments:
         return parts.main(night, arguments, watcher=results)
     names = results.still_to_run(night)

@@ -1,43 +1,64 @@
 """Keeps the result of each part of the night with its commit, so that a night can go on after it was stopped."""
 
+import fcntl
 import hashlib
 import json
 import os
+import re
 import subprocess
 import sys
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Sequence
 
 from parts import ROOT, Outcome, Part
 
+# CI checks these with each commit. Lessons and puzzles are a part of the program.
+DOCUMENT = re.compile(rb"docs/.*|[A-Z]+\.md|(?!lessons|puzzles).*/README\.md")
+
 
 @dataclass(frozen=True)
 class Version:
-    """What is in the checkout. `changes` is a hash of all that is not committed, and empty if there is nothing."""
+    """What is in the checkout."""
 
     commit: str = ""  # empty outside of git
-    changes: str = ""
+    changes: str = ""  # not empty if more than documents differ from the commit
+    code: str = ""  # a hash of all files but the documents; empty if it is not known
 
     def __str__(self) -> str:
         return (self.commit[:8] or "unknown") + ("+changes" if self.changes else "")
 
-    def is_same(self, other: "Version") -> bool:
-        return bool(self.commit) and self == other
+    def has_code_of(self, other: "Version") -> bool:
+        return bool(self.code) and self.code == other.code
+
+
+def git(root: Path, *arguments: str) -> bytes:
+    try:
+        return subprocess.run(["git", "--no-optional-locks", *arguments], cwd=root, capture_output=True, check=True).stdout
+    except (OSError, subprocess.CalledProcessError):
+        return b""
 
 
 def version_of(root: Path) -> Version:
-    def git(*arguments: str) -> bytes:
-        try:
-            return subprocess.run(["git", "--no-optional-locks", *arguments], cwd=root, capture_output=True, check=True).stdout
-        except (OSError, subprocess.CalledProcessError):
-            return b""
+    def code_files(*arguments: str) -> set[bytes]:
+        return {name for name in git(root, *arguments, "-z").split(b"\0") if name and not DOCUMENT.fullmatch(name)}
 
-    changes = git("diff", "--binary", "HEAD")
-    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0"):
+    commit = git(root, "rev-parse", "HEAD").decode().strip()
+    if not commit:
+        return Version()
+    untracked = code_files("ls-files", "--others", "--exclude-standard")
+    code = hashlib.sha256()
+    for name in sorted(code_files("ls-files") | untracked):
         file = root / os.fsdecode(name)
-        changes += name + (file.read_bytes() if file.is_file() else b"")
-    return Version(git("rev-parse", "HEAD").decode().strip(), hashlib.sha256(changes).hexdigest() if changes else "")
+        if file.is_file():
+            code.update(name + bytes([os.access(file, os.X_OK)]) + hashlib.sha256(file.read_bytes()).digest())
+    return Version(commit, "not committed" if untracked or code_files("diff", "HEAD", "--name-only") else "", code.hexdigest())
+
+
+def first_checkout(root: Path) -> Path:
+    """The checkout to which `git worktree add` has added this one, or else this one."""
+    shared = root / os.fsdecode(git(root, "rev-parse", "--git-common-dir").strip())
+    return shared.parent if shared.name == ".git" else root
 
 
 @dataclass
@@ -46,6 +67,16 @@ class Result:
     outcome: Outcome = field(default_factory=Outcome)
     not_run: str = ""  # why the part has no outcome
     finished: bool = True
+    kept_for: Version = Version()  # a later version, whose changes cannot affect the part
+    kept_because: str = ""
+
+    def counts_for(self, now: Version) -> bool:
+        return self.version.has_code_of(now) or self.kept_for.has_code_of(now)
+
+    def age(self, now: Version) -> str:
+        if self.version.has_code_of(now):
+            return "" if self.version.commit == now.commit else "only documents differ"
+        return f"kept at {self.kept_for}: {self.kept_because}" if self.counts_for(now) else "not this version"
 
     def state(self) -> str:
         if self.not_run:
@@ -62,33 +93,49 @@ class Result:
 
 
 class Results:
-    """Writes its file after each change, so a kill loses only the part that was running."""
+    """Writes its file after each change, so a kill loses only the part that was running. All checkouts of a clone share the file."""
 
     def __init__(self, root: Path = ROOT) -> None:
-        self.root, self.file = root, root / "build/night/results.json"
-        self.of: dict[str, Result] = {}
+        self.root, self.file = root, first_checkout(root) / "build/night/results.json"
+        self.of = self.read()
+
+    def read(self) -> dict[str, Result]:
         try:
-            self.of = {name: Result(Version(**one["version"]), Outcome(**one["outcome"]), one["not_run"], one["finished"])
-                       for name, one in json.loads(self.file.read_text(encoding="utf-8")).items()}
+            return {name: Result(Version(**one["version"]), Outcome(**one["outcome"]), one["not_run"], one["finished"],
+                                 Version(**one.get("kept_for", {})), one.get("kept_because", ""))
+                    for name, one in json.loads(self.file.read_text(encoding="utf-8")).items()}
         except FileNotFoundError:
-            pass
+            return {}
         except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
             print(f"Cannot read {self.file} ({error}), so no part counts as run.", file=sys.stderr)
+            return {}
 
     def keep(self, part: Part, result: Result) -> None:
-        self.of[part.name] = result
         self.file.parent.mkdir(parents=True, exist_ok=True)
-        new = self.file.with_suffix(f".{os.getpid()}.new")
-        new.write_text(json.dumps({name: asdict(one) for name, one in self.of.items()}, indent=1), encoding="utf-8")
-        new.replace(self.file)
+        with self.file.with_suffix(".lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            self.of = self.of | self.read() | {part.name: result}
+            new = self.file.with_suffix(".new")
+            new.write_text(json.dumps({name: asdict(one) for name, one in self.of.items()}, indent=1), encoding="utf-8")
+            new.replace(self.file)
+
+    def carry_over(self, parts: Sequence[Part], reason: str) -> list[str]:
+        """Lets the parts that have passed with other code count for this version. Returns their names."""
+        now = version_of(self.root)
+        earlier = {name: one for name, one in self.of.items() if one.state() == "passed" and one.version.code and not one.counts_for(now)}
+        carried = [part for part in parts if part.name in earlier]
+        for part in carried:
+            reasons = "; ".join(filter(None, [earlier[part.name].kept_because, reason]))
+            self.keep(part, replace(earlier[part.name], kept_for=now, kept_because=reasons))
+        return [part.name for part in carried]
 
     def began(self, part: Part) -> None:
         self.keep(part, Result(version_of(self.root), not_run="it has begun, and was stopped or still runs", finished=False))
 
     def ended(self, part: Part, outcome: Outcome) -> None:
         before = self.of[part.name].version
-        # If the checkout has changed meanwhile, the result belongs to neither version.
-        version = before if before == version_of(self.root) else Version(before.commit, "while it ran")
+        # If the code has changed meanwhile, the result belongs to neither version.
+        version = before if before.code == version_of(self.root).code else Version(before.commit, "while it ran")
         self.keep(part, Result(version, outcome))
 
     def blocked(self, part: Part, broken: Sequence[str]) -> None:
@@ -97,7 +144,7 @@ class Results:
     def still_to_run(self, parts: Sequence[Part]) -> list[str]:
         """The parts that have no result for this version. Once all have one, those that have not passed."""
         now = version_of(self.root)
-        done = {name for name, one in self.of.items() if one.finished and one.version.is_same(now)}
+        done = {name for name, one in self.of.items() if one.finished and one.counts_for(now)}
         return ([part.name for part in parts if part.name not in done]
                 or [part.name for part in parts if self.of[part.name].state() != "passed"])
 
@@ -110,7 +157,6 @@ class Results:
             if result is None:
                 rows.append(f"{part.name:<{width}}not run")
                 continue
-            other = "" if result.version.is_same(now) else "not this version"
-            remark = "; ".join(filter(None, [other, result.remark()]))
+            remark = "; ".join(filter(None, [result.age(now), result.remark()]))
             rows.append(f"{part.name:<{width}}{result.state():<9}{str(result.version):<18}{remark}".rstrip())
         sys.stdout.write("\n".join(rows) + "\n")  # at once, so that `| head` cannot end it halfway

@@ -44,8 +44,12 @@ class Night(unittest.TestCase):
         return subprocess.run(["git", "-c", "user.name=T", "-c", "user.email=t@example.org", *arguments], cwd=self.root,
                               capture_output=True, text=True, check=True).stdout
 
-    def commit(self):
-        self.git("commit", "--allow-empty", "-m", "a commit")
+    def commit(self, name="a.cc"):
+        (self.root / name).parent.mkdir(exist_ok=True)
+        with (self.root / name).open("a") as file:
+            file.write("more")
+        self.git("add", ".")
+        self.git("commit", "-m", "a commit")
         self.head = self.git("rev-parse", "HEAD")[:8]
 
     def command(self, *arguments):
@@ -96,6 +100,38 @@ class Night(unittest.TestCase):
             (self.root / "new.cc").write_text(text)
             self.assertEqual(self.night()[:2], everything)
         self.assertEqual(self.status()[0], f"good passed {self.head}+changes")
+
+    def test_a_change_of_documents_keeps_the_results_and_one_of_a_lesson_does_not(self):
+        self.night()
+        first = self.head
+        for name in ("docs/guide.md", "README.md", "tests/README.md"):
+            self.commit(name)
+        self.assertEqual(self.status()[0], f"good passed {first} only documents differ")
+        self.assertEqual(self.night()[:2], (0, ["lab"]))
+        self.commit("lessons/01-first.md")
+        self.assertEqual(self.status()[0], f"good passed {first} not this version")
+
+    def test_after_a_fix_only_passed_parts_can_be_kept_and_the_status_says_why(self):
+        (self.build / "broken").touch()
+        self.night()
+        first = self.head
+        (self.build / "broken").unlink()
+        self.commit()
+        for wrong in ([], [" "], ["good"], ["a reason", "goods"]):
+            self.assertEqual(self.night("--keep", *wrong)[:2], (1, []))
+        self.assertEqual(self.night("--keep", "the fix is in bad", "good", "bad", "slow")[:2], (0, []))
+        self.assertEqual(self.night()[:2], (0, ["lab", "bad", "after", "last"]))
+        self.assertEqual(self.status()[0], f"good passed {first} kept at {self.head}: the fix is in bad")
+        self.commit()
+        self.assertEqual(self.status()[0], f"good passed {first} not this version")
+
+    def test_a_second_checkout_adds_to_the_results_of_the_first(self):
+        self.night("good")
+        second = self.build / "second"
+        self.git("worktree", "add", "--detach", str(second))
+        (second / "build").mkdir()
+        subprocess.run([*self.command()[:-1], second, "last"], capture_output=True, check=True)
+        self.assertEqual(self.status()[::5], [f"good passed {self.head}", f"last passed {self.head}"])
 
     def test_a_damaged_file_counts_as_nothing(self):
         (self.build / "night").mkdir()
