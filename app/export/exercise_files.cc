@@ -246,8 +246,8 @@ Result<std::string> exercises_moodle(const ExerciseSet& set) {
         questions += moodle_question(set.problems[i], i, pictures);
     }
     if (questions.empty()) continue;
-    xml += tag("question",
-               tag("category", element("text", "", "$course$/top/Raft/" + std::string(kind))),
+    // With a context such as "$course$", Moodle 5 would ignore the bank that the teacher chose.
+    xml += tag("question", tag("category", element("text", "", "top/Raft/" + std::string(kind))),
                attribute("type", "category")) +
            questions;
   }

@@ -81,6 +81,8 @@ class Exercises(CliCase):
         problems = {f"{one['kind']} {one['number']}": one for one in self.problems("--count", "8", "--moodle", self.path("m.xml"))}
         questions = ElementTree.parse(self.path("m.xml")).findall("question[@type='multichoice']")
         self.assertEqual(len(questions), 8)
+        self.assertEqual({one.text for one in ElementTree.parse(self.path("m.xml")).findall("question/category/text")},
+                         {f"top/Raft/{one['kind']}" for one in problems.values()})
         for question in questions:
             self.same_question(problems[question.findtext("name/text")], question.findtext("questiontext/text"),
                                [(one.findtext("text"), one.get("fraction") == "100", one.findtext("feedback/text"))

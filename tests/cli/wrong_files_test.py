@@ -33,7 +33,7 @@ COMMANDS = [
     ("link @", RUN, "folder"),
     ("core calls @", RUN, "folder"),
     ("shot @ out.png", RUN + " t.jsonl l.md z.md i.txt", "folder h.jsonl"),
-    ("export @ --json out.json", RECORDING + " l.md y.playlist", " ".join(set(KINDS) - {"z.md"})),
+    ("export @ --json out.json", RUN + " l.md y.playlist", " ".join(set(KINDS) - {"z.md"})),
     ("export @ --article out.html", "l.md z.md", "folder"),
     ("lesson play @ --text", "l.md z.md", NO_TEXT),
     ("lesson check @", "l.md z.md y.playlist folder", NO_TEXT),
@@ -106,8 +106,8 @@ class WrongFiles(CliCase):
     def test_the_whole_sentences(self):
         for line, error in (
                 ("link t.jsonl", "t.jsonl: is a trace, but raftarium link takes a recording or a scenario; raftarium view reads it"),
-                ("export s.scenario --json out.json", "s.scenario: is a scenario, but raftarium export takes a recording, a lesson or a "
-                 "playlist; raftarium run --record OUT.raftrec makes a recording of it"),
+                ("replay s.scenario", "s.scenario: is a scenario, but raftarium replay takes a recording; "
+                 "raftarium run --record OUT.raftrec makes a recording of it"),
                 ("view --check r.raftrec", "r.raftrec: is a recording, but raftarium view takes a trace; raftarium export --trace OUT.jsonl makes a "
                  "trace of it"),
                 ("run more.scenario --onto t.jsonl", "t.jsonl: is a trace, but the option --onto takes a recording; raftarium view reads it"),

@@ -52,6 +52,18 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(done.stderr.count(b"\n"), 1, done.stderr)
         self.assertEqual(sorted(os.listdir(self.folder.name)), before)
 
+    def test_a_scenario_gives_what_its_recording_gives(self):
+        self.assertEqual(self.export("played.json", recording=case.TOUR), self.export("recorded.json"))
+        self.assertEqual(self.export("played.png", "--at", "9", recording=case.TOUR), self.export("recorded.png", "--at", "9"))
+
+    def test_a_scenario_is_exported_with_a_violation_but_not_if_it_stops_early(self):
+        for name, text, code in (("violates", "mistake ack-before-sync on\nuntil leader any\nput x 1\ntick 9\n", 0),
+                                 ("stops", "expect leader any\n", 7), ("wrong", "tock\n", 1)):
+            with open(self.path(name + ".scenario"), "w", encoding="utf-8") as file:
+                file.write(text)
+            self.assertTrue(case.call("export", file.name, "--svg", self.path(name + ".svg"), expect=code).stderr, name)
+            self.assertEqual(os.path.exists(self.path(name + ".svg")), code == 0)
+
     def test_png(self):
         for view in ("ring", "sequence", "logs"):
             data = self.export(f"{view}.png", "--view", view, "--at", "tick:20", "--size", "801x601")
@@ -212,9 +224,9 @@ for line in sys.stdin:
         self.refused(2, "", "--png", self.path("no/such/folder.png"))
         self.refused(2, "is not a regular file", "--png", self.folder.name)
         self.refused(2, "is not a regular file", "--gif", self.folder.name)
-        done = case.call("export", case.TOUR, "--png", out, expect=2)
+        done = case.call("export", __file__, "--png", out, expect=2)
         self.assertFalse(os.path.exists(out))
-        self.assertIn("tour.scenario", done.stderr.decode())
+        self.assertIn("files_test.py", done.stderr.decode())
 
     def test_what_is_there_stays_if_it_fails(self):
         out = self.path("kept.json")

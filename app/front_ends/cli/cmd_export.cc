@@ -138,7 +138,24 @@ Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
   return {std::move(played->session), Exit::kOk};
 }
 
-// `file` is a recording, a lesson, or the number or name of a lesson that comes with the program.
+bool names_scenario(const std::string& file) { return files::ending_of(file) == ".scenario"; }
+
+// A run that violates a property is worth showing. One that has stopped early is not the scenario.
+Opened play_for_export(const std::string& scenario) {
+  Opened opened = open_run(scenario, session::AtEnd{}, "");
+  if (opened.exit == Exit::kUsage || opened.exit == Exit::kFile || opened.exit == Exit::kFailed)
+    opened.session.reset();
+  if (!opened.session) return opened;
+  // Played again, it gives the same bytes as its recording.
+  StatusLine progress;
+  auto replayed = session::Session::replay(opened.session->recording(), session::AtEnd{},
+                                           progress.percent("replaying"));
+  if (!replayed) return {std::nullopt, fail(replay_exit(replayed.error()), replayed.error())};
+  return {*std::move(replayed), Exit::kOk};
+}
+
+// `file` is a recording, a scenario, a lesson, or the number or name of a lesson that comes with
+// the program.
 Opened open_for_export(const std::string& file, const std::optional<std::string>& lesson_path,
                        exporter::Options& options, const lesson::Scene* in_lecture = nullptr) {
   if (lesson_path) {
@@ -147,7 +164,8 @@ Opened open_for_export(const std::string& file, const std::optional<std::string>
     return play_story(std::move(loaded.parsed), {}, options, in_lecture);
   }
   options.name = std::filesystem::path(file).stem().string();
-  Opened opened = open_recording(file, session::AtEnd{});
+  Opened opened =
+      names_scenario(file) ? play_for_export(file) : open_recording(file, session::AtEnd{});
   if (!opened.session || options.format != exporter::Format::kSlides) return opened;
   const session::Recording recording = opened.session->recording();
   const auto text = story::draft(recording, {});
@@ -164,12 +182,13 @@ std::optional<std::string> lesson_named(const std::string& file) {
   return path ? std::optional(*path) : std::nullopt;
 }
 
-// A scene that is neither a lesson nor a recording gets a page with its title.
+// A scene that is no lesson, recording or scenario gets a page with its title.
 Opened open_scene(const lesson::Playlist& playlist, const lesson::Scene& scene,
                   exporter::Options& options) {
   const std::string path = scene.file.empty() ? "" : lesson::path_of(playlist, scene);
   if (files::names_lesson(path)) return open_for_export(path, path, options, &scene);
-  if (files::ending_of(path) == ".raftrec") return open_for_export(path, std::nullopt, options);
+  if (files::ending_of(path) == ".raftrec" || names_scenario(path))
+    return open_for_export(path, std::nullopt, options);
   options.story = std::make_shared<story::Outline>(story::Outline{.title = scene.title});
   Result<session::Session> fresh = session::Session::start({});
   if (!fresh) return {std::nullopt, fail(Exit::kFailed, fresh.error())};

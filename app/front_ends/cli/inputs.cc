@@ -40,7 +40,7 @@ std::vector<Takes> table_of_inputs() {
       {"core calls", {kRecording, kScenario}, kScenario},
       {"shot", {kRecording, kScenario, kTrace, kLesson, kPuzzle, kInteraction}, kScenario},
       {"export", {kLesson}, kUnknown, 1, "--article"},
-      {"export", {kRecording, kLesson, kPlaylist}, kRecording},
+      {"export", {kRecording, kScenario, kLesson, kPlaylist}, kRecording},
       {"lesson play", {kLesson, kPuzzle}},
       {"lesson check", {kLesson, kPuzzle, kPlaylist, kFolder}, kLesson, kEveryArgument},
       {"lesson report", {kHandIn, kLesson, kFolder}, kHandIn, kEveryArgument},

@@ -68,7 +68,7 @@ constexpr std::string_view kStopNames =
 
 constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},
-    OptionSpec{"--json", "", "print the result as JSON (docs/step.md)"},
+    OptionSpec{"--json", "", "print the result as JSON (docs/formats.md)"},
     OptionSpec{"--hits", "STOP", "instead, list all events that this stop hits"},
     OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and reports its lines"},
     OptionSpec{"--source", "DIR", "also print the lines of your source in this folder that ran"},
@@ -92,7 +92,7 @@ constexpr std::string_view kLogForms =
     "  a term that is not given is open; this gives one:  n1 in term 7: 1 1 4\n";
 
 constexpr std::array kLogsOptions = {
-    OptionSpec{"--json", "", "print the answers as JSON (docs/logs.md)"},
+    OptionSpec{"--json", "", "print the answers as JSON (docs/formats.md)"},
     OptionSpec{"--witness", "OUT.scenario",
                "write a run that ends in these logs; OUT.md gets it as a lesson"},
     OptionSpec{"--of", "WHAT", "let the witness show \"elect n2\", \"commit 3:2\" or \"lose 3:2\""},
@@ -110,12 +110,12 @@ constexpr std::array kExercisesOptions = {
     OptionSpec{"--key", "OUT", "write the key to this PDF or .html file, and not with the sheets"},
     OptionSpec{"--moodle", "OUT.xml", "write questions in Moodle XML"},
     OptionSpec{"--qti", "OUT.zip", "write a quiz in QTI 1.2, for Canvas"},
-    OptionSpec{"--json", "OUT", "write the problems as JSON (docs/logs.md)"},
+    OptionSpec{"--json", "OUT", "write the problems as JSON (docs/formats.md)"},
 };
 
 constexpr std::array kWhyOptions = {
     OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
-    OptionSpec{"--json", "", "print the answer as JSON (docs/why.md)"},
+    OptionSpec{"--json", "", "print the answer as JSON (docs/formats.md)"},
     OptionSpec{"--out", "RUN.scenario", "write a run in which the missing thing happens"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node and in the search"},
 };
@@ -353,7 +353,7 @@ constexpr std::array kCommands = {
     CommandSpec{"shot", "FILE OUT.png", "draw a picture of the window, without a display",
                 "raftarium shot crash.raftrec --at tick:30 --size 1280x800 crash.png", kShotOptions,
                 2, 2, shot_command},
-    CommandSpec{"export", "FILE.raftrec|LESSON|PLAYLIST --FORMAT OUT",
+    CommandSpec{"export", "FILE.raftrec|FILE.scenario|LESSON|PLAYLIST --FORMAT OUT",
                 "write a page, slides, a picture, a film, or the run as data",
                 "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,
                 export_command},
