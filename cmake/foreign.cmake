@@ -71,6 +71,8 @@ function(common_from_sources sources)
   c_files_in(files ${sources}/zlib adler32 compress crc32 deflate infback inffast inflate inftrees trees uncompr zutil)
   foreign_library(zlib ZLIB::ZLIB ${files})
   target_include_directories(zlib SYSTEM PUBLIC ${sources}/zlib)
+  # Since Xcode 16.3, this version takes a Mac for one of the 1990s, and would define fdopen as NULL.
+  target_compile_definitions(zlib PRIVATE $<$<BOOL:${APPLE}>:fdopen=fdopen>)
 
   foreign_library(md4c PkgConfig::MD4C ${sources}/md4c/src/md4c.c)
   target_include_directories(md4c SYSTEM PUBLIC ${sources}/md4c/src)

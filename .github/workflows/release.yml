@@ -1,5 +1,5 @@
-# For a tag such as v0.3.0: publishes the downloads, the browser edition, the npm package and the Debian package, as a release and a site.
-# The jobs that may write run none of the project's code. docs/testing.md names the settings that the site needs.
+# For a tag such as v0.4.0: publishes the downloads, the browser edition, the npm package and the Debian package, as a release and a site.
+# The jobs that may write run none of the project's code. docs/building.md names the settings that the site needs.
 name: Release
 
 on:
@@ -7,6 +7,9 @@ on:
     tags: ['v*']
 
 permissions: {}
+
+env:
+  RAFTARIUM_SITE: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
 
 jobs:
   test:
@@ -40,7 +43,7 @@ jobs:
       # scripts/npm also builds the page. It comes first, because the others include the page.
       - name: Build the page and the packages
         run: |
-          scripts/npm --address "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+          scripts/npm --address "$RAFTARIUM_SITE"
           scripts/package
           RAFTARIUM_KEEP_PAGE=1 scripts/release windows
           RAFTARIUM_KEEP_PAGE=1 scripts/release linux

@@ -23,12 +23,15 @@ fetch_from_debian() {
 prepare_source() {
   case $1 in
     re2)
-      # Debian leaves out the tables that RE2 generates from Unicode's data.
-      cd re2 && perl -pi -e 's|^_UNICODE_DIR = .*|_UNICODE_DIR = "../../unicode-data/usr/share/unicode"|' unicode.py &&
-        perl make_perl_groups.pl >perl_groups.cc && python3 -B make_unicode_casefold.py >unicode_casefold.cc &&
-        python3 -B make_unicode_groups.py >unicode_groups.cc
+      # Debian leaves out the tables that RE2 generates from Unicode's data. The module six would only download that data,
+      # and a Mac lacks it. With -S, Python has no such modules here, either.
+      cd re2 && perl -pi -e 's|^_UNICODE_DIR = .*|_UNICODE_DIR = "../../unicode-data/usr/share/unicode"|; s|^from six.*||' unicode.py &&
+        perl make_perl_groups.pl >perl_groups.cc && python3 -BS make_unicode_casefold.py >unicode_casefold.cc &&
+        python3 -BS make_unicode_groups.py >unicode_groups.cc
       ;;
-    sqlite3) ./configure --disable-tcl --disable-shared && make sqlite3.c ;; # the one file that everybody compiles
+    # sqlite3.c is the one file that everybody compiles. A Mac's disk ignores case, so VERSION would replace the header <version>.
+    sqlite3) ./configure --disable-tcl --disable-shared && make sqlite3.c && rm VERSION ;;
+    mingw-w64) rm -rf mingw-w64-* ;; # only its notices are needed
     # A Mac without a graphics card, such as a virtual one, has only Apple's software renderer.
     glfw) perl -pi -e 's|addAttrib\(NSOpenGLPFAAccelerated\);|// Changed for Raftarium: a software renderer will do.|' src/nsgl_context.m ;;
   esac
@@ -36,13 +39,14 @@ prepare_source() {
 
 # ensure_sources FOLDER NAME...: unpacks each to FOLDER/NAME, unless it is there. Ends with 2 if one cannot be had.
 ensure_sources() {
-  local sources=$1 name hash path folder
+  local sources=$1 name hash path folder recipe
   shift
+  recipe=$(sed -n '/^prepare_source/,/^}/p' "${BASH_SOURCE[0]}" | cksum)
   mkdir -p "$sources"
   for name; do
     read -r _ hash path < <(grep "^$name " "${root:?}/scripts/sources.txt")
     folder=$sources/$name
-    [[ -f $folder/.sha256 && $(<"$folder/.sha256") == "$hash" ]] && continue
+    [[ -f $folder/.sha256 && $(<"$folder/.sha256") == "$hash $recipe" ]] && continue
     say "Fetching ${path##*/}"
     rm -rf "$folder" "$folder.archive"
     fetch_from_debian "$path" "$folder.archive" || die 2 "${path##*/} could not be fetched; is there a network?"
@@ -57,7 +61,7 @@ ensure_sources() {
       ar p "$folder.archive" data.tar.xz | tar -xJf - -C "$folder"
     fi
     (cd "$folder" && prepare_source "$name") >"$folder.log" 2>&1 || die 2 "$name could not be prepared; see $folder.log"
-    echo "$hash" >"$folder/.sha256"
+    echo "$hash $recipe" >"$folder/.sha256"
   done
 }
 
@@ -68,13 +72,25 @@ ensure_web_sources() {
   ln -sfn /usr/include/{xxhash.h,nlohmann,stb} "$sources/headers/"
 }
 
-# All of scripts/sources.txt, in build/pinned.
+# What the downloads of all systems need, in build/pinned.
 ensure_release_sources() {
   local sources=$root/build/pinned
   # shellcheck disable=SC2046  # one word for each name
-  ensure_sources "$sources" unicode-data $(awk '$1 != "#" {print $1}' "$root/scripts/sources.txt")
+  ensure_sources "$sources" unicode-data $(awk '$1 != "#" && $1 != "mingw-w64" {print $1}' "$root/scripts/sources.txt")
   mkdir -p "$sources/headers"
   ln -sfn ../xxhash/xxhash.h ../json/single_include/nlohmann ../stb "$sources/headers/"
+}
+
+# configure_microhttpd PRESET OPTION...: libmicrohttpd finds out for itself what a POSIX system has.
+configure_microhttpd() {
+  local folder=$root/build/$1/microhttpd
+  shift
+  [[ -f $folder/MHD_config.h ]] && return 0
+  say "Configuring libmicrohttpd"
+  mkdir -p "$folder"
+  (cd "$folder" && "$root/build/pinned/libmicrohttpd/configure" "$@" --disable-{https,curl,doc,examples,nls} \
+    --disable-{bauth,dauth,postprocessor,httpupgrade,shared}) >"$folder.log" 2>&1 ||
+    die 2 "libmicrohttpd could not be configured; see $folder.log"
 }
 
 # ensure_conda NAME ARGUMENTS OF micromamba...: programs from conda-forge, in build/tools/NAME.
