@@ -1,7 +1,7 @@
 # The headers here are the same for all systems. Each system's folder has their sources.
 if(EMSCRIPTEN)
   # A browser starts no programs, and has no fonts or dialogs that it would lend.
-  raftarium_library(os posix/files.cc posix/system.cc system_fonts_none.cc web/system.cc)
+  raftarium_library(os paths.cc posix/files.cc posix/system.cc system_fonts_none.cc web/system.cc)
   return()
 endif()
 
@@ -14,8 +14,8 @@ if(WIN32)
   set_target_properties(raftarium_terminal PROPERTIES OUTPUT_NAME raftarium SUFFIX .com)
   target_link_libraries(raftarium_terminal PRIVATE raftarium_warnings)
 else()
-  set(sources posix/chooser.cc posix/chooser_program.cc posix/files.cc posix/http.cc posix/interrupts.cc posix/library.cc
-    posix/process.cc posix/sockets.cc posix/spawn.cc posix/system.cc)
+  set(sources posix/chooser.cc posix/chooser_program.cc posix/files.cc posix/finder.cc posix/http.cc posix/interrupts.cc
+    posix/library.cc posix/process.cc posix/sockets.cc posix/spawn.cc posix/system.cc)
   if(APPLE)
     list(APPEND sources macos/desktop.cc macos/system.cc)
   else()
@@ -35,7 +35,7 @@ if(TARGET PkgConfig::FONTCONFIG)
 else()
   list(APPEND sources system_fonts_none.cc)
 endif()
-raftarium_library(os COLD ${sources})
+raftarium_library(os COLD paths.cc ${sources})
 target_link_libraries(os PRIVATE ${libraries})
 # Only their headers: the libraries are loaded when they are needed.
 target_include_directories(os SYSTEM PRIVATE ${DBUS_INCLUDE_DIRS} ${CURL_INCLUDE_DIRS})

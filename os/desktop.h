@@ -14,7 +14,7 @@ bool can_copy_pictures();
 // Puts a PNG file on the clipboard. The file may be removed afterwards. Errors: kIo.
 Status copy_picture(const std::string& path);
 
-// Shows the text in a box if standard error leads nowhere, as after a double click on Windows.
+// Shows the text in a box if standard error leads nowhere, as after a double click.
 void show_if_unseen(const std::string& text);
 
 // Adds this program, where it is now, to the user's menu, and lets it open recordings and

@@ -71,7 +71,9 @@ enum class Locking : std::uint8_t { kAlone, kAloneOrFail, kSharedOrFail };
 // Returns EWOULDBLOCK if somebody else has the lock.
 int lock_file(int file, Locking how);
 
-// Like std::strerror(), but it also knows that another program can hold a file.
+inline constexpr std::string_view kShareIsGone =
+    "the network share cannot be reached; connect it again, or choose another folder";
+// Like std::strerror(), but it also knows of shares, and that another program can hold a file.
 std::string error_text(int number);
 
 }  // namespace os

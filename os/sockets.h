@@ -40,6 +40,7 @@ std::string host_name();
 
 struct OwnAddress {
   std::string ip{}, device{};  // a device has a name such as "wlan0"
+  bool has_gateway = false;    // only Windows reports it
 };
 // The IPv4 addresses of the devices that are connected, without the loopback.
 std::vector<OwnAddress> own_addresses();

@@ -1,6 +1,7 @@
 // What a window needs beyond GLFW.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <span>
 #include <utility>
@@ -21,6 +22,11 @@ bool load_opengl();
 std::uint64_t native_window(GLFWwindow* window);
 // Tells the input method where to show its candidates, in pixels. X11 has a way of its own.
 void place_candidates(GLFWwindow* window, int x, int y);
+// An input method of Windows takes the letter keys, so allow it only in a text field.
+void allow_input_method(GLFWwindow* window, bool allowed);
+
+// Is exact to about a millisecond. A plain sleep on Windows can be late by a whole frame.
+void sleep_exactly(std::chrono::nanoseconds time);
 
 // True if a window without OpenGL can show pixels here.
 bool can_show_pixels();

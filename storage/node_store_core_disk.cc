@@ -1,4 +1,4 @@
-// The bytes that the user's program stores for itself (docs/own-core.md).
+// The bytes that the user's program stores for itself (docs/protocol.md).
 #include "storage/node_database.h"
 #include "storage/schema.h"
 

@@ -137,7 +137,7 @@ Status NodeStore::connect(bool create) const {
     RAFT_TRY(database->connection.execute("PRAGMA schema_version"));
     if (takes_spare()) return ok();
   }
-  // Settings of the connection, not kept in the file except page_size. docs/storage.md says why
+  // Settings of the connection, not kept in the file except page_size. README.md says why
   // each.
   for (const char* pragma :
        {"PRAGMA page_size=4096", "PRAGMA temp_store=MEMORY", "PRAGMA mmap_size=0",

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "os/database_locks.h"
+#include "os/paths.h"
 #include "raft/quorum.h"
 #include "storage/database_check.h"
 #include "storage/node_store.h"
@@ -70,7 +71,7 @@ std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64
   std::uint64_t newest = 0;
   for (std::uint64_t node = 1; node <= nodes_most; ++node) {
     const std::string file =
-        (std::filesystem::path(folder) / NodeStore::file_name({node})).generic_string();
+        os::text_of(std::filesystem::path(folder) / NodeStore::file_name({node}));
     std::error_code error;
     if (!std::filesystem::exists(file, error)) continue;
     auto connection = Connection::open(file, kSystemVfsName, false);

@@ -10,6 +10,7 @@
 #include "app/export/walk.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
+#include "os/paths.h"
 #include "os/process.h"
 
 namespace exporter {
@@ -90,7 +91,7 @@ Status write_story_film(session::Session& session, const Options& options, FontS
   RAFT_TRY(camera.finish());
   RAFT_TRY(file.finish());
   if (gif) return ok();
-  return files::write_file(std::filesystem::path(path).replace_extension(".vtt").generic_string(),
+  return files::write_file(os::text_of(std::filesystem::path(path).replace_extension(".vtt")),
                            captions_text(options, shots));
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/support/files/program_files.h"
+#include "os/paths.h"
 #include "os/system.h"
 #include "os/system_fonts.h"
 
@@ -43,7 +44,7 @@ std::optional<FontData> read_font(const os::FontFile& file) {
 std::optional<FontData> find_font(const FaceFile& face) {
   for (const std::filesystem::path& root : font_folders()) {
     for (const std::filesystem::path& place : {root / face.folder / face.file, root / face.file}) {
-      if (auto font = read_font({place.generic_string()})) return font;
+      if (auto font = read_font({os::text_of(place)})) return font;
     }
   }
   for (const os::FontFile& other : os::fonts_like(face.like, face.must_have)) {
@@ -81,7 +82,7 @@ Result<const FontData*> font_for(const FaceFile& face) {
   if (auto font = find_font(face)) return &found.emplace(face.file, *std::move(font)).first->second;
   std::string searched;
   for (const std::filesystem::path& root : font_folders())
-    searched += (searched.empty() ? "" : ", ") + root.generic_string();
+    searched += (searched.empty() ? "" : ", ") + os::text_of(root);
   return Error{Code::kNotFound, "font " + std::string(face.file) + " not found in " + searched +
                                     ", and no other font can take its place; install the package " +
                                     face.package};

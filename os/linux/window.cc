@@ -5,6 +5,7 @@
 
 #include <csignal>
 #include <string_view>
+#include <thread>
 
 #include "os/opengl.h"
 
@@ -43,5 +44,7 @@ void hint_window() {
 bool load_opengl() { return gladLoadGL(glfwGetProcAddress) != 0; }
 
 void place_candidates(GLFWwindow* /*window*/, int /*x*/, int /*y*/) {}
+void allow_input_method(GLFWwindow* /*window*/, bool /*allowed*/) {}
+void sleep_exactly(std::chrono::nanoseconds time) { std::this_thread::sleep_for(time); }
 
 }  // namespace os

@@ -1,5 +1,6 @@
 #include "os/desktop.h"
 
+#include "os/posix/finder.h"
 #include "os/posix/spawn.h"
 
 namespace os {
@@ -22,7 +23,9 @@ Status copy_picture(const std::string& path) {
   return Error{Code::kIo, "the picture cannot be copied; save it as a file"};
 }
 
-void show_if_unseen(const std::string& /*text*/) {}
+void show_if_unseen(const std::string& text) {
+  if (is_started_by_finder()) show_alert(text);
+}
 
 Status add_to_menu(const std::string& /*parts*/) {
   return Error{Code::kIo, "on macOS, drag Raftarium into the folder Applications"};

@@ -137,6 +137,9 @@ int lock_file(int file, Locking how) {
   return 0;
 }
 
-std::string error_text(int number) { return std::generic_category().message(number); }
+std::string error_text(int number) {
+  if (number == ESTALE || number == EHOSTDOWN) return std::string(kShareIsGone);
+  return std::generic_category().message(number);
+}
 
 }  // namespace os

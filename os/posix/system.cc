@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <ctime>
 
+#include "os/posix/finder.h"
 #include "os/posix/variables.h"
 
 namespace os {
@@ -47,7 +48,13 @@ std::vector<std::string> parts_of_list(std::string_view list) {
   return parts;
 }
 
-std::vector<std::string> begin_program(int argc, char** argv) { return {argv + 1, argv + argc}; }
+std::vector<std::string> begin_program(int argc, char** argv) {
+  std::vector<std::string> arguments(argv + 1, argv + argc);
+  if constexpr (kMacOs) {
+    if (is_started_by_finder()) settle_after_finder(arguments);
+  }
+  return arguments;
+}
 
 std::uint64_t process_number() { return static_cast<std::uint64_t>(::getpid()); }
 

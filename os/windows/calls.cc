@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 
 namespace os {
 
@@ -22,14 +21,20 @@ std::string narrow(std::wstring_view text) {
   return out;
 }
 
+std::wstring full_path(const std::wstring& path) {
+  std::wstring whole(::GetFullPathNameW(path.c_str(), 0, nullptr, nullptr), L'\0');
+  whole.resize(
+      ::GetFullPathNameW(path.c_str(), static_cast<DWORD>(whole.size()), whole.data(), nullptr));
+  return whole;
+}
+
 std::wstring wide_path(const std::string& path) {
   std::wstring out = wide(path);
   std::replace(out.begin(), out.end(), L'/', L'\\');
-  std::error_code error;
-  const std::wstring whole = std::filesystem::absolute(out, error).native();
+  const std::wstring whole = full_path(out);
   // A new folder's path must leave room for a name.
   constexpr std::size_t kLongest = MAX_PATH - 13;
-  if (error || whole.size() <= kLongest || whole.starts_with(LR"(\\?\)")) return out;
+  if (whole.size() <= kLongest || whole.starts_with(LR"(\\?\)")) return out;
   return whole.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + whole.substr(1) : LR"(\\?\)" + whole;
 }
 

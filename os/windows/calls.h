@@ -17,6 +17,8 @@ std::string narrow(std::wstring_view text);
 // These also convert between '/' and '\'. A wide path may be longer than 260 characters.
 std::wstring wide_path(const std::string& path);
 std::string narrow_path(std::wstring_view path);
+// Makes the path absolute. Empty: it is not valid.
+std::wstring full_path(const std::wstring& path);
 
 // Empty if the variable is not set.
 std::wstring variable(const wchar_t* name);

@@ -1,5 +1,6 @@
 #include "os/files.h"
 
+#include "os/paths.h"
 #include "os/windows/calls.h"
 // These come after windows.h.
 #include <fcntl.h>
@@ -22,8 +23,16 @@ int errno_of(DWORD error) {
     case ERROR_FILE_NOT_FOUND:
     case ERROR_PATH_NOT_FOUND:
     case ERROR_INVALID_DRIVE:
-    case ERROR_BAD_NETPATH:
       return ENOENT;
+    case ERROR_BAD_NETPATH:
+    case ERROR_BAD_NET_NAME:
+    case ERROR_NETNAME_DELETED:
+    case ERROR_REM_NOT_LIST:
+    case ERROR_UNEXP_NET_ERR:
+    case ERROR_VC_DISCONNECTED:
+    case ERROR_NETWORK_UNREACHABLE:
+    case ERROR_HOST_UNREACHABLE:
+      return ENETDOWN;
     case ERROR_FILE_EXISTS:
     case ERROR_ALREADY_EXISTS:
       return EEXIST;
@@ -54,6 +63,15 @@ int errno_of(DWORD error) {
 
 int errno_unless(BOOL done) { return done != 0 ? 0 : errno = errno_of(::GetLastError()); }
 
+// A share that has gone away may look like a missing file.
+int blame_share(int failure, const std::string& path) {
+  if (failure != ENOENT) return failure;
+  const std::string share = share_of(full_path(wide(path)));
+  const bool gone = !share.empty() &&
+                    ::GetFileAttributesW(wide_path(share + "/").c_str()) == INVALID_FILE_ATTRIBUTES;
+  return errno = gone ? ENETDOWN : failure;
+}
+
 HANDLE handle_of(int file) { return reinterpret_cast<HANDLE>(::_get_osfhandle(file)); }
 
 // The last flag lets it open a folder, too.
@@ -83,10 +101,9 @@ std::optional<FileFacts> facts_in(HANDLE handle) {
 // NTFS can replace a file that is open, in one step.
 bool rename_as_posix(const std::wstring& from, const std::wstring& to) {
   constexpr DWORD kReplace = 1, kAsPosix = 2;
-  std::error_code error;
-  const std::wstring whole = std::filesystem::absolute(to, error).native();
+  const std::wstring whole = full_path(to);
   const Handle file = opened(from, DELETE);
-  if (error || !file) return false;
+  if (whole.empty() || !file) return false;
   std::vector<FILE_RENAME_INFO> room(2 + sizeof(wchar_t) * whole.size() / sizeof(FILE_RENAME_INFO));
   room[0].Flags = kReplace | kAsPosix;
   room[0].FileNameLength = static_cast<DWORD>(sizeof(wchar_t) * whole.size());
@@ -142,7 +159,7 @@ int open_file(const std::string& path, Opening how) {
                                                          : CREATE_NEW;
   Handle file =
       opened(wide_path(path), reads_only ? GENERIC_READ : GENERIC_READ | GENERIC_WRITE, creation);
-  if (errno_unless(static_cast<bool>(file)) != 0) return -1;
+  if (blame_share(errno_unless(static_cast<bool>(file)), path) != 0) return -1;
   const int number = ::_open_osfhandle(reinterpret_cast<std::intptr_t>(file.get()), _O_NOINHERIT);
   if (number >= 0) file.release();
   return number;
@@ -211,7 +228,7 @@ void take_over_rights(int /*file*/, const std::string& /*old*/) {}
 int keep_from_others(int /*file*/) { return 0; }
 
 int rename_file(const std::string& from, const std::string& to) {
-  return when_free([&] { return rename_once(wide_path(from), wide_path(to)); });
+  return blame_share(when_free([&] { return rename_once(wide_path(from), wide_path(to)); }), to);
 }
 
 int link_file(const std::string& from, const std::string& to) {
@@ -223,7 +240,7 @@ int remove_file(const std::string& path) {
 }
 
 int make_private_folder(const std::string& path) {
-  return errno_unless(::CreateDirectoryW(wide_path(path).c_str(), nullptr));
+  return blame_share(errno_unless(::CreateDirectoryW(wide_path(path).c_str(), nullptr)), path);
 }
 
 // Nobody can read a locked byte, so the lock is on one that no file has.
@@ -238,6 +255,7 @@ int lock_file(int file, Locking how) {
 
 std::string error_text(int number) {
   if (number == EBUSY) return "another program has it open; close it there, and try again";
+  if (number == ENETDOWN) return std::string(kShareIsGone);
   if (number == EILSEQ) return R"(Windows allows none of < > : " | ? * in a name)";
   return std::strerror(number);
 }

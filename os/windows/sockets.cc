@@ -66,10 +66,12 @@ std::string host_name() {
 std::vector<OwnAddress> own_addresses() {
   start_winsock();
   ULONG size = 0;
-  ::GetAdaptersAddresses(AF_INET, 0, nullptr, nullptr, &size);
+  ::GetAdaptersAddresses(AF_INET, GAA_FLAG_INCLUDE_GATEWAYS, nullptr, nullptr, &size);
   std::vector<IP_ADAPTER_ADDRESSES> room(size / sizeof(IP_ADAPTER_ADDRESSES) + 1);
   std::vector<OwnAddress> all;
-  if (::GetAdaptersAddresses(AF_INET, 0, nullptr, room.data(), &size) != NO_ERROR) return all;
+  if (::GetAdaptersAddresses(AF_INET, GAA_FLAG_INCLUDE_GATEWAYS, nullptr, room.data(), &size) !=
+      NO_ERROR)
+    return all;
   for (const IP_ADAPTER_ADDRESSES* device = room.data(); device != nullptr; device = device->Next) {
     if (device->OperStatus != IfOperStatusUp || device->IfType == IF_TYPE_SOFTWARE_LOOPBACK)
       continue;
@@ -77,7 +79,8 @@ std::vector<OwnAddress> own_addresses() {
       std::array<char, INET_ADDRSTRLEN> text{};
       ::inet_ntop(AF_INET, &reinterpret_cast<sockaddr_in*>(one->Address.lpSockaddr)->sin_addr,
                   text.data(), text.size());
-      all.push_back({text.data(), narrow(device->FriendlyName)});
+      all.push_back(
+          {text.data(), narrow(device->FriendlyName), device->FirstGatewayAddress != nullptr});
     }
   }
   return all;

@@ -24,9 +24,33 @@ void place_candidates(GLFWwindow* window, int x, int y) {
   const HWND native = glfwGetWin32Window(window);
   const HIMC method = ::ImmGetContext(native);
   if (method == nullptr) return;
-  COMPOSITIONFORM form{CFS_FORCE_POSITION, {x, y}, {}};
-  ::ImmSetCompositionWindow(method, &form);
+  COMPOSITIONFORM form{CFS_FORCE_POSITION, {x, y}, {}}, before{};
+  const bool stays = ::ImmGetCompositionWindow(method, &before) != 0 &&
+                     before.ptCurrentPos.x == x && before.ptCurrentPos.y == y;
+  if (!stays) ::ImmSetCompositionWindow(method, &form);
   ::ImmReleaseContext(native, method);
+}
+
+void allow_input_method(GLFWwindow* window, bool allowed) {
+  const HWND native = glfwGetWin32Window(window);
+  const HIMC method = ::ImmGetContext(native);
+  if (method != nullptr) ::ImmReleaseContext(native, method);
+  if (allowed != (method != nullptr))
+    ::ImmAssociateContextEx(native, nullptr, allowed ? IACE_DEFAULT : 0);
+}
+
+// Unlike timeBeginPeriod(), this timer costs no power while the window rests, and stays exact while
+// the window is covered.
+void sleep_exactly(std::chrono::nanoseconds time) {
+  if (time.count() <= 0) return;
+  static const Handle timer(::CreateWaitableTimerExW(
+      nullptr, nullptr, CREATE_WAITABLE_TIMER_HIGH_RESOLUTION, TIMER_ALL_ACCESS));
+  const LARGE_INTEGER from_now{.QuadPart = -(time.count() / 100)};
+  if (timer && ::SetWaitableTimer(timer.get(), &from_now, 0, nullptr, nullptr, FALSE) != 0) {
+    ::WaitForSingleObject(timer.get(), INFINITE);
+  } else {
+    ::Sleep(static_cast<DWORD>(std::chrono::ceil<std::chrono::milliseconds>(time).count()));
+  }
 }
 
 bool can_show_pixels() { return true; }

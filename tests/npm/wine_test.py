@@ -48,6 +48,13 @@ class UnderWine(unittest.TestCase):
         self.assertEqual(windows("run", r"assets\demo.scenario", "--disk=files", r"C:\My Raft\disks")[0], 0)
         self.assertEqual(native("disk", "check", "disks/n1.sqlite")[0], 0)
 
+    def test_paths_on_a_network_share(self):
+        (DRIVE.parent / "dosdevices/unc/server").mkdir(parents=True)
+        (DRIVE.parent / "dosdevices/unc/server/share").symlink_to(HERE)
+        self.assertEqual(windows("run", r"\\server\share\assets\demo.scenario", "--disk=files", r"\\server\share\new\disks")[0], 0)
+        self.assertEqual(native("disk", "check", "new/disks/n1.sqlite")[0], 0)
+        self.assertEqual(windows("lesson", "check", "//server/share/lessons/lecture.playlist")[0], 0)
+
     def test_lessons_and_the_files_that_they_name(self):
         self.assertEqual(windows("lesson", "list"), native("lesson", "list"))
         self.assertEqual(windows("lesson", "check", r".\lessons\lecture.playlist")[0], 0)

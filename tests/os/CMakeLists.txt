@@ -1,1 +1,1 @@
-raftarium_test(os_tests chooser_test.cc process_test.cc LIBS os)
+raftarium_test(os_tests chooser_test.cc finder_test.cc process_test.cc LIBS os)

@@ -1,4 +1,4 @@
-// Who can be elected next, and what becomes of each entry? docs/logs.md has the reasons.
+// Who can be elected next, and what becomes of each entry? README.md has the reasons.
 #pragma once
 
 #include <string_view>

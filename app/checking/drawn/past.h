@@ -1,5 +1,5 @@
-// Searches for a run from empty disks that ends in the drawn logs and terms. docs/logs.md explains
-// the method.
+// Searches for a run from empty disks that ends in the drawn logs and terms. README.md
+// explains the method.
 #pragma once
 
 #include "app/checking/drawn/reign.h"

@@ -4,7 +4,7 @@
 // of its messages and no more crashes left: it can do all that the other can. Covered worlds are
 // dropped. To make worlds cover many others, this search allows more than the exact one: the
 // messages of a pre-vote stay in flight when they arrive, and each request is answered at once.
-// docs/explore.md gives the reasons, and the one thing that it leaves out.
+// README.md gives the reasons, and the one thing that it leaves out.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Writes and reads a history as a file with one operation per line (docs/trace-your-own.md).
+// Writes and reads a history as a file with one operation per line (docs/traces.md).
 #pragma once
 
 #include <string>

@@ -1,7 +1,7 @@
 // Reads files with one JSON object per line: histories and traces. The input is
 // untrusted. A line that is too long, too deeply nested or not JSON gives an error with its number.
 // In texts, an invalid UTF-8 byte is written as \xHH and a backslash is doubled
-// (docs/trace-your-own.md).
+// (docs/traces.md).
 #pragma once
 
 #include <cstdint>

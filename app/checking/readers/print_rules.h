@@ -1,5 +1,5 @@
 // Converts a program's printed log to a trace. Rules say which words mean which event
-// (docs/trace-your-own.md).
+// (docs/traces.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Writes and reads a trace as a file with one JSON object per line (docs/trace-your-own.md).
+// Writes and reads a trace as a file with one JSON object per line (docs/traces.md).
 #pragma once
 
 #include <string>

@@ -37,6 +37,9 @@ bool is_real_device(const OwnAddress& address) {
 std::vector<OwnAddress> own_ip_addresses() {
   std::vector<OwnAddress> all = os::own_addresses();
   std::stable_partition(all.begin(), all.end(), is_real_device);
+  // On Windows, a virtual device may have a name such as "Ethernet 2".
+  std::stable_partition(all.begin(), all.end(),
+                        [](const OwnAddress& address) { return address.has_gateway; });
   if (all.empty()) all.push_back({"127.0.0.1", "lo"});
   return all;
 }

@@ -38,7 +38,7 @@ std::optional<raft::Role> core_role(const TraceRecord& record) {
   return raft::Role::kFollower;
 }
 
-// Rebuilds a request message, if the trace has all its fields (docs/trace-your-own.md).
+// Rebuilds a request message, if the trace has all its fields (docs/traces.md).
 std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::MessageView& flight) {
   raft::Message out;
   out.from = flight.from.node;

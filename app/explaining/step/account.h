@@ -1,5 +1,5 @@
 // An account of one event: its input, and for each node in it the rules, the changes, the Readies,
-// the SQL and the log. It is collected by running that event again on a copy (docs/step.md).
+// the SQL and the log. It is collected by running that event again on a copy (README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
 // The command that plays a file of calls in the debugger of the core's language.
 #include <algorithm>
-#include <filesystem>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -11,6 +10,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/descriptor.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace step {
 namespace {
@@ -45,11 +45,7 @@ std::string for_shell(const CommandWords& parts) {
 }
 
 // VS Code may have opened another folder than the current one.
-std::string whole_path(const std::string& path) {
-  std::error_code failed;
-  const std::filesystem::path whole = std::filesystem::absolute(path, failed);
-  return failed ? path : whole.lexically_normal().generic_string();
-}
+std::string whole_path(const std::string& path) { return os::normal(os::absolute(path)); }
 
 std::string program_name(const std::string& word) {
   return word.substr(word.find_last_of("/\\") + 1);

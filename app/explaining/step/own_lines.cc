@@ -14,6 +14,7 @@
 #include "app/explaining/step/own_listing.h"
 #include "app/simulation/own_core/line_replay.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace step {
 namespace {
@@ -308,7 +309,7 @@ OwnLines LineFinder::latest(const explain::TraceRun& trace, const std::string& f
   if (places.empty())
     return without_lines(words::phrase("The trace names no line for this event."));
 
-  const std::string near = std::filesystem::path(trace.name()).parent_path().generic_string();
+  const std::string near = os::text_of(std::filesystem::path(trace.name()).parent_path());
   ReportReader reader(folder, near.empty() ? "." : near);
   std::vector<SourceFunction> functions = reader.functions_of(places);
   if (!reader.changed().empty()) {

@@ -10,6 +10,7 @@
 #include "app/support/files/descriptor.h"
 #include "app/support/files/text_file.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace step {
 namespace {
@@ -46,29 +47,29 @@ bool is_usable_name(std::string_view name) {
 }
 
 // Windows would ask another computer about such a path.
-bool is_on_network(const fs::path& path) { return path.generic_string().starts_with("//"); }
+bool is_on_network(const fs::path& path) { return os::text_of(path).starts_with("//"); }
 
 bool climbs(const fs::path& path) {
   return std::any_of(path.begin(), path.end(), [](const fs::path& part) { return part == ".."; });
 }
 
 bool path_ends_with(const fs::path& path, const fs::path& end) {
-  return path.generic_string().ends_with("/" + end.generic_string());
+  return os::text_of(path).ends_with("/" + os::text_of(end));
 }
 
 }  // namespace
 
 SourceFolder::SourceFolder(const std::string& folder) {
   std::error_code failed;
-  if (is_usable_name(folder) && fs::is_directory(folder, failed))
-    root_ = fs::canonical(folder, failed);
+  if (is_usable_name(folder) && fs::is_directory(folder, failed)) root_ = os::resolved(folder);
 }
 
 std::optional<fs::path> SourceFolder::inside(const fs::path& path) const {
   if (is_on_network(path) && !is_on_network(root_)) return std::nullopt;
+  if (os::is_on_other_share(path, root_)) return std::nullopt;
   std::error_code failed;
-  fs::path real = fs::canonical(path, failed);
-  if (failed || !fs::is_regular_file(real, failed)) return std::nullopt;
+  fs::path real = os::resolved(path);
+  if (!fs::is_regular_file(real, failed)) return std::nullopt;
   const fs::path below = real.lexically_relative(root_);
   return below.empty() || climbs(below) ? std::nullopt : std::optional(std::move(real));
 }
@@ -79,7 +80,7 @@ std::optional<fs::path> SourceFolder::find(const fs::path& named) const {
   if (auto found = inside(root_ / named)) return found;
   // The user may have chosen a folder that the name begins with.
   fs::path above = root_;
-  for (int depth = 0; depth < kMostDepth; ++depth) {
+  for (int depth = 0; depth < kMostDepth && !os::is_top_folder(above); ++depth) {
     above = above.parent_path();
     if (auto found = inside(above / named)) return found;
   }
@@ -90,7 +91,7 @@ std::optional<fs::path> SourceFolder::find(const fs::path& named) const {
                                          failed);
   for (int seen = 0; !failed && entry != fs::end(entry); entry.increment(failed)) {
     if (++seen > kMostEntries) return std::nullopt;
-    if (entry.depth() >= kMostDepth || entry->path().filename().generic_string().starts_with('.'))
+    if (entry.depth() >= kMostDepth || os::text_of(entry->path().filename()).starts_with('.'))
       entry.disable_recursion_pending();
     if (path_ends_with(entry->path(), named)) fitting.push_back(entry->path());
   }
@@ -99,11 +100,10 @@ std::optional<fs::path> SourceFolder::find(const fs::path& named) const {
 
 Result<SourceFile> SourceFolder::read(const std::string& named) const {
   constexpr std::uint64_t kMostBytes = 1 << 20;
-  const std::optional<fs::path> path = root_.empty() || !is_usable_name(named)
-                                           ? std::nullopt
-                                           : find(fs::path(named).lexically_normal());
+  const std::optional<fs::path> path =
+      root_.empty() || !is_usable_name(named) ? std::nullopt : find(os::normal(named));
   if (!path) return Error{Code::kNotFound, named + " is not below the folder"};
-  const files::Descriptor file(os::open_file(path->generic_string(), os::Opening::kReadNoLink));
+  const files::Descriptor file(os::open_file(os::text_of(*path), os::Opening::kReadNoLink));
   const std::optional<os::FileFacts> facts = file ? os::facts_of(file.get()) : std::nullopt;
   std::string bytes;
   if (!facts || facts->kind != os::FileFacts::Kind::kRegular ||
@@ -113,7 +113,7 @@ Result<SourceFile> SourceFolder::read(const std::string& named) const {
   const Result<std::string> text = files::plain_text(std::move(bytes));
   if (!text || text->find('\0') != std::string::npos)
     return Error{Code::kInvalidArgument, named + " is no text"};
-  SourceFile source{path->lexically_relative(root_).generic_string(), {}, facts->written};
+  SourceFile source{os::text_of(path->lexically_relative(root_)), {}, facts->written};
   for (const std::string_view line : characters::lines_of(*text))
     source.lines.push_back(line_for_screen(line));
   return source;
@@ -121,16 +121,16 @@ Result<SourceFile> SourceFolder::read(const std::string& named) const {
 
 std::string folder_to_offer(const std::string& named, const std::string& near) {
   if (!is_usable_name(named)) return {};
-  const fs::path file = fs::path(named).lexically_normal();
+  const fs::path file = os::normal(named);
   std::error_code failed;
   if (is_on_network(file) || climbs(file)) return {};
   if (file.has_root_path()) {
-    const fs::path real = fs::canonical(file, failed);
-    return fs::is_regular_file(real, failed) ? real.parent_path().generic_string() : "";
+    const fs::path real = os::resolved(file);
+    return fs::is_regular_file(real, failed) ? os::text_of(real.parent_path()) : "";
   }
-  for (fs::path folder = fs::weakly_canonical(fs::absolute(near, failed), failed);
-       folder.has_relative_path(); folder = folder.parent_path()) {
-    if (fs::is_regular_file(folder / file, failed)) return folder.generic_string();
+  for (fs::path folder = os::resolved(near); !os::is_top_folder(folder);
+       folder = folder.parent_path()) {
+    if (fs::is_regular_file(folder / file, failed)) return os::text_of(folder);
   }
   return {};
 }

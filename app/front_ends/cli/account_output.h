@@ -1,4 +1,4 @@
-// Prints what `raftarium explain` knows about one event, as text or as JSON (docs/step.md).
+// Prints what `raftarium explain` knows about one event, as text or as JSON (docs/formats.md).
 #pragma once
 
 #include <optional>

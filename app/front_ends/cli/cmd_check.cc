@@ -48,7 +48,7 @@ Result<Exit> check_command(const Arguments& arguments) {
     }
     return fail(Exit::kFile,
                 file + ": " + history.error().message +
-                    "; a history has one operation on each line, as docs/trace-your-own.md says");
+                    "; a history has one operation on each line, as docs/traces.md says");
   }
   if (history->operations.empty()) {
     return fail(Exit::kFile, file + ": nothing was checked: there is no operation in this history");

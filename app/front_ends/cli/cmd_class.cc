@@ -20,6 +20,7 @@
 #include "app/teaching/progress/report.h"
 #include "app/teaching/progress/table.h"
 #include "app/teaching/progress/text.h"
+#include "os/paths.h"
 
 namespace cli {
 namespace {
@@ -40,8 +41,8 @@ std::vector<std::string> handed_in_files(const std::vector<std::string>& places)
     std::vector<std::string> found;
     fs::directory_iterator entry(place, error);
     for (; !error && entry != fs::directory_iterator(); entry.increment(error)) {
-      if (files::ending_of(entry->path().generic_string()) == ".json")
-        found.push_back(entry->path().generic_string());
+      if (files::ending_of(os::text_of(entry->path())) == ".json")
+        found.push_back(os::text_of(entry->path()));
     }
     std::sort(found.begin(), found.end());
     if (found.empty()) message(place + ": there is no .json file in it");

@@ -15,6 +15,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/support/characters/json_writer.h"
+#include "os/paths.h"
 
 namespace cli {
 namespace {
@@ -163,8 +164,7 @@ class CoreChecker {
       ++(row.fails() ? counts_.fail : counts_.unchecked);
     }
     if (row.fails() && !folder_.empty()) {
-      row.recording =
-          (std::filesystem::path(folder_) / (behaviour.name + ".raftrec")).generic_string();
+      row.recording = os::text_of(std::filesystem::path(folder_) / (behaviour.name + ".raftrec"));
       RAFT_TRY(outcome.session->save(row.recording));
     }
     print_line_now((json_ ? json_line : plain_line)(row));

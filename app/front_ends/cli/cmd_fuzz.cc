@@ -14,6 +14,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
+#include "os/paths.h"
 #include "storage/plain_database.h"
 
 namespace cli {
@@ -173,7 +174,7 @@ class Findings {
   std::string keep(std::uint64_t number, const fuzz::SeedReport& report) {
     if (campaign_.folder.empty() || report.recording.empty()) return {};
     const std::string name = "seed-" + std::to_string(campaign_.seed(number)) + ".raftrec";
-    const std::string path = (std::filesystem::path(campaign_.folder) / name).generic_string();
+    const std::string path = os::text_of(std::filesystem::path(campaign_.folder) / name);
     const Status written = files::write_file(path, report.recording);
     if (written) return path;
     problem_ = written.error().message;
@@ -248,8 +249,7 @@ Result<Exit> fuzz_command(const Arguments& arguments) {
 Result<Exit> shrink_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
-  if (out.empty())
-    out = std::filesystem::path(file).replace_extension(".min.raftrec").generic_string();
+  if (out.empty()) out = os::text_of(std::filesystem::path(file).replace_extension(".min.raftrec"));
   if (same_file(out, file)) return usage_error("--out would overwrite the input file, " + file);
   RAFT_TRY(check_writable(out));
   RAFT_TRY_ASSIGN(const auto recording, load_recording(file));

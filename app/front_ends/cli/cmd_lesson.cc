@@ -19,6 +19,7 @@
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
+#include "os/paths.h"
 #ifdef RAFTARIUM_HAS_PICTURES
 #include "app/front_ends/window/window.h"
 #endif
@@ -125,7 +126,7 @@ Verdict examine(const std::string& path) {
 
 // Checks that the lesson's prerequisites are in the same folder.
 void look_for_needs(const std::string& path, Verdict& verdict) {
-  const std::string folder = fs::path(path).parent_path().generic_string();
+  const std::string folder = os::text_of(fs::path(path).parent_path());
   const auto beside = lesson::lessons_in(folder.empty() ? "." : folder);
   if (!beside) return;
   for (const std::uint64_t need : verdict.read->needs) {
@@ -162,7 +163,7 @@ void compare(Verdict& verdict, const std::set<std::string>& among) {
       translation ? lesson::original_path(verdict.path) : lesson::translation_path(verdict.path);
   if (!exists(other)) {
     if (translation) verdict.notes.push_back(verdict.path + ": there is no " + other);
-    const std::string folder = fs::path(other).parent_path().generic_string();
+    const std::string folder = os::text_of(fs::path(other).parent_path());
     if (!translation && exists(folder)) {
       verdict.notes.push_back(verdict.path + ": there is no translation " + other);
     }

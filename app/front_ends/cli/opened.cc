@@ -10,6 +10,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "os/paths.h"
 #include "raft/node_name.h"
 
 namespace cli {
@@ -60,10 +61,10 @@ Status write_scenario(const std::string& path, const std::string& text,
                       const session::Recording& recording) {
   if (!recording.disk_images.empty()) {
     const auto images = std::filesystem::path(path).parent_path() / images_folder_of(path);
-    RAFT_TRY(make_folder(images.generic_string()));
+    RAFT_TRY(make_folder(os::text_of(images)));
     for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
       const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
-      RAFT_TRY(session::write_database(image.generic_string(), recording.disk_images[i]));
+      RAFT_TRY(session::write_database(os::text_of(image), recording.disk_images[i]));
     }
   }
   return files::write_file(path, text);

@@ -14,6 +14,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/progress/file_store.h"
+#include "os/paths.h"
 
 // clang-format off
 EM_JS(void, system_open_window, (const char* json), { Module.system.openWindow(UTF8ToString(json)); });
@@ -24,10 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string whole_path(const std::string& path) {
-  std::error_code ignored;
-  return fs::absolute(path, ignored).lexically_normal().generic_string();
-}
+std::string whole_path(const std::string& path) { return os::normal(os::absolute(path)); }
 
 // Adds a file, and the files that it names.
 Status add_files(const std::string& path, std::vector<std::string>& found) {

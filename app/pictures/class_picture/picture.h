@@ -1,5 +1,5 @@
 // The picture that a class sees: a headline, a stage with the cluster, and a foot with a sentence
-// or options. Projector, slides, films, pages and phones all draw it. docs/class-picture.md has the
+// or options. Projector, slides, films, pages and phones all draw it. docs/lessons.md has the
 // rules.
 #pragma once
 

@@ -1,5 +1,5 @@
 // A history lists the requests of clients and the answers that they got. It is the input of
-// linearizability checkers, ours and others (format: docs/trace-your-own.md).
+// linearizability checkers, ours and others (format: docs/traces.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // A trace that was made from a printed log may say that its order, or its being one run, is a
-// guess. No violation may rest on that guess (docs/trace-your-own.md).
+// guess. No violation may rest on that guess (docs/traces.md).
 #pragma once
 
 #include <string>

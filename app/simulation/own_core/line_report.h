@@ -1,5 +1,5 @@
 // The optional part of the protocol by which a core reports the lines that ran in a call
-// (docs/own-core.md). No run asks for it, so it is in no recording and no digest.
+// (docs/protocol.md). No run asks for it, so it is in no recording and no digest.
 #pragma once
 
 #include <cstddef>

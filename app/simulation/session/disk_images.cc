@@ -7,6 +7,7 @@
 #include "app/simulation/cluster/config.h"
 #include "app/support/files/whole_file.h"
 #include "kv/command.h"
+#include "os/paths.h"
 #include "raft/node_name.h"
 #include "storage/database_check.h"
 #include "storage/folder_lock.h"
@@ -16,7 +17,7 @@ namespace session {
 namespace {
 
 std::string file_of(const std::string& folder, std::size_t node) {
-  return (std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite")).generic_string();
+  return os::text_of(std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite"));
 }
 
 // As in any history, each write with an unknown outcome gets a client of its own.
@@ -44,7 +45,7 @@ std::optional<check::HistoryOp> write_of(kv::Op op) {
 // Locks the folder of `file` against writers. It is no error if the folder does not support locks:
 // no run can write there, and opening the file reports any other problem.
 Result<std::optional<storage::FolderLock>> look_beside(const std::string& file) {
-  const std::string folder = std::filesystem::path(file).parent_path().generic_string();
+  const std::string folder = os::text_of(std::filesystem::path(file).parent_path());
   auto looking = storage::FolderLock::look(folder.empty() ? "." : folder);
   if (looking) return std::optional(*std::move(looking));
   if (looking.error().code == Code::kUnavailable) return looking.error();

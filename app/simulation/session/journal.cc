@@ -6,6 +6,7 @@
 
 #include "app/support/files/new_file.h"
 #include "os/files.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace session {
@@ -162,7 +163,7 @@ std::vector<LeftBehind> left_behind(const std::string& folder) {
   std::vector<std::pair<fs::file_time_type, LeftBehind>> found;
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
-    const std::string path = entry.path().generic_string();
+    const std::string path = os::text_of(entry.path());
     const std::string name = entry.path().filename().string();
     if (!name.starts_with("session-")) continue;
     const files::Descriptor journal = lock_abandoned(path);

@@ -8,7 +8,9 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/link_file.h"
+#include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
+#include "os/paths.h"
 #include "storage/folder_lock.h"
 #include "storage/node_store.h"
 #include "storage/plain_database.h"
@@ -29,8 +31,7 @@ Exit exit_of(const Error& error) {
 
 // Reads the databases that the header's `disk-images` names.
 Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_view file) {
-  const std::string folder =
-      (std::filesystem::path(file).parent_path() / *script.disk_images).generic_string();
+  RAFT_TRY_ASSIGN(const std::string folder, files::named_by(file, *script.disk_images));
   RAFT_TRY_ASSIGN(DiskImages images, read_disk_images(folder));
   if (script.nodes_given && images.size() != script.config.nodes) {
     return Error{Code::kInvalidArgument,
@@ -56,8 +57,8 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   }
   for (std::uint64_t id = 1; id < last; ++id) {
     if (last <= sim::ClusterConfig().nodes || std::filesystem::exists(file(id), error)) continue;
-    return Error{Code::kNotFound, file(last).generic_string() + " is there, and " +
-                                      file(id).generic_string() +
+    return Error{Code::kNotFound, os::text_of(file(last)) + " is there, and " +
+                                      os::text_of(file(id)) +
                                       " is not; a cluster starts with all nodes up to its last"};
   }
   if (last == 0) return last;

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "os/files.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace files {
@@ -28,8 +29,7 @@ std::string follow_links(const std::string& path) {
     std::error_code none;
     const std::filesystem::path to = std::filesystem::read_symlink(at, none);
     if (none) return at;
-    at = to.is_absolute() ? to.generic_string()
-                          : (std::filesystem::path(at).parent_path() / to).generic_string();
+    at = os::beside(at, to);
   }
   return path;  // a loop of links; opening it will report that
 }
@@ -171,8 +171,8 @@ Status make_private_folder(const std::string& path) {
   std::error_code error;
   const std::filesystem::path folder(path);
   if (std::filesystem::is_directory(folder, error)) return ok();
-  if (folder.has_parent_path() && folder.parent_path() != folder) {
-    RAFT_TRY(make_private_folder(folder.parent_path().generic_string()));
+  if (folder.has_parent_path() && !os::is_top_folder(folder)) {
+    RAFT_TRY(make_private_folder(os::text_of(folder.parent_path())));
   }
   const int why = os::make_private_folder(path);
   if (why == 0) return ok();

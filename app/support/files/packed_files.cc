@@ -7,6 +7,7 @@
 #include "app/support/files/deflate.h"
 #include "app/support/files/new_file.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace files {
 namespace {
@@ -29,7 +30,7 @@ std::size_t take_size(std::string_view& rest) {
 // A sync for each file would make the first start slow. The next start sees from a file's size
 // whether a crash has cut it short.
 Status write_unsynced(const std::string& path, std::string_view bytes) {
-  RAFT_TRY(make_private_folder(std::filesystem::path(path).parent_path().generic_string()));
+  RAFT_TRY(make_private_folder(os::text_of(std::filesystem::path(path).parent_path())));
   RAFT_TRY_ASSIGN(NewFile file, NewFile::begin(path));
   RAFT_TRY(file.write(bytes));
   const Result<Descriptor> placed = file.place_and_keep_open();

@@ -6,6 +6,7 @@
 
 #include "app/support/files/packed_files.h"
 #include "app/support/files/scratch_folder.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace files {
@@ -48,7 +49,7 @@ std::string program_file(const std::string& in_tree, const std::string& installe
   if (!program.empty()) {
     // The program may be build/PRESET/raftarium in a source tree. CMakePresets.json marks the
     // tree's root.
-    for (fs::path up = program; up.has_relative_path(); up = up.parent_path()) {
+    for (fs::path up = program; !os::is_top_folder(up); up = up.parent_path()) {
       if (fs::exists(up / "CMakePresets.json", error) && fs::exists(up / in_tree, error))
         places.push_back(up / in_tree);
     }
@@ -56,7 +57,7 @@ std::string program_file(const std::string& in_tree, const std::string& installe
   }
   places.push_back(fs::path(RAFTARIUM_SHARE) / installed);
   for (const fs::path& place : places) {
-    if (fs::exists(place, error)) return place.generic_string();
+    if (fs::exists(place, error)) return os::text_of(place);
   }
   return "";
 }

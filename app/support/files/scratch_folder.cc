@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "os/files.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace files {
@@ -12,7 +13,7 @@ Result<ScratchFolder> ScratchFolder::make(const std::string& prefix, const std::
   std::error_code error;
   const std::filesystem::path folder =
       parent.empty() ? std::filesystem::temp_directory_path(error) : std::filesystem::path(parent);
-  std::string path = (folder / (prefix + std::to_string(os::secret_number()))).generic_string();
+  std::string path = os::text_of(folder / (prefix + std::to_string(os::secret_number())));
   const int failure = error ? ENOENT : os::make_private_folder(path);
   if (failure == 0) return ScratchFolder(std::move(path));
   return Error{Code::kIo,

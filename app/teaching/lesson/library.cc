@@ -6,6 +6,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/program_files.h"
 #include "app/support/files/text_file.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace lesson {
@@ -31,7 +32,7 @@ Result<std::vector<std::string>> lessons_in(const std::string& folder) {
   std::error_code error;
   fs::recursive_directory_iterator entry(folder, error);
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
-    const std::string path = entry->path().generic_string();
+    const std::string path = os::text_of(entry->path());
     if (entry->is_regular_file(error) && files::names_lesson(path) && name_of(path) != "README")
       out.push_back(path);
   }
@@ -54,15 +55,15 @@ Result<std::vector<std::string>> lessons_in(const std::string& folder, bool chin
 }
 
 bool comes_along(const std::string& path) {
-  std::error_code error;
-  const fs::path parent = fs::weakly_canonical(path, error).parent_path();
-  const fs::path folder = fs::weakly_canonical(lessons_folder(), error);
+  const std::string lessons = lessons_folder();
+  const fs::path parent = fs::path(os::resolved(path)).parent_path();
+  const fs::path folder = lessons.empty() ? "" : os::resolved(lessons);
   return !folder.empty() && (parent == folder || parent.parent_path() == folder);
 }
 
 std::string next_beside(const std::string& path) {
   const fs::path folder = fs::path(path).parent_path();
-  const auto all = lessons_in(folder.empty() ? "." : folder.generic_string());
+  const auto all = lessons_in(folder.empty() ? "." : os::text_of(folder));
   if (!all) return "";
   const std::string name = fs::path(path).filename().string();
   for (const std::string& other : *all) {
@@ -75,12 +76,12 @@ std::string next_beside(const std::string& path) {
 
 std::string translation_path(const std::string& path) {
   const fs::path file(path);
-  return (file.parent_path() / kTranslations / file.filename()).generic_string();
+  return os::text_of(file.parent_path() / kTranslations / file.filename());
 }
 
 std::string original_path(const std::string& path) {
   const fs::path file(path);
-  return (file.parent_path().parent_path() / file.filename()).generic_string();
+  return os::text_of(file.parent_path().parent_path() / file.filename());
 }
 
 bool is_translation(const std::string& path) {
@@ -106,19 +107,19 @@ std::vector<const Block*> pictures_of(const Lesson& lesson) {
 }
 
 Result<std::string> picture_path(const std::string& lesson, const std::string& picture) {
-  const fs::path file = fs::path(picture).lexically_normal();
-  if (picture.empty() || file.is_absolute() || *file.begin() == "..") {
+  const fs::path file = os::normal(picture);
+  if (picture.empty() || file.has_root_path() || *file.begin() == "..") {
     return Error{Code::kInvalidArgument,
                  "a picture must be in the lesson's folder, not at '" + picture + "'"};
   }
   const fs::path beside = fs::path(lesson).parent_path() / file;
   std::error_code ignored;
-  if (fs::is_regular_file(beside, ignored)) return beside.generic_string();
+  if (fs::is_regular_file(beside, ignored)) return os::text_of(beside);
   if (is_translation(lesson)) {
     const fs::path original = fs::path(original_path(lesson)).parent_path() / file;
-    if (fs::is_regular_file(original, ignored)) return original.generic_string();
+    if (fs::is_regular_file(original, ignored)) return os::text_of(original);
   }
-  return Error{Code::kNotFound, "there is no picture " + beside.generic_string()};
+  return Error{Code::kNotFound, "there is no picture " + os::text_of(beside)};
 }
 
 Result<std::string> find_lesson(const std::string& name, const std::string& folder) {

@@ -1,9 +1,9 @@
 #include "app/teaching/lesson/play.h"
 
-#include <filesystem>
 #include <utility>
 
 #include "app/simulation/session/disk_images.h"
+#include "app/support/files/named_file.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/given_away.h"
@@ -137,8 +137,7 @@ Result<session::Session> boot(const Lesson& lesson) {
   sim::ClusterConfig config = lesson.config;
   session::DiskImages images;
   if (lesson.disk_images) {
-    const std::string folder =
-        (std::filesystem::path(lesson.file).parent_path() / *lesson.disk_images).generic_string();
+    RAFT_TRY_ASSIGN(const std::string folder, files::named_by(lesson.file, *lesson.disk_images));
     RAFT_TRY_ASSIGN(images, session::read_disk_images(folder));
     if (!lesson.nodes_given) config.nodes = images.size();
     if (images.size() != config.nodes) {

@@ -7,9 +7,11 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "os/paths.h"
 
 namespace lesson {
 namespace {
@@ -131,7 +133,7 @@ Result<Playlist> parse_playlist(std::string_view text, const std::string& file) 
 }
 
 std::string path_of(const Playlist& playlist, const Scene& scene) {
-  return (fs::path(playlist.file).parent_path() / scene.file).generic_string();
+  return os::beside(playlist.file, scene.file);
 }
 
 Result<Playlist> load_playlist(const std::string& path) {
@@ -140,7 +142,7 @@ Result<Playlist> load_playlist(const std::string& path) {
   RAFT_TRY_ASSIGN(Playlist playlist, parse_playlist(text, path));
   for (Scene& scene : playlist.scenes) {
     if (scene.file.empty()) continue;
-    const std::string file = path_of(playlist, scene);
+    RAFT_TRY_ASSIGN(const std::string file, files::named_by(path, scene.file));
     std::error_code ignored;
     if (!fs::is_regular_file(file, ignored))
       return Error{Code::kNotFound, at_line(path, scene.line, "there is no file " + file)};

@@ -10,6 +10,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/progress/text.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace progress {
 namespace {
@@ -61,7 +62,7 @@ Status remove(const std::string& path) {
 std::string learning_path() {
   const std::string sessions = session::journal_folder();
   if (sessions.empty()) return "";
-  return (fs::path(sessions).parent_path() / "learning.jsonl").generic_string();
+  return os::text_of(fs::path(sessions).parent_path() / "learning.jsonl");
 }
 
 Result<std::string> FileStore::read() {
@@ -71,7 +72,7 @@ Result<std::string> FileStore::read() {
 }
 
 Status FileStore::change(const Make& make) {
-  RAFT_TRY(files::make_private_folder(fs::path(path_).parent_path().generic_string()));
+  RAFT_TRY(files::make_private_folder(os::text_of(fs::path(path_).parent_path())));
   const Turn turn(files::with_tail(path_, ".lock"));
   if (!turn.wait()) {
     return Error{

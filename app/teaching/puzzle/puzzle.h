@@ -1,5 +1,5 @@
 // The data of a puzzle file: a small cluster, the moves that the player may make, and the goal.
-// docs/puzzles.md describes the format.
+// docs/lessons.md describes the format.
 #pragma once
 
 #include <cstdint>

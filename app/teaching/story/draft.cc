@@ -10,6 +10,7 @@
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/cutting.h"
@@ -18,6 +19,7 @@
 #include "app/teaching/story/telling.h"
 #include "app/teaching/story/theme.h"
 #include "app/teaching/story/wording.h"
+#include "os/paths.h"
 #include "raft/node_name.h"
 
 namespace story {
@@ -364,12 +366,13 @@ class Drafter {
 Status save(const std::string& path, const std::string& text, const session::DiskImages& images) {
   const lesson::Parsed parsed = lesson::parse_lesson(text, path);
   for (std::size_t i = 0; parsed.lesson && parsed.lesson->disk_images && i < images.size(); ++i) {
-    const auto folder = std::filesystem::path(path).parent_path() / *parsed.lesson->disk_images;
+    RAFT_TRY_ASSIGN(const std::filesystem::path folder,
+                    files::named_by(path, *parsed.lesson->disk_images));
     std::error_code failed;
     std::filesystem::create_directories(folder, failed);
-    if (failed) return Error{Code::kIo, folder.generic_string() + ": " + failed.message()};
-    RAFT_TRY(files::write_file((folder / (raft::node_name({i + 1}) + ".sqlite")).generic_string(),
-                               images[i]));
+    if (failed) return Error{Code::kIo, os::text_of(folder) + ": " + failed.message()};
+    RAFT_TRY(
+        files::write_file(os::text_of(folder / (raft::node_name({i + 1}) + ".sqlite")), images[i]));
   }
   return files::write_file(path, text);
 }

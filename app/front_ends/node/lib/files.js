@@ -8,16 +8,22 @@ const STDIN = '/dev/stdin';
 const BROKEN_PIPE = 141;  // what a shell reports of SIGPIPE
 
 /**
- * On Windows, C:\Raft becomes /C:/Raft, which the program takes for absolute.
+ * On Windows, C:\Raft becomes /C:/Raft, which the program takes for absolute. Emscripten would take the first two signs of
+ * \\server\share for one, so that becomes /UNC:/server/share.
  * @param {string} path
  */
-const posixPath = (path) => (windows ? path.replaceAll('\\', '/').replace(/^[A-Za-z]:/, '/$&') : path);
+const posixPath = (path) => (windows ? path.replaceAll('\\', '/').replace(/^[A-Za-z]:/, '/$&').replace(/^\/\/(?=[^/])/, '/UNC:/') : path);
 
 /**
  * The way back. The program takes a typed D:/run.scenario for relative and may put its folder before it, so the last drive counts.
  * @param {string} path
  */
-const realPath = (path) => (windows ? path.replace(/^.*\/(?=[A-Za-z]:(\/|$))/, '').replace(/^[A-Za-z]:$/, '$&/') : path);
+const realPath = (path) => {
+  if (!windows) return path;
+  // Only the share exists, but the program also looks at the folders above it.
+  if (/^\/UNC:(\/[^/]*)?$/.test(path)) return __dirname;
+  return path.replace(/^.*\/(?=[A-Za-z]:(\/|$))/, '').replace(/^[A-Za-z]:$/, '$&/').replace(/^\/UNC:/, '/');
+};
 
 /** @type {Record<string, any>} */
 const files = { ...fs };

@@ -4,6 +4,7 @@
 const { spawn, spawnSync } = require('child_process');
 const fs = require('fs');
 const path = require('path');
+const { posixPath } = require('./files.js');
 
 /** @param {string} name */
 const isFile = (name) => fs.existsSync(name) && fs.statSync(name).isFile();
@@ -16,6 +17,7 @@ const withSlashes = (words) => words.map((word, place) => {
   const [, option = '', value] = /^(--[\w-]+=)?([^]*)$/.exec(word) ?? [];
   const before = option.slice(0, -1) || words[place - 1];
   if (words[0] === 'lab' || words[0] === 'core' && before === 'check' || before === '--core' || before === '--say') return word;
+  if (/^[\\/]{2}[^\\/]+[\\/]/.test(value)) return option + posixPath(value);
   const isPath = /^[A-Za-z]:\\/.test(value) || fs.existsSync(path.dirname(value));
   return isPath ? option + value.replaceAll('\\', '/') : word;
 });

@@ -10,6 +10,7 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/whole_file.h"
+#include "os/paths.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -21,7 +22,7 @@ Result<std::string> write_calls(const std::filesystem::path& folder, const std::
   std::error_code ignored;
   for (std::size_t number = 1;; ++number) {
     const std::string name = stem + (number == 1 ? "" : "-" + std::to_string(number)) + ".calls";
-    const std::string path = (folder / name).generic_string();
+    const std::string path = os::text_of(folder / name);
     if (!std::filesystem::exists(path, ignored)) {
       RAFT_TRY(files::write_file(path, calls));
       return path;
@@ -48,9 +49,8 @@ Status debug_event(const session::Session& session, raft::NodeId node, UiState& 
   const std::string stem =
       raft::node_name(node) + "-event-" + std::to_string(session.position().events);
   std::error_code ignored;
-  const std::filesystem::path folder = state.step.folder.empty()
-                                           ? std::filesystem::current_path(ignored)
-                                           : std::filesystem::path(state.step.folder);
+  const std::filesystem::path folder =
+      state.step.folder.empty() ? os::current_folder() : state.step.folder;
   Result<std::string> path = write_calls(folder, stem, calls);
   if (!path) path = write_calls(std::filesystem::temp_directory_path(ignored), stem, calls);
   if (!path) return path.error();
@@ -84,8 +84,7 @@ Status choose_source(const std::string& folder, UiState& state) {
     return Error{
         Code::kNotFound,
         words::tr("There is no folder “{1}”. Give the one that holds your source.", folder)};
-  state.step.folder =
-      std::filesystem::absolute(folder, ignored).lexically_normal().generic_string();
+  state.step.folder = os::normal(os::absolute(folder));
   return ok();
 }
 

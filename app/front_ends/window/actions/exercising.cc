@@ -12,6 +12,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/exercises/own_logs.h"
 #include "app/teaching/exercises/sheets.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -89,7 +90,7 @@ void Exercising::ask_where() {
 }
 
 void Exercising::ask_where_for_key(const std::string& sheets) {
-  const std::string name = std::filesystem::path(sheets).replace_extension().generic_string();
+  const std::string name = os::text_of(std::filesystem::path(sheets).replace_extension());
   ask_where_to_write(state_, Writing::kKey, name + "-key" + writer_of(format).ending);
 }
 

@@ -16,6 +16,7 @@
 #include "app/simulation/session/session.h"
 #include "app/support/files/new_file.h"
 #include "app/teaching/story/draft.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -49,8 +50,8 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof) {
     if (state_.shown.has(Show::kStory)) path.replace_filename(storytelling_.file_name());
     path.replace_extension(state.ending());
     proposed_ = path.stem().string();
-    state.path = before.empty() ? in_last_folder(state_, path.generic_string())
-                                : (before.parent_path() / path.filename()).generic_string();
+    state.path = before.empty() ? in_last_folder(state_, os::text_of(path))
+                                : os::text_of(before.parent_path() / path.filename());
   }
   draft_ = std::move(proof);
   if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
@@ -271,7 +272,7 @@ Status Exporting::begin() {
     return Error{Code::kInvalidArgument, std::move(why)};
   RAFT_TRY_ASSIGN(const exporter::Options chosen, options());
   std::error_code error;
-  const std::filesystem::path path = std::filesystem::absolute(state.path, error);
+  const std::string path = os::absolute(state.path);
   if (!state_.file.empty() && std::filesystem::equivalent(path, state_.file, error))
     return Error{Code::kInvalidArgument, "this would overwrite the recording"};
   // A download replaces nothing.
@@ -282,8 +283,7 @@ Status Exporting::begin() {
     return Error{Code::kInvalidArgument, (why.empty() ? "" : why + " ") +
                                              tr("{1} already exists. Replace it?", state.path)};
   }
-  return state.lesson ? write_lesson(path.generic_string())
-                      : start(run(), chosen, path.generic_string());
+  return state.lesson ? write_lesson(path) : start(run(), chosen, path);
 }
 
 Status Exporting::begin_short_film() {

@@ -5,6 +5,7 @@
 
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/support/files/new_file.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -19,7 +20,7 @@ void LectureSlides::ask(const std::string& playlist) {
 }
 
 Status LectureSlides::begin(const std::string& path) {
-  path_ = absolute_path(path);
+  path_ = os::absolute(path);
   RAFT_TRY(files::check_can_write(path_));
   RAFT_TRY_ASSIGN(outcome_, start_own_command({"export", playlist_, "--slides", path_}));
   remember_folder_of(state_, path_);

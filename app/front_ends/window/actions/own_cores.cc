@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "os/paths.h"
 #include "raft/assert.h"
 
 namespace ui {
@@ -26,10 +26,9 @@ Status try_to_start(const std::string& command) {
   if (process) return ok();
   // A page does not know the folder of the terminal.
   if (process.error().code != Code::kNotFound || kInBrowser) return process.error();
-  std::error_code ignored;
   return Error{Code::kNotFound,
                tr("Cannot find the program {1}. Give its full path, or a path relative to {2}.",
-                  words.front(), std::filesystem::current_path(ignored).generic_string())};
+                  words.front(), os::current_folder())};
 }
 
 }  // namespace

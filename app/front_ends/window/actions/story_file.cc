@@ -12,6 +12,7 @@
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/draft.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -131,7 +132,7 @@ Result<std::string> StoryFile::to_play() const {
                                           ? std::filesystem::temp_directory_path(ignored)
                                           : std::filesystem::path(folder());
   std::filesystem::create_directories(place, ignored);
-  const std::string tried = (place / "tried-story.md").generic_string();
+  const std::string tried = os::text_of(place / "tried-story.md");
   RAFT_TRY(write(tried, text()));
   return tried;
 }

@@ -13,6 +13,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/hand_in.h"
 #include "app/teaching/progress/schedule.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -24,8 +25,7 @@ namespace fs = std::filesystem;
 
 // Returns the canonical path of a lesson, or an empty string if the lesson is bundled.
 std::string own_file(const std::string& path) {
-  std::error_code error;
-  return lesson::comes_along(path) ? "" : fs::weakly_canonical(path, error).generic_string();
+  return lesson::comes_along(path) ? "" : os::resolved(path);
 }
 
 }  // namespace
@@ -117,9 +117,8 @@ const Learning::Catalogued& Learning::catalogued(const std::string& path) {
 
 std::string Learning::path_of(const std::string& lesson, const std::string& file) const {
   const std::string folder = lesson::lessons_folder();
-  const std::string path = !file.empty() || folder.empty()
-                               ? file
-                               : (fs::path(folder) / (lesson + ".md")).generic_string();
+  const std::string path =
+      !file.empty() || folder.empty() ? file : os::text_of(fs::path(folder) / (lesson + ".md"));
   std::error_code error;
   if (file.empty() && state_.language == words::Language::kChinese) {
     std::string translated = lesson::translation_path(path);

@@ -15,6 +15,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -201,13 +202,12 @@ Status Lecture::keep_run() {
   const std::string sessions = session::journal_folder();
   if (!files_.unsaved() || kInBrowser || sessions.empty()) return ok();
   const fs::path folder = fs::path(sessions).parent_path() / "lectures";
-  RAFT_TRY(files::make_private_folder(folder.generic_string()));
+  RAFT_TRY(files::make_private_folder(os::text_of(folder)));
   std::error_code ignored;
   std::size_t number = 1;
   const auto path = [&] {
-    return (folder / (fs::path(playlist()->file).stem().string() + "-" + std::to_string(number) +
-                      ".raftrec"))
-        .generic_string();
+    return os::text_of(folder / (fs::path(playlist()->file).stem().string() + "-" +
+                                 std::to_string(number) + ".raftrec"));
   };
   while (fs::exists(path(), ignored)) ++number;
   RAFT_TRY(files_.save(path()));

@@ -11,6 +11,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/own_core/program.h"
+#include "os/system.h"
 
 namespace ui {
 namespace {
@@ -189,7 +190,7 @@ std::string without_folders(const std::string& command) {
   for (std::size_t from = 0; from < command.size();) {
     const std::size_t end = std::min(command.find(' ', from), command.size() - 1) + 1;
     const std::string word = command.substr(from, end - from);
-    const std::size_t slash = word.rfind('/');
+    const std::size_t slash = word.find_last_of(os::kSeparators);
     out += slash == std::string::npos || slash < 2 ? word : "…" + word.substr(slash);
     from = end;
   }

@@ -5,15 +5,14 @@
 #include <chrono>
 #include <cmath>
 #include <cstdio>
-#include <filesystem>
 #include <string>
-#include <thread>
 #include <utility>
 
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/frame.h"
+#include "app/front_ends/window/platform/frame_clock.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/input.h"
 #include "app/front_ends/window/platform/keyboard.h"
@@ -28,6 +27,7 @@
 #include "app/teaching/progress/file_store.h"
 #include "os/chooser.h"
 #include "os/desktop.h"
+#include "os/paths.h"
 #include "os/system.h"
 #include "os/window.h"
 
@@ -51,6 +51,7 @@ struct Glfw {
 
 struct Listener {
   App& app;
+  GLFWwindow* window;  // the main one, which has the text fields
   Keyboard keyboard{};
   Pointer pointer{};
   Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
@@ -66,8 +67,15 @@ Listener& listener_of(GLFWwindow* window) {
   return *static_cast<Listener*>(glfwGetWindowUserPointer(window));
 }
 
+// Outside a text field, letter keys are shortcuts, and must not go to the input method.
+void set_typing_in(GLFWwindow* window, bool typing) {
+  x_keyboard::set_typing(typing);
+  os::allow_input_method(window, typing);
+}
+
 // Installs the keyboard callbacks. Both the main window and the second window use them.
 void listen_for_keys(GLFWwindow* window) {
+  os::allow_input_method(window, false);
   glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
     Listener& listener = listener_of(at);
     ++listener.heard;
@@ -84,7 +92,7 @@ void listen_for_keys(GLFWwindow* window) {
                            pressed.taken, pressed.time);
     // Enable the input method now, because the next key may arrive before the frame that opens the
     // field.
-    if (listener.keyboard.leads_to_text()) x_keyboard::set_typing(true);
+    if (listener.keyboard.leads_to_text()) set_typing_in(listener.window, true);
   });
   glfwSetCharCallback(window, [](GLFWwindow* at, unsigned int character) {
     ++listener_of(at).heard;
@@ -101,9 +109,7 @@ void on_drop(GLFWwindow* window, int count, const char** paths) {
   Listener& listener = listener_of(window);
   ++listener.heard;
   listener.keyboard.after_input(
-      [&app = listener.app, path = std::filesystem::path(paths[0]).generic_string()] {
-        app.open_by_hand(path);
-      });
+      [&app = listener.app, path = os::text_of(paths[0])] { app.open_by_hand(path); });
 }
 
 // Saves the settings on exit, and whenever they have changed and nothing is being dragged.
@@ -165,12 +171,24 @@ void follow_scale(GLFWwindow* window, App& app) {
 // `told` is the last reported position.
 void follow_caret(GLFWwindow* window, ImVec2& told, float pixels_per_unit) {
   const ImVec2 now = imgui::caret().value_or(told);
+  // On Windows, the input method may have been off when the caret came here.
+  os::place_candidates(window, static_cast<int>(now.x), static_cast<int>(now.y));
   if (now.x == told.x && now.y == told.y) return;
   told = now;
-  os::place_candidates(window, static_cast<int>(now.x), static_cast<int>(now.y));
   constexpr float kBelow = 28;
   x_keyboard::set_caret(static_cast<int>(now.x),
                         static_cast<int>(now.y + kBelow * pixels_per_unit));
+}
+
+// Returns 0 if no screen reports a real rate. Windows reports 1 for "the usual one".
+int fastest_screen_hertz() {
+  int count = 0, hertz = 0;
+  GLFWmonitor** const monitors = glfwGetMonitors(&count);
+  for (int i = 0; i < count; ++i) {
+    const GLFWvidmode* const mode = glfwGetVideoMode(monitors[i]);
+    if (mode != nullptr && mode->refreshRate > 1) hertz = std::max(hertz, mode->refreshRate);
+  }
+  return hertz;
 }
 
 // Waiting for the screen paces the frames. But a window that is minimised or covered may wait for
@@ -180,20 +198,20 @@ class FramePace {
   explicit FramePace(Screen& screen) : screen_(screen), by_screen_(screen.wait_for_refresh(true)) {}
   void follow(const UiState::Presenter& presenter) {
     const bool lecture = presenter.room || presenter.wall;
-    if (std::exchange(lecture_, lecture) != lecture)
-      by_screen_ = screen_.wait_for_refresh(!lecture);
+    if (std::exchange(lecture_, lecture) == lecture) return;
+    by_screen_ = screen_.wait_for_refresh(!lecture);
+    hertz_ = lecture ? fastest_screen_hertz() : 0;
   }
   bool in_lecture() const { return lecture_; }
   void wait() {
-    constexpr std::chrono::microseconds kFrame{16'667};
-    if (!by_screen_) std::this_thread::sleep_until(last_ + kFrame);
-    last_ = std::chrono::steady_clock::now();
+    if (!by_screen_) os::sleep_exactly(clock_.next_wait(std::chrono::steady_clock::now(), hertz_));
   }
 
  private:
   Screen& screen_;
   bool by_screen_, lecture_ = false;
-  std::chrono::steady_clock::time_point last_;
+  int hertz_ = 0;
+  FrameClock clock_;
 };
 
 int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
@@ -223,7 +241,7 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
       frame.heard();
       continue;
     }
-    x_keyboard::set_typing(is_typing(app.state()) || keyboard.leads_to_text());
+    set_typing_in(window, is_typing(app.state()) || keyboard.leads_to_text());
     pace.wait();
     const std::uint64_t before_wait = listener.heard;
     const std::optional<double> rest = frame.rest(keyboard);
@@ -363,7 +381,7 @@ int show(App& app, const Settings& kept) {
   GLFWwindow* const window = (*opened)->window();
   // Other systems keep a new window on the screen by themselves.
   if (os::kWindows && size.fills) glfwMaximizeWindow(window);
-  Listener listener{.app = app};
+  Listener listener{.app = app, .window = window};
   glfwSetWindowUserPointer(window, &listener);
   listen(window);
   clipboard::connect({[] { return glfwGetClipboardString(nullptr); },

@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/text_file.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -67,12 +68,12 @@ std::string in_last_folder(const UiState& state, const std::string& path) {
   std::error_code error;
   const bool bare = path.find_first_of(os::kSeparators) == std::string::npos;
   const bool known = fs::is_directory(state.folder, error);
-  return absolute_path(bare && known ? (fs::path(state.folder) / path).generic_string() : path);
+  return os::absolute(bare && known ? os::text_of(fs::path(state.folder) / path) : path);
 }
 
 void remember_folder_of(UiState& state, const std::string& file) {
   if (!kInBrowser)
-    state.folder = std::filesystem::path(absolute_path(file)).parent_path().generic_string();
+    state.folder = os::text_of(std::filesystem::path(os::absolute(file)).parent_path());
 }
 
 }  // namespace ui

@@ -8,6 +8,7 @@
 #include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace ui {
@@ -35,7 +36,7 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::str
   if (entry.is_directory(error)) return FileKind::kFolder;
   // Reading from a pipe would block.
   if (!entry.is_regular_file(error)) return std::nullopt;
-  const std::string ending = files::ending_of(entry.path().generic_string());
+  const std::string ending = files::ending_of(os::text_of(entry.path()));
   if (ending == ".raftrec") return FileKind::kRecording;
   if (ending == ".scenario") return FileKind::kScenario;
   if (ending == ".jsonl") return FileKind::kTrace;
@@ -59,11 +60,6 @@ TypedPath split_path(const std::string& path) {
 std::string meant_path(const std::string& typed) {
   const std::string home = os::home_folder();
   return typed.starts_with("~/") && !home.empty() ? home + typed.substr(1) : typed;
-}
-
-std::string absolute_path(const std::string& path) {
-  std::error_code error;
-  return (fs::current_path(error) / path).generic_string();
 }
 
 std::string with_ending(const std::string& path, const std::string& ending) {
@@ -100,13 +96,11 @@ std::vector<FolderEntry> that_go_on(const std::vector<FolderEntry>& all, const s
 }
 
 std::string folder_above(const std::string& folder) {
-  std::error_code error;
-  const fs::path here = fs::absolute(folder.empty() ? "." : folder, error).lexically_normal();
-  if (error) return "";
+  const fs::path here = os::normal(os::absolute(folder));
   // parent_path() of "a/b/" is "a/b", so remove a trailing slash first.
   const fs::path bare = here.has_filename() ? here : here.parent_path();
-  if (!bare.has_relative_path()) return "";
-  const std::string above = bare.parent_path().generic_string();
+  if (os::is_top_folder(bare)) return "";
+  const std::string above = os::text_of(bare.parent_path());
   return above.ends_with('/') ? above : above + "/";
 }
 

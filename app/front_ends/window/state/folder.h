@@ -33,8 +33,6 @@ TypedPath split_path(const std::string& path);
 
 // Replaces a leading "~/" with the home folder.
 std::string meant_path(const std::string& typed);
-// Makes the path absolute, and keeps a trailing slash. An empty path means the current folder.
-std::string absolute_path(const std::string& path);
 // Appends `ending` if the path has no extension.
 std::string with_ending(const std::string& path, const std::string& ending);
 

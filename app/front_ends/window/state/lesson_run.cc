@@ -10,6 +10,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -25,7 +26,7 @@ void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
   for (const std::string name : lesson::kPlaylists) {
     const std::string file = name + ".playlist";
     const auto playlist =
-        lesson::load_playlist((chinese ? folder / "zh" / file : folder / file).generic_string());
+        lesson::load_playlist(os::text_of(chinese ? folder / "zh" / file : folder / file));
     if (!playlist) continue;
     words::Phrase titles;
     for (const lesson::Scene& scene : playlist->scenes) {

@@ -13,6 +13,7 @@
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
+#include "os/paths.h"
 #include "os/system.h"
 
 namespace ui {
@@ -165,7 +166,7 @@ LoadedSettings load_settings() {
 Status save_settings(const Settings& settings, const std::string& path) {
   if (path.empty())
     return Error{Code::kIo, "there is no home folder, so the settings cannot be saved"};
-  RAFT_TRY(files::make_private_folder(std::filesystem::path(path).parent_path().generic_string()));
+  RAFT_TRY(files::make_private_folder(os::text_of(std::filesystem::path(path).parent_path())));
   return files::write_file(path, print_settings(settings));
 }
 

@@ -9,6 +9,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 #include "os/files.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -18,7 +19,7 @@ std::string folder_of_notes(const std::string& folder) { return folder + ".notes
 
 std::string path_of_note(const std::string& spare) {
   const std::filesystem::path copy(spare);
-  return folder_of_notes(copy.parent_path().generic_string()) + "/" + copy.filename().string();
+  return folder_of_notes(os::text_of(copy.parent_path())) + "/" + copy.filename().string();
 }
 
 }  // namespace
@@ -58,7 +59,7 @@ void NoteWriter::write(const std::string& spare, const SpareNote& note) {
   if (std::string path = path_of_note(spare); path != path_) {
     remove();
     path_ = std::move(path);
-    (void)files::make_private_folder(std::filesystem::path(path_).parent_path().generic_string());
+    (void)files::make_private_folder(os::text_of(std::filesystem::path(path_).parent_path()));
     file_ = files::Descriptor(os::open_file(path_, os::Opening::kEmptyPrivate));
     if (file_) os::lock_file(file_.get(), os::Locking::kAlone);
   }

@@ -10,6 +10,7 @@
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -19,12 +20,7 @@ constexpr std::uint64_t kMostWorkBytes = (2U << 20) + 2;
 constexpr std::string_view kSparePrefix = "unsaved-";
 
 bool lies_in(const std::string& path, const std::string& folder) {
-  std::error_code ignored;
-  return !folder.empty() &&
-         std::filesystem::weakly_canonical(path, ignored)
-             .generic_string()
-             .starts_with(std::filesystem::weakly_canonical(folder, ignored).generic_string() +
-                          "/");
+  return !folder.empty() && os::resolved(path).starts_with(os::resolved(folder) + "/");
 }
 
 Result<std::string> text_of_file(const std::string& path, const std::string& bytes) {
@@ -44,7 +40,7 @@ void TextWork::begin(Origin origin) {
 }
 
 Status TextWork::open(const std::string& path) {
-  const std::string whole = absolute_path(path);
+  const std::string whole = os::absolute(path);
   if (lies_in(whole, folder_) && split_path(whole).rest.starts_with(kSparePrefix))
     return recover(whole);
   RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, kMostWorkBytes));
@@ -122,7 +118,7 @@ Status TextWork::save(const std::string& path) {
   RAFT_TRY(write(path, bytes));
   hand_over(path);
   remember(path);
-  origin_ = {absolute_path(path), true, std::move(now), std::move(bytes)};
+  origin_ = {os::absolute(path), true, std::move(now), std::move(bytes)};
   give_up();
   return ok();
 }

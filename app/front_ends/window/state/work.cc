@@ -8,6 +8,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "os/paths.h"
 
 namespace ui {
 
@@ -17,10 +18,8 @@ namespace {
 
 // Gives the same text for all ways to name a file.
 std::string whole_path(const std::string& path) {
-  std::error_code failed;
-  const std::filesystem::path whole =
-      std::filesystem::weakly_canonical(absolute_path(path), failed);
-  return failed ? path : whole.generic_string();
+  const std::string whole = os::resolved(path);
+  return whole.empty() ? path : whole;
 }
 
 // Returns 0 if the file cannot be read. It never reads a pipe, which would block.
@@ -35,7 +34,7 @@ std::uint64_t fingerprint_of(const std::string& path) {
 
 // The file name comes before the folder, because a long notice is cut off at its end.
 std::string saved_words(const std::string& path) {
-  const TypedPath place = split_path(absolute_path(path));
+  const TypedPath place = split_path(os::absolute(path));
   return kInBrowser ? tr("saved {1}", place.rest)
                     : tr("saved {1} in {2}", place.rest, place.folder);
 }
@@ -60,7 +59,7 @@ std::string Work::objection_to(const std::string& path) {
 }
 
 void Work::ask_where() {
-  ask_where_to_write(window_, kind_, path().empty() ? first_file_name() : absolute_path(path()));
+  ask_where_to_write(window_, kind_, path().empty() ? first_file_name() : os::absolute(path()));
 }
 
 Result<bool> Work::save_or_ask() {

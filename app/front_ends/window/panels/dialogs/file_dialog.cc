@@ -8,6 +8,7 @@
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/text_file.h"
+#include "os/paths.h"
 
 namespace ui {
 namespace {
@@ -114,7 +115,7 @@ void take_path(PanelContext& c, const std::string& path) {
     dialog.first = 0;
   } else if (saving) {
     const std::string file = with_ending(path, dialog.ending);
-    c.out.emplace_back(SaveFile{kInBrowser ? file : absolute_path(file)});
+    c.out.emplace_back(SaveFile{kInBrowser ? file : os::absolute(file)});
   } else {
     dialog.path = path;
     c.out.emplace_back(OpenFile{path});
@@ -159,7 +160,7 @@ std::string hint_of(const DialogState& dialog, const Column& box) {
   if (dialog.open == Dialog::kOpen)
     return tr("Recording, scenario, trace, lesson, playlist or drawing");
   if (kInBrowser) return tr("File to write");
-  const std::string folder = absolute_path(split_path(meant_path(dialog.path)).folder);
+  const std::string folder = os::absolute(split_path(meant_path(dialog.path)).folder);
   std::string words = tr("In the folder {1}", folder);
   for (std::size_t cut = folder.find('/', 1);
        box.surface().list().width(words, box.type().small) > box.width() && cut < folder.size() - 1;
