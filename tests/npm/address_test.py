@@ -44,7 +44,7 @@ class FromAnAddress(unittest.TestCase):
         self.address = f"http://127.0.0.1:{host.server_port}/raftarium.tgz"
 
     def manual_line(self, program):
-        manual = (ROOT / "docs/npm.md").read_text(encoding="utf-8")
+        manual = (ROOT / "docs/downloads.md").read_text(encoding="utf-8")
         (line,) = re.findall(f"^{program} .*{re.escape(EXAMPLE)}", manual, re.MULTILINE)
         return line.replace(EXAMPLE, self.address)
 

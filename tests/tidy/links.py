@@ -32,6 +32,7 @@ def prose(text: str) -> list[tuple[int, str]]:
 
 
 def anchors(text: str) -> set[str]:
+    """Those of headings. An old address that only `<a id>` keeps is not for new links."""
     return {anchor(line.lstrip("#")) for _, line in prose(text) if re.match(r"#+ ", line)}
 
 

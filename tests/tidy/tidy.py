@@ -5,6 +5,7 @@ import sys
 from pathlib import Path
 
 import cited
+import contents
 import determinism
 import layers
 import length
@@ -20,7 +21,7 @@ import steps
 import words
 
 CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
-                                                      steps, cited, links, literature, manual, pasted)}
+                                                      steps, cited, links, literature, manual, pasted, contents)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 

@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 import cited
+import contents
 import determinism
 import layers
 import length
@@ -68,9 +69,26 @@ class Portable(TreeTest):
         self.assert_bad(portable, "app/simulation/session/a.cc", "\nint a = ::pipe2(ends, 0);\n", "app/simulation/session/a.cc:2", "pipe2")
         self.assert_bad(portable, "storage/a.cc", 'auto a = "/proc/self/exe";\n', "storage/a.cc:1", "/proc/")
 
+    def test_calls_that_corrupt_a_path_on_a_share(self):
+        self.assert_good(portable, "storage/a.cc", "auto a = os::absolute(os::text_of(path));\n")
+        for call in ("path.generic_string()", "fs::absolute(path)", "absolute(path)", "fs::current_path() / path",
+                     "fs::weakly_canonical(path)", "path.lexically_normal()", "path.is_absolute()"):
+            self.assert_bad(portable, "os/windows/a.cc", f"auto a = {call};\n", "os/windows/a.cc:1", "os/paths.h")
+
     def test_the_two_commands_run_in_an_old_bash(self):
         self.assert_good(portable, "scripts/fuzz", "mapfile -t a\n")
         self.assert_bad(portable, "scripts/common/lib.sh", "mapfile -t a\n", "scripts/common/lib.sh:1", "mapfile")
+
+
+class Contents(TreeTest):
+    def test_the_order_the_size_and_the_old_addresses(self):
+        good = {contents.CONTENTS: "- [A](a.md)\n", contents.ADDRESSES: "docs/a.md keys json\ndocs/b.md more\n", "README.md": "x\n" * 120,
+                "docs/a.md": '# A\n## Keys\n<a id="json"></a>\n', "docs/b.md": "# Moved\n", "CHANGELOG.md": "## 0.4.0\n\n### When you upgrade\n"}
+        self.assertEqual(self.messages(contents, good), [])
+        for path, text, expected in (("docs/a.md", "# A\n## Keys\n", "#json"), ("docs/b.md", "# B\n## More\n", "does not list"),
+                                     ("docs/b.md", "# Moved" + " word" * 55_826, "words"), ("README.md", "x\n" * 121, "121 lines"),
+                                     (contents.ADDRESSES, "docs/c.md\n", "docs/c.md"), ("CHANGELOG.md", "## 0.4.0\n\n- New\n", "upgrade")):
+            self.assertIn(expected, " ".join(self.messages(contents, {**good, path: text})))
 
 
 class Literature(TreeTest):

@@ -58,6 +58,8 @@ raftarium_test(ui_test
   web_keys_test.cc
   welcome_test.cc
   wire_test.cc
+  frame_clock_test.cc
+  manual_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
   LIBS ui_harness pages network)

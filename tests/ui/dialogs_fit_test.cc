@@ -46,6 +46,10 @@ TEST(DialogFits, Stops) {
 TEST(DialogFits, Examples) { expect_dialog_fits(Dialog::kExamples); }
 TEST(DialogFits, Options) { expect_dialog_fits(Dialog::kOptions); }
 TEST(DialogFits, Manual) { expect_dialog_fits(Dialog::kManual); }
+TEST(DialogFits, ManualPage) {
+  expect_dialog_fits(Dialog::kManual,
+                     [](Harness& h) { h.state().manual = {.page = 2, .section = 1}; });
+}
 TEST(DialogFits, StartFrom) { expect_dialog_fits(Dialog::kStartFrom); }
 TEST(DialogFits, PasteLogs) { expect_dialog_fits(Dialog::kPasteLogs); }
 TEST(DialogFits, Exercises) { expect_dialog_fits(Dialog::kExercises); }

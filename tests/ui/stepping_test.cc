@@ -231,17 +231,6 @@ TEST(Watch, ACaptionStaysText) {
   EXPECT_EQ(h.session().marks()[0].text, "a \"quote\" # crash n1");
 }
 
-TEST(Watch, TheManualOpensAtEachPage) {
-  Harness h(started(), 1440, 900);
-  choose(h, {"menu:Help", "help.manual"});
-  for (std::size_t page = 0; page < manual_files().size(); ++page) {
-    choose(h, {("manual.page:" + std::to_string(page)).c_str()});
-    for (const Fonts::Drawn& drawn : h.drawn())
-      EXPECT_FALSE(drawn.text.starts_with("|") || drawn.text.starts_with("![")) << drawn.text;
-  }
-  EXPECT_EQ(h.state().manual.page, manual_files().size() - 1);
-}
-
 TEST(Watch, TheDiskCountsAStallAmongItsFaults) {
   Harness h(with_leader(), 1920, 2000);
   choose(h, {"tab:Disk"});

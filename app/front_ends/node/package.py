@@ -16,7 +16,7 @@ README = f"""# Raftarium
 
 {ABOUT}. `raftarium` opens the window in your browser, and `raftarium --help` lists the commands.
 
-The manual is in this package. Begin with [docs/npm.md](docs/npm.md).
+The manual is in this package. Begin with [docs/README.md](docs/README.md).
 """
 
 

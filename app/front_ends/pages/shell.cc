@@ -29,6 +29,12 @@ std::string first_of(const std::string& folder, std::string_view sign, const std
           icon("right"));
 }
 
+// Only the site has these pages. In a single file, the window's Help has the manual.
+std::string manual_link_html(const Site& site) {
+  return element("a", attribute("href", site.root + "manual/index.html") + " data-on-site",
+                 escaped(tr("Manual")));
+}
+
 std::string start_bar(const Site& site) {
   const std::string menu =
       button({"new", "", tr("Start again")}) +
@@ -36,7 +42,7 @@ std::string start_bar(const Site& site) {
       element("a", link_to("", "lessons/index"), escaped(tr("All lessons"))) +
       element("a", link_to("", "start", "&window") + " data-moment",
               escaped(tr("Open the full program"))) +
-      other_language_html(site);
+      manual_link_html(site) + other_language_html(site);
   return element("header", attribute("class", "bar"),
                  element("h1", "", icon("logo") + text_in("span", "", "Raftarium")) +
                      part("span", "standing") + other_language_html(site) +
@@ -88,7 +94,7 @@ std::string bar_html(const Site& site, const std::string& more_html) {
       "header", attribute("class", "bar"),
       element("nav", "",
               home + link("lessons/index", tr("Lessons")) + link("puzzles/index", tr("Puzzles")) +
-                  link("practice", tr("Practice"))) +
+                  link("practice", tr("Practice")) + manual_link_html(site)) +
           more_html + other_language_html(site));
 }
 

@@ -59,6 +59,7 @@ def cut(face: Path, to: Path, *what: str) -> bytes:
 
 def fonts() -> dict[str, bytes]:
     spoken = (ROOT / "app/support/words/zh.txt").read_text(encoding="utf-8")
+    spoken += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "docs").glob("*.md"))
     for folder in ("lessons/zh", "puzzles/zh"):
         spoken += "".join(path.read_text(encoding="utf-8") for path in sorted((ROOT / folder).glob("*.md")))
     chinese = "".join(sorted({character for character in spoken if ord(character) >= 0x2E80}))

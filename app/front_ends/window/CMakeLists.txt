@@ -133,8 +133,12 @@ set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
 file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examples ${PROJECT_SOURCE_DIR}/assets/examples/*.scenario)
 set(texts app/front_ends/window/state/built_in_texts.h)
 raftarium_embed(example_files.cc HEADER ${texts} FUNCTION ui::example_files FOLDER ${PROJECT_SOURCE_DIR}/assets/examples FILES ${examples})
-raftarium_embed(manual_files.cc HEADER ${texts} FUNCTION ui::manual_files FOLDER ${PROJECT_SOURCE_DIR}/docs
-  FILES guide.md step.md why.md logs.md story.md scenario.md glossary.md)
+# Help has the manual's table of contents, and each page that it lists before the internals.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/README.md)
+file(READ ${PROJECT_SOURCE_DIR}/docs/README.md contents)
+string(REGEX REPLACE "## Internals.*" "" contents "${contents}")
+string(REGEX MATCHALL "[a-z.-]+[.]md" manual_pages "${contents}")
+raftarium_embed(manual_files.cc HEADER ${texts} FUNCTION ui::manual_files FOLDER ${PROJECT_SOURCE_DIR}/docs FILES README.md ${manual_pages})
 # They have a library of their own, so that a change to the manual compiles little.
 raftarium_library(ui_texts ${CMAKE_CURRENT_BINARY_DIR}/example_files.cc ${CMAKE_CURRENT_BINARY_DIR}/manual_files.cc)
 # These files write tens of thousands of vertices in each frame.

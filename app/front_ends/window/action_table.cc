@@ -686,7 +686,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.puzzling().close(); }, .within = Show::kPuzzle}},
     {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
      OnWindow{.act = open_palette}},
-    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "The window, Step, questions, Draw logs and the scenario language", "",
+    {Action::kManual, Menu::kHelp, "help.manual", "Manual", "", 0, false, "First steps, how to teach and debug, and the reference", "",
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kManual); }}},
     {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "Choose again: learn, teach a class or play", "",
      OnWindow{.act = toggle_welcome}},

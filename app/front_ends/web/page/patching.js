@@ -5,7 +5,7 @@
  * @param {ParentNode} within
  */
 const mendLinks = (within) => {
-  for (const link of all('[data-download]', within)) link.hidden = isOneFile;
+  for (const link of all('[data-on-site]', within)) link.hidden = isOneFile;
   if (!isOneFile && !wishes.has('page') && !wishes.has('lesson')) return;
   for (const link of /** @type {HTMLAnchorElement[]} */ (all('a[data-page]', within))) {
     const to = new URL(link.href);

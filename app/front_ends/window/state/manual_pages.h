@@ -1,7 +1,9 @@
-// The pages of the manual that are built into the program, split into sections.
+// The manual's pages for users, which are built into the program, split into sections.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/teaching/lesson/markdown.h"
@@ -12,8 +14,23 @@ struct ManualSection {
   std::string title;
   std::vector<lesson::Block> blocks;
 };
-using ManualPage = std::vector<ManualSection>;
 
+struct ManualPage {
+  std::string file;  // such as "guide.md"
+  std::vector<ManualSection> sections;
+};
+
+// The first page is the table of contents.
 const std::vector<ManualPage>& manual_pages();
+
+struct ManualPlace {
+  std::size_t page = 0, section = 0;
+  bool operator==(const ManualPlace&) const = default;
+};
+
+// Where a link such as "step.md#stops" leads from that page. Nothing: out of these pages.
+std::optional<ManualPlace> place_of_link(std::string_view link, std::size_t page);
+// The other sections to which this one links, each once.
+std::vector<ManualPlace> links_from(ManualPlace place);
 
 }  // namespace ui

@@ -58,8 +58,13 @@ void add_code_block(Column& column, std::string_view code, const scene::Style& s
   const scene::Style mono{
       .size = style.size - 1, .color = column.theme().ink, .face = scene::Face::kMono};
   column.card({.fill = column.theme().sunken}, [&](Column& card) {
-    for (const std::string_view line : lesson::lines_of(code))
-      card.line({piece::text(line.empty() ? " " : std::string(line), mono)});
+    for (const std::string_view line : lesson::lines_of(code)) {
+      if (card.surface().list().width(line, mono) > card.width()) {
+        card.text(line, mono);
+      } else {
+        card.line({piece::text(line.empty() ? " " : std::string(line), mono)});
+      }
+    }
   });
 }
 

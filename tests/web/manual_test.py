@@ -1,0 +1,73 @@
+"""The manual on the site: manual_test.py PROGRAM PAGES PICTURES [TEST…]."""
+
+import re
+import sys
+import unittest
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+from hosting import PAGES, PICTURES, SERVER
+from pages_test import LESSON, Visit
+
+sys.path.append("tests/tidy")
+from contents import released_addresses  # noqa: E402
+
+MANUAL = (PAGES / "site/manual").resolve()
+TEXTS = {page: page.read_text(encoding="utf-8") for page in MANUAL.rglob("*.html")}
+
+
+class Files(unittest.TestCase):
+    def test_each_link_arrives_and_nothing_comes_from_another_host(self):
+        self.assertGreater(len(TEXTS), 40)
+        for page, text in TEXTS.items():
+            for tag, link in set(re.findall(r'<(\w+)[^<>]* (?:href|src)="([^"]*)"', text)):
+                to = urlsplit(unquote(link))
+                if to.scheme or to.netloc:
+                    self.assertEqual((tag, to.scheme), ("a", "https"), f"{page}: {link}")
+                    continue
+                file = (page.parent / to.path).resolve() if to.path else page
+                self.assertTrue(file.exists() and (not to.fragment or f'id="{to.fragment}"' in TEXTS[file]), f"{page}: {link}")
+
+    def test_no_markdown_is_left(self):
+        for page, text in TEXTS.items():
+            prose = re.sub(r"(?s)<(code|script)\b.*?</\1>", "x", text)
+            self.assertEqual(re.findall(r"(?m)^ *(?:- |\d\. |\| |#+ ).*|.*(?:```|\*\*|\]\().*", prose), [], page)
+
+    def test_the_released_addresses_work_here_too(self):
+        for page, *names in released_addresses(Path.cwd())[1:]:
+            text = TEXTS[MANUAL / f"{Path(page).stem}.html"]
+            self.assertEqual([name for name in names if f'id="{name}"' not in text and 'id="moved"' not in text], [], page)
+
+
+class Reader(Visit):
+    def tap(self, selector):
+        self.user.press_at(self.user.wait("""((one) => {
+            const box = one?.getBoundingClientRect(), place = box && [box.x + box.width / 2, box.y + Math.min(box.height / 2, 20)];
+            return box && document.getAnimations().length === 0 && one.contains(document.elementFromPoint(...place)) && place;
+          })(document.querySelector(arguments[0]))""", selector), self.way)
+
+    def test_from_a_lesson_through_the_search_to_an_answer(self):
+        for way, size, search in (("touch", (390, 664), ".md-header__button[for=__search]"), ("mouse", (1440, 900), ".md-search__input")):
+            self.visit(LESSON, way, size)
+            self.user.picture(PICTURES / f"manual-way-{way}.png")
+            self.tap(".bar [href$='manual/index.html']")
+            self.user.wait("location.pathname.includes('manual') && document.readyState === 'complete'")
+            self.user.picture(PICTURES / f"manual-{way}.png")
+            self.tap(search)
+            self.user.wait("document.activeElement.name === 'query'")
+            self.user.act({"type": "key", "id": "keys",
+                           "actions": [{"type": kind, "value": letter} for letter in "gradescope" for kind in ("keyDown", "keyUp")]})
+            self.user.wait("document.querySelector('.md-search-result h1 mark')?.textContent === 'Gradescope'")
+            self.assertEqual(self.user.get("performance.getEntriesByType('resource').filter((one) => !one.name.startsWith(location.origin))"), [])
+            self.tap(".md-search-result__link[href$='#gradescope']")
+            self.user.wait("location.pathname.endsWith('lab-class.html')")
+
+    def test_no_page_is_wider_than_a_phone(self):
+        self.visit(LESSON, "touch", (390, 664))
+        for page in sorted(MANUAL.glob("*.html")):
+            self.user.browser.call("navigate", {"url": f"{SERVER}/manual/{page.name}"})
+            self.assertEqual(self.user.get("[innerWidth, document.documentElement.scrollWidth]"), [390, 390], page.name)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
