@@ -174,7 +174,7 @@ class NetworkShare(WineCase):
         (self.course / "long.scenario").write_text("clients 3\ntick 3000\n")
         (self.share / "old.jsonl").write_text("old")
         with start("run", COURSE + "long.scenario", "--json", "--trace", SHARE + "old.jsonl") as program:
-            while program.poll() is None and not subprocess.run(["find", self.share, "-name", "old.*.tmp*", "!", "-empty"], capture_output=True).stdout:
+            while program.poll() is None and not subprocess.getoutput(f"find {self.share} -name 'old.*.tmp*' ! -empty 2>&-"):
                 time.sleep(0.01)
             self.link.unlink()
             said = program.communicate(timeout=600)[0]
