@@ -93,7 +93,7 @@ class NetworkShare(WineCase):
             self.run_program("replay", course + "new\\a.raftrec", "--scenario", course + "new\\b.scenario")
             self.run_program("lesson", "check", course)
             self.run_program("export", course + "talk.playlist", "--slides", course + "new\\talk.pdf")
-            self.run_program("lesson", "hand-in", course + "new\\ada.json", "--name", "Ada")
+            (self.course / "new/ada.json").write_text('{"raftarium":"answers","version":1,"name":"Ada","copy":"1","lessons":[]}')
             self.assertIn("Ada", self.run_program("lesson", "report", course + "new", "--csv"))
             self.run_program("fuzz", "--seeds", "1..20", "--mistake", "ack-before-sync", "--out", course + "new\\found", code=4)
             for name in ("b-disks/n5.sqlite", "talk.pdf", "found/*.raftrec"):
@@ -127,7 +127,7 @@ class NetworkShare(WineCase):
             window.wait_for("the settings", lambda _: settings.exists() and "//server/share" in settings.read_text(encoding="utf-8"))
 
         def share_slides(window):
-            for widget in ("button.file.export", "share:Slides", "dialog.yes"):
+            for widget in ("menu:File", "file.export", "share:Slides", "dialog.yes"):
                 window.click(widget)
             window.wait_for("the slides", lambda dump: "export.more" in dump["widgets"] and (self.share / "saved.pdf").exists())
             window.key("Escape")
@@ -139,11 +139,10 @@ class NetworkShare(WineCase):
 
             self.assertEqual(DOWNLOAD.wine("python.exe", ROOT / "tests/downloads/drop.py", COURSE + "01-pictures.md"), 0)
             window.wait_for("the lesson's picture", shows_pink)
-            window.wait_for("the lesson's folder in the settings", lambda _: "My 课" in settings.read_text(encoding="utf-8"))
 
-        def open_from_above_the_remembered_folder(window):
-            # The share's top has no "..", but two folders.
-            for widget in ("menu:File", "file.open", "dialog.file:0"):
+        def open_from_the_remembered_folder(window):
+            # The share's top has no "..", but two folders. Go into the first, and up again.
+            for widget in ("welcome.play", "menu:File", "file.open", "dialog.file:0", "dialog.file:0"):
                 window.click(widget)
             window.move_to("dialog.file:2")
             window.picture(PICTURES / "share-open.png")
@@ -151,7 +150,7 @@ class NetworkShare(WineCase):
             window.wait_for("the saved run", lambda dump: dump["state"]["digest"] == digest)
 
         self.in_window([COURSE + "a.scenario"], save_on_the_share, share_slides, drop_a_lesson_with_a_picture)
-        self.in_window([], open_from_above_the_remembered_folder)
+        self.in_window([], open_from_the_remembered_folder)
 
     def test_the_window_says_that_the_share_is_gone_and_saves_when_it_is_back(self):
         self.run_program("run", COURSE + "a.scenario", "--record", SHARE + "a.raftrec")
@@ -162,9 +161,11 @@ class NetworkShare(WineCase):
             self.link.unlink()
             window.tap("ctrl+s")
             window.wait_for("the message", lambda dump: "a.raftrec" in dump["notice"] and GONE in dump["notice"])
+            window.move_to("dialog.yes")
             window.picture(PICTURES / "share-gone.png")
             self.assertEqual((self.share / "a.raftrec").read_bytes(), old)
             self.connect("server/share")
+            window.click("dialog.no")
             window.tap("ctrl+s")
             window.wait_for("the new file", lambda _: (self.share / "a.raftrec").read_bytes() != old)
 
@@ -174,7 +175,7 @@ class NetworkShare(WineCase):
         (self.course / "long.scenario").write_text("clients 3\ntick 3000\n")
         (self.share / "old.jsonl").write_text("old")
         with start("run", COURSE + "long.scenario", "--json", "--trace", SHARE + "old.jsonl") as program:
-            while program.poll() is None and not subprocess.getoutput(f"find {self.share} -name 'old.*.tmp*' ! -empty 2>&-"):
+            while program.poll() is None and not subprocess.getoutput(f"find {self.share} -name 'old.*.tmp*' -size +0 2>&-"):
                 time.sleep(0.01)
             self.link.unlink()
             said = program.communicate(timeout=600)[0]

@@ -40,6 +40,22 @@ TEST_F(Unsaved, WithoutWorkNothingIsAsked) {
   EXPECT_TRUE(h.state().quit);
 }
 
+TEST_F(Unsaved, ASaveThatFailsSaysWhyAndOffersAnotherFolder) {
+  std::filesystem::create_directory(folder_ + "share");
+  ASSERT_TRUE(h.app().files().save(folder_ + "share/run.raftrec"));
+  std::filesystem::remove_all(folder_ + "share");
+  work();
+  h.key('S', true);
+  h.frame(3);
+  ASSERT_EQ(h.state().dialog.open, Dialog::kSave);
+  EXPECT_NE(h.state().dialog.error.find("cannot be written"), std::string::npos);
+  EXPECT_TRUE(h.app().files().unsaved());
+  h.replace(folder_ + "run.raftrec");
+  h.key(key::kEnter);
+  h.frame(3);
+  EXPECT_FALSE(h.app().files().unsaved()) << h.state().dialog.error;
+}
+
 TEST_F(Unsaved, QuittingAsksAndEscStays) {
   work();
   h.key('Q', true);

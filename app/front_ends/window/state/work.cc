@@ -81,8 +81,12 @@ Result<bool> Work::save_or_ask() {
 void Work::save_again() {
   leaving_.stay();
   const Result<bool> saved = save_or_ask();
-  if (!saved) window_.notice = saved.error().message;
   if (saved && *saved) window_.notice = saved_words(path());
+  if (saved) return;
+  // A notice alone is easy to miss. The window's own dialog has room for the whole reason.
+  ask_where();
+  window_.dialog.on_desktop = false;
+  window_.dialog.error = window_.notice = saved.error().message;
 }
 
 void Work::save_under_another_name() {
