@@ -333,6 +333,19 @@ TEST(StoryFrame, AWayIntoStepIsChosenAndRemoved) {
   EXPECT_EQ(story.text(), first);
 }
 
+TEST(StoryFrame, JoiningStepsKeepsTheAnswersOfEveryLessonRight) {
+  const auto lessons = lesson::lessons_in(in_source_tree("lessons"), false);
+  for (const std::string& path : *lessons) {
+    Document story = shipped(lesson::name_of(path));
+    for (std::size_t step = 0; step + 1 < story.steps(); ++step) {
+      if (!story.join_with_next(step)) continue;
+      EXPECT_FALSE(story.has_errors())
+          << path << ", step " << step << ": " << story.problems().front().text;
+      ASSERT_TRUE(story.undo());
+    }
+  }
+}
+
 TEST(StoryFrame, RemovingAndJoiningTheStepsOfALessonLeavesNoError) {
   for (const char* name : {"01-first-election", "06-leader-in-the-minority", "10-figure-8"}) {
     Document story = shipped(name);

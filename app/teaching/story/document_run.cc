@@ -38,6 +38,18 @@ Lines inner_lines(const Source& source, std::initializer_list<Piece> blocks, con
   return lines;
 }
 
+// A question's options are tested at the end of the next block, even if that is in a later step.
+bool decides_question(const Source& source, const Piece& block) {
+  bool open = false;
+  for (const SourceStep& step : source.steps()) {
+    for (const Piece& piece : step.pieces) {
+      if (piece.line == block.line) return open;
+      open = piece.info == "predict" || (open && !piece.plays());
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 Document::Drafted Document::drafted(std::size_t step) {
@@ -134,9 +146,10 @@ Status Document::join_with_next(std::size_t step) {
     changes.front().end = heading.end;
   append(changes, headline_for_join(step));
   const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
-  // With a question between them, the two halves stay as they are.
+  // If a question is about one of them, the two halves stay as they are.
   const auto blocks = blocks_around_end(step);
-  if (!blocks || find_block(step, "predict") != nullptr)
+  if (!blocks || find_block(step, "predict") != nullptr ||
+      decides_question(source_, blocks->first) || decides_question(source_, blocks->second))
     return change_steps(std::move(changes), picture);
   const auto& [own, next] = *blocks;
   changes.push_back({own.end - 1, own.end - 1, source_.lines(next.line + 1, next.end - 1)});
