@@ -295,8 +295,22 @@ class RandomUser {
     const host::Host* host = h_.app().classroom().host();
     if (lesson == nullptr || lesson->moves || lesson->movement || !lesson->error.empty()) return "";
     if (host != nullptr && host->screen() != host::Screen::kLecture) return "";
+    if (lesson->presented) return stray_press();
     const bool there = lesson::moment_of(h_.session()) == lesson->walk().here();
     return there || lesson->away ? "" : "the lesson's text is beside another moment of the run";
+  }
+
+  // Before a class, the lecture's press takes the place of the learner's text.
+  std::string stray_press() {
+    if (h_.has("lesson.back")) return "the learner's text is beside a lecture's run";
+    const presenting::Lecture* lecture = h_.app().lecture().now();
+    if (lecture == nullptr) return "no lecture presents the lesson";
+    if (lecture->improvises() || lecture->moving()) return "";
+    const auto pressed =
+        session::Session::replay(h_.session().recording(), lecture->press().target);
+    return pressed && pressed->position() == h_.session().position()
+               ? ""
+               : "the lecture's words are beside another moment of the run";
   }
 
   std::string difference_after_reopening() {
