@@ -47,13 +47,15 @@ class Reader(Visit):
           })(document.querySelector(arguments[0]))""", selector), self.way)
 
     def test_from_a_lesson_through_the_search_to_an_answer(self):
-        for way, size, search in (("touch", (390, 664), ".md-header__button[for=__search]"), ("mouse", (1440, 900), ".md-search__input")):
+        for way, size in (("touch", (390, 664)), ("mouse", (1440, 900))):
             self.visit(LESSON, way, size)
             self.user.picture(PICTURES / f"manual-way-{way}.png")
             self.tap(".bar [href$='manual/index.html']")
             self.user.wait("location.pathname.includes('manual') && document.readyState === 'complete'")
             self.user.picture(PICTURES / f"manual-{way}.png")
-            self.tap(search)
+            if way == "touch":
+                self.tap(".md-header__button[for=__search]")
+            self.tap(".md-search__input")
             self.user.wait("document.activeElement.name === 'query'")
             self.user.act({"type": "key", "id": "keys",
                            "actions": [{"type": kind, "value": letter} for letter in "gradescope" for kind in ("keyDown", "keyUp")]})
@@ -64,6 +66,7 @@ class Reader(Visit):
 
     def test_no_page_is_wider_than_a_phone(self):
         self.visit(LESSON, "touch", (390, 664))
+        self.assertTrue(TEXTS)
         for page in sorted(MANUAL.glob("*.html")):
             self.user.browser.call("navigate", {"url": f"{SERVER}/manual/{page.name}"})
             self.assertEqual(self.user.get("[innerWidth, document.documentElement.scrollWidth]"), [390, 390], page.name)

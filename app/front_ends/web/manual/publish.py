@@ -3,6 +3,7 @@
 docs/README.md gives the order. A file outside docs/ comes along if a page links to it.
 """
 
+import itertools
 import json
 import posixpath
 import re
@@ -82,9 +83,16 @@ def navigation() -> list[object]:
               for group in groups)]
 
 
+def with_heads_in_cells(table: re.Match[str]) -> str:
+    """A phone shows the cells of a row below each other, so each needs its column's head."""
+    heads = itertools.cycle(re.sub(r"<.*?>", "", head).replace('"', "&quot;") for head in re.findall(r"<th>(.*?)</th>", table[0]))
+    return re.sub("<td>", lambda _: f'<td data-head="{next(heads)}">', table[0])
+
+
 def finish(out: Path) -> None:
     for page in out.rglob("*.html"):
-        page.write_text(page.read_text(encoding="utf-8").replace(f'href="{ON_SITE}', 'href="'), encoding="utf-8")
+        text = re.sub(r"(?s)<table>.*?</table>", with_heads_in_cells, page.read_text(encoding="utf-8"))
+        page.write_text(text.replace(f'href="{ON_SITE}', 'href="'), encoding="utf-8")
     for unused in (*out.rglob("*.map"), *out.glob("sitemap.*"), out / "404.html"):
         unused.unlink()
     shutil.rmtree(out / "assets/javascripts/lunr")  # the search in other languages
