@@ -52,7 +52,7 @@ PARTS = [
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),
-    Part("macos", 900, ["scripts/ci/other-system", "macos", "--all"], excuses=[NO_MICROMAMBA]),
+    Part("macos", 1200, ["scripts/ci/other-system", "macos", "--all"], excuses=[NO_MICROMAMBA]),
     *(Part(f"download {where}", 2400, ["scripts/platforms/downloads", where], environment={"RAFTARIUM_KILLS": kills},
            excuses=[NO_ROOT]) for where, kills in (("windows", "100"), ("linux", "3"), ("bookworm", "3"), ("trixie", "3"))),
     Part("browser", 1800, ["scripts/checks/web-test", "--night"]),

@@ -58,11 +58,13 @@ class Reader(Visit):
             self.tap(".md-search__input")
             self.user.wait("document.activeElement.name === 'query'")
             self.user.act({"type": "key", "id": "keys",
-                           "actions": [{"type": kind, "value": letter} for letter in "gradescope" for kind in ("keyDown", "keyUp")]})
-            self.user.wait("document.querySelector('.md-search-result h1 mark')?.textContent === 'Gradescope'")
+                           "actions": [{"type": kind, "value": letter} for letter in "exit code 6" for kind in ("keyDown", "keyUp")]})
+            # The page with "6.5840" in its title shows that the last key has arrived. It must not come first.
+            self.user.wait("[...document.querySelectorAll('.md-search-result h1 mark')].some((one) => one.textContent.startsWith('6'))")
+            self.assertIn("Exit codes", self.user.get("document.querySelector('.md-search-result__item').innerText"))
             self.assertEqual(self.user.get("performance.getEntriesByType('resource').filter((one) => !one.name.startsWith(location.origin))"), [])
-            self.tap(".md-search-result__link[href$='#gradescope']")
-            self.user.wait("location.pathname.endsWith('lab-class.html')")
+            self.tap(".md-search-result__link[href$='#exit-codes']")
+            self.user.wait("location.pathname.endsWith('formats.html')")
 
     def test_no_page_is_wider_than_a_phone(self):
         self.visit(LESSON, "touch", (390, 664))

@@ -93,6 +93,8 @@ def finish(out: Path) -> None:
     for page in out.rglob("*.html"):
         text = re.sub(r"(?s)<table>.*?</table>", with_heads_in_cells, page.read_text(encoding="utf-8"))
         page.write_text(text.replace(f'href="{ON_SITE}', 'href="'), encoding="utf-8")
+    for worker in out.glob("assets/javascripts/workers/search*.js"):
+        worker.write_bytes(worker.read_bytes() + b"\n" + (HERE / "ranking.js").read_bytes())
     for unused in (*out.rglob("*.map"), *out.glob("sitemap.*"), out / "404.html"):
         unused.unlink()
     shutil.rmtree(out / "assets/javascripts/lunr")  # the search in other languages
