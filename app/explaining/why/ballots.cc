@@ -127,7 +127,10 @@ bool Election::has_vote(NodeId voter) const {
   if (lists(candidate_.votes.granted, voter) || (answer != nullptr && answer->core.granted))
     return true;
   if (moment_.is_built_in()) return false;
-  if (voter == candidate_.id) return pre_vote_ || candidate_.vote == voter;
+  // In a trace, a candidate has voted for itself, even if it then votes a second time.
+  if (voter == candidate_.id)
+    return pre_vote_ || candidate_.vote == voter ||
+           (moment_.is_trace() && candidate_.vote != raft::kNoNode);
   return grant(voter, FactKind::kReceive) != nullptr;
 }
 
@@ -162,7 +165,8 @@ NodeLine Election::line(const NodeView& voter) const {
     return {id, Standing::kWaits, phrase("{1}, so its vote does not count", *outside)};
   const Fact* yes = decision(id, grants);
   if (yes == nullptr && moment_.is_trace()) yes = grant(id, FactKind::kSend);
-  if (has_vote(id) && !moment_.is_built_in()) {
+  const bool voted_again = id == candidate && !pre_vote_ && voter.vote != id;
+  if (has_vote(id) && !moment_.is_built_in() && !voted_again) {
     return {id, Standing::kVoted,
             id == candidate ? phrase("{1} has its own vote", id)
                             : phrase("{1} has received the vote of {2}", candidate, id),

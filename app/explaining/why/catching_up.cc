@@ -244,6 +244,12 @@ Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeVie
   }
   std::optional<Phrase> gap = unreported(moment, node, NodeValue::kApplied);
   if (!gap && node.applied < best.last) gap = unreported(moment, best, NodeValue::kCommit);
+  // A node applies only entries that it has stored, but it may still be writing a snapshot.
+  const bool ends_in_snapshot = node.last.value != 0 && node.snapshot_index == node.last;
+  const bool may_be_writing =
+      node.unknown.durable && (node.applied < best.last || ends_in_snapshot);
+  if (!gap && moment.is_trace() && may_be_writing && node.applied >= commit)
+    gap = phrase("the trace does not report what {1} has stored", node.id);
   if (gap)
     return not_reported(
         phrase("{1} has entries up to {2}, and lacks none; {3}", node.id, node.last, *gap));

@@ -296,7 +296,10 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   }
   if (const auto gap = unreported_entry(moment, node, entry.index))
     return {node.id, Standing::kWaits, *gap};
-  if (has && node.unknown.durable)
+  // A trace does not report that an applied entry was compacted.
+  const bool may_be_compacted =
+      moment.is_trace() && node.first <= entry.index && entry.index <= node.applied;
+  if (has && (node.unknown.durable || may_be_compacted))
     return {node.id, Standing::kHasIt, phrase("{1} has entry {2}", node.id, print(entry))};
   if (stored) {
     return {node.id, Standing::kHasIt,

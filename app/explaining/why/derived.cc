@@ -116,13 +116,15 @@ const Fact* bringer_of_term(const Moment& moment, const Fact& change) {
       (brings_term(*handled, change.term) || handled->message_type.starts_with("snapshot-chunk")))
     return handled;
   if (!moment.is_trace()) return nullptr;
+  // With check-quorum, the node may have ignored earlier messages of that term.
+  const Fact* bringer = nullptr;
   for (const Fact& fact : moment.facts) {
     if (fact.id > change.id && fact.at > change.at) break;
-    if (fact.kind == FactKind::kReceive && fact.node == change.node &&
-        brings_term(fact, change.term))
-      return &fact;
+    if (fact.node != change.node) continue;
+    if (fact.kind == FactKind::kReceive && brings_term(fact, change.term)) bringer = &fact;
+    if (bringer != nullptr && fact.term >= change.term) break;
   }
-  return nullptr;
+  return bringer;
 }
 
 const Fact* request_behind(const Moment& moment, const Fact& reply) {

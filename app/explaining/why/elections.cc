@@ -87,7 +87,7 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
           phrase("{1} also takes itself for the leader, in term {2}", node.id, node.term));
   }
   for (const NodeView& node : moment.view.nodes) {
-    if (node.term <= leader.term) continue;
+    if (node.term <= leader.term || may_have_forgotten(moment, node)) continue;
     answer.more.push_back(phrase("{1} is already in term {2}", node.id, node.term));
     break;
   }
@@ -176,7 +176,11 @@ std::optional<Phrase> split_vote(const Moment& moment) {
   const raft::Term term = moment.view.term;
   std::vector<Phrase> shares;
   std::uint64_t need = 0;
+  const auto is_vote = [](const Fact& fact) { return fact.kind == FactKind::kVote; };
+  const bool reports_votes = !moment.is_trace() || moment.latest(is_vote) != nullptr;
   for (const NodeView& node : moment.view.nodes) {
+    if (node.term == term && may_have_forgotten(moment, node)) return std::nullopt;
+    if (node.unknown.vote && !reports_votes) return std::nullopt;
     if (node.term != term || node.vote != node.id) continue;
     std::vector<NodeId> voters;
     const auto missing = shortfall(node.config, [&](NodeId id) {
@@ -205,6 +209,9 @@ void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& 
                       node.id, missing.have, missing.need)
              : phrase("{1} reaches only {2} of the {3} voters that it needs", node.id, missing.have,
                       missing.need);
+  if (!moment.reports.links)
+    answer.reason = phrase("{1} reaches at most {2} of the {3} voters that it needs", node.id,
+                           missing.have, missing.need);
   answer.nodes.clear();
   for (const NodeView& other : moment.view.nodes) {
     std::optional<NodeLine> line = not_running(moment, other);

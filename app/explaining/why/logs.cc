@@ -127,6 +127,8 @@ std::vector<Commit> commits_at(const Moment& moment, raft::Index index) {
   std::uint64_t known_since = UINT64_MAX;
   for (const Fact& fact : moment.facts) {
     if (fact.commit >= index) known_since = std::min(known_since, fact.event);
+    if (moment.is_trace() && fact.kind == FactKind::kStart && fact.commit >= index)
+      add(term_among(fact.entries, index), nullptr);
     if (fact.kind != FactKind::kCommit || index <= fact.core.other_index || index > fact.core.index)
       continue;
     const bool is_first = !all.empty() || fact.event <= known_since;

@@ -200,6 +200,12 @@ std::string shortened(const std::string& value) {
 
 Answer origin_of_term(const Moment& moment, const NodeView& node) {
   if (const auto gap = unreported(moment, node, NodeValue::kTerm)) return not_reported(*gap);
+  if (may_have_forgotten(moment, node)) {
+    Answer answer{.reason = phrase("{1} has last reported term {2}", node.id, node.term)};
+    answer.more.push_back(phrase("{1} is down", node.id));
+    add_event(answer, term_change(moment, node));
+    return answer;
+  }
   if (!moment.reports.terms) {
     return from_term_change(moment, node,
                             phrase("{1} has last reported term {2}", node.id, node.term),

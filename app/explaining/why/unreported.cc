@@ -69,6 +69,10 @@ std::optional<Phrase> unreported_leader(const Moment& moment) {
   return phrase("the trace reports no leader, and no role of {1}", words::node_list(unknown));
 }
 
+bool may_have_forgotten(const Moment& moment, const NodeView& node) {
+  return moment.is_trace() && node.state == sim::NodeState::kDown;
+}
+
 Answer not_reported(const Phrase& gap) { return {.reason = gap, .reported = false}; }
 
 Answer request_in_trace() {

@@ -16,6 +16,8 @@ std::optional<Phrase> unreported_entry(const Moment& moment, const NodeView& nod
                                        raft::Index index);
 // Who leads or seeks votes, and in which term.
 std::optional<Phrase> unreported_leader(const Moment& moment);
+// A trace shows the term and vote from before a crash, which the disk may lack.
+bool may_have_forgotten(const Moment& moment, const NodeView& node);
 
 // An answer that cannot even say whether the question's premise is true.
 Answer not_reported(const Phrase& gap);

@@ -102,6 +102,12 @@ void add_standing(WhyBook& book) {
   book.claim("{1} reaches only {2} of the {3} voters that it needs, itself included",
              reaches_only(true));
   book.claim("{1} reaches only {2} of the {3} voters that it needs", reaches_only(false));
+  book.claim("{1} reaches at most {2} of the {3} voters that it needs",
+             [](const Said& s, Reading& r) {
+               return falls_short(
+                   r.node(s.node(1)).members, [&](NodeId voter) { return r.runs(voter); },
+                   s.number(2), s.number(3));
+             });
   book.claim("{1} is only among the old voters, and loses its vote when the change of members ends",
              [](const Said& s, Reading& r) {
                const raft::ConfState& members = r.node(s.node(1)).members;
@@ -223,7 +229,8 @@ void add_last_leader(WhyBook& book) {
     return r.record.last(r.then, r.then, [&](const Fact& fact) {
       return fact.kind == FactKind::kReceive && fact.node == r.it &&
              fact.role == raft::Role::kLeader &&
-             s.text(2).ends_with(" m" + std::to_string(fact.message)) &&
+             (s.text(2).ends_with(" m" + std::to_string(fact.message)) ||
+              (r.source->is_trace && s.text(2) == "a message")) &&
              (fact.content == nullptr || fact.content->term.value == r.that_term);
     }) != nullptr;
   });

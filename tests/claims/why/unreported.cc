@@ -68,6 +68,8 @@ void add_values(WhyBook& book) {
           [](const Line& line) { return line.role.has_value(); });
   of_node("the trace does not report {1}'s commit index",
           [](const Line& line) { return line.commit.has_value(); });
+  of_node("the trace does not report what {1} has stored",
+          [](const Line& line) { return line.known == FactKind::kDurable; });
   of_node("the trace does not report what {1} has applied",
           [](const Line& line) { return line.applied.has_value(); });
   book.claim("the trace does not report {1}'s log", [](const Said& s, Reading& r) {
@@ -152,6 +154,15 @@ void add_arrivals(WhyBook& book) {
                      }));
   });
   book.claim("the trace does not report that the vote arrived", [](const Said&, Reading& r) {
+    if (r.ballot->pre_vote) {
+      return !any_line(r, [&](const Line& line) {
+        return line.known == FactKind::kReceive && line.node == r.ballot->candidate &&
+               line.type == "pre-vote-reply" && line.reject != true && r.act != nullptr &&
+               line.at > r.act->at && r.last([&](const Fact& fact) {
+                 return fact.message == line.message && r.ballot->is_reply(fact, r.it);
+               }) != nullptr;
+      });
+    }
     return !any_line(
         r, brings(r, r.ballot->candidate, "vote-reply",
                   [&](const raft::Message& reply) { return reply.from == r.it && !reply.reject; }));

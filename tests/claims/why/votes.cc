@@ -84,7 +84,11 @@ void add_answers(WhyBook& book) {
     return r.act != nullptr && !has_vote(r, ballot, r.it);
   };
   book.claim("{1} has said yes to {2}, and {3}", said_yes);
-  book.claim("{1} has said yes to {2}, but {3}", said_yes);
+  book.claim("{1} has said yes to {2}, but {3}", [=](const Said& s, Reading& r) {
+    // This clause leaves open whether the vote has arrived, and has a claim of its own.
+    const bool open = s.clause(3).key() == "the trace does not report that the vote arrived";
+    return said_yes(s, r) || (open && r.act != nullptr);
+  });
   book.claim("{1} voted for {2}, but {2} had given up when the vote arrived",
              [=](const Said& s, Reading& r) {
                return said_yes(s, r) && in_election(r, *r.ballot, [&](const Fact& fact) {

@@ -430,7 +430,11 @@ bool fits_a_trace(const claims::Run& run) {
 
 TEST(WhyClaims, HoldInTraces) {
   Examiner examiner;
-  const std::vector<std::uint64_t> seeds = seeds_to_play(24);
+  std::vector<std::uint64_t> seeds = seeds_to_play(24);
+  // Each of these has a case that the first seeds lack.
+  if (seeds.size() > 1)
+    seeds.insert(seeds.end(),
+                 {26, 235, 395, 781, 801, 882, 906, 980, 1062, 1156, 1193, 1694, 1808, 1842, 1892});
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
     keep(run, seed);
