@@ -9,7 +9,12 @@
 namespace story {
 namespace {
 
+std::size_t questions_asked_in(Document& story) {
+  return lesson::parts_of<lesson::Predict>(story.played()->lesson.steps).size();
+}
+
 TEST(DraftsOfCampaigns, PassTheCheckWithTheirQuestions) {
+  std::uint64_t with_fewer = 0;
   for (std::uint64_t seed = 1; seed <= seeds_wanted(3); ++seed) {
     const fuzz::RunSpec spec{.seed = seed, .ticks = 500, .mistake = {}};
     SCOPED_TRACE(fuzz::command_of(spec));
@@ -19,10 +24,17 @@ TEST(DraftsOfCampaigns, PassTheCheckWithTheirQuestions) {
       std::ofstream(std::string(folder) + "/" + std::to_string(seed) + ".md") << story.text();
     ASSERT_EQ(faults_of(story, run).substr(0, 600), "");
     EXPECT_LE(story.steps(), kMostDraftSteps + run.all_marks().size());
-    const auto questions = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps).size();
-    EXPECT_EQ(questions, 3U);
+    EXPECT_LE(questions_asked_in(story), 3U);
+    // A draft leaves out easy questions. So it may have fewer, but only if the run has no others.
+    if (questions_asked_in(story) < 3) {
+      EXPECT_GT(seed, 5U) << "these runs have enough";
+      ++with_fewer;
+      Document with_all = drafted(run, 5);
+      EXPECT_EQ(questions_asked_in(story), questions_asked_in(with_all));
+    }
     EXPECT_EQ(story.text().find("verything heals"), std::string::npos);
   }
+  EXPECT_LE(with_fewer, seeds_wanted(3) / 2);
 }
 
 }  // namespace

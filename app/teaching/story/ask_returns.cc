@@ -11,11 +11,13 @@ using raft::node_name;
 using words::phrase;
 using words::Phrase;
 
-// True if the node was a leader when it crashed.
-bool crashed_as_leader(const Passage& passage, raft::NodeId node) {
+// True if the node was a leader when it crashed, and no node has restarted since. The step about
+// such a restart would give the answer away.
+bool returns_first_as_old_leader(const Passage& passage, raft::NodeId node) {
   bool led = false;
   for (const Headline& one : passage.played.chronicle.headlines({{}, passage.span.from})) {
     if (one.fact.kind == sim::FactKind::kCrash && one.fact.node == node) led = one.was_leader;
+    if (one.fact.kind == sim::FactKind::kRestart) led = false;
   }
   return led;
 }
@@ -26,7 +28,8 @@ void ask_about_a_restart(Asker& asker) {
   if (all.size() != 1 || all.front().fact.kind != sim::FactKind::kRestart) return;
   const raft::NodeId id = all.front().fact.node;
   const sim::NodeView* old = passage.before.view.node(id);
-  if (old == nullptr || old->state != sim::NodeState::kDown || !crashed_as_leader(passage, id))
+  if (old == nullptr || old->state != sim::NodeState::kDown ||
+      !returns_first_as_old_leader(passage, id))
     return;
   const std::string role = "role " + node_name(id) + " = ";
   std::vector<Choice> choices = {
