@@ -56,6 +56,13 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(self.export("played.json", recording=case.TOUR), self.export("recorded.json"))
         self.assertEqual(self.export("played.png", "--at", "9", recording=case.TOUR), self.export("recorded.png", "--at", "9"))
 
+    def test_a_playlist_becomes_slides_even_if_its_scenario_stops_early(self):
+        for name, text in (("scene.scenario", "expect leader any\n"), ("scenes.playlist", "1 scene.scenario\n")):
+            with open(self.path(name), "w", encoding="utf-8") as file:
+                file.write(text)
+        case.call("export", file.name, "--slides", self.path("scenes.pdf"))
+        self.assertTrue(os.path.getsize(self.path("scenes.pdf")))
+
     def test_a_scenario_is_exported_with_a_violation_but_not_if_it_stops_early(self):
         for name, text, code in (("violates", "mistake ack-before-sync on\nuntil leader any\nput x 1\ntick 9\n", 0),
                                  ("stops", "expect leader any\n", 7), ("wrong", "tock\n", 1)):

@@ -140,7 +140,7 @@ Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
 
 bool names_scenario(const std::string& file) { return files::ending_of(file) == ".scenario"; }
 
-// A run that violates a property is worth showing. One that has stopped early is not the scenario.
+// A run that violates a property is worth showing. Any other failure ends the export.
 Opened play_for_export(const std::string& scenario) {
   Opened opened = open_run(scenario, session::AtEnd{}, "");
   if (opened.exit == Exit::kUsage || opened.exit == Exit::kFile || opened.exit == Exit::kFailed)
@@ -182,13 +182,12 @@ std::optional<std::string> lesson_named(const std::string& file) {
   return path ? std::optional(*path) : std::nullopt;
 }
 
-// A scene that is no lesson, recording or scenario gets a page with its title.
+// A scene that is neither a lesson nor a recording gets a page with its title.
 Opened open_scene(const lesson::Playlist& playlist, const lesson::Scene& scene,
                   exporter::Options& options) {
   const std::string path = scene.file.empty() ? "" : lesson::path_of(playlist, scene);
   if (files::names_lesson(path)) return open_for_export(path, path, options, &scene);
-  if (files::ending_of(path) == ".raftrec" || names_scenario(path))
-    return open_for_export(path, std::nullopt, options);
+  if (files::ending_of(path) == ".raftrec") return open_for_export(path, std::nullopt, options);
   options.story = std::make_shared<story::Outline>(story::Outline{.title = scene.title});
   Result<session::Session> fresh = session::Session::start({});
   if (!fresh) return {std::nullopt, fail(Exit::kFailed, fresh.error())};
