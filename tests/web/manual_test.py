@@ -66,6 +66,13 @@ class Reader(Visit):
             self.tap(".md-search-result__link[href$='#exit-codes']")
             self.user.wait("location.pathname.endsWith('formats.html')")
 
+    def test_the_search_finds_other_forms_of_a_word(self):
+        self.assertNotIn("projectors", (MANUAL / "teaching.html").read_text(encoding="utf-8"))
+        self.visit(LESSON, "mouse", (1440, 900))
+        self.user.browser.call("navigate", {"url": f"{SERVER}/manual/index.html?q=projectors"})
+        self.user.wait("document.querySelector('.md-search-result__item')?.innerText.includes('At the projector')")
+        self.assertNotIn("Missing", self.user.get("document.querySelector('.md-search-result__item').innerText"))
+
     def test_no_page_is_wider_than_a_phone(self):
         self.visit(LESSON, "touch", (390, 664))
         self.assertTrue(TEXTS)

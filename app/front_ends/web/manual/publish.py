@@ -94,7 +94,7 @@ def finish(out: Path) -> None:
         text = re.sub(r"(?s)<table>.*?</table>", with_heads_in_cells, page.read_text(encoding="utf-8"))
         page.write_text(text.replace(f'href="{ON_SITE}', 'href="'), encoding="utf-8")
     for worker in out.glob("assets/javascripts/workers/search*.js"):
-        worker.write_bytes(worker.read_bytes() + b"\n" + (HERE / "ranking.js").read_bytes())
+        worker.write_bytes(b"\n".join(file.read_bytes() for file in (worker, HERE / "word_forms.js", HERE / "ranking.js")))
     for unused in (*out.rglob("*.map"), *out.glob("sitemap.*"), out / "404.html"):
         unused.unlink()
     shutil.rmtree(out / "assets/javascripts/lunr")  # the search in other languages

@@ -4,3 +4,15 @@ interface Hit {
   score: number;
   terms: Record<string, boolean>;
 }
+
+// What we use of Lunr, the library in the theme's search worker.
+declare namespace lunr {
+  class Token {
+    constructor(word: string);
+  }
+  class Index {
+    invertedIndex: Record<string, object>;
+    search: (this: Index, query: string) => { matchData: { metadata: Record<string, object> } }[];
+  }
+  function stemmer(token: Token): Token;
+}
