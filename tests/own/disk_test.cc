@@ -34,6 +34,18 @@ TEST(CoreDisk, HasALimit) {
   EXPECT_NE(reason.find("more than 4 MiB"), std::string::npos) << reason;
 }
 
+TEST(OwnCore, ADamagedLogHaltsTheNodeAndItsTermDoesNotFall) {
+  const auto outcome =
+      run("nodes 3\nnetwork perfect\ncampaign n1\ntick 5\nput x 1\nput y 2\ntick 5\n"
+          "crash n3\ndisk n3 rot log 2\nrestart n3\ntick 5\n",
+          python_core());
+  EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+  const sim::NodeView node = outcome.session->cluster().view().nodes.back();
+  EXPECT_EQ(node.state, sim::NodeState::kHalted);
+  EXPECT_EQ(node.term.value, 1U);
+  EXPECT_EQ(node.vote.value, 1U);
+}
+
 TEST(OwnCore, ACommandWithoutACallIsNotReportedByANodeThatIsDown) {
   const auto outcome =
       run("nodes 2\ntick 5\ncrash n1\nset pre-vote on\nexpect no violations\n", odd_core("stores"));

@@ -37,6 +37,13 @@ raft::Index stored_through(const NodeSlot& slot) {
   return last;
 }
 
+std::optional<raft::HardState> state_of_unstarted(const NodeSlot& slot) {
+  if (!slot.server || slot.server->raft().built_in() != nullptr) return std::nullopt;
+  const Result<raft::InitialState> stored = slot.server->store().initial_state();
+  if (!stored || !stored->lost_end) return std::nullopt;
+  return stored->hard_state;
+}
+
 raft::ConfState Cluster::State::boot_configuration() const {
   if (stored_members) return *stored_members;
   raft::ConfState configuration;
@@ -162,7 +169,7 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.last_role = slot.server->raft().role();
   slot.votes_arrived = {};
   remember_commit(slot);
-  tell_node(fresh ? FactKind::kStart : FactKind::kRestart, slot);
+  if (!state_of_unstarted(slot)) tell_node(fresh ? FactKind::kStart : FactKind::kRestart, slot);
   for (const raft::Event& event : std::exchange(slot.events_of_start, {})) {
     tell_core(slot.id, event);
   }

@@ -182,6 +182,11 @@ void view_process(const NodeSlot& slot, NodeView& node) {
   } else {
     view_disk_only(slot, node);
   }
+  if (node.state != NodeState::kHalted) return;
+  if (const auto stored = state_of_unstarted(slot)) {
+    node.term = stored->term;
+    node.vote = stored->vote;
+  }
 }
 
 // Sets the cluster's term, commit index and leader from the views of its nodes.
