@@ -400,7 +400,8 @@ Answer behind(const Moment& moment, const NodeView& node) {
     answer.more.push_back(
         phrase("{1} has entry {2} instead", node.id, print({first, term_at(moment, node, first)})));
   }
-  if (first <= best.snapshot_index) {
+  // A trace may leave out later compactions.
+  if (first <= best.snapshot_index && !moment.is_trace()) {
     answer.more.push_back(phrase(
         "{1}'s log starts at index {2}, so only a snapshot can fill the gap", best.id, best.first));
   }

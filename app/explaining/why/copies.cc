@@ -165,6 +165,8 @@ class Delivery {
   // The user's leader may not repair a loss, and the user's follower may not keep what arrives. So
   // this line rests on what became of the latest message with the entry.
   NodeLine not_arrived_by_messages(const Fact* loss) const {
+    // An own core gets no message until its last write is done.
+    if (has_full_disk(node_)) return writing(moment_, node_, phrase("its latest changes"));
     if (auto refused = refusals_after(loss)) return *refused;
     if (entry_.index <= leader_.snapshot_index) return snapshot();
     const Fact* last = moment_.latest([this](const Fact& fact) {

@@ -82,8 +82,9 @@ bool starts_election(const Moment& moment, const Fact& change) {
   if (change.kind == FactKind::kRole) return seeks_votes(change.core.role);
   // A candidate that tries again keeps its role, so only its term shows the new election.
   if (moment.is_built_in() || change.kind != FactKind::kTerm) return false;
-  if (!moment.is_trace())
-    return change.role != raft::Role::kFollower && bringer_of_term(moment, change) == nullptr;
+  // The only voter sends nothing, so its role may be unknown.
+  const bool stands = change.role != raft::Role::kFollower || change.vote == change.node;
+  if (!moment.is_trace()) return stands && bringer_of_term(moment, change) == nullptr;
   return moment.latest(
              [&](const Fact& fact) {
                if (fact.node != change.node || fact.term != change.term) return false;

@@ -307,6 +307,13 @@ bool is_hopeless(const Moment& moment, const NodeView& node) {
          (is_candidate(node) && is_turned_down(node, Election(moment, node).lines()));
 }
 
+// The user's candidate may stay one although it has a majority.
+bool has_won(const Moment& moment, const NodeView& node) {
+  if (moment.is_built_in() || !is_candidate(node)) return false;
+  const Election election(moment, node);
+  return !shortfall(node.config, [&](NodeId id) { return election.has_vote(id); });
+}
+
 // Says that no election is under way that could succeed, and when the node starts one.
 Phrase wait_for_timer(const Moment& moment, const NodeView& node) {
   std::vector<NodeId> candidates;
@@ -326,9 +333,9 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     const auto unreached = too_few(moment, node.config, node.id);
     const bool stands = is_candidate(node);
     return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
-                      !is_hopeless(moment, node), stands, !left_out_unawares(moment, node),
-                      stands ? node.term : raft::Term{}, node.votes.granted.size(),
-                      UINT64_MAX - ticks_left(node));
+                      has_won(moment, node), !is_hopeless(moment, node), stands,
+                      !left_out_unawares(moment, node), stands ? node.term : raft::Term{},
+                      node.votes.granted.size(), UINT64_MAX - ticks_left(node));
   };
   for (const NodeView& node : moment.view.nodes) {
     if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;

@@ -92,7 +92,10 @@ void add_lacking(WhyBook& book) {
                                                                                  Reading& r) {
     const NodeState& leader = r.node(s.node(2));
     r.it = s.node(1);
-    return leader.first == s.number(3) + 1 && !r.holds(r.it, {s.number(3), leader.snapshot_term});
+    const EntryName last{s.number(3), r.record.term_at(s.node(2), s.number(3), r.now)};
+    // A trace may leave out later compactions.
+    return (r.source->is_trace ? leader.first > last.index : leader.first == last.index + 1) &&
+           !r.holds(r.it, last);
   });
   book.claim("{1} has the entries that {2} has compacted, but {2} does not know that yet",
              [](const Said& s, Reading& r) {

@@ -286,7 +286,8 @@ void add_last_leader(WhyBook& book) {
   });
   book.claim("{1} can send, but hears nothing: all links to it are cut or held", [](const Said& s,
                                                                                     Reading& r) {
-    return r.is_open(s.node(1), r.deposed) &&
+    const auto is_reached = [&](NodeId id) { return id != s.node(1) && r.is_open(s.node(1), id); };
+    return (r.deposed == raft::kNoNode ? r.any_node(is_reached) : is_reached(r.deposed)) &&
            !r.any_node([&](NodeId id) { return id != s.node(1) && r.is_open(id, s.node(1)); });
   });
   book.claim("so {1} keeps starting elections, and its higher terms depose each leader",

@@ -185,6 +185,12 @@ std::optional<Event> beginning_of(const Said& clause, const Reading& r) {
   }
   const NodeId id = clause.node(1);
   const NodeState& now = r.node(id);
+  // A node may restart and halt again within one event.
+  if (key.starts_with("{1} is halted")) {
+    const Fact* halt =
+        r.last([id](const Fact& fact) { return fact.node == id && fact.kind == FactKind::kHalt; });
+    return halt != nullptr ? std::optional(halt->event) : std::nullopt;
+  }
   return r.record.since(id, r.now, [&](const NodeState& one) {
     if (key.find("has applied") != std::string_view::npos) return one.applied >= r.entry.index;
     if (key == "{1} leads term {2}") return one.leads() && one.term == now.term;

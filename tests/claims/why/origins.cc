@@ -39,8 +39,11 @@ const Fact* arrival(const Reading& r, const std::string& name) {
 
 const Fact* own_election(const Reading& r) {
   return then(r, [&](const Fact& fact) {
-    return fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate &&
-           fact.term.value == r.node(r.it).term;
+    // An own core that is the only voter wins within one call, and is never seen as a candidate.
+    const bool alone = r.source->own_core && fact.kind == FactKind::kTerm && fact.vote == r.it &&
+                       r.record.node(r.it, fact.event).members.voters.size() == 1;
+    const bool stands = fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate;
+    return (stands || alone) && fact.term.value == r.node(r.it).term;
   });
 }
 

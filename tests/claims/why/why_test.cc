@@ -449,6 +449,8 @@ TEST(WhyClaims, HoldWithOwnCoresAndInTheirTraces) {
   Examiner examiner;
   std::vector<std::uint64_t> seeds = seeds_to_play(4);
   if (seeds.size() >= kRunsOfNight) seeds.resize(seeds.size() / 10);
+  // Each of these has a case that the first seeds lack.
+  if (seeds.size() > 1) seeds.insert(seeds.end(), {29, 108, 133, 174, 184});
   for (const std::uint64_t seed : seeds) {
     const std::string change = kPlantedChanges[seed % kPlantedChanges.size()];
     SCOPED_TRACE(change);
