@@ -62,7 +62,11 @@ void add_counts(WhyBook& book) {
              [=](const Said& s, Reading& r) { return has_majority(r, s.node(1)); });
   condition(book, "The candidate has the votes of a majority (§5.2).", [=](const Reading& r) {
     if (r.question.node != raft::kNoNode) return has_majority(r, r.question.node);
-    return r.any_node([&](NodeId id) { return r.is_candidate(id) && has_majority(r, id); });
+    // An own core may have had the votes before it was cut off. "The candidate" is then another.
+    return r.any_node([&](NodeId id) {
+      const bool is_meant = r.condition_holds || !r.source->own_core || r.reaches_majority(id);
+      return is_meant && r.is_candidate(id) && has_majority(r, id);
+    });
   });
   book.claim("the election is lost: {1}",
              [](const Said& s, Reading& r) { return !r.is_candidate(s.clause(1).node(1)); });
