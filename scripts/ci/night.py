@@ -21,6 +21,11 @@ def random_tests(name: str, preset: str, seeds: int) -> Part:
                 environment={"RAFTARIUM_SEEDS": str(seeds)})
 
 
+def seeded(name: str, budget: int, program: str, seeds: int, chosen: str = "*") -> Part:
+    return Part(name, budget, shell(f"build dev {program}; build/dev/{program} --gtest_filter='{chosen}'"),
+                environment={"RAFTARIUM_SEEDS": str(seeds)})
+
+
 PARTS = [
     Part("build release", 420, ["scripts/build"]),
     # Without a unity build, each source must compile alone.
@@ -37,18 +42,16 @@ PARTS = [
     replace(tests("dev", 300, "--tests-regex", THOROUGH_TESTS, environment={"RAFTARIUM_THOROUGH": "1"}), name="thorough"),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
-    Part("why", 1500, shell("build dev why_tests why_claims_tests; RAFTARIUM_SEEDS=100 build/dev/why_tests --gtest_filter='WhyInCampaigns.*'; "
-                            "RAFTARIUM_SEEDS=2000 build/dev/why_claims_tests")),
-    Part("differences", 600, shell("build dev differences_tests; build/dev/differences_tests --gtest_filter='CorrectCode.*'"),
-         environment={"RAFTARIUM_SEEDS": "40"}),
-    Part("step", 1500, shell("build dev step_tests; build/dev/step_tests --gtest_filter='StepInCampaigns.*'"),
-         environment={"RAFTARIUM_SEEDS": "200"}),
-    Part("drawn", 600, shell("build dev drawn_tests; build/dev/drawn_tests"),
-         environment={"RAFTARIUM_SEEDS": "210"}),
-    Part("class picture", 900, shell("build dev class_picture_tests class_claims_tests; RAFTARIUM_SEEDS=400 build/dev/class_picture_tests; "
-                                     "RAFTARIUM_SEEDS=2000 build/dev/class_claims_tests")),
-    Part("story", 1500, shell("build dev story_tests story_claims_tests; build/dev/story_tests; RAFTARIUM_SEEDS=2000 build/dev/story_claims_tests"),
-         environment={"RAFTARIUM_SEEDS": "200"}),
+    seeded("why", 600, "why_tests", 100, "WhyInCampaigns.*"),
+    seeded("why claims", 900, "why_claims_tests", 2000, "-*OwnCores*"),
+    seeded("why own cores", 3000, "why_claims_tests", 2000, "*OwnCores*"),
+    seeded("differences", 600, "differences_tests", 40, "CorrectCode.*"),
+    seeded("step", 1500, "step_tests", 200, "StepInCampaigns.*"),
+    seeded("drawn", 600, "drawn_tests", 210),
+    seeded("class picture", 300, "class_picture_tests", 400),
+    seeded("class claims", 600, "class_claims_tests", 2000),
+    seeded("story", 1500, "story_tests", 200),
+    seeded("story claims", 1500, "story_claims_tests", 2000),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),
