@@ -7,7 +7,7 @@
   const weighed = (hit) => {
     const words = Object.values(hit.terms).filter(Boolean).length;
     // A whole page has many words by chance.
-    const score = Math.sqrt(hit.score) * 4 ** (hit.location.includes('#') ? words : (words + 1) / 2);
+    const score = hit.score ** 0.25 * 4 ** (hit.location.includes('#') ? words : (words + 1) / 2);
     // Few readers look for the pages beside the code.
     return { ...hit, score: hit.location.startsWith('source/') ? score / 4 : score };
   };
