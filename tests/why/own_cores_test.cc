@@ -144,6 +144,20 @@ TEST(WhyWithOwnCores, TheSearchLeavesNoCallInTheRecording) {
             session::Exit::kOk);
 }
 
+TEST(WhyWithOwnCores, ASearchInAFloodCanBeCancelledWithinATry) {
+  session::Session run = planted_run("refuses-appends", kOneWrite);
+  std::vector<std::uint64_t> shown;
+  const auto cancel_the_third = [&](std::uint64_t permille) {
+    // The first try, and the start of a process, show 0.
+    if (permille > 0) shown.push_back(permille);
+    return shown.size() < 3;
+  };
+  const WayOn way = find_way_on(run, answer_about(run, "not committed 2"), cancel_the_third);
+  EXPECT_EQ(way.can_happen, std::nullopt);
+  ASSERT_EQ(shown.size(), 3U);
+  EXPECT_EQ(shown.front(), shown.back());
+}
+
 TEST(WhyWithOwnCores, TheSearchNamesACoreThatHasChanged) {
   session::Session run = planted_run("none", kTwoCutOff);
   ASSERT_TRUE(session::program_of(run)->allow(claims::planted_core("quiet")));

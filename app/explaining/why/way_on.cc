@@ -1,6 +1,7 @@
 #include "app/explaining/why/way_on.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "app/explaining/why/logs.h"
@@ -17,6 +18,9 @@ namespace {
 // One try lasts at most this many election timeouts, and this many events.
 constexpr std::uint64_t kTimeoutsOfTry = 30;
 constexpr std::uint64_t kEventsOfTry = 200000;
+// An event of an own core is far slower, and one that answers each refusal floods the network.
+constexpr std::uint64_t kEventsOfOwnTry = 20000;
+constexpr std::uint64_t kEventsBetweenProgress = 256;
 // A node with an old term needs one election to learn the new term, and another to win. Later
 // elections are further apart, so that slow links and leases do not spoil them.
 constexpr std::uint64_t kQuickElections = 3;
@@ -64,10 +68,13 @@ std::vector<Plan> steered_plans(const sim::ClusterView& view, const Question& qu
 // Plays one possible future on a copy of the cluster, and writes down its statements.
 class Try {
  public:
-  Try(const session::Session& start, const Answer& answer)
+  // `goes_on` returns false once the user has cancelled.
+  Try(const session::Session& start, const Answer& answer, std::function<bool()> goes_on)
       : cluster_(start.cluster().clone()),
         held_at_boot_(start.held_at_boot()),
         answer_(answer),
+        goes_on_(std::move(goes_on)),
+        most_events_(session::program_of(start) ? kEventsOfOwnTry : kEventsOfTry),
         began_(cluster_.position()),
         noted_(began_.at),
         first_leader_(start.cluster().nodes_view().leader),
@@ -109,7 +116,7 @@ class Try {
   }
 
   bool is_over() const {
-    if (cluster_.position().events > began_.events + kEventsOfTry) return true;
+    if (cancelled_ || cluster_.position().events > began_.events + most_events_) return true;
     if (const sim::RequestView* request = cluster_.request(answer_.question.request))
       return request->outcome == sim::Outcome::kUnknown;
     const EntryId entry = answer_.question.entry;
@@ -123,6 +130,7 @@ class Try {
       if (!cluster_.has_next() || cluster_.next_instant() >= end)
         return cluster_.advance_clock(end);
       cluster_.step();
+      if (cluster_.position().events % kEventsBetweenProgress == 0) cancelled_ = !goes_on_();
     }
   }
 
@@ -252,6 +260,9 @@ class Try {
   sim::Cluster cluster_;
   const std::vector<check::Operation>& held_at_boot_;
   const Answer& answer_;
+  std::function<bool()> goes_on_;
+  std::uint64_t most_events_;
+  bool cancelled_ = false;
   sim::Position began_;
   sim::Instant noted_;  // steps_ lead up to here
   NodeId first_leader_;
@@ -275,10 +286,15 @@ std::optional<Found> search(const session::Session& session, const Answer& answe
   bool cancelled = false;
   std::optional<Found> best;
   Plan best_plan;
+  const auto goes_on = [&] {
+    cancelled = cancelled || (progress && !progress(1000 * tried / most));
+    return !cancelled;
+  };
   const auto attempt = [&](const Plan& plan, sim::Duration longest) {
-    cancelled = cancelled || (progress && !progress(1000 * tried++ / most));
-    if (cancelled) return;
-    std::optional<Found> found = Try(session, answer).run(plan, best ? best->length : longest);
+    if (!goes_on()) return;
+    std::optional<Found> found =
+        Try(session, answer, goes_on).run(plan, best ? best->length : longest);
+    ++tried;
     if (!found) return;
     best = std::move(found);
     best_plan = plan;
