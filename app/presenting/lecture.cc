@@ -308,7 +308,9 @@ Board Lecture::board() const {
   return board;
 }
 
-Lecture::Upcoming Lecture::upcoming() {
+Lecture::Upcoming Lecture::upcoming(bool covered) {
+  if (covered)
+    return {&press().sight, press().kind() == SceneKind::kAnswer, tr("Back to the lecture")};
   if (improvises())
     return {&press().sight, false, tr("Return to the script"),
             tr("Your free play is kept as a branch.")};

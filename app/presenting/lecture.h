@@ -78,8 +78,9 @@ class Lecture {
     bool answers = false;
     std::string button{}, remark{};
   };
-  // What the next press does. The result is valid until the place changes.
-  Upcoming upcoming();
+  // What the next press does. The result is valid until the place changes. If the lecture is
+  // `covered`, as by a room's code, the press only puts that away.
+  Upcoming upcoming(bool covered = false);
   // The latest headlines of free play, oldest first.
   std::vector<std::string> since_leaving() const;
   // Returns the minutes that are left for this scene, `seconds` after the lecture has begun.

@@ -60,6 +60,16 @@ class Lecture(unittest.TestCase):
         self.on_wall("How many of these answers")
         self.on_wall("0 of 3 have voted")
 
+    def test_the_desk_shows_what_the_press_after_the_code_shows(self):
+        def placed_words(part):
+            return re.findall(r"<text[^>]*>[^<]*", self.room.desk()[part])
+
+        until(lambda: "Put the code away" in self.room.desk()["notes"])
+        promised = placed_words("notes")
+        self.assertTrue(promised)
+        self.room.order("next")
+        until(lambda: placed_words("wall")[:-1] == promised)  # the last words are the room's
+
     def test_the_desk_leaves_the_script_and_returns_and_covers_the_wall(self):
         for order in ("scene 1", "press 6"):
             self.room.order(order)

@@ -22,6 +22,7 @@ from rooms import Phone, Room, until  # noqa: E402
 WHOLE = bool(os.environ.get("WEB_TEST_NIGHT"))
 NUMBERS = itertools.count()
 TEXT = "document.body.innerText"
+PLACED_WORDS = re.compile(r"<text[^>]*>[^<]*")
 
 
 class Tab:
@@ -132,8 +133,7 @@ class InChromium(unittest.TestCase):
 
         def has_arrived(promised):
             """True once the wall has the picture that the desk has shown as the next one, but for the room's words in its corner."""
-            shown = re.findall(r"<text[^>]*>([^<]*)", room.desk()["wall"])[:-1]
-            return "".join(shown) == re.sub(rf"127\S+ · {room.code}$", "", promised)
+            return PLACED_WORDS.findall(room.desk()["wall"])[:-1] == promised
 
         def gremlins():
             lesson = room.wall()
@@ -167,7 +167,7 @@ class InChromium(unittest.TestCase):
             before = room.wall()
             if "This was the last step" in room.desk()["notes"] or (not WHOLE and number == 6):
                 break
-            promised = "".join(re.findall(r"<text[^>]*>([^<]*)", room.desk()["notes"]))
+            promised = PLACED_WORDS.findall(room.desk()["notes"])
             notes.front().press("PageDown")
             until(lambda: room.wall() != before and has_arrived(promised))
             # The phones hear of a change up to a tenth of a second after the wall.

@@ -77,4 +77,10 @@ void add_room(presenting::Sight& sight, const Voters& voters, bool decided) {
     sight.words.corner += to_type(report->address) + " · " + report->code;
 }
 
+presenting::Sight preview(presenting::Sight sight, const Voters& voters, bool answers) {
+  if (answers) add_votes(sight.words, voters, true);
+  sight.words.tallied = sight.words.tallied || voters.host != nullptr;
+  return sight;
+}
+
 }  // namespace wall

@@ -17,7 +17,14 @@ struct Voters {
 };
 // The phones' votes show only once the question is `decided`.
 void add_room(presenting::Sight& sight, const Voters& voters, bool decided);
+// Returns a later sight as the wall will show it. The votes belong to the present question, so it
+// has them only if it `answers` that.
+presenting::Sight preview(presenting::Sight sight, const Voters& voters, bool answers);
 
+// True if a code or a game has the lecture's place.
+inline bool covers(const host::Host* host) {
+  return host != nullptr && host->screen() != host::Screen::kLecture;
+}
 // True if a QR code takes the whole wall. draw_invitation() then draws all of it.
 bool invites(const host::Host* host);
 void draw_invitation(const scene::Pen& pen, const scene::Box& box, const host::Host& host);

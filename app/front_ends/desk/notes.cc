@@ -74,9 +74,7 @@ std::string head_html(Talk& talk) {
 
 std::string controls_html(Talk& talk, const host::Host& host) {
   presenting::Lecture& lecture = talk.lecture();
-  std::string main = host.screen() == host::Screen::kLecture && !talk.state().ended
-                         ? lecture.upcoming().button
-                         : tr("Back to the lecture");
+  const std::string main = talk.upcoming(host).button;
   std::string buttons =
       order_button("back", tr("Back")) +
       order_button("next", main.empty() ? tr("Next step") : main, !main.empty(), "primary") +
@@ -101,12 +99,13 @@ std::string controls_html(Talk& talk, const host::Host& host) {
   return orders_html(buttons) + orders_html(nodes);
 }
 
-std::string script_html(presenting::Lecture& lecture, const std::string& next) {
+std::string script_html(Talk& talk, const host::Host& host, const std::string& next) {
+  const presenting::Lecture& lecture = talk.lecture();
   const bool free = lecture.improvises();
   std::string html =
       text_in("h2", "", tr(free ? "The script waits here" : "The next press shows")) +
       element("div", R"( class="next" aria-hidden="true")", next) +
-      text_in("small", "", lecture.upcoming().remark);
+      text_in("small", "", talk.upcoming(host).remark);
   const presenting::SceneScript& script = lecture.script();
   if (!free) {
     return script.lesson ? html + pages::prose_html(script.notes_at(lecture.place().press),
@@ -173,7 +172,7 @@ std::string notes_html(Talk& talk, const host::Host& host, const std::string& ne
          block_of("controls", controls_html(talk, host) +
                                   (notice.empty() ? "" : text_in("p", "broken", notice)) +
                                   (poll == nullptr ? "" : answers_html(*poll))) +
-         block_of("script", script_html(talk.lecture(), next)) +
+         block_of("script", script_html(talk, host, next)) +
          block_of("scenes", scenes_html(talk.lecture()) + room_html(host));
 }
 

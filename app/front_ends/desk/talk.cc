@@ -175,15 +175,17 @@ void Talk::draw(Wall& shape, const host::Host& host, const scene::TextMeasure& m
   shape.svg = exporter::svg_of(list, shape.box.w, shape.box.h);
 }
 
+presenting::Lecture::Upcoming Talk::upcoming(const host::Host& host) {
+  return lecture_.upcoming(wall::covers(&host) || state_.ended);
+}
+
 room::Desk Talk::desk(const host::Host& host, const scene::TextMeasure& measure) {
   for (Wall& shape : walls_) draw(shape, host, measure);
   jumps_ = lecture_.jumps();
   undrawn_ = 0;
   std::string next, said = sight_.words.headline;
-  if (const presenting::Lecture::Upcoming upcoming = lecture_.upcoming();
-      upcoming.sight != nullptr) {
-    presenting::Sight sight = *upcoming.sight;
-    if (upcoming.answers) wall::add_room(sight, {&host}, true);
+  if (const presenting::Lecture::Upcoming press = upcoming(host); press.sight != nullptr) {
+    const presenting::Sight sight = wall::preview(*press.sight, {&host}, press.answers);
     const scene::Box& box = walls_.front().box;
     scene::DisplayList list(measure);
     sight.draw({list, scene::projector_theme()}, class_picture::slide_frame(box));

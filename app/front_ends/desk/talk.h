@@ -28,6 +28,7 @@ class Talk {
   room::Desk desk(const host::Host& host, const scene::TextMeasure& measure);
 
   presenting::Lecture& lecture() { return lecture_; }
+  presenting::Lecture::Upcoming upcoming(const host::Host& host);
   session::Session& session() { return *venue_->session(); }
 
   // What the lecturer has switched on, apart from the lecture's place.

@@ -156,16 +156,13 @@ void draw_next_press(PanelContext& c, const LecturerLayout& l, presenting::Lectu
                        colored(column.type().heading, column.theme().ink2))});
     });
   }
-  const presenting::Lecture::Upcoming upcoming = lecture.upcoming();
+  const presenting::Lecture::Upcoming upcoming = lecture.upcoming(wall::covers(c.classroom.host()));
   const float high = l.next.h - l.sees.h;
   Pane s(c.gui, "###notes_next", {l.next.x, l.next.y + l.sees.h, high / kSlideShape, high},
          c.gui.theme->panel);
   if (upcoming.sight == nullptr) return;
-  presenting::Sight sight = *upcoming.sight;
-  wall::Voters voters = c.audience->voters();
-  // The votes belong to the present question.
-  if (upcoming.answers) wall::add_room(sight, voters, true);
-  sight.words.tallied = sight.words.tallied || voters.host != nullptr;
+  const presenting::Sight sight =
+      wall::preview(*upcoming.sight, c.audience->voters(), upcoming.answers);
   c.audience->draw(Audience::Place::kNextPress, {s.list(), scene::projector_theme()},
                    {0, 0, s.w(), s.h()}, sight);
   s.flush();
@@ -204,7 +201,8 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         "runs in their order, with minutes."),
                      column.type().soft);
   } else {
-    column.paragraph(lecture->upcoming().remark, column.type().soft);
+    column.paragraph(lecture->upcoming(wall::covers(c.classroom.host())).remark,
+                     column.type().soft);
     column.gap(Gap::kLarge);
     const presenting::SceneScript& script = lecture->script();
     if (lecture->improvises()) {
