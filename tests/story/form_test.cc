@@ -217,6 +217,12 @@ TEST(StepForm, RandomEditsOfRareMarkdownShowWhatWasTyped) {
   }
 }
 
+TEST(StepForm, CodeInTheWayInKeepsBothKindsOfBlanksAtItsEnds) {
+  const std::string written = markdown_of(letters_of({{.text = "\u00A0m ", .code = true}}));
+  EXPECT_EQ(lesson::plain(*lesson::parse_inline(characters::with_plain_blanks(written), "", 1)),
+            " m ");
+}
+
 TEST(StepForm, AnAddedWordKeepsBoldLinksAndLists) {
   const std::string notes = "\n\n```raft notes\n1. **Say** this\n2. `that`";
   StepForm form(Source(kFormHead + "A **bold** *and* [linked](a.md) word." + notes + "\n```\n"), 0);

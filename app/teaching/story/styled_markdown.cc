@@ -56,8 +56,10 @@ void settle_blanks(Letters& letters) {
 std::string code_span(const std::string& text) {
   std::string fence = "`";
   while (text.find(fence) != std::string::npos) fence += '`';
+  // A block `raft step` reads each kind of blank as a plain one.
+  const std::string plain = characters::with_plain_blanks(text);
   const bool padded =
-      text.front() == '`' || text.back() == '`' || (text.front() == ' ' && text.back() == ' ');
+      text.front() == '`' || text.back() == '`' || (plain.starts_with(' ') && plain.ends_with(' '));
   return padded ? fence + " " + text + " " + fence : fence + text + fence;
 }
 
