@@ -280,9 +280,9 @@ TEST(Sources, EachMessageLeadsToItsArrivalAndBack) {
       for (const NodeAccount& node : account.nodes) {
         for (const Outgoing& out : node.outgoing) made[{account.at.events, out.message}] = out;
       }
-      const sim::Fact& last = session.facts().back();
       const Input& input = account.input;
-      if (input.kind != Input::Kind::kMessage || last.event != account.at.events) continue;
+      if (input.kind != Input::Kind::kMessage) continue;
+      if (session.facts().back().event != account.at.events) continue;
       const Link& sent = input.sent.value();
       const auto out = made.find({sent.at.events, input.message});
       const bool is_copy =

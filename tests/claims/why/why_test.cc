@@ -413,13 +413,16 @@ TEST(WhyClaims, HoldInTheRunsThatOnceFailed) {
 
 TEST(WhyClaims, HoldInRunsAsUsersMakeThem) {
   Examiner examiner;
-  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  constexpr std::uint64_t kUsualRuns = 40;
+  const std::vector<std::uint64_t> seeds = seeds_to_play(kUsualRuns);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
     keep(run, seed);
     examiner.examine(run, seed);
   }
   const std::uint64_t reach = examiner.print_counts(users_book());
+  // The sanitizers play one run, and so does whoever repeats a failure.
+  if (seeds.size() < kUsualRuns) return;
   EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 60U);
 }
 
