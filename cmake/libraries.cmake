@@ -41,6 +41,11 @@ if(RAFTARIUM_CXX_FROM_SOURCES)
   protobuf_from_sources(${RAFTARIUM_SOURCES}/protobuf)
 else()
   need_module(RE2 libre2-dev RE2 re2)
+  if(TARGET PkgConfig::RE2)
+    # Only the linker needs -pthread. A source that is compiled with it cannot use our precompiled headers.
+    list(REMOVE_ITEM RE2_CFLAGS_OTHER -pthread)
+    set_property(TARGET PkgConfig::RE2 PROPERTY INTERFACE_COMPILE_OPTIONS ${RE2_CFLAGS_OTHER})
+  endif()
   # Only protobuf's own CMake files know the parts of Abseil that its later versions need. Debian has no such files.
   find_package(Protobuf CONFIG QUIET)
   if(NOT Protobuf_FOUND)
