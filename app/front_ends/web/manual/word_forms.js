@@ -6,7 +6,7 @@
   /** @param {string} word */
   const stem = (word) => lunr.stemmer(new lunr.Token(word)).toString();
 
-  lunr.Index.prototype.search = function (query) {
+  lunr.Index.prototype.search = function (/** @type {string} */ query) {
     const known = Object.keys(this.invertedIndex).filter((word) => /^[a-z]+$/.test(word));
     const words = [...query.toLowerCase().matchAll(/[a-z]{3,}/g)].map(([word]) => ({
       word,
