@@ -19,7 +19,7 @@ endfunction()
 
 # raftarium_units(TARGET [MOST_SOURCES count]): makes one file of each of its folders, or several if the folder has more sources.
 function(raftarium_units target)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "MOST_SOURCES" "")
+  cmake_parse_arguments(arg "" "MOST_SOURCES" "" ${ARGN})
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   get_target_property(base ${target} SOURCE_DIR)
   get_target_property(sources ${target} SOURCES)
