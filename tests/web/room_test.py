@@ -168,8 +168,11 @@ class InChromium(unittest.TestCase):
             if "This was the last step" in room.desk()["notes"] or (not WHOLE and number == 6):
                 break
             promised = PLACED_WORDS.findall(room.desk()["notes"])
+            asks = ">Ask the question<" in room.desk()["notes"]
             notes.front().press("PageDown")
             until(lambda: room.wall() != before and has_arrived(promised))
+            # The picture may stand before the run has reached the question.
+            until(lambda: not asks or "have voted" in room.wall())
             # The phones hear of a change up to a tenth of a second after the wall.
             until(lambda: ((watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open") == ("have voted" in room.wall()))
             number += 1
