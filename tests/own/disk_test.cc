@@ -46,6 +46,26 @@ TEST(OwnCore, ADamagedLogHaltsTheNodeAndItsTermDoesNotFall) {
   EXPECT_EQ(node.vote.value, 1U);
 }
 
+TEST(OwnCore, ANodeThatHaltsOnADamagedLogShowsWhatItShowedWhileItWasDown) {
+  const auto last_node = [](const std::string& scenario) {
+    const auto outcome = run(scenario, python_core());
+    EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+    const sim::NodeView node = outcome.session->cluster().view().nodes.back();
+    std::vector<std::uint64_t> shown{node.first.value,         node.last.value,
+                                     node.commit.value,        node.durable.value,
+                                     node.snapshot_term.value, node.config.voters.size()};
+    for (raft::Index at = node.first; at <= node.last; at = raft::next_index(at))
+      shown.push_back(node.log->entry(at)->index.value);
+    return shown;
+  };
+  const std::string down =
+      "nodes 3\nnetwork perfect\ncampaign n1\ntick 5\nput x 1\ntick 5\ncompact\ntick 5\n"
+      "put y 2\nput z 3\ntick 5\ncrash n3\ndisk n3 rot log 5\n";
+  const std::vector<std::uint64_t> expected{2, 4, 5, 4, 1, 3, 2, 3, 4};
+  EXPECT_EQ(last_node(down), expected);
+  EXPECT_EQ(last_node(down + "restart n3\ntick 5\n"), expected);
+}
+
 TEST(OwnCore, ACommandWithoutACallIsNotReportedByANodeThatIsDown) {
   const auto outcome =
       run("nodes 2\ntick 5\ncrash n1\nset pre-vote on\nexpect no violations\n", odd_core("stores"));

@@ -37,11 +37,10 @@ raft::Index stored_through(const NodeSlot& slot) {
   return last;
 }
 
-std::optional<raft::HardState> state_of_unstarted(const NodeSlot& slot) {
-  if (!slot.server || slot.server->raft().built_in() != nullptr) return std::nullopt;
-  const Result<raft::InitialState> stored = slot.server->store().initial_state();
-  if (!stored || !stored->lost_end) return std::nullopt;
-  return stored->hard_state;
+const storage::NodeStore* store_of_unstarted(const NodeSlot& slot) {
+  if (!slot.server || slot.server->raft().built_in() != nullptr) return nullptr;
+  const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
+  return store.damage() ? &store : nullptr;
 }
 
 raft::ConfState Cluster::State::boot_configuration() const {
@@ -169,7 +168,8 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.last_role = slot.server->raft().role();
   slot.votes_arrived = {};
   remember_commit(slot);
-  if (!state_of_unstarted(slot)) tell_node(fresh ? FactKind::kStart : FactKind::kRestart, slot);
+  if (store_of_unstarted(slot) == nullptr)
+    tell_node(fresh ? FactKind::kStart : FactKind::kRestart, slot);
   for (const raft::Event& event : std::exchange(slot.events_of_start, {})) {
     tell_core(slot.id, event);
   }

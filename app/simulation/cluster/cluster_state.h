@@ -239,8 +239,8 @@ struct NodeSlot : NodeData, LogView {
 // that is below NodeSlot::durable, because the disk still has the entries that were to be replaced.
 raft::Index stored_through(const NodeSlot& slot);
 // The user's program is not started on a damaged log, so its node has no state in memory. Returns
-// the stored state of such a node, and nullopt for any other.
-std::optional<raft::HardState> state_of_unstarted(const NodeSlot& slot);
+// the store of such a node, and null for any other.
+const storage::NodeStore* store_of_unstarted(const NodeSlot& slot);
 
 // Returns the disk's active faults, including data that `disk rot` has corrupted.
 std::vector<DiskFault> disk_faults(const storage::SimDisk& disk);

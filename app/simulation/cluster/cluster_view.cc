@@ -109,6 +109,20 @@ void view_disk_only(const NodeSlot& slot, NodeView& view) {
   view.config = content.config;
 }
 
+// Replaces the empty state of a core that was not started with what its disk holds.
+void view_unstarted(const storage::NodeStore& store, NodeView& view) {
+  if (const auto stored = store.initial_state()) {
+    view.term = stored->hard_state.term;
+    view.vote = stored->hard_state.vote;
+    view.commit = stored->hard_state.commit;
+    view.config = stored->config;
+  }
+  view.first = store.first_index();
+  view.last = view.durable = store.last_index();
+  view.snapshot_index = raft::previous_index(view.first);
+  view.snapshot_term = store.truncated_term();
+}
+
 // Fills in the disk problems of a running node.
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
@@ -183,10 +197,7 @@ void view_process(const NodeSlot& slot, NodeView& node) {
     view_disk_only(slot, node);
   }
   if (node.state != NodeState::kHalted) return;
-  if (const auto stored = state_of_unstarted(slot)) {
-    node.term = stored->term;
-    node.vote = stored->vote;
-  }
+  if (const storage::NodeStore* store = store_of_unstarted(slot)) view_unstarted(*store, node);
 }
 
 // Sets the cluster's term, commit index and leader from the views of its nodes.
@@ -333,7 +344,9 @@ std::string fault_text(const DiskFault& fault) {
 }
 
 raft::EntryPtr NodeSlot::entry(raft::Index index) const {
-  return server ? server->raft().entry(index) : content->log.at(index);
+  if (!server) return content->log.at(index);
+  const storage::NodeStore* store = halted.empty() ? nullptr : store_of_unstarted(*this);
+  return store != nullptr ? store->log().at(index) : server->raft().entry(index);
 }
 
 const ClusterView& Cluster::nodes_view() const {
