@@ -242,8 +242,13 @@ func TestTheTraceShowsWhatTheFindingSays(t *testing.T) {
 	if verdict, _ := raftarium(t, "view", "--check", trace); !regexp.MustCompile(`violated: monotonic.*the vote of server . for server . in term \d+ is gone`).MatchString(verdict) {
 		t.Error(verdict)
 	}
-	if !regexp.MustCompile(`"kind":"receive".*"snapshot-reply".*\n.*"vote":-1.*"cause".*\n.*A rule is broken: .* clears its vote`).Match(must(os.ReadFile(trace))) {
-		t.Error("the reply, the cleared vote and the bookmark do not follow each other")
+	// Another server may act between the reply and the cleared vote, so the cause must link them.
+	lines := string(must(os.ReadFile(trace)))
+	cleared := regexp.MustCompile(`"vote":-1.*"cause":(\d+).*\n.*A rule is broken: .* clears its vote`).FindStringSubmatch(lines)
+	if cleared == nil {
+		t.Error("the bookmark does not follow the cleared vote")
+	} else if !regexp.MustCompile(`"kind":"receive".*"snapshot-reply".*"id":` + cleared[1] + `\b`).MatchString(lines) {
+		t.Errorf("the cause of the cleared vote is line %s, which is no reply to a snapshot", cleared[1])
 	}
 	trace = traceOfMistake(t, "ignores-snapshot-reply")
 	hits, _ := raftarium(t, "explain", trace, "--hits", "difference", "--json")
