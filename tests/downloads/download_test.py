@@ -12,7 +12,6 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 import urllib.request
 from pathlib import Path
@@ -229,10 +228,7 @@ class Clicks(unittest.TestCase):
             window.key("Escape")
             window.click("play")
             window.act("mousemove", 20, 400)
-            time.sleep(2)
-            frame = window.dump()["frame"]
-            time.sleep(2)
-            self.assertEqual(window.dump()["frame"], frame)
+            window.wait_for_rest()
 
         window = Window(DOWNLOAD.window, [], DISPLAY, new_folder(), {"RAFTARIUM_NO_OPENGL": "1"})
         window.wait_for("the window", bool)

@@ -18,15 +18,20 @@ from window import Display, Failure, Window, environment_in, glfw_is_3_3, scratc
 sys.path.append(str(Path(__file__).resolve().parents[1] / "room"))
 from rooms import Phone, Room, until  # noqa: E402
 
+LESSON = "---\ntitle: {}\ngoal: G\nminutes: 1\n---\n## One\n\nText.\n\n```raft\nnodes 3\ntick 1\n```\n"
 
-def the_room_goes_on(window, room, open_cover):
+
+def the_room_goes_on(window, room, lesson, open_cover):
     window.wait_for("the room", lambda dump: "The room is open" in dump["notice"] or dump["frame"] > 10)
     with contextlib.closing(open_cover()) as cover:
         cover.wait_for("the cover to be shown", lambda dump: dump["frame"] > 10)
         first = window.dump()["frame"]
         window.wait_for("frames under the cover", lambda dump: dump["frame"] > first + 20)
         phone = Phone(room)
-        phone.wait(lambda state, before=phone.state["picture"]: state["picture"] > before + 1)
+        phone.wait(lambda state: state["slide"]["title"] == "Before")
+        # This Weston has no keyboard, but the window reads its lesson again when the file changes.
+        lesson.write_text(LESSON.format("Under the cover"), encoding="utf-8")
+        phone.wait(lambda state: state["slide"]["title"] == "Under the cover")
     said = (window.folder / "messages.txt").read_text(encoding="utf-8")
     shown, asked = (len(re.findall(rf"wl_surface[@#]\d+\.{request}\(", said)) for request in ("commit", "frame"))
     if shown < 20 or asked > shown / 10:
@@ -45,11 +50,13 @@ def main(program, failures):
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as weston:
             try:
                 until((Path(folder) / "wayland-test").exists)
-                window = Window("env", ["-u", "DISPLAY", program, "--room", f"{room.address}desk#{room.key}"], display, folder, more)
+                lesson = Path(folder) / "lesson.md"
+                lesson.write_text(LESSON.format("Before"), encoding="utf-8")
+                window = Window("env", ["-u", "DISPLAY", program, lesson, "--room", f"{room.address}desk#{room.key}"], display, folder, more)
 
                 def open_cover():
                     return Window("env", ["-u", "DISPLAY", program], display, other, more)
-                return take_steps(window, {"covered": lambda one: the_room_goes_on(one, room, open_cover)}, failures)
+                return take_steps(window, {"covered": lambda one: the_room_goes_on(one, room, lesson, open_cover)}, failures)
             finally:
                 weston.terminate()
 

@@ -6,7 +6,6 @@ the leader crashes and another one leads; the window asks whether to save, and c
 """
 
 import sys
-import time
 from pathlib import Path
 
 from window import Display, Failure, Window, node, scratch, take_steps
@@ -54,11 +53,7 @@ def play_and_pause(window):
     window.act("mousemove", 700, 300)
     expect("while time stands the tick does not change", window.dump()["state"]["tick"] == tick)
 
-    # Nothing changes, so nothing is drawn.
-    time.sleep(1)
-    frame = window.dump()["frame"]
-    time.sleep(1)
-    expect("a window that stands still draws no frame", window.dump()["frame"] == frame)
+    window.wait_for_rest()
 
     event = window.dump()["state"]["event"]
     window.key("Right")

@@ -12,6 +12,7 @@ from pathlib import Path
 
 WIDTH, HEIGHT = 1600, 1000
 SECONDS = 60  # to wait for a state: generous, since a loaded machine draws slowly
+MOST_FRAMES_AFTER_INPUT = 20
 
 
 class Failure(Exception):
@@ -92,6 +93,15 @@ class Window:
             if time.monotonic() > end:
                 raise Failure(f"not within {seconds} s: {what}")
             time.sleep(0.05)
+
+    def wait_for_rest(self):
+        """Waits for two seconds without a frame. Input is followed by a few frames, which take long on a loaded machine."""
+        first, last = self.dump()["frame"], None
+        while (frame := self.dump()["frame"]) != last:
+            if frame > first + MOST_FRAMES_AFTER_INPUT:
+                raise Failure(f"the window should stand still, but has drawn {frame - first} frames")
+            last = frame
+            time.sleep(2)
 
     def call(self, *command):
         """A program of the display's."""
