@@ -60,7 +60,8 @@ PARTS = [
            excuses=[NO_ROOT]) for where, kills in (("windows", "100"), ("linux", "3"), ("bookworm", "3"), ("trixie", "3"))),
     Part("browser", 1800, ["scripts/checks/web-test", "--night"]),
     Part("npm", 1800, ["scripts/checks/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
-    Part("lab", 1800, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], excuses=[NO_MICROMAMBA]),
+    *(Part(name, 1500, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], environment={"LAB_GO": go},
+           excuses=[NO_MICROMAMBA]) for name, go in (("lab", "1.26"), ("lab oldest go", "1.22"))),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
 ]
 

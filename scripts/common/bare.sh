@@ -19,8 +19,12 @@ install_bare_system() {
 }
 
 # inside COMMAND...: with a /proc, terminals and shared memory, as a real system has. They go with the command.
+# If $compiler_cache names a folder, ccache there uses it.
 inside() {
-  unshare --mount --pid --fork --mount-proc="$system/proc" chroot "$system" \
+  # shellcheck disable=SC2016  # the inner shell expands them
+  unshare --mount --pid --fork --mount-proc="$system/proc" bash -ec '
+    [[ ! $1 ]] || mount --bind --mkdir "$1" "$2/root/.cache/ccache"
+    exec chroot "${@:2}"' - "${compiler_cache:-}" "$system" \
     env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 bash -c '
       mount -t tmpfs shared /dev/shm && mount -t devpts -o newinstance,ptmxmode=666 terminals /dev/pts && "$@"; exit' - "$@"
 }
