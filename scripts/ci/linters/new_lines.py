@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "cbf283bd30f8f11832e4506d103c2d6351335929"
+BASE = "8a244a020653cc67d6dfd4e0901d9c66d91fc6a8"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
