@@ -7,7 +7,7 @@ from typing import Sequence
 
 import parts
 from ci import sanitized_tests
-from night_results import Results
+from night_results import SAVED, Results
 from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
 
 RELEASE = ["build release"]
@@ -80,6 +80,9 @@ def keep(night: Sequence[Part], arguments: Sequence[str], results: Results) -> i
 def main(night: Sequence[Part], arguments: Sequence[str], results: Results) -> int:
     if arguments and arguments[0] == "--status":
         results.print_status(night)
+        return 0
+    if arguments and arguments[0] == "--save":
+        print(f"{SAVED} has the results of {results.save()} of {len(night)} parts. Commit it to go on with the night on another machine.")
         return 0
     if arguments and arguments[0] == "--keep":
         return keep(night, arguments[1:], results)

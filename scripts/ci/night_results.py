@@ -15,6 +15,8 @@ from parts import ROOT, Outcome, Part
 
 # CI checks these with each commit. Lessons and puzzles are a part of the program.
 DOCUMENT = re.compile(rb"docs/.*|[A-Z]+\.md|(?!lessons|puzzles).*/README\.md")
+# The results that go with the tree to other machines.
+SAVED = "tests/night.json"
 
 
 @dataclass(frozen=True)
@@ -41,7 +43,8 @@ def git(root: Path, *arguments: str) -> bytes:
 
 def version_of(root: Path) -> Version:
     def code_files(*arguments: str) -> set[bytes]:
-        return {name for name in git(root, *arguments, "-z").split(b"\0") if name and not DOCUMENT.fullmatch(name)}
+        names = set(git(root, *arguments, "-z").split(b"\0")) - {b"", SAVED.encode()}
+        return {name for name in names if not DOCUMENT.fullmatch(name)}
 
     commit = git(root, "rev-parse", "HEAD").decode().strip()
     if not commit:
@@ -92,6 +95,26 @@ class Result:
         return self.not_run or reasons
 
 
+def read_results(file: Path) -> dict[str, Result]:
+    try:
+        return {name: Result(Version(**one["version"]), Outcome(**one["outcome"]), one["not_run"], one["finished"],
+                             Version(**one.get("kept_for", {})), one.get("kept_because", ""))
+                for name, one in json.loads(file.read_text(encoding="utf-8")).items()}
+    except FileNotFoundError:
+        return {}
+    except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
+        print(f"Cannot read {file} ({error}), so its results do not count.", file=sys.stderr)
+        return {}
+
+
+def write_results(file: Path, results: dict[str, Result]) -> None:
+    """Each part has one line, so that a diff shows which results are new."""
+    lines = [f"{json.dumps(name)}: {json.dumps(asdict(results[name]))}" for name in sorted(results)]
+    new = file.with_suffix(".new")
+    new.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
+    new.replace(file)
+
+
 class Results:
     """Writes its file after each change, so a kill loses only the part that was running. All checkouts of a clone share the file."""
 
@@ -100,24 +123,24 @@ class Results:
         self.of = self.read()
 
     def read(self) -> dict[str, Result]:
-        try:
-            return {name: Result(Version(**one["version"]), Outcome(**one["outcome"]), one["not_run"], one["finished"],
-                                 Version(**one.get("kept_for", {})), one.get("kept_because", ""))
-                    for name, one in json.loads(self.file.read_text(encoding="utf-8")).items()}
-        except FileNotFoundError:
-            return {}
-        except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
-            print(f"Cannot read {self.file} ({error}), so no part counts as run.", file=sys.stderr)
-            return {}
+        """This clone's result of a part comes first, unless only the saved one counts for this version."""
+        now = version_of(self.root)
+        saved, own = read_results(self.root / SAVED), read_results(self.file)
+        counting = {name: one for name, one in [*saved.items(), *own.items()] if one.counts_for(now)}
+        return saved | own | counting
+
+    def save(self) -> int:
+        """Writes the finished results into the tree, without a failure's output, which has this machine's paths. Returns their number."""
+        finished = {name: replace(one, outcome=replace(one.outcome, cause=[])) for name, one in self.of.items() if one.finished}
+        write_results(self.root / SAVED, finished)
+        return len(finished)
 
     def keep(self, part: Part, result: Result) -> None:
         self.file.parent.mkdir(parents=True, exist_ok=True)
         with self.file.with_suffix(".lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            self.of = self.of | self.read() | {part.name: result}
-            new = self.file.with_suffix(".new")
-            new.write_text(json.dumps({name: asdict(one) for name, one in self.of.items()}, indent=1), encoding="utf-8")
-            new.replace(self.file)
+            write_results(self.file, read_results(self.file) | {part.name: result})
+        self.of = self.of | self.read() | {part.name: result}
 
     def carry_over(self, parts: Sequence[Part], reason: str) -> list[str]:
         """Lets the parts that have passed with other code count for this version. Returns their names."""

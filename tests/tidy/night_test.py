@@ -133,6 +133,36 @@ class Night(unittest.TestCase):
         subprocess.run([*self.command()[:-1], second, "last"], capture_output=True, check=True)
         self.assertEqual(self.status()[::5], [f"good passed {self.head}", f"last passed {self.head}"])
 
+    def test_saved_results_go_to_another_clone_and_count_only_for_their_code(self):
+        self.commit("tests/a.cc")
+        first = self.head
+        (self.build / "broken").touch()
+        self.night("good", "bad")
+        self.assertEqual(self.night("--save")[:2], (0, []))
+        self.commit("README.md")
+        self.git("clone", ".", "build/other")
+        self.root = self.build / "other"
+        self.build = self.root / "build"
+        self.build.mkdir()
+        self.assertEqual(self.status()[:3],
+                         [f"good passed {first} only documents differ", "lab not run", f"bad failed {first} only documents differ"])
+        self.assertNotIn("good", self.night()[1])
+        self.commit()
+        self.assertEqual(self.status()[0], f"good passed {first} not this version")
+
+    def test_a_saved_pass_replaces_an_older_result_but_hides_no_failure_of_this_code(self):
+        own = self.build / "night/results.json"
+        self.night("bad")
+        older = own.read_text()
+        self.commit("tests/a.cc")
+        self.night("bad")
+        self.night("--save")
+        own.write_text(older)
+        self.assertEqual(self.status()[2], f"bad passed {self.head}")
+        (self.build / "broken").touch()
+        self.night("bad")
+        self.assertEqual(self.status()[2], f"bad failed {self.head}")
+
     def test_a_damaged_file_counts_as_nothing(self):
         (self.build / "night").mkdir()
         for text in ('{"good": {"ver', "[1]", '{"good": 1}'):
