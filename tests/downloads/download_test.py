@@ -209,12 +209,18 @@ def go_back_to_the_end(window):
     window.key("End")
 
 
+def put_off_the_unsaved_drawing(window):
+    window.wait_for("one offer", lambda dump: sum(name.startswith("recover.open:") for name in dump["widgets"]) == 1)
+    window.click("dialog.no")
+
+
 class Clicks(unittest.TestCase):
     def click_through(self, name, more):
         pictures = ROOT / "build/dist/pictures" / f"{SYSTEM.name if SYSTEM else ARCHIVE.name.split('-')[2]}-{name}"
         pictures.mkdir(parents=True, exist_ok=True)
         modes = (step_through_an_event, set_up_logs, tell_a_story, share_slides, go_back_to_the_end)
-        self.assertEqual(clicks_test.click_through(DOWNLOAD.window, DISPLAY, pictures / "failure", pictures, modes, more), 0)
+        self.assertEqual(clicks_test.click_through(DOWNLOAD.window, DISPLAY, pictures / "failure", pictures, modes, more,
+                                                   after_the_kill=[put_off_the_unsaved_drawing]), 0)
 
     @unittest.skipIf(SYSTEM, "a bare system has no OpenGL")
     def test_with_opengl(self):

@@ -104,7 +104,7 @@ def open_it(window, digest):
     window.wait_for("the run that was saved", lambda dump: dump["state"]["digest"] == digest)
 
 
-def click_through(program, display, failures, pictures=None, before_saving=(), variables=None):
+def click_through(program, display, failures, pictures=None, before_saving=(), variables=None, after_the_kill=()):
     def named(*steps):
         def with_picture(step):
             def take(window):
@@ -125,8 +125,8 @@ def click_through(program, display, failures, pictures=None, before_saving=(), v
             return 1
         digest = first.state()["digest"]
         first.dump_file.unlink()
-        # The first one was killed, but its run is saved, so the next start offers nothing.
-        return take_steps(Window(program, [], display, folder, variables), named(ask_what_to_open, open_again), failures)
+        # The first one was killed, but its run is saved, so the next start does not offer that.
+        return take_steps(Window(program, [], display, folder, variables), named(*after_the_kill, ask_what_to_open, open_again), failures)
 
 
 def main(program, failures, pictures=None):
