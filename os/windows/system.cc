@@ -10,6 +10,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <iostream>
 
 namespace os {
 namespace {
@@ -43,6 +44,35 @@ void connect_to_console() {
   ::SetConsoleOutputCP(CP_UTF8);
 }
 
+// Stands behind std::cout, and ends the program in silence when nobody reads its pipe any more.
+// On other systems SIGPIPE does that.
+class PipeOutput : public std::streambuf {
+ public:
+  PipeOutput() : pipe_(std::cout.rdbuf(this)) {}
+  PipeOutput(const PipeOutput&) = delete;
+  PipeOutput& operator=(const PipeOutput&) = delete;
+  ~PipeOutput() override { std::cout.rdbuf(pipe_); }
+
+ private:
+  static constexpr int kBrokenPipe = 141;  // what a shell reports of SIGPIPE
+
+  std::streamsize xsputn(const char* bytes, std::streamsize count) override {
+    if (pipe_->sputn(bytes, count) != count) std::_Exit(kBrokenPipe);
+    return count;
+  }
+  int_type overflow(int_type letter) override {
+    const char byte = traits_type::to_char_type(letter);
+    if (letter != traits_type::eof()) xsputn(&byte, 1);
+    return traits_type::not_eof(letter);
+  }
+  int sync() override {
+    if (pipe_->pubsync() != 0) std::_Exit(kBrokenPipe);
+    return 0;
+  }
+
+  std::streambuf* pipe_;
+};
+
 std::string folder_in(const wchar_t* name) { return narrow_path(variable(name)); }
 
 }  // namespace
@@ -56,6 +86,9 @@ std::vector<std::string> begin_program(int /*argc*/, char** /*argv*/) {
   // What goes to a file or a pipe is the same as on other systems.
   if (!is_terminal(Stream::kOutput)) ::_setmode(::_fileno(stdout), _O_BINARY);
   if (!is_terminal(Stream::kErrors)) ::_setmode(::_fileno(stderr), _O_BINARY);
+  if (::GetFileType(::GetStdHandle(STD_OUTPUT_HANDLE)) == FILE_TYPE_PIPE) {
+    static PipeOutput output;
+  }
   int count = 0;
   wchar_t** const words = ::CommandLineToArgvW(::GetCommandLineW(), &count);
   std::vector<std::string> arguments;

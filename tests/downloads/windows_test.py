@@ -201,6 +201,24 @@ class InputMethod(WineCase):
         self.in_window([str(ROOT / "assets/demo.scenario")], switch, program=logging)
 
 
+class Output(unittest.TestCase):
+    def outcome(self, output, *words):
+        done = subprocess.run([DOWNLOAD.command, *words], stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.PIPE, text=True,
+                              cwd=SCRATCH, timeout=600, check=False)
+        return done.returncode, done.stderr
+
+    def test_a_closed_pipe_ends_the_program_in_silence(self):
+        reader, writer = os.pipe()
+        os.close(reader)
+        with open(writer, "wb") as pipe:
+            for words in (["--version"], ["run", ROOT / "assets/demo.scenario", "--json"]):
+                self.assertEqual(self.outcome(pipe, *words), (141, ""), words)
+
+    def test_a_full_disk_is_an_error(self):
+        with open("/dev/full", "wb") as full:
+            self.assertEqual(self.outcome(full, "--version"), (2, "raftarium: standard output cannot be written\n"))
+
+
 class Addresses(unittest.TestCase):
     # A network of its own, which needs a Wine of its own. $1 is the gateway.
     NETWORK = """ip link set lo up && ip link add eth1 type veth peer name eth2 && ip link set eth1 up && ip link set eth2 up &&
