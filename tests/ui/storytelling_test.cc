@@ -250,6 +250,19 @@ TEST_F(StoryMode, SavingKeepsTheBytesAndAsksIfTheFileHasChanged) {
   EXPECT_EQ(bytes_of("mine.md"), bytes);
 }
 
+TEST_F(StoryMode, SharingDuringATrialSharesTheStory) {
+  h.app().story().file().keep_in(folder);
+  play_lost_write();
+  press({"mode:Story", "story.step_title"});
+  h.replace("Mine");
+  press({"story.try"});
+  h.key('E', true);
+  h.frame(2);
+  EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
+  ASSERT_NE(h.app().exporting().story(), nullptr);
+  EXPECT_EQ(h.app().exporting().story()->title_of(0), "Mine");
+}
+
 TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   h.app().story().file().keep_in(folder);
   play_lost_write();

@@ -40,6 +40,8 @@ void ask_for_file(App& app) {
 }
 
 void ask_what_to_export(App& app) {
+  // An author who tries a story wants to share that, and not a new draft of the trial's run.
+  if (app.state().shown.has(Show::kTrial)) app.story().enter();
   auto proof = app.state().shown.has(Show::kProof) ? app.setting_up().draft_of_proof()
                                                    : std::unique_ptr<story::Document>();
   app.exporting().open_dialog(proof ? *std::move(proof) : nullptr);
