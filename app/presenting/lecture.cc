@@ -268,7 +268,10 @@ Sight Lecture::show_live(const Pacing& pacing) {
   Sight sight = live_->show(stage_, setting);
   const std::uint64_t event = live_->play().event();
   std::erase_if(headlines_, [event](const auto& one) { return one.first >= event; });
-  if (event > left_at_.at.events && setting.title.empty())
+  // A violation keeps the headline for several events.
+  const bool is_listed = sight.words.alarmed && !headlines_.empty() &&
+                         headlines_.back().second == sight.words.headline;
+  if (event > left_at_.at.events && setting.title.empty() && !is_listed)
     headlines_.emplace_back(event, sight.words.headline);
   if (headlines_.size() > kMostHeadlines) headlines_.erase(headlines_.begin());
   return sight;

@@ -133,6 +133,16 @@ TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
   EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{2, 2}));
 }
 
+TEST(FreePlay, AViolationMarksTheEntryThatItsSentenceNames) {
+  const Played run(
+      std::string(kLed) +
+      "mistake vote-without-log-check on\npartition {n5}\nput x 1\ntick 3\nput y 2\ntick 3\n"
+      "crash n1\nheal\ncampaign n5\nuntil leader n5\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("lacks entry 3"));
+  EXPECT_THAT(run.picture().text(), HasSubstr("leads without y=2"));
+  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{3, 3}));
+}
+
 TEST(FreePlay, DrawnLogsKeepAllTheirColumnsAndTheAnswersToAVote) {
   Played run(
       "nodes 3\nset election-tick 1000\nboot n1 term=7 log=1,1,1,4,4,5,5,6,6,6\n"

@@ -10,6 +10,7 @@
 #include "app/presenting/drawn_board.h"
 #include "app/presenting/lecture.h"
 #include "app/presenting/quick_offers.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -139,6 +140,21 @@ TEST_F(Presses, DuringAMotionAreNotLost) {
   ASSERT_TRUE(lecture->back());
   EXPECT_FALSE(lecture->moving());
   EXPECT_TRUE(lecture->show({}) == lecture->script().presses[2].sight);
+}
+
+TEST_F(Presses, AViolationInFreePlayIsListedOnce) {
+  begin_at({1, 3});
+  ASSERT_TRUE(lecture->before_action());
+  run().tick(sim::ticks(3));
+  for (const char* line : {"mistake vote-without-log-check on", "partition {n1}", "put x 1 via n3",
+                           "tick 4", "heal", "campaign n1"})
+    ASSERT_TRUE(run().execute(*scenario::parse_statement(line))) << line;
+  while (run().violations().empty() && run().position().events < 5000)
+    ASSERT_TRUE(run().step_event());
+  ASSERT_TRUE(lecture->show({}).words.alarmed);
+  act(0);
+  ASSERT_TRUE(lecture->show({}).words.alarmed);
+  EXPECT_EQ(lecture->since_leaving(), std::vector<std::string>{"Leader completeness is broken"});
 }
 
 TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {

@@ -248,7 +248,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
   add_notes(view, subject, content);
   const std::optional<check::Violation>& alarm = stage.alarm();
   const bool broken = alarm && alarm->event > subject.news_after;
-  if (broken) add_violation(stage, content);
+  if (broken) add_violation(stage, subject, content);
   if (!broken || !subject.is_free_play()) {
     add_counts(stage, subject, content);
     add_messages(stage, subject, content);

@@ -35,6 +35,6 @@ void add_messages(const Stage& stage, const Subject& subject, class_picture::Con
 class_picture::Message arrived_message(const sim::Fact& arrival);
 void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content);
 // Marks the facts that contradict each other.
-void add_violation(const Stage& stage, class_picture::Content& content);
+void add_violation(const Stage& stage, const Subject& subject, class_picture::Content& content);
 
 }  // namespace presenting

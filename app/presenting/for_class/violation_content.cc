@@ -8,13 +8,16 @@ namespace {
 
 using words::phrase;
 
-// Returns the first of the node's latest committed entries that `other` lacks, or null.
-raft::EntryPtr first_lacking(const sim::NodeView& node, const sim::NodeView& other, bool leads) {
+// Returns the first of the node's latest committed entries that `other` lacks, or null. It skips
+// those before `from`.
+raft::EntryPtr first_lacking(const sim::NodeView& node, const sim::NodeView& other, bool leads,
+                             raft::Index from) {
   constexpr std::uint64_t kLookedAt = 64;
   const std::uint64_t last = leads ? node.commit.value : std::min(node.commit, other.commit).value;
   if (other.unknown.last) return nullptr;
-  for (std::uint64_t i = std::max(other.first.value, last - std::min(last, kLookedAt)); i <= last;
-       ++i) {
+  const std::uint64_t first =
+      std::max({from.value, other.first.value, last - std::min(last, kLookedAt)});
+  for (std::uint64_t i = first; i <= last; ++i) {
     const raft::EntryPtr own = entry_of(node, i), theirs = entry_of(other, i);
     const bool differs =
         theirs == nullptr ? i > other.last.value : own != nullptr && own->term != theirs->term;
@@ -23,15 +26,31 @@ raft::EntryPtr first_lacking(const sim::NodeView& node, const sim::NodeView& oth
   return nullptr;
 }
 
-raft::EntryPtr betrayed_entry(const sim::ClusterView& view) {
+raft::EntryPtr betrayed_entry(const sim::ClusterView& view, raft::Index from) {
   for (const sim::NodeView& node : view.nodes) {
     for (const sim::NodeView& other : view.nodes) {
       // A leader of an older term need not have it.
       const bool leads = other.id == view.leader && other.term >= node.term;
-      if (raft::EntryPtr entry = first_lacking(node, other, leads)) return entry;
+      if (raft::EntryPtr entry = first_lacking(node, other, leads, from)) return entry;
     }
   }
   return nullptr;
+}
+
+// Free play shows the check's own sentence, which names the last entry of a commit. A lesson has
+// its own words, and marks the first entry that is lacking.
+raft::EntryPtr entry_to_mark(const Stage& stage, const Subject& subject) {
+  const check::Violation& violation = *stage.alarm();
+  if (subject.is_free_play() && violation.property == check::Property::kLeaderCompleteness) {
+    const sim::Fact* commit = last_fact(stage, [&](const sim::Fact& fact) {
+      return fact.kind == sim::FactKind::kCommit &&
+             (fact.id == violation.earlier.id || fact.id == violation.later.id);
+    });
+    if (commit != nullptr) {
+      if (raft::EntryPtr named = betrayed_entry(stage.view(), commit->commit)) return named;
+    }
+  }
+  return betrayed_entry(stage.view(), {});
 }
 
 class_picture::Note note_for(const Stage& stage, const sim::NodeView& node,
@@ -57,12 +76,12 @@ class_picture::Note note_for(const Stage& stage, const sim::NodeView& node,
 
 }  // namespace
 
-void add_violation(const Stage& stage, class_picture::Content& content) {
+void add_violation(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   using enum check::Property;
   const check::Violation& violation = *stage.alarm();
   const bool of_entries =
       violation.property == kLeaderCompleteness || violation.property == kStateMachineSafety;
-  const raft::EntryPtr entry = of_entries ? betrayed_entry(stage.view()) : nullptr;
+  const raft::EntryPtr entry = of_entries ? entry_to_mark(stage, subject) : nullptr;
   if (entry == nullptr) {
     content.highlighted_nodes = violation.nodes;
     return;
