@@ -233,6 +233,24 @@ TEST_F(LessonPaneTest, ItsEndOpensStepAtTheEventThatItNames) {
   EXPECT_EQ(h.session().view().leader, raft::kNoNode);
 }
 
+TEST_F(LessonPaneTest, LookInsideChoosesItsStopForThatRunOnly) {
+  const std::string path = testing::TempDir() + "/01-stop.md";
+  std::ofstream(path) << std::ifstream(kTiny).rdbuf()
+                      << "\n```raft step\nstop: leader\nLook.\n```\n";
+  for (const bool chose_before : {false, true}) {
+    h.state().step.chose_stops = chose_before;
+    ASSERT_TRUE(h.app().open_file(path));
+    h.frame(3);
+    while (!walk().finished()) next();
+    ASSERT_TRUE(h.click("lesson.inside"));
+    h.frame(3);
+    EXPECT_EQ(h.state().step.stops.kinds, step::find_stop("leader")->stops.kinds) << chose_before;
+    ASSERT_TRUE(h.app().open_file(kTiny));
+    h.frame(3);
+    EXPECT_TRUE(h.state().step.stops.kinds[step::kDifferenceStop]) << chose_before;
+  }
+}
+
 TEST_F(LessonPaneTest, WhatIsNoLessonChangesNothing) {
   const std::string path = testing::TempDir() + "/no_lesson.md";
   std::ofstream(path) << "# nothing\n";

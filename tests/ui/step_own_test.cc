@@ -100,6 +100,12 @@ TEST_F(StepOwn, AMessageLeadsToItsSendingAndBack) {
   EXPECT_TRUE(h.draws("2 of 28"));
 }
 
+TEST_F(StepOwn, NextStopSaysThatItCannotLookPastTheEnd) {
+  Harness h(lagging(), 1440, 900);
+  clicks(h, {"mode:Step", "quick.session.next_stop"});
+  EXPECT_EQ(h.state().notice, "No later stop yet. Press Space to play on");
+}
+
 TEST_F(StepOwn, ARecordingAsksForTheCommandBeforeItShowsLines) {
   ASSERT_TRUE(lagging().save(folder + "/run.raftrec"));
   Harness h(started(), 1440, 900);

@@ -37,7 +37,8 @@ void Stepping::follow() {
     finder_ = {};
     trace_names_lines_ = false;
   }
-  if (!state_.step.chose_stops) choose_first_stops();
+  // "Look inside" brings the stop of its lesson.
+  if (!state_.step.chose_stops && state_.look_at.lesson.empty()) choose_first_stops();
   playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
   playback_.own_run().finder = is_shown() && !is_traced() ? &hits_ : nullptr;
   if (!is_shown()) jump_.reset();
@@ -235,6 +236,11 @@ void Stepping::finish_going_to_stop() {
   }
   const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
   if (hit) return playback_.go_to(session::AtEvent{hit->at.events});
+  if (ahead && is_foreign() && !is_traced()) {
+    // Only the run itself may call the user's program, so nothing is known past its end.
+    state_.notice = tr("No later stop yet. Press Space to play on");
+    return;
+  }
   if (ahead && !is_traced()) hit = hits_.after_end(session_, stops);
   if (!hit) {
     state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");

@@ -403,6 +403,7 @@ void Guide::look_inside() {
     state_.look_at = {lesson::plain(read.way_in->text), read.title};
     state_.shown.open(Show::kStep);
     state_.step.stops = inside.stops;
+    state_.step.chose_stops = false;
     state_.step.tab = StepTab::kStep;
     state_.pane_open = true;
     state_.playing = false;
