@@ -25,6 +25,8 @@ FIREFOX_SETTINGS = {
     "ui.prefersReducedMotion": 1,
     "app.normandy.enabled": False,
     "app.update.enabled": False,
+    # On a busy machine, the driver's finger stays down too long. After 300 ms, Firefox would send no click.
+    "apz.max_tap_time": 10_000,
     "browser.shell.checkDefaultBrowser": False,
     "datareporting.policy.dataSubmissionEnabled": False,
     "dom.events.testing.asyncClipboard": True,
