@@ -527,7 +527,7 @@ TEST(CheckerSet, ExpectedOnesAreMarkedBeforeAndAfter) {
   EXPECT_FALSE(story.checkers.violations()[2].expected);
 }
 
-TEST(CheckerSet, ALostDiskIsNamedAsTheCause) {
+TEST(CheckerSet, ALostDiskIsNamedAsAnEarlierFault) {
   Story story;
   story.term(5, 2);
   story.vote(5, 1);
@@ -539,8 +539,7 @@ TEST(CheckerSet, ALostDiskIsNamedAsTheCause) {
   story.vote(5, 2);
   story.durable(5);
   ASSERT_EQ(story.broken(), Names{"vote-once"});
-  const std::string text = story.checkers.violations()[0].text.english();
-  EXPECT_NE(text.find("; cause: crash n5 lose=disk"), std::string::npos) << text;
+  EXPECT_EQ(story.checkers.violations()[0].before, std::vector<std::string>{"crash n5 lose=disk"});
 }
 
 raft::ConfState members(std::vector<raft::NodeId> voters, std::vector<raft::NodeId> outgoing = {}) {

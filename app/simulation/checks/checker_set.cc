@@ -6,10 +6,10 @@ namespace check {
 
 void CheckerSet::on_fact(const sim::Fact& fact) {
   if (std::holds_alternative<sim::DiskLost>(fact.detail)) {
-    findings_.add_cause("crash " + raft::node_name(fact.node) + " lose=disk");
+    findings_.note_fault("crash " + raft::node_name(fact.node) + " lose=disk");
   }
   if (fact.kind == sim::FactKind::kCommand && fact.node != raft::kNoNode) {
-    findings_.add_cause("disk " + raft::node_name(fact.node) + " " + fact.text);
+    findings_.note_fault("disk " + raft::node_name(fact.node) + " " + fact.text);
   }
   elections_.on_fact(fact, model_, findings_);
   logs_.on_fact(fact, model_, findings_);

@@ -29,8 +29,7 @@ void Findings::add(Violation violation) {
   violation.nodes.erase(std::unique(violation.nodes.begin(), violation.nodes.end()),
                         violation.nodes.end());
   violation.expected = violation.ordered || expected_[which];
-  for (const std::string& cause : causes_)
-    violation.text = words::phrase("{1}; cause: {2}", violation.text, cause);
+  violation.before = faults_;
   auto place = list_.end();
   const auto later = [&violation](const Violation& known) {
     return known.event != violation.event ? known.event > violation.event
@@ -55,9 +54,9 @@ void Findings::expect_nothing() {
   for (Violation& violation : list_) violation.expected = violation.ordered;
 }
 
-void Findings::add_cause(std::string line) {
-  if (std::find(causes_.begin(), causes_.end(), line) == causes_.end()) {
-    causes_.push_back(std::move(line));
+void Findings::note_fault(std::string line) {
+  if (std::find(faults_.begin(), faults_.end(), line) == faults_.end()) {
+    faults_.push_back(std::move(line));
   }
 }
 

@@ -36,6 +36,8 @@ struct Violation {
   bool expected = false;           // `expect violation` allows it, or `ordered` is set
   // The user asked for a fault that causes exactly this violation, so it counts as expected.
   bool ordered = false;
+  // The earlier commands that break Raft's assumptions. They need not be its cause.
+  std::vector<std::string> before{};
   bool operator==(const Violation&) const = default;
 };
 
@@ -54,9 +56,9 @@ class Findings {
   // Marks all past and future violations of the property as expected. nullopt means every property.
   void expect(std::optional<Property> property);
   void expect_nothing();
-  // Adds the command of a fault that breaks Raft's assumptions. Every later violation names it as a
-  // cause. A repeated command is ignored.
-  void add_cause(std::string line);
+  // Adds the command of a fault that breaks Raft's assumptions. Every later violation has it in
+  // `before`. A repeated command is ignored.
+  void note_fault(std::string line);
 
  private:
   // A broken cluster violates a property again and again, so keep only the first violations.
@@ -65,7 +67,7 @@ class Findings {
   std::vector<Violation> list_;
   std::uint64_t counts_[kProperties] = {};
   bool expected_[kProperties] = {};
-  std::vector<std::string> causes_;
+  std::vector<std::string> faults_;
 };
 
 }  // namespace check

@@ -9,8 +9,6 @@
 namespace sim {
 namespace {
 
-constexpr std::uint64_t kMaxTimeouts = 10;
-
 kv::Op op_of(Operation operation) {
   switch (operation) {
     case Operation::kPut:
@@ -113,6 +111,7 @@ Status Cluster::State::call(const Request& request) {
     client.last_sequence = std::max(client.last_sequence, stored->second);
   }
   client.open->sequence = ++client.last_sequence;
+  edit_request(record.id).sequence = client.open->sequence;
   client.open->target = request.via;
   if (request.via == raft::kNoNode) {
     client.open->target = client.known_leader != raft::kNoNode ? client.known_leader : client.turn;
@@ -165,6 +164,10 @@ void Cluster::State::ask(Client& client, NodeId silent) {
 void Cluster::State::start_client_timer(Client& client, Duration wait) {
   ++client.timer_stamp;
   push(now + wait, Phase::kClient, client.id, client.timer_stamp);
+  if (!client.open) return;
+  RequestView& record = edit_request(client.open->request);
+  record.timer = now + wait;
+  record.backing_off = client.open->backing_off;
 }
 
 // Chooses the next node to ask, and skips the node that timed out.
@@ -184,7 +187,7 @@ void Cluster::State::client_timer(Client& client) {
     open.target = client.turn;
     return ask(client);
   }
-  ++open.timeouts;
+  edit_request(open.request).timeouts = ++open.timeouts;
   if (open.timeouts >= kMaxTimeouts) return finish(client, Outcome::kUnknown);
   if (once) return start_client_timer(client, config.client_timeout);
   client.silent = open.target;
@@ -302,6 +305,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
 void Cluster::State::finish(Client& client, Outcome outcome, kv::ErrorKind refusal) {
   RequestView& record = edit_request(client.open->request);
   record.outcome = outcome;
+  record.refusal = refusal;
   record.reason = error_name(refusal);
   if (outcome != Outcome::kUnknown) {
     record.returned = now;

@@ -132,6 +132,7 @@ void view_ailment(const NodeSlot& slot, NodeView& view) {
                   " on, and its peers refill it up to entry " +
                   std::to_string(damage->end.index.value) + " (" + damage->text + ")";
   } else if (slot.server->disk_is_full()) {
+    view.waits_for_room = true;
     view.reason = "its disk is full: new entries wait until there is room";
   } else if (slot.server->disk_is_stalled()) {
     view.reason = "its disk is stalled: it does not lead until a write is finished";
@@ -186,6 +187,7 @@ bool has_only_computed(const NodeSlot& slot, const NodeView& node) {
 void view_process(const NodeSlot& slot, NodeView& node) {
   if (node.reason != slot.halted) node.reason = slot.halted;
   node.damage.reset();
+  node.waits_for_room = false;
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.durable = stored_through(slot);
   node.role_since = slot.role_since;
@@ -244,6 +246,7 @@ MessageView view_message(const InFlight& message, const Cluster::State& state) {
   if (!message.held && !view.unwritten) view.due = message.due;
   view.duplicate = message.duplicate;
   view.fate = message.fate;
+  view.at_receiver = message.waiting || message.arrived;
   view.bytes = message.bytes;
   view.cause = message.cause;
   if (message.message) {

@@ -49,6 +49,9 @@ enum class ReadMode : std::uint8_t { kDefault, kIndex, kLog, kLease, kLocal };
 constexpr bool is_read(Operation operation) {
   return operation == Operation::kGet || operation == Operation::kScan;
 }
+constexpr bool is_write(Operation operation) {
+  return !is_read(operation) && operation != Operation::kReadIndex;
+}
 
 struct Request {
   Operation operation = Operation::kPut;
@@ -171,5 +174,10 @@ struct Command : AnyCommand {
   ~Command();
   bool operator==(const Command&) const;
 };
+
+template <class... Kinds>
+bool is_one_of(const Command& command) {
+  return (std::holds_alternative<Kinds>(command) || ...);
+}
 
 }  // namespace sim

@@ -55,6 +55,7 @@ class CommittedTerms {
   void learn(const LogView& log, raft::Index first, raft::Index commit);
   // Returns the term of the committed entry, or 0 if none is known at this index.
   raft::Term at(raft::Index index) const;
+  raft::Index last() const { return spans_.empty() ? raft::Index{} : spans_.back().last; }
   raft::Term newest() const { return at(last()); }
 
  private:
@@ -62,7 +63,6 @@ class CommittedTerms {
     raft::Index last;
     raft::Term term;
   };
-  raft::Index last() const { return spans_.empty() ? raft::Index{} : spans_.back().last; }
   void forget_after(raft::Index index);
   void extend(raft::Index last, raft::Term term);
 
@@ -101,7 +101,8 @@ class Untold {
 // another program did not report them.
 struct Unknown {
   Untold term, role, vote, leader, commit, applied, durable, last, disk, store, match,
-      majority;  // how many votes or copies of an entry are needed for a majority
+      majority;    // how many votes or copies of an entry are needed for a majority
+  Untold running;  // a trace reports no crashes, and the node has fallen silent
   bool operator==(const Unknown&) const = default;
 };
 
@@ -159,8 +160,9 @@ struct NodeView {
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
   bool disk_full = false;                         // the disk has a size limit, and has reached it
-  // The nodes with a healthy link to this node; bit i - 1 stands for node i. A healthy link is not
-  // cut or held, loses nothing, and has a delay of at most kHealthyDelay.
+  bool waits_for_room = false;                    // a write has found the disk full
+  // Only for the check of liveness: the set of nodes whose link to this node is not cut or held,
+  // loses nothing, and has a delay of at most kHealthyDelay. Others ask analysis/reach.h.
   std::uint16_t hears = 0;
   raft::MistakeSet mistakes;  // the deliberate bugs that are switched on
   bool trap = false;          // a `crash at=…` is pending
@@ -194,7 +196,11 @@ struct MessageView {
   std::uint64_t chunk = 0;                 // the snapshot chunk that it carries or answers; 0: none
   std::uint64_t chunks = 0;                // the snapshot's number of chunks; 0 in a reply
   const raft::Snapshot* snapshot = nullptr;  // the snapshot that it carries a part of
+  bool at_receiver = false;  // it has crossed its link, and waits until the receiver takes it
 };
+
+// A client gives up a request at this timeout.
+inline constexpr std::uint64_t kMaxTimeouts = 10;
 
 struct RequestView {
   std::uint64_t id = 0;
@@ -211,7 +217,12 @@ struct RequestView {
   std::optional<Instant> returned;
   std::uint64_t call_event = 0;
   std::uint64_t return_event = 0;
-  NodeId answered;  // the node whose answer ended the request; 0: none
+  NodeId answered;             // the node whose answer ended the request; 0: none
+  kv::ErrorKind refusal{};     // what `reason` names
+  std::uint64_t sequence = 0;  // the client's own number for it, which its entries carry
+  std::uint64_t timeouts = 0;  // how often the client has waited in vain
+  Instant timer{};             // while it is pending: when the client's timer fires
+  bool backing_off = false;    // that timer is a pause after a refusal, and no timeout
 };
 
 // All requests of a run, r1 first. Copies share memory.

@@ -323,9 +323,12 @@ std::uint64_t rules_of(const Session& session) {
 }
 
 std::string violation_text(const check::Violation& violation) {
+  std::string before;
+  for (const std::string& fault : violation.before)
+    before += (before.empty() ? "; earlier in the run: " : ", ") + fault;
   return std::string(check::property_name(violation.property)) + " at tick " +
          sim::short_text({violation.at.millis}) + ", event " + std::to_string(violation.event) +
-         ": " + violation.text.english();
+         ": " + violation.text.english() + before;
 }
 
 }  // namespace session

@@ -15,11 +15,6 @@ constexpr sim::Duration kLull{4000}, kMargin{1000};
 
 sim::Position position_of(const sim::Fact& fact) { return {fact.at, fact.event}; }
 
-template <class... Kinds>
-bool is_one_of(const sim::Command& command) {
-  return (std::holds_alternative<Kinds>(command) || ...);
-}
-
 // Returns the first order of this kind that has its effect at the receiver soon, or null.
 const Headline* first_obeyed(const std::vector<Headline>& orders, News kind,
                              const std::vector<Headline>& headlines, News effect) {
@@ -45,6 +40,7 @@ void Chronicle::add(News news, const sim::Fact& fact) {
   if (fact.event == machine_command_ && !headline.commanded) {
     machine_command_ = 0;
     headline.commanded = true;
+    headline.command = headlines_.back().command;
     headlines_.pop_back();
   }
   headlines_.push_back(std::move(headline));
@@ -54,21 +50,23 @@ void Chronicle::add(News news, const sim::Fact& fact) {
 void Chronicle::on_begin(const scenario::Statement& statement, const sim::Position& at) {
   const auto* command = std::get_if<sim::Command>(&statement.what);
   // A timer that is set only stands in for chance.
-  if (command == nullptr || is_one_of<sim::SetTimer>(*command)) return;
+  if (command == nullptr || sim::is_one_of<sim::SetTimer>(*command)) return;
   sim::Fact fact;
   fact.kind = sim::FactKind::kCommand;
   fact.at = at.at;
   fact.event = at.events + 1;
   fact.text = scenario::print(*command);
-  if (is_one_of<sim::Crash, sim::Restart, sim::Pause, sim::Resume>(*command))
+  if (sim::is_one_of<sim::Crash, sim::Restart, sim::Pause, sim::Resume>(*command))
     machine_command_ = fact.event;
-  if (is_one_of<sim::Request>(*command)) return add(News::kRequest, fact);
-  if (is_one_of<sim::Heal, sim::Mend>(*command)) {
+  News news = News::kSetting;
+  if (sim::is_one_of<sim::Request>(*command)) news = News::kRequest;
+  if (sim::is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(*command)) news = News::kCut;
+  if (sim::is_one_of<sim::Heal, sim::Mend>(*command)) {
+    news = News::kHeal;
     last_heal_ = fact.event;
-    return add(News::kHeal, fact);
   }
-  add(is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(*command) ? News::kCut : News::kSetting,
-      fact);
+  add(news, fact);
+  headlines_.back().command = std::make_shared<const sim::Command>(*command);
 }
 
 void Chronicle::stir(const sim::Fact& fact) {
@@ -212,10 +210,7 @@ void Chronicle::add_violations(session::Session& session) {
     Headline headline{.news = News::kViolation,
                       .at = {violation.at, violation.event},
                       .property = violation.property};
-    // A story has told the faults that the report names as causes.
-    words::Phrase report = violation.text;
-    while (report.key() == "{1}; cause: {2}") report = words::Phrase(report.arguments().front());
-    headline.fact.text = report.text();
+    headline.fact.text = violation.text.text();
     headlines_.push_back(std::move(headline));
   }
   const sim::Requests& requests = session.view().requests;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include <memory>
 #include "app/simulation/session/session.h"
 #include "app/teaching/story/entry_lives.h"
 #include "app/teaching/story/span.h"
@@ -52,6 +53,20 @@ struct Headline {
   check::Property property{};
   std::optional<raft::Reason> refusal{};  // kNoWinner: why a voter has refused the candidate
   std::uint64_t newer = 0;  // kViolation: the request that shows the answer to be stale; 0: none
+  std::shared_ptr<const sim::Command> command{};  // null unless it is `commanded`
+
+  template <class... Kinds>
+  bool is() const {
+    return command != nullptr && sim::is_one_of<Kinds...>(*command);
+  }
+  // Returns null unless the headline is a command of this kind.
+  template <class Kind>
+  const Kind* as() const {
+    return command == nullptr ? nullptr : std::get_if<Kind>(command.get());
+  }
+  bool is_write() const {
+    return is<sim::Request>() && sim::is_write(as<sim::Request>()->operation);
+  }
 };
 
 // One point of the story: a cause and its effect. It ends when a picture shows the effect.
