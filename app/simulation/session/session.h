@@ -18,6 +18,10 @@
 #include "app/simulation/session/recording.h"
 #include "raft/result.h"
 
+namespace analysis {
+enum class Repair : std::uint8_t;
+}
+
 namespace session {
 
 // A session keeps this many of the latest facts before its current position.
@@ -61,6 +65,7 @@ struct Milestone {
   std::shared_ptr<const kv::Difference> difference{};
   sim::NodeId peer{};
   raft::Index index{};
+  analysis::Repair repair{};  // what a kHeal has done
 };
 
 // Observes a run, for narration and progress. It must not call back into the session.
