@@ -10,6 +10,7 @@
 #include "app/pictures/scene/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
 #include "app/teaching/story/outline.h"
@@ -89,7 +90,7 @@ bool is_listed(const sim::Fact& fact) {
     case sim::FactKind::kSend:
     case sim::FactKind::kDrop:
     case sim::FactKind::kDuplicate:
-      return !scene::is_heartbeat_type(fact.message_type);
+      return !analysis::is_heartbeat_type(fact.message_type);
     default:
       return !fact.has_core || !explain::is_routine_note(fact);
   }

@@ -6,6 +6,7 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/pictures.h"
+#include "app/simulation/analysis/reach.h"
 
 namespace exporter {
 namespace {
@@ -70,7 +71,7 @@ void split(const Poses& poses, const Pose& a, const Pose& b,
 // Changes whenever the nodes stand elsewhere, as they do on islands.
 std::string places_of(const sim::ClusterView& view) {
   std::string key;
-  for (const auto& island : scene::islands_of(view)) key += words::names(island) + "/";
+  for (const auto& island : analysis::islands_of(view)) key += words::names(island) + "/";
   return key;
 }
 

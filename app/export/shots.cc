@@ -12,6 +12,7 @@
 #include "app/export/walk.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace exporter {
 namespace {
@@ -54,7 +55,7 @@ std::map<sim::Instant, std::size_t> traffic_in(const std::deque<sim::Fact>& fact
   std::map<std::uint64_t, sim::Instant> sent;
   std::map<sim::Instant, std::ptrdiff_t> changes;
   for (const sim::Fact& fact : facts) {
-    if (fact.content == nullptr || scene::is_heartbeat_type(fact.message_type)) continue;
+    if (fact.content == nullptr || analysis::is_heartbeat_type(fact.message_type)) continue;
     if (fact.kind == sim::FactKind::kSend) sent[fact.message] = fact.at;
     if (fact.kind != sim::FactKind::kReceive) continue;
     const auto since = sent.find(fact.message);

@@ -1,6 +1,6 @@
 #include "app/export/walk.h"
 
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace exporter {
 
@@ -35,7 +35,7 @@ Status walk(session::Session& session, const Range& range, const session::Progre
   RAFT_TRY(session.seek(session::AtPosition{from}));
   std::uint64_t last = 0;
   const auto new_facts = [&] {
-    std::deque<sim::Fact> fresh(scene::fact_after(session.facts(), last), session.facts().end());
+    std::deque<sim::Fact> fresh(analysis::fact_after(session.facts(), last), session.facts().end());
     if (!fresh.empty()) last = fresh.back().id;
     return fresh;
   };

@@ -4,6 +4,7 @@
 
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/row_note.h"
+#include "app/simulation/analysis/reach.h"
 
 namespace presenting {
 namespace {
@@ -13,7 +14,7 @@ scene::RingLayout ring_layout(const sim::ClusterView& view, const RingLook& look
   if (look.kind == RingKind::kBare) return scene::layout_bare_ring(view, room, look.islands);
   if (look.kind == RingKind::kAlone) {
     // Take back the room that layout_ring() leaves for controls and a sentence.
-    const float above = scene::islands_of(view).size() < 2 ? 0.0F : look.small ? 24.0F : 34.0F;
+    const float above = analysis::islands_of(view).size() < 2 ? 0.0F : look.small ? 24.0F : 34.0F;
     room.y -= above;
     room.h += above + (look.small ? 34.0F : 50.0F);
   }
@@ -97,7 +98,7 @@ scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView&
   input.foretells = marks.foretells;
   input.gone = marks.gone;
   input.pointed = marks.pointed.entries;
-  if (look.islands) input.islands = scene::islands_of(view);
+  if (look.islands) input.islands = analysis::islands_of(view);
   for (const sim::NodeView& node : view.nodes) {
     std::string note =
         look.notes && marks.foretells ? explain::row_note(view, node, marks.gone).text() : "";

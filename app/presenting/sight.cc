@@ -46,9 +46,7 @@ void add_marks(const Stage& stage, const session::Session* session, FreePlay::Se
           milestone.text == session::bookmark_name(milestone.at.at) ? "" : milestone.text;
   }
   if (session == nullptr) return;
-  const sim::Fact* notable = last_fact(stage, [](const sim::Fact& fact) {
-    return fact.kind != sim::FactKind::kDrop && explain::weight(fact) > 0;
-  });
+  const sim::Fact* notable = last_fact(stage, is_news);
   for (const session::Mark& mark : session->marks()) {
     if (mark.kind == session::MarkKind::kNote &&
         (notable == nullptr || mark.at.events >= notable->event))

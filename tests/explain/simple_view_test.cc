@@ -12,6 +12,7 @@
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/simple_columns.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace explain {
@@ -104,12 +105,12 @@ until not up n3 within 20
 
 TEST(Islands, EachKnowsWhetherItCanCommit) {
   session::Session session = session_after(std::string(kCut));
-  const auto islands = scene::islands_of(session.view());
+  const auto islands = analysis::islands_of(session.view());
   ASSERT_EQ(islands.size(), 2u);
   EXPECT_EQ(islands[0], (std::vector<raft::NodeId>{{1}, {3}}));
-  EXPECT_FALSE(scene::strength_of(session.view(), islands[0]).majority);
-  EXPECT_TRUE(scene::strength_of(session.view(), islands[1]).majority);
-  EXPECT_EQ(scene::strength_of(session.view(), islands[1]).here, 3u);
+  EXPECT_FALSE(analysis::strength_of(session.view(), islands[0]).tally.is_majority());
+  EXPECT_TRUE(analysis::strength_of(session.view(), islands[1]).tally.is_majority());
+  EXPECT_EQ(analysis::strength_of(session.view(), islands[1]).tally.voters.have, 3u);
   EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({1})));
   EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({4})));
 }
@@ -134,23 +135,23 @@ cut n1 n3
 cut n2 n3
 until voters = {n1 n2} within 5
 )");
-  const auto islands = scene::islands_of(session.view());
+  const auto islands = analysis::islands_of(session.view());
   ASSERT_EQ(islands.size(), 2u);
-  const scene::Strength here = scene::strength_of(session.view(), islands[0]),
-                        there = scene::strength_of(session.view(), islands[1]);
-  EXPECT_EQ(here.of, 2u);
-  EXPECT_EQ(there.here, 1u);
-  EXPECT_EQ(there.of, 3u);
+  const analysis::Strength here = analysis::strength_of(session.view(), islands[0]),
+                           there = analysis::strength_of(session.view(), islands[1]);
+  EXPECT_EQ(here.tally.voters.of, 2u);
+  EXPECT_EQ(there.tally.voters.have, 1u);
+  EXPECT_EQ(there.tally.voters.of, 3u);
 }
 
 // Three are no majority of five once one of them is down, and a leader who hears one other commits
 // nothing, whole as the network is.
 TEST(Islands, WhoeverIsDownCountsForNothing) {
   session::Session session = session_after(std::string(kCut) + "crash n2\n");
-  const auto islands = scene::islands_of(session.view());
+  const auto islands = analysis::islands_of(session.view());
   ASSERT_EQ(islands.size(), 2u);
-  EXPECT_FALSE(scene::strength_of(session.view(), islands[1]).majority);
-  EXPECT_EQ(scene::strength_of(session.view(), islands[1]).here, 2u);
+  EXPECT_FALSE(analysis::strength_of(session.view(), islands[1]).tally.is_majority());
+  EXPECT_EQ(analysis::strength_of(session.view(), islands[1]).tally.voters.have, 2u);
   EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({4})));
 
   const std::string two = "seed 7\nnodes 5\ncampaign n1\nuntil leader n1\ncrash n2\ncrash n3\n";
@@ -163,7 +164,7 @@ TEST(Islands, WhoeverIsDownCountsForNothing) {
 // One way, or one link, makes no island.
 TEST(Islands, WhoeverIsHeardSomewhereBelongsToTheRest) {
   session::Session session = session_after("seed 1\nnodes 5\ntick 1\ncut *->n3\ncut n1->n2\n");
-  EXPECT_EQ(scene::islands_of(session.view()).size(), 1u);
+  EXPECT_EQ(analysis::islands_of(session.view()).size(), 1u);
 }
 
 TEST(Islands, LieApartOnEveryStage) {

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {
@@ -145,7 +146,7 @@ TEST(SequenceModel, AnArrowHasTheSignOfItsSend) {
   model.update(f.facts);
   ASSERT_EQ(model.arrows().size(), f.facts.size());
   for (const Arrow& arrow : model.arrows()) {
-    const sim::Fact* send = find_fact(f.facts, arrow.send);
+    const sim::Fact* send = analysis::find_fact(f.facts, arrow.send);
     ASSERT_NE(send, nullptr);
     const MessageGlyph glyph = arrow.glyph(9), wanted = message_glyph(*send, 9);
     EXPECT_EQ(glyph.type, wanted.type);

@@ -7,7 +7,7 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "fact_words", "checks", "scenario", "session", "bench"),
+    "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "class_picture"),
@@ -20,7 +20,7 @@ PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, n
 PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
-FACT_WORDS = (*CLUSTER, "words", "fact_words")
+FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
 PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
@@ -37,9 +37,11 @@ SEES = {
     "interact": ("raft", "characters"),
     "own_core": ("raft", "kv", "os", "characters"),
     "cluster": (*CORE, "own_core"),
+    "analysis": ("raft", "kv", "cluster"),
     "words": ("raft", "characters"),
     "fact_words": FACT_WORDS,
-    "checks": FACT_WORDS,
+    # A fault in the analysis must not hide a violation.
+    "checks": (*CLUSTER, "words", "fact_words"),
     "readers": (*FACT_WORDS, "checks"),
     "scenario": (*FACT_WORDS, "checks"),
     "session": SIMULATION,
@@ -77,7 +79,7 @@ MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEE
 WINDOW_ORDER = ("widgets", "state", "learning", "actions", "panels", "App", "platform")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
-VALUES_ONLY = {PATH[name] for name in ("fact_words", "checks", "readers", "scene")}
+VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", "scene")}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
 

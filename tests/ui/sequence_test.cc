@@ -6,6 +6,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -44,7 +45,7 @@ TEST(SequenceView, AClickChoosesAFactAndLightsWhatLedToIt) {
   // A majority: votes of at least two others are among the causes.
   std::size_t votes = 0;
   for (const std::uint64_t id : lit) {
-    const sim::Fact* fact = scene::find_fact(h.session().facts(), id);
+    const sim::Fact* fact = analysis::find_fact(h.session().facts(), id);
     ASSERT_NE(fact, nullptr);
     votes += fact->kind == sim::FactKind::kReceive && fact->message_type == "vote-reply";
   }

@@ -1,6 +1,7 @@
 // Links with a sentence, stops that are chosen at an entry, and coming back to a lesson.
 #include <gtest/gtest.h>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/link.h"
 #include "tests/ui/harness.h"
 
@@ -42,7 +43,7 @@ TEST(Sharing, AClickOnAnEntryOffersWhenToStop) {
   EXPECT_TRUE(h.enabled("menu.stop_committed"));
   ASSERT_TRUE(h.click("menu.stop_disks:2"));
   ASSERT_TRUE(h.frames_until(60 * 10, [&] { return !h.state().playing; }));
-  EXPECT_EQ(scenario::disks_with(h.view(), {2}, {1}), 2U);
+  EXPECT_EQ(analysis::holders_of(h.view(), {{2}, {1}}).stored.size(), 2U);
 }
 
 TEST(Sharing, TimeKeepsItsSpeedForThoseWhoHaveSlowedItDown) {

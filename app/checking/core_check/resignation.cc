@@ -1,4 +1,5 @@
 #include "app/checking/core_check/resignation.h"
+#include "raft/quorum.h"
 
 namespace core_check {
 
@@ -9,7 +10,7 @@ bool ResignationWatch::hears_majority(const Leader& leader, sim::Instant now) co
   for (const auto& [node, at] : leader.heard) {
     if (now - at < kSilence) ++heard;
   }
-  return now - leader.since < kSilence || 2 * heard > nodes_;
+  return now - leader.since < kSilence || heard >= raft::majority_of(nodes_);
 }
 
 void ResignationWatch::on_fact(const sim::Fact& fact) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/support/words/phrase.h"
+#include "raft/quorum.h"
 #include "raft/types.h"
 
 namespace sim {
@@ -34,7 +35,9 @@ using Drawing = std::vector<Node>;
 using Places = std::vector<std::size_t>;
 
 constexpr raft::NodeId id_of(std::size_t place) { return {place + 1}; }
-inline std::size_t majority(const Drawing& drawing) { return drawing.size() / 2 + 1; }
+inline std::size_t majority(const Drawing& drawing) {
+  return static_cast<std::size_t>(raft::majority_of(drawing.size()));
+}
 raft::Term highest_term(const Drawing& drawing);
 raft::Term highest_in_logs(const Drawing& drawing);
 // Returns "n1", "n1 and n2" or "n1, n2 and n3". REQUIRES: there is at least one.

@@ -53,7 +53,7 @@ Fates::Fates(const Drawing& drawing) : drawing_(all_up(drawing)) {
   std::iota(by_rank.begin(), by_rank.end(), 0);
   std::stable_sort(by_rank.begin(), by_rank.end(),
                    [&](std::size_t a, std::size_t b) { return rank_of(log(a)) < rank_of(log(b)); });
-  for (bar_ = rank_of(log(by_rank[drawing.size() / 2]));;) {
+  for (bar_ = rank_of(log(by_rank[majority(drawing) - 1]));;) {
     contenders_ = by_rank;
     std::erase_if(contenders_, [&](std::size_t place) { return rank_of(log(place)) < bar_; });
     std::size_t common = log(contenders_.front()).size();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/entries.h"
 #include "kv/command.h"
 
 namespace host {
@@ -20,7 +21,7 @@ bool WriteLedger::has_lost(const sim::NodeView& node, const Write& write) {
   if (node.state == sim::NodeState::kDown || write.index < node.first) return false;
   const bool later_leader = node.role == sim::RoleName::kLeader && node.term > write.committed_by;
   if (!later_leader && node.commit < write.index) return false;
-  return node.last < write.index || node.log->entry(write.index)->term != write.term;
+  return analysis::entry_in_log(node, {write.index, write.term}) == nullptr;
 }
 
 void WriteLedger::look(const sim::ClusterView& view) {
@@ -29,7 +30,7 @@ void WriteLedger::look(const sim::ClusterView& view) {
     if (node.state == sim::NodeState::kDown) continue;
     for (; seen_ < std::min(node.commit, node.last).value; ++seen_) {
       const raft::Index index{seen_ + 1};
-      const raft::EntryPtr entry = index < node.first ? nullptr : node.log->entry(index);
+      const raft::EntryPtr entry = analysis::entry_at(node, index);
       if (entry != nullptr && is_write(*entry)) writes_.push_back({index, entry->term, node.term});
     }
   }

@@ -12,6 +12,7 @@ raftarium_library(explain
   headline.cc
   moments.cc
   move_words.cc
+  obstacle_words.cc
   pace.cc
   plain_words.cc
   printed_log.cc

@@ -7,6 +7,7 @@
 #include "app/simulation/checks/newer.h"
 #include "app/simulation/session/history_known.h"
 #include "app/support/words/tr.h"
+#include "kv/server.h"
 
 namespace explain {
 
@@ -59,10 +60,10 @@ std::string key_shown(const sim::Request& asked) {
 
 Phrase refusal(const sim::RequestView& request, const std::string& node) {
   if (request.outcome == Outcome::kDropped) return phrase("{1} did not take it into its log", node);
-  if (request.reason == "not-leader") return phrase("{1} does not lead", node);
-  if (request.reason == "stale-command")
+  if (request.refusal == kv::ErrorKind::kNotLeader) return phrase("{1} does not lead", node);
+  if (request.refusal == kv::ErrorKind::kStaleCommand)
     return phrase("another entry took its place, or its term is over");
-  if (request.reason == "epoch-not-match") return phrase("the members have changed");
+  if (request.refusal == kv::ErrorKind::kEpochNotMatch) return phrase("the members have changed");
   return phrase("it was meant for another node");
 }
 

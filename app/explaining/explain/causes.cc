@@ -4,12 +4,14 @@
 #include <set>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace explain {
 
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most) {
-  return causes_of([&facts](std::uint64_t one) { return scene::find_fact(facts, one); }, id, most);
+  return causes_of([&facts](std::uint64_t one) { return analysis::find_fact(facts, one); }, id,
+                   most);
 }
 
 std::vector<const sim::Fact*> causes_of(const FindFact& find, std::uint64_t id, std::size_t most) {
@@ -33,7 +35,7 @@ std::vector<const sim::Fact*> causes_of(const FindFact& find, std::uint64_t id, 
 std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                          std::size_t most) {
   std::vector<const sim::Fact*> out;
-  auto fact = scene::fact_after(facts, id);
+  auto fact = analysis::fact_after(facts, id);
   // Effects follow soon after their cause, so limit the search.
   for (int looked = 0; fact != facts.end() && out.size() < most && looked < 4000; ++fact, ++looked)
     if (fact->cause == id) out.push_back(&*fact);
@@ -46,7 +48,7 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
   while (!open.empty() && past.size() < 3000) {
     const std::uint64_t next = open.back();
     open.pop_back();
-    const sim::Fact* fact = scene::find_fact(facts, next);
+    const sim::Fact* fact = analysis::find_fact(facts, next);
     if (fact == nullptr || !past.insert(next).second) continue;
     if (fact->cause < next) open.push_back(fact->cause);
     // A new leader or a commit has several causes: the votes or replies of a majority.
@@ -55,7 +57,7 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
     const bool commits = fact->kind == sim::FactKind::kCommit && !fact->core.members.empty();
     if (!elected && !commits) continue;
     std::set<raft::NodeId> heard;
-    auto before = std::prev(scene::fact_after(facts, next));
+    auto before = std::prev(analysis::fact_after(facts, next));
     for (int looked = 0; before != facts.begin() && looked < 3000; ++looked) {
       --before;
       if (before->node != fact->node || before->kind != sim::FactKind::kNote) continue;

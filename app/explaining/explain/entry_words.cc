@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/support/words/lists.h"
 #include "kv/command.h"
 #include "raft/conf_change.h"
@@ -76,19 +77,14 @@ Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
   const bool asked = std::any_of(view.nodes.begin(), view.nodes.end(),
                                  [](const auto& node) { return node.unknown.last.is_covered(); });
   if (asked) return phrase("hidden until you answer");
-  std::vector<raft::NodeId> holders, writers;
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.log == nullptr || entry.index > node.last) continue;
-    const bool covered = entry.index < node.first;  // compacted, so it is in the snapshot
-    const raft::EntryPtr held = covered ? nullptr : node.log->entry(entry.index);
-    if (!covered && (held == nullptr || held->term != entry.term)) continue;
-    holders.push_back(node.id);
-    if (!node.unknown.durable && node.durable < entry.index) writers.push_back(node.id);
-  }
-  const Phrase all =
-      phrase("on {1}, {2} of {3}", words::node_list(holders), holders.size(), view.nodes.size());
-  return writers.empty() ? all
-                         : phrase("{1}, but only in memory on {2}", all, words::node_list(writers));
+  const analysis::Holders holders = analysis::holders_of(view, {entry.index, entry.term});
+  Phrase text = phrase("on {1}, {2} of {3}", words::node_list(holders.all), holders.all.size(),
+                       view.nodes.size());
+  if (!holders.in_memory.empty())
+    text = phrase("{1}, but only in memory on {2}", text, words::node_list(holders.in_memory));
+  if (!holders.not_known.empty())
+    text = phrase("{1}; not known for {2}", text, words::node_list(holders.not_known));
+  return text;
 }
 
 }  // namespace explain

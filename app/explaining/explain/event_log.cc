@@ -6,6 +6,8 @@
 #include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/support/words/server_names.h"
 
 namespace explain {
@@ -14,7 +16,7 @@ namespace {
 // Heartbeats are most of a healthy cluster's traffic, so they are hidden unless the user searches.
 bool is_noise(const sim::Fact& fact) {
   return (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive) &&
-         scene::is_heartbeat_type(fact.message_type);
+         analysis::is_heartbeat_type(fact.message_type);
 }
 
 bool in_group(const sim::Fact& fact, EventGroup group) {
@@ -137,7 +139,7 @@ void EventLog::update(const std::deque<sim::Fact>& facts, const EventFilter& fil
   }
   if (facts.empty()) return;
   while (!lines_.empty() && lines_.front().id < facts.front().id) lines_.pop_front();
-  for (auto first = scene::fact_after(facts, last_); first != facts.end(); ++first) {
+  for (auto first = analysis::fact_after(facts, last_); first != facts.end(); ++first) {
     if (words_.empty() && is_noise(*first)) continue;
     if (!in_group(*first, filter_.group)) continue;
     const words::Narration words = words_of(*first);

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/outlook.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -36,18 +36,12 @@ const sim::NodeView* silent_leader(session::Session& session) {
   return node != nullptr && node->state != sim::NodeState::kUp ? node : nullptr;
 }
 
-// True if a majority of the voters runs and is connected, not counting `without`.
-bool can_elect(const sim::ClusterView& view, raft::NodeId without) {
-  auto islands = scene::islands_of(view);
-  return std::any_of(islands.begin(), islands.end(), [&](std::vector<raft::NodeId>& island) {
-    std::erase(island, without);
-    return scene::strength_of(view, island).majority;
-  });
-}
-
 // REQUIRES: there is a leader.
 std::string after_crash_of_leader(const sim::ClusterView& view) {
-  return can_elect(view, view.leader)
+  const analysis::Flow flow = analysis::outlook_of_election(view, view.leader).flow;
+  if (flow == analysis::Flow::kUncertain || flow == analysis::Flow::kStalled)
+    return tr("The others will try to choose a new leader.");
+  return flow == analysis::Flow::kFree
              ? tr("The others will choose a new leader.")
              : tr("The others have no majority, so they cannot choose a new leader.");
 }
@@ -75,8 +69,9 @@ FirstWords first_words(session::Session& session) {
             true};
   }
   return {failed ? tr("{1} is silent. Who is next?", node_label(former->id)) : tr("Nobody leads."),
-          tr(can_elect(view, raft::kNoNode) ? "The first node whose timer runs out asks for votes."
-                                            : "Without a majority, nobody can be elected."),
+          tr(analysis::outlook_of_election(view).flow != analysis::Flow::kBlocked
+                 ? "The first node whose timer runs out asks for votes."
+                 : "Without a majority, nobody can be elected."),
           true};
 }
 

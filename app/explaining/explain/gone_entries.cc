@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace explain {
 
@@ -86,7 +86,7 @@ void GoneEntries::see(const sim::Fact& fact) {
 
 void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
                          const std::vector<session::Milestone>& moments) {
-  for (auto fact = scene::fact_after(facts, last_); fact != facts.end(); ++fact) {
+  for (auto fact = analysis::fact_after(facts, last_); fact != facts.end(); ++fact) {
     see(*fact);
     last_ = fact->id;
   }

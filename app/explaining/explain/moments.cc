@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/explaining/explain/obstacle_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/fact_words/difference.h"
@@ -20,7 +21,7 @@ MomentWords moment_words(const session::Milestone& moment) {
     case MilestoneKind::kCut:
       return {tr("The network is cut"), moment.text};
     case MilestoneKind::kHeal:
-      return {tr("The network heals"), moment.text};
+      return {repair_words(moment.repair).text(), moment.text};
     case MilestoneKind::kCrash:
       return {tr("{1} crashes", name), tr("what its disk had not stored is lost")};
     case MilestoneKind::kRestart:

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
-
-#include "app/explaining/explain/run_words.h"
-#include "app/pictures/scene/islands.h"
+#include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/reach.h"
 
 namespace explain {
 namespace {
@@ -19,19 +18,10 @@ constexpr double kRush = 0.5;
 // An initial pause in seconds, so that the user can look at the picture before it changes.
 constexpr double kFirstLook = 0.3;
 
-double moment_of(int weight) {
-  if (weight >= 7) return 0.8;
-  if (weight >= 4) return 0.45;
-  return weight >= 2 ? 0.2 : 0;
-}
-
-int weight_here(const sim::Fact& fact) {
-  // Setting an option changes nothing on the screen.
-  if (fact.kind == sim::FactKind::kCommand && fact.text.starts_with("set ")) return 0;
-  // weight() ignores messages that arrive, but the user can see them in the picture.
-  const bool heartbeat = fact.message_type.starts_with("heartbeat");
-  if (fact.kind == sim::FactKind::kReceive && !heartbeat) return 2;
-  return weight(fact);
+// Returns the seconds for which playback rests at such a change.
+double rest_at(analysis::Change change) {
+  if (change >= analysis::Change::kAsksAgain) return 0.8;
+  return change >= analysis::Change::kLoss ? 0.45 : 0.2;
 }
 
 bool is_earlier(const sim::Position& a, const sim::Position& b) {
@@ -46,7 +36,8 @@ Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const 
   // If playback is too long, pause for fewer events. If needed, speed it up to fit in kMost
   // seconds.
   bool much = false;
-  for (const int least : {2, 4, 6}) {
+  for (const analysis::Change least :
+       {analysis::Change::kArrival, analysis::Change::kLoss, analysis::Change::kVote}) {
     lay(facts, from, to, least);
     if (seconds() <= kMost) break;
     much = true;
@@ -73,17 +64,17 @@ Pace::Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>&
 }
 
 void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
-               const sim::Position& to, int least_weight) {
+               const sim::Position& to, analysis::Change least) {
   keys_ = {{0, from}};
   stay(kFirstLook);
-  for (auto fact = facts.begin(); fact != facts.end();) {
-    const sim::Position at{fact->at, fact->event};
-    int most = 0;
-    for (; fact != facts.end() && fact->event == at.events; ++fact)
-      most = std::max(most, weight_here(*fact));
-    if (at.events <= from.events || at.events > to.events || most < least_weight) continue;
-    pass(at);
-    stay(moment_of(most));
+  std::uint64_t event = from.events;
+  for (const sim::Fact& fact : facts) {
+    if (fact.event <= event || fact.event > to.events) continue;
+    event = fact.event;
+    const analysis::Change change = analysis::change_in(facts, event);
+    if (change < least) continue;
+    pass({fact.at, event});
+    stay(rest_at(change));
   }
   pass(to);
 }
@@ -154,17 +145,13 @@ double least_speed(const sim::ClusterView& view) {
   const auto held = [](const sim::LinkView& link) { return link.held; };
   if (view.config.program != nullptr || std::any_of(view.links.begin(), view.links.end(), held))
     return 0;
-  for (const std::vector<raft::NodeId>& island : scene::islands_of(view)) {
-    const auto leads = [&](raft::NodeId id) {
-      const sim::NodeView& node = *view.node(id);
-      return node.state == sim::NodeState::kUp && node.role == sim::RoleName::kLeader;
-    };
-    if (std::any_of(island.begin(), island.end(), leads) ||
-        !scene::strength_of(view, island).majority)
+  for (const std::vector<raft::NodeId>& island : analysis::islands_of(view)) {
+    if (analysis::leader_among(view, island) != nullptr ||
+        !analysis::strength_of(view, island).tally.is_majority())
       continue;
     const bool voting =
         std::any_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
-          return message.type.find("vote") != std::string_view::npos &&
+          return analysis::is_vote_type(message.type) &&
                  std::count(island.begin(), island.end(), message.from.node) > 0 &&
                  std::count(island.begin(), island.end(), message.to.node) > 0;
         });

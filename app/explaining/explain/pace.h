@@ -5,6 +5,7 @@
 #include <deque>
 #include <vector>
 
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/time.h"
 #include "app/simulation/cluster/view.h"
@@ -39,7 +40,7 @@ class Pace {
     sim::Position at;
   };
   void lay(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to,
-           int least_weight);
+           analysis::Change least);
   // Returns when the playback first reaches the position.
   double second_of(const sim::Position& at) const;
   void stay(double seconds);

@@ -1,5 +1,6 @@
 #include "app/explaining/explain/plain_words.h"
 
+#include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/lists.h"
 #include "kv/server.h"
@@ -133,6 +134,8 @@ std::optional<scene::Told> network_told(const std::vector<session::Milestone>& m
     if (milestone->kind != session::MilestoneKind::kCut &&
         milestone->kind != session::MilestoneKind::kHeal)
       continue;
+    if (milestone->repair >= analysis::Repair::kReleased)
+      return scene::Told{event, repair_words(milestone->repair), {}};
     if (Phrase words = network_words(milestone->text); !words.empty())
       return scene::Told{event, std::move(words), {}};
   }

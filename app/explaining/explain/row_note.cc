@@ -4,7 +4,8 @@
 
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
-#include "app/simulation/scenario/predicate.h"
+#include "app/simulation/analysis/clients.h"
+#include "app/simulation/analysis/entries.h"
 #include "kv/command.h"
 
 namespace explain {
@@ -22,15 +23,8 @@ bool may_be_compacted(const sim::ClusterView& view, const raft::Entry& entry) {
   const Result<kv::Command> write = kv::decode(entry.data);
   const auto has_compacted = [](const sim::NodeView& node) { return node.first.value > 1; };
   if (!write || std::none_of(view.nodes.begin(), view.nodes.end(), has_compacted)) return false;
-  for (std::size_t i = view.requests.size(); i-- > 0 && i + kLooked >= view.requests.size();) {
-    const sim::RequestView& sent = view.requests[i];
-    if (sent.client != write->client || sent.request.key != write->key ||
-        sent.request.value != write->value)
-      continue;
-    return sent.request.via == raft::kNoNode &&
-           sent.returned.value_or(view.position.at) - sent.called >= view.config.client_timeout;
-  }
-  return false;
+  const sim::RequestView* sent = analysis::request_of(view, write->client, write->sequence);
+  return sent != nullptr && sent->request.via == raft::kNoNode && sent->timeouts > 0;
 }
 
 // True if a log has another entry with the same content, as after a client has tried again.
@@ -58,15 +52,14 @@ Phrase named_or_counted(const sim::ClusterView& view, std::uint64_t count,
   return has_other_copy(view, *one) ? phrase("its copy of {1}", label) : Phrase::as_is(label);
 }
 
-// Returns the first index of the entries that a leader will replace, or 0. What follows a replaced
-// entry goes with it.
-std::uint64_t first_conflict(const sim::NodeView& node, const sim::NodeView* leader) {
+// Returns the first index from which on the entries are under at least this threat, or 0.
+std::uint64_t first_under(analysis::Threat threat, const sim::NodeView& node,
+                          const sim::NodeView* leader) {
   std::uint64_t first = 0;
-  const std::uint64_t settled = std::max(node.first.value - 1, node.commit.value);
-  for (std::uint64_t i = node.last.value; i > settled; --i) {
-    if (scene::cell_view(node, i, leader).state == scene::CellState::kConflict) first = i;
-    if (first != i && i + kLooked <= node.last.value) break;
-  }
+  for (raft::Index i = node.last;
+       node.foretells && i >= node.first && analysis::threat_to(node, i, leader) >= threat;
+       --i.value)
+    first = i.value;
   return first;
 }
 
@@ -99,11 +92,10 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
     return named_or_counted(view, node.last.value - first + 1, node.log->entry({first}));
   };
   const sim::NodeView* leader = view.node(view.leader);
-  if (const std::uint64_t first = first_conflict(node, leader); first != 0) {
-    return scene::cell_view(node, first, leader).doomed
-               ? phrase("will lose {1}", entries_from(first))
-               : phrase("may lose {1}", entries_from(first));
-  }
+  if (const std::uint64_t first = first_under(analysis::Threat::kDoomed, node, leader); first != 0)
+    return phrase("will lose {1}", entries_from(first));
+  if (const std::uint64_t first = first_under(analysis::Threat::kRival, node, leader); first != 0)
+    return phrase("may lose {1}", entries_from(first));
   if (scene::cell_view(node, node.last.value, leader).state == scene::CellState::kUnsynced) {
     const Phrase waiting = entries_from(std::max(node.durable.value + 1, node.first.value));
     return node.disk_full ? phrase("has not stored {1}", waiting)
@@ -118,7 +110,8 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
   const raft::EntryPtr newest = open ? node.log->entry(node.last) : nullptr;
   if (newest == nullptr) return {};
   return phrase("{1} is on {2} of {3} disks", entries_from(node.last.value),
-                scenario::disks_with(view, newest->index, newest->term), view.nodes.size());
+                analysis::holders_of(view, {newest->index, newest->term}).stored.size(),
+                view.nodes.size());
 }
 
 }  // namespace explain

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "kv/command.h"
 
 namespace explain {
@@ -35,7 +35,7 @@ void RunFigures::update(const std::deque<sim::Fact>& facts, const sim::ClusterVi
   oldest_ = facts.front().id;
   for (std::size_t i = sequence_.size(); i < view.requests.size(); ++i)
     sequence_.push_back(++calls_[view.requests[i].client]);
-  for (auto fact = scene::fact_after(facts, seen_); fact != facts.end(); ++fact) take(*fact);
+  for (auto fact = analysis::fact_after(facts, seen_); fact != facts.end(); ++fact) take(*fact);
   seen_ = facts.back().id;
 }
 

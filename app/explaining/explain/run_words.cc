@@ -4,98 +4,26 @@
 #include <utility>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/parser.h"
 
 namespace explain {
 
-namespace {
-
-int weight_of(const kv::Note& note) {
-  if (note.difference) return 9;
-  const bool moment =
-      note.kind == kv::NoteKind::kCompacted || note.kind == kv::NoteKind::kSendsSnapshot;
-  return moment ? 6 : 0;
-}
-
-}  // namespace
-
-int weight(const sim::Fact& fact) {
-  using sim::FactKind;
-  switch (fact.kind) {
-    case FactKind::kHalt:
-      return 10;
-    case FactKind::kCrash:
-    case FactKind::kRestart:
-    case FactKind::kPause:
-    case FactKind::kResume:
-      return 9;
-    case FactKind::kRole:
-      if (fact.core.reason == raft::Reason::kDiskStalled) return 8;
-      return fact.core.role == raft::Role::kLeader     ? 8
-             : fact.core.role == raft::Role::kFollower ? 3
-                                                       : 7;
-    case FactKind::kTruncate:
-    case FactKind::kSnapshot:
-      return 7;
-    case FactKind::kCommand:
-    case FactKind::kVote:
-      return 6;
-    case FactKind::kCommit:
-    case FactKind::kAppend:
-      return 5;
-    case FactKind::kDrop:
-      return scene::is_heartbeat_type(fact.message_type) ? 0 : 4;
-    case FactKind::kApply:
-    case FactKind::kTerm:
-      return 2;
-    case FactKind::kConfig:
-      return 1;
-    case FactKind::kNote:
-      // A refused request is important, unless the refusal is a repeat.
-      if (words::is_refusal(fact)) return words::is_repeated(fact) ? 0 : 8;
-      if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return weight_of(*note);
-      if (!fact.has_core) return 0;
-      switch (fact.core.kind) {
-        case raft::EventKind::kTransferStarted:
-          return 7;
-        case raft::EventKind::kTransferAborted:
-          // That a leader steps down says more.
-          return fact.core.reason == raft::Reason::kHigherTermSeen ? 0 : 7;
-        case raft::EventKind::kAppendRefused:
-        case raft::EventKind::kCommitHeld:
-        case raft::EventKind::kProposalDropped:
-          return 5;
-        default:
-          return 0;
-      }
-    case FactKind::kRequest:
-      return 3;
-    case FactKind::kReceive:
-      return std::holds_alternative<sim::AsksAgain>(fact.detail) ? 7 : 0;
-    case FactKind::kSend:
-      if (!std::holds_alternative<sim::TriesAgain>(fact.detail)) return 0;
-      return fact.client < sim::kFirstWorkloadClient ? 7 : 3;
-    case FactKind::kStart:
-    case FactKind::kDurable:
-    case FactKind::kDuplicate:
-      return 0;
-  }
-  return 0;
-}
-
 scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
                       const std::function<bool(const sim::Fact&)>& hides) {
   constexpr std::size_t kLooked = 6000;
-  // Find the latest event with a notable fact, and take its fact with the highest weight.
+  // Find the latest event with a notable fact, and take its fact with the greatest change.
   const sim::Fact* best = nullptr;
   std::size_t looked = 0;
   for (auto fact = facts.rbegin(); fact != facts.rend(); ++fact) {
     if (best != nullptr && fact->event != best->event) break;
     if (hides && looked++ > kLooked) break;
     if (hides && hides(*fact)) continue;
-    const int now = weight(*fact);
-    if (now > 0 && (best == nullptr || now > weight(*best))) best = &*fact;
+    const analysis::Change change = analysis::change_of(*fact);
+    if (is_notable(change) && (best == nullptr || change > analysis::change_of(*best)))
+      best = &*fact;
   }
   if (best == nullptr) return {};
   const words::Narration told = words_of(*best);
@@ -137,7 +65,7 @@ std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts
     scene::LostMessage lost{
         fact->message, std::string(fact->message_type), fact->from, fact->to, {}};
     if (const auto* why = std::get_if<sim::Loss>(&fact->detail)) lost.why = *why;
-    if (const sim::Fact* sent = scene::find_fact(facts, fact->cause)) lost.term = sent->term;
+    if (const sim::Fact* sent = analysis::find_fact(facts, fact->cause)) lost.term = sent->term;
     out.push_back(std::move(lost));
   }
   return out;
@@ -178,7 +106,7 @@ scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark
   if (mark == TapeMark::kWrite) return {at, mark};
   if (mark == TapeMark::kCut) return {at, mark, node_cut_off(milestone.text)};
   return {at, mark, mark == TapeMark::kSnapshotSent ? milestone.peer : milestone.node,
-          milestone.text};
+          milestone.text, milestone.repair};
 }
 
 // Returns true if a violation was found late and inserted among the milestones already processed.

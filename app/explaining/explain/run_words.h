@@ -15,9 +15,6 @@
 
 namespace explain {
 
-// Rates how important a fact is for the sentence below the picture, from 0 (never shown) to 10.
-int weight(const sim::Fact& fact);
-
 using Words = std::function<words::Narration(const sim::Fact&)>;
 // Describes the most important fact of the latest notable event. Skips facts for which `hides`, if
 // given, returns true.

@@ -8,6 +8,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
@@ -36,7 +37,9 @@ std::string names(const NodeList& nodes) {
 NodeList running_as(const sim::ClusterView& view, RoleName role) {
   NodeList out;
   for (const sim::NodeView& node : view.nodes) {
-    if (node.state == NodeState::kUp && node.role == role) out.push_back(&node);
+    // A node that has fallen silent counts only as the newest leader.
+    const bool counts = !node.unknown.running || node.id == view.leader;
+    if (node.state == NodeState::kUp && node.role == role && counts) out.push_back(&node);
   }
   return out;
 }
@@ -161,7 +164,7 @@ const sim::NodeView* newest_log(const sim::ClusterView& view) {
 EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView& node,
                                std::uint64_t index) {
   const auto hidden = [](const sim::NodeView& one) {
-    return one.unknown.last || one.unknown.commit;
+    return one.unknown.last || one.unknown.commit || one.unknown.durable;
   };
   if (node.log == nullptr || index < node.first.value || index > node.last.value ||
       std::any_of(view.nodes.begin(), view.nodes.end(), hidden))
@@ -169,8 +172,8 @@ EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView
   const raft::EntryPtr entry = node.log->entry({index});
   if (entry == nullptr) return {};
   const std::string name = scene::entry_label(*entry);
-  const raft::Term committed = scenario::committed_term(view, {index});
-  const std::uint64_t disks = scenario::disks_with(view, {index}, entry->term);
+  const raft::Term committed = analysis::committed_term(view, {index});
+  const std::uint64_t disks = analysis::holders_of(view, {{index}, entry->term}).stored.size();
   if (committed == entry->term)
     return {tr("{1} is committed.", name),
             tr("It is on {1} of {2} disks.", disks, view.nodes.size())};

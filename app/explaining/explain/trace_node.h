@@ -45,6 +45,8 @@ struct TraceNode {
   raft::Term snapshot_term;
   TraceLog log;
   std::set<raft::NodeId> answered;  // the nodes whose vote replies arrived in this term
+  // The node's latest line, and the latest in which it has missed a leader or a majority.
+  std::uint64_t last_line = 0, last_alarm = 0;
 
   void take(const check::TraceRecord& record);
   // The view points into this node, and is valid until the next take().

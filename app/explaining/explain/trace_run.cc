@@ -8,6 +8,7 @@
 #include "app/explaining/explain/trace_words.h"
 #include "app/explaining/explain/violation_lines.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/session/milestones.h"
 #include "app/support/files/text_file.h"
@@ -36,6 +37,16 @@ std::optional<raft::Role> core_role(const TraceRecord& record) {
   if (*record.role == "candidate") return raft::Role::kCandidate;
   if (*record.role == "pre-candidate") return raft::Role::kPreCandidate;
   return raft::Role::kFollower;
+}
+
+// True if in this line the node starts an election, or gives up its lead without a newer term.
+bool is_alarm(const TraceNode& before, const TraceRecord& record) {
+  const std::optional<raft::Role> role = core_role(record);
+  if (!role) return false;
+  const bool led = before.role == sim::RoleName::kLeader, rises = record.term > before.term;
+  if (role == raft::Role::kFollower) return led && !rises;
+  if (role == raft::Role::kLeader) return !led && rises;
+  return rises || record.known == FactKind::kRole;
 }
 
 // Rebuilds a request message, if the trace has all its fields (docs/traces.md).
@@ -78,6 +89,7 @@ struct TraceRun::State {
   std::vector<check::Difference> differences;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<Checkpoint> checkpoints;
+  bool reports_crashes = false;                   // a tester or a simulator has written the trace
   bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
   std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
   std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
@@ -189,6 +201,8 @@ void TraceRun::State::find_links() {
   for (std::size_t i = 0; i < records.size(); ++i) {
     const TraceRecord& record = records[i];
     types.insert(record.type);
+    reports_crashes =
+        reports_crashes || record.of_tester || record.event || record.known == FactKind::kCrash;
     if (record.cuts) cuts.emplace(i, &*record.cuts);
     if (record.known == FactKind::kReceive && record.type == "vote-reply") {
       vote_replies_arrive = true;
@@ -255,6 +269,8 @@ void TraceRun::State::add_actions_of_tester() {
       cut = {now_cut->begin(), now_cut->end()};
     }
     milestones.push_back({kind, {record.at, i + 1}, {}, {}, record.reason});
+    if (kind == MilestoneKind::kHeal && !cut.empty())
+      milestones.back().repair = analysis::Repair::kRestoredSome;
   }
   std::inplace_merge(milestones.begin(), milestones.begin() + of_servers, milestones.end(),
                      [](const auto& a, const auto& b) { return session::is_before(a.at, b.at); });
@@ -294,6 +310,8 @@ void TraceRun::State::apply(std::size_t place) {
   now = std::max(now, record.at);
   if (record.node.value != 0) {
     TraceNode& node = nodes[record.node];
+    node.last_line = place + 1;
+    if (is_alarm(node, record)) node.last_alarm = place + 1;
     node.take(record);
     if (node.commit && !node.log.empty()) {
       committed.learn(node.log, {node.log.first()}, {std::min(*node.commit, node.log.last())});
@@ -340,10 +358,14 @@ void TraceRun::State::build_view() {
   forecasts.clear();
   sim::ClusterView out;
   out.position = {now, done};
+  // A server that is killed prints nothing. So after an alarm, only a new line shows that it runs.
+  std::uint64_t alarm = 0;
+  for (const auto& [id, node] : nodes) alarm = std::max(alarm, node.last_alarm);
   for (auto& [id, node] : nodes) {
     out.nodes.push_back(node.view(id));
     sim::NodeView& made = out.nodes.back();
     made.committed = &committed;
+    made.unknown.running = !reports_crashes && node.last_line < alarm;
     if (made.role == sim::RoleName::kLeader) made.votes_arrived = votes_arrived(id);
     const bool runs = made.state == sim::NodeState::kUp || made.state == sim::NodeState::kPaused;
     out.term = std::max(out.term, made.term);

@@ -6,6 +6,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 #include "kv/difference.h"
 
@@ -66,7 +67,9 @@ std::vector<std::string> printed_by(raft::NodeId node, const std::deque<sim::Fac
 const sim::MessageView* delivered(const session::RecordedCommand* command,
                                   const std::deque<sim::Fact>& facts,
                                   const sim::ClusterView& before) {
-  if (command == nullptr || !command->line.starts_with("deliver ")) return nullptr;
+  if (command == nullptr) return nullptr;
+  const auto given = scenario::parse_command(command->line);
+  if (!given || !sim::is_one_of<sim::Deliver>(*given)) return nullptr;
   const auto received = std::find_if(facts.begin(), facts.end(), [](const sim::Fact& fact) {
     return fact.kind == sim::FactKind::kReceive;
   });

@@ -4,6 +4,7 @@
 #include "app/explaining/step/parts.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace step {
 namespace {
@@ -13,9 +14,9 @@ using words::Phrase;
 
 // Returns the kSend fact of a message with this cause, or null if it is too old.
 const sim::Fact* send_of(const std::deque<sim::Fact>& facts, std::uint64_t cause) {
-  const sim::Fact* fact = scene::find_fact(facts, cause);
+  const sim::Fact* fact = analysis::find_fact(facts, cause);
   if (fact != nullptr && fact->kind == sim::FactKind::kDuplicate)
-    fact = scene::find_fact(facts, fact->cause);
+    fact = analysis::find_fact(facts, fact->cause);
   return fact != nullptr && fact->kind == sim::FactKind::kSend ? fact : nullptr;
 }
 
@@ -42,20 +43,20 @@ bool is_of_new_ready(const session::Session& session, Rerun& rerun, const sim::F
 // finished write also lets a leader make new requests.
 sim::Position made_at(const session::Session& session, Rerun& rerun, const sim::Fact& send) {
   const std::deque<sim::Fact>& facts = session.facts();
-  const sim::Fact* cause = send.content ? scene::find_fact(facts, send.cause) : nullptr;
+  const sim::Fact* cause = send.content ? analysis::find_fact(facts, send.cause) : nullptr;
   if (cause != nullptr && cause->kind == sim::FactKind::kDurable && cause->event == send.event &&
       (raft::is_reply(send.content->type) || !is_of_new_ready(session, rerun, send)))
-    cause = scene::find_fact(facts, cause->cause);
+    cause = analysis::find_fact(facts, cause->cause);
   const sim::Fact& maker = cause != nullptr && cause->node == send.node ? *cause : send;
   return {maker.at, maker.event};
 }
 
 // Returns the arrival of the request that the reply answers, or null.
 const sim::Fact* request_of(const std::deque<sim::Fact>& facts, const sim::Fact& reply) {
-  const sim::Fact* fact = scene::find_fact(facts, reply.cause);
+  const sim::Fact* fact = analysis::find_fact(facts, reply.cause);
   while (fact != nullptr && fact->node == reply.node && fact->kind != sim::FactKind::kReceive &&
          fact->cause < fact->id)
-    fact = scene::find_fact(facts, fact->cause);
+    fact = analysis::find_fact(facts, fact->cause);
   const bool asks = fact != nullptr && fact->kind == sim::FactKind::kReceive &&
                     fact->from == reply.to && !scene::is_reply_type(fact->message_type);
   return asks ? fact : nullptr;

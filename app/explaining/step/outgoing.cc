@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "app/explaining/step/parts.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace step {
 namespace {
@@ -41,7 +41,7 @@ class Departures {
 
   // An earlier event may have made the same message, which then waits for the same write.
   bool is_older(const sim::Fact& send) const {
-    const sim::Fact* const write = scene::find_fact(recorder_.later_facts(), send.cause);
+    const sim::Fact* const write = analysis::find_fact(recorder_.later_facts(), send.cause);
     const std::uint64_t cause = write != nullptr ? write->cause : send.cause;
     const std::deque<sim::Fact>& facts = recorder_.facts();
     return send.content && cause != 0 && !facts.empty() && cause < facts.front().id;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/rules.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/support/words/lists.h"
 #include "kv/server.h"
 #include "raft/raft.h"
@@ -115,7 +116,7 @@ Values tally(const Seen& seen, bool granted) {
   if (voters.empty()) return {phrase("No vote counts yet.")};
   if (!members.outgoing.empty())
     return {phrase("Votes: {1}. It needs a majority of the old and of the new voters.", names)};
-  const std::uint64_t needed = raft::majority_of(members.voters.size());
+  const std::uint64_t needed = analysis::majority_of(members.voters.size());
   return {phrase("Votes: {1}. It needs {2}.", names, needed),
           compared({phrase("votes"), voters.size()}, {phrase("majority"), needed})};
 }

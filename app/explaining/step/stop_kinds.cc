@@ -4,6 +4,7 @@
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -54,7 +55,7 @@ constexpr std::array<StopKind, kStopKinds> kKinds = {{
     {"commit-held", tr_later("a leader may not commit"), tr_later("{1} holds back"),
      [](const Fact& fact) { return is_core(fact, raft::EventKind::kCommitHeld); }},
     {"message-lost", tr_later("a message is lost"), tr_later("lost on the way to {1}"),
-     [](const Fact& fact) { return fact.kind == FactKind::kDrop && !scene::is_heartbeat_type(fact.message_type); }},
+     [](const Fact& fact) { return fact.kind == FactKind::kDrop && !analysis::is_heartbeat_type(fact.message_type); }},
     {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),
      [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
     {"violation", tr_later("a property is violated"), tr_later("a property is violated"),

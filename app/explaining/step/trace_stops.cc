@@ -9,6 +9,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/hit_parts.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/checks/trace_doubts.h"
 
 namespace step {
@@ -74,7 +75,7 @@ class TraceSearch {
 
   void see_loss(const TraceRecord& record) {
     reported_[kMessageLostStop] = true;
-    if (scene::is_heartbeat_type(record.type)) return;
+    if (analysis::is_heartbeat_type(record.type)) return;
     const std::size_t send = trace_.links(line_).send;
     const TraceRecord& sent = send == 0 ? record : trace_.line(send);
     const raft::NodeId to = record.to.value_or(sent.to.value_or(sim::Endpoint{})).node;

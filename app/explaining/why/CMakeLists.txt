@@ -6,7 +6,6 @@ raftarium_library(why COLD
   breaches.cc
   catching_up.cc
   copies.cc
-  derived.cc
   elections.cc
   entries.cc
   last_leader.cc

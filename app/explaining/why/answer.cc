@@ -14,7 +14,7 @@
 #include "app/explaining/why/requests.h"
 #include "app/explaining/why/trace_moment.h"
 #include "app/explaining/why/unreported.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/words/server_names.h"
@@ -132,16 +132,20 @@ Result<Answer> answer(session::Session& session, const Question& question) {
   const std::deque<Fact>& facts = session.facts();
   const sim::ClusterView& view = session.view();
   const sim::Cluster* boot = session.checkpoint(0);
-  Moment moment{view, facts, sound, boot != nullptr ? &boot->nodes_view() : nullptr,
+  Moment moment{view,
+                facts,
+                facts.size() < session::kFactWindow,
+                sound,
+                boot != nullptr ? &boot->nodes_view() : nullptr,
                 session::program_of(session) ? Source::kOwnCore : Source::kBuiltIn};
-  if (!moment.is_built_in()) moment.commands = session.commands();
+  if (!moment.is_built_in()) moment.orders = orders_in(session);
   RAFT_TRY_ASSIGN(Answer found, answer_at(moment, question));
   // Predicates know only one committed entry at each index, and not which one a node has applied.
   if (!sound && found.goal && scenario::evaluate(*found.goal, view) == found.holds)
     found.goal.reset();
   add_breaches(session, found);
   collect_events(found, [&facts](Cause& cause) {
-    cause.text = words::narrate(*scene::find_fact(facts, cause.fact)).what;
+    cause.text = words::narrate(*analysis::find_fact(facts, cause.fact)).what;
   });
   add_difference(moment, session::differences_of(session), found);
   return found;

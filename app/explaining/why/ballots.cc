@@ -1,8 +1,5 @@
 #include "app/explaining/why/ballots.h"
 
-#include <algorithm>
-
-#include "app/explaining/why/derived.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -10,17 +7,7 @@
 namespace why {
 namespace {
 
-bool lists(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::count(nodes.begin(), nodes.end(), node) != 0;
-}
-
-bool grants(const raft::Event& event) { return event.kind == raft::EventKind::kVoteGranted; }
-
 bool ignores(const raft::Event& event) { return event.kind == raft::EventKind::kMessageIgnored; }
-
-bool turns_down(const raft::Event& event) {
-  return event.kind == raft::EventKind::kVoteRefused || ignores(event);
-}
 
 // False if the node had heard from no leader since it started.
 bool knew_a_leader(const Moment& moment, const Fact& refusal) {
@@ -28,7 +15,7 @@ bool knew_a_leader(const Moment& moment, const Fact& refusal) {
     return fact.id < refusal.id && fact.node == refusal.node &&
            (fact.kind == FactKind::kRole || fact.kind == FactKind::kRestart);
   });
-  return change != nullptr ? change->core.leader != raft::kNoNode : !moment.knows_whole_run();
+  return change != nullptr ? change->core.leader != raft::kNoNode : !moment.whole_run;
 }
 
 Phrase refusal(const Moment& moment, const Fact& fact) {
@@ -65,81 +52,31 @@ NodeLine storing(const Moment& moment, const NodeView& voter, bool pre_vote) {
   return writing(moment, voter, pre_vote ? phrase("its latest changes") : phrase("its vote"));
 }
 
-}  // namespace
+class BallotWords {
+ public:
+  BallotWords(const Moment& moment, const NodeView& candidate, const Election& election)
+      : moment_(moment), candidate_(candidate), election_(election) {}
 
-Election::Election(const Moment& moment, const NodeView& candidate)
-    : moment_(moment),
-      candidate_(candidate),
-      start_(moment.latest([&](const Fact& fact) {
-        return fact.node == candidate.id && starts_election(moment, fact);
-      })),
-      pre_vote_(start_ != nullptr ? start_->core.role == raft::Role::kPreCandidate
-                                  : candidate.role == sim::RoleName::kPreCandidate),
-      term_{candidate.term.value + (pre_vote_ ? 1 : 0)} {}
+  NodeLine line(const NodeView& voter) const;
 
-const Fact* Election::latest(const std::function<bool(const Fact&)>& fits) const {
-  return moment_.latest(fits, start_ != nullptr ? start_->id : 0);
-}
+ private:
+  NodeLine after_yes(const NodeView& voter, const Fact& yes) const;
+  NodeLine unanswered(const NodeView& voter) const;
+  // Adds the rule of Raft that demands a refusal for which the voter gives no reason.
+  Phrase with_rule(const Phrase& refused, const NodeView& voter, const Fact& no) const;
 
-bool Election::is_request(const raft::Message* message) const {
-  return message != nullptr && message->term == term_ &&
-         message->type == (pre_vote_ ? raft::MessageType::kPreVote : raft::MessageType::kVote);
-}
+  const Moment& moment_;
+  const NodeView& candidate_;
+  const Election& election_;
+};
 
-bool Election::is_reply(const raft::Message* message) const {
-  return message != nullptr && message->term == term_ && !message->reject &&
-         message->type ==
-             (pre_vote_ ? raft::MessageType::kPreVoteReply : raft::MessageType::kVoteReply);
-}
-
-const Fact* Election::grant(NodeId voter, FactKind kind) const {
-  return latest([&](const Fact& fact) {
-    return fact.kind == kind && goes(fact, voter, candidate_.id) && is_reply(fact.content.get());
-  });
-}
-
-const Fact* Election::counted(NodeId voter) const {
-  if (start_ == nullptr) return nullptr;
-  for (auto fact = scene::fact_after(moment_.facts, start_->id); fact != moment_.facts.end();
-       ++fact) {
-    if (fact->node == candidate_.id && fact->has_core && fact->core.peer == voter &&
-        fact->core.kind == raft::EventKind::kVoteCounted &&
-        (moment_.is_built_in() || fact->term == candidate_.term))
-      return &*fact;
-  }
-  return nullptr;
-}
-
-const Fact* Election::decision(NodeId voter, bool (*is)(const raft::Event&)) const {
-  return latest([&](const Fact& fact) {
-    if (fact.node != voter || !fact.has_core || fact.core.peer != candidate_.id || !is(fact.core))
-      return false;
-    const Fact* arrival = scene::find_fact(moment_.facts, fact.cause);
-    if (arrival != nullptr && arrival->content != nullptr)
-      return is_request(arrival->content.get());
-    // A trace may not report the request.
-    return moment_.is_trace() && !pre_vote_ && !fact.core.pre_vote && fact.term == term_;
-  });
-}
-
-bool Election::has_vote(NodeId voter) const {
-  const Fact* answer = counted(voter);
-  if (lists(candidate_.votes.granted, voter) || (answer != nullptr && answer->core.granted))
-    return true;
-  if (moment_.is_built_in()) return false;
-  // In a trace, a candidate has voted for itself, even if it then votes a second time.
-  if (voter == candidate_.id)
-    return pre_vote_ || candidate_.vote == voter ||
-           (moment_.is_trace() && candidate_.vote != raft::kNoNode);
-  return grant(voter, FactKind::kReceive) != nullptr;
-}
-
-Phrase Election::with_rule(const Phrase& refused, const NodeView& voter, const Fact& no) const {
+Phrase BallotWords::with_rule(const Phrase& refused, const NodeView& voter, const Fact& no) const {
   const auto demands = [&](const Phrase& reason) {
     return phrase("{1}, as Raft demands: {2}", refused, reason);
   };
-  if (no.term > term_) return demands(phrase("it was already in term {1}", no.term));
-  if (!pre_vote_ && no.term == term_ && no.vote != raft::kNoNode && no.vote != candidate_.id) {
+  if (no.term > election_.term()) return demands(phrase("it was already in term {1}", no.term));
+  if (!election_.is_pre_vote() && no.term == election_.term() && no.vote != raft::kNoNode &&
+      no.vote != candidate_.id) {
     return demands(no.vote == voter.id ? phrase("it has voted for itself")
                                        : phrase("it has voted for {1}", no.vote));
   }
@@ -153,42 +90,33 @@ Phrase Election::with_rule(const Phrase& refused, const NodeView& voter, const F
   const bool known =
       !candidate_.unknown.last && (theirs.term.value != 0 || theirs.index.value == 0);
   if (!known || own.term.value == 0 || moment_.latest(changes_log, no.id) != nullptr ||
-      !has_newer_log(moment_, voter, candidate_))
+      !has_newer_log(voter, candidate_))
     return refused;
   return demands(phrase("its own last entry {1} is newer than {2}'s {3}", print(own), candidate_.id,
                         print(theirs)));
 }
 
-NodeLine Election::line(const NodeView& voter) const {
+NodeLine BallotWords::line(const NodeView& voter) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   if (const auto outside = no_voter(moment_, candidate_, id))
     return {id, Standing::kWaits, phrase("{1}, so its vote does not count", *outside)};
-  const Fact* yes = decision(id, grants);
-  if (yes == nullptr && moment_.is_trace()) yes = grant(id, FactKind::kSend);
-  const bool voted_again = id == candidate && !pre_vote_ && voter.vote != id;
-  if (has_vote(id) && !moment_.is_built_in() && !voted_again) {
+  const Fact* yes = election_.yes_of(id);
+  const bool voted_again = id == candidate && !election_.is_pre_vote() && voter.vote != id;
+  if (election_.has_vote(id) && !moment_.is_built_in() && !voted_again) {
     return {id, Standing::kVoted,
             id == candidate ? phrase("{1} has its own vote", id)
                             : phrase("{1} has received the vote of {2}", candidate, id),
-            cause_of(id == candidate ? start_ : yes)};
+            cause_of(id == candidate ? election_.start() : yes)};
   }
-  if (has_vote(id)) {
+  if (election_.has_vote(id)) {
     return {id, Standing::kVoted,
             id == candidate ? phrase("{1} has counted its own vote", id)
                             : phrase("{1} has counted the vote of {2}", candidate, id),
-            cause_of(id == candidate ? start_ : yes)};
+            cause_of(id == candidate ? election_.start() : yes)};
   }
-  // The candidate keeps the first answer of each voter.
-  const bool counted_no = counted(id) != nullptr || lists(candidate_.votes.rejected, id);
+  const bool counted_no = election_.has_refusal(id);
   if (yes != nullptr && !counted_no) return after_yes(voter, *yes);
-  const Fact* no = decision(id, turns_down);
-  if (no == nullptr && moment_.is_trace()) {
-    no = latest([&](const Fact& fact) {
-      return fact.kind == FactKind::kSend && goes(fact, id, candidate) && fact.content != nullptr &&
-             fact.content->type == raft::MessageType::kVoteReply && fact.content->reject &&
-             fact.content->term == term_;
-    });
-  }
+  const Fact* no = election_.no_of(id);
   if (no != nullptr && !moment_.is_built_in()) {
     return {id, Standing::kRefused, with_rule(phrase("{1} refused {2}", id, candidate), voter, *no),
             cause_of(no)};
@@ -200,10 +128,10 @@ NodeLine Election::line(const NodeView& voter) const {
   return unanswered(voter);
 }
 
-NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
+NodeLine BallotWords::after_yes(const NodeView& voter, const Fact& yes) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   const auto of_reply = [&](FactKind kind) {
-    const Fact* fact = grant(id, kind);
+    const Fact* fact = election_.grant(id, kind);
     return fact != nullptr && fact->id >= yes.id ? fact : nullptr;
   };
   if (const Fact* arrival = of_reply(FactKind::kReceive)) {
@@ -212,7 +140,7 @@ NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
             cause_of(arrival)};
   }
   const sim::MessageView* reply = moment_.message([&](const sim::MessageView& one) {
-    return goes(one, id, candidate) && is_reply(one.message);
+    return goes(one, id, candidate) && election_.is_reply(one.message);
   });
   if (reply != nullptr) {
     NodeLine line = travelling(moment_, id, *reply);
@@ -234,28 +162,30 @@ NodeLine Election::after_yes(const NodeView& voter, const Fact& yes) const {
   } else {
     line = not_running(moment_, voter);
   }
-  if (!line) return storing(moment_, voter, pre_vote_);
+  if (!line) return storing(moment_, voter, election_.is_pre_vote());
   line->text = phrase("{1} has said yes to {2}, but {3}", id, candidate, line->text);
   return *line;
 }
 
-NodeLine Election::unanswered(const NodeView& voter) const {
+NodeLine BallotWords::unanswered(const NodeView& voter) const {
   const NodeId id = voter.id, candidate = candidate_.id;
   if (auto line = not_running(moment_, voter)) return *line;
   if (id == candidate && !moment_.is_built_in())
-    return {id, Standing::kWaits, phrase("{1} has not voted for itself", id), cause_of(start_)};
+    return {id, Standing::kWaits, phrase("{1} has not voted for itself", id),
+            cause_of(election_.start())};
   if (id == candidate) {
-    if (voter.pending_epochs > 0 || has_full_disk(voter)) return storing(moment_, voter, pre_vote_);
+    if (voter.pending_epochs > 0 || has_full_disk(voter))
+      return storing(moment_, voter, election_.is_pre_vote());
     return {id, Standing::kVoted, phrase("{1} had given up before its own vote was stored", id)};
   }
   if (auto line = closed(moment_, id, candidate, id)) return *line;
   const sim::MessageView* request = moment_.message([&](const sim::MessageView& one) {
-    return goes(one, candidate, id) && is_request(one.message);
+    return goes(one, candidate, id) && election_.is_request(one.message);
   });
   if (request != nullptr) return travelling(moment_, id, *request);
-  const Fact* drop = latest([&](const Fact& fact) {
+  const Fact* drop = election_.latest([&](const Fact& fact) {
     return fact.kind == FactKind::kDrop && goes(fact, candidate, id) &&
-           is_request(fact.content.get());
+           election_.is_request(fact.content.get());
   });
   if (drop != nullptr) return lost(moment_, id, *drop);
   if (moment_.is_trace()) {
@@ -265,9 +195,13 @@ NodeLine Election::unanswered(const NodeView& voter) const {
   return {id, Standing::kNotSentYet, phrase("{1} has sent {2} no vote", id, candidate)};
 }
 
-std::vector<NodeLine> Election::lines() const {
+}  // namespace
+
+std::vector<NodeLine> ballot_lines(const Moment& moment, const NodeView& candidate,
+                                   const Election& election) {
+  const BallotWords ballots(moment, candidate, election);
   std::vector<NodeLine> lines;
-  for (const NodeView& voter : moment_.view.nodes) lines.push_back(line(voter));
+  for (const NodeView& voter : moment.view.nodes) lines.push_back(ballots.line(voter));
   return lines;
 }
 

@@ -155,7 +155,8 @@ Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, An
   if (const NodeView& informed = best_informed(moment);
       !informed.config.voters.empty() && !raft::is_member(informed.config, node.id))
     return phrase("{1}, so it gets no entries", *no_voter(moment, informed, node.id));
-  if (is_deaf(moment, node)) return phrase("all links to {1} are cut or held", node.id);
+  if (analysis::is_deaf(moment.view, node))
+    return phrase("all links to {1} are cut or held", node.id);
   if (moment.view.leader != raft::kNoNode)
     return phrase("no leader has the entry and could send it");
   Answer inner = no_leader(moment);
@@ -166,9 +167,9 @@ Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, An
 
 // The leader, unless a newer leader has written to some log. Or else the node with the newest log.
 const NodeView& best_log(const Moment& moment) {
-  const NodeView& newest = *std::max_element(
-      moment.view.nodes.begin(), moment.view.nodes.end(),
-      [&](const NodeView& a, const NodeView& b) { return has_newer_log(moment, b, a); });
+  const NodeView& newest =
+      *std::max_element(moment.view.nodes.begin(), moment.view.nodes.end(),
+                        [&](const NodeView& a, const NodeView& b) { return has_newer_log(b, a); });
   const NodeView* leader = moment.view.node(moment.view.leader);
   const bool current = leader != nullptr && term_at(moment, newest, newest.last) <= leader->term;
   return current ? *leader : newest;

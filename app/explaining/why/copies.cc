@@ -1,6 +1,5 @@
 #include "app/explaining/why/copies.h"
 
-#include "app/explaining/why/derived.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
@@ -204,13 +203,13 @@ class Delivery {
   }
 
   NodeLine not_arrived() const {
-    const sim::LinkView* link = moment_.link({leader_.id}, {node_.id});
     const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
       return goes_out(one) && carries(one.message, entry_);
     });
     const Fact* loss = loss_unless_repaired(leader_.id, node_.id, carries);
     const bool refuses_again = refusals_of(moment_, leader_, node_.id).size() > 1;
-    if (carrier != nullptr && (link == nullptr || !link->cut)) {
+    if (carrier != nullptr &&
+        analysis::on_link(moment_.view, leader_.id, node_.id).flow() != analysis::Flow::kBlocked) {
       NodeLine line = travelling(moment_, node_.id, *carrier);
       if (auto refused = refusals_after(loss); refused && refuses_again && !moment_.is_built_in())
         return *refused;
@@ -321,35 +320,6 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
 }
 
 }  // namespace
-
-const raft::Progress* progress_of(const NodeView& leader, NodeId node) {
-  for (const sim::ProgressView& peer : leader.progress) {
-    if (peer.node == node) return &peer.progress;
-  }
-  return nullptr;
-}
-
-bool counts_copy(const Moment& moment, const NodeView& leader, NodeId node, raft::Index index) {
-  if (node == leader.id)
-    return leader.durable >= index || leader.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
-  const raft::Progress* progress = progress_of(leader, node);
-  if (progress != nullptr) return progress->match >= index;
-  return !moment.is_built_in() && leader.progress.empty() &&
-         acknowledgement_of(moment, leader, node, index) != nullptr;
-}
-
-bool knows_copies(const Moment& moment, const NodeView& leader, EntryId entry) {
-  if (moment.is_built_in() || !leader.progress.empty() || leader.config.voters.size() == 1)
-    return true;
-  const auto appends_it = [&](const Fact& fact) {
-    return fact.node == leader.id && fact.kind == FactKind::kAppend &&
-           fact.core.index <= entry.index;
-  };
-  // No acknowledgement may be older than the facts.
-  return moment.reports.acknowledgements &&
-         (moment.knows_whole_run() || election_of(moment, leader) != nullptr ||
-          moment.latest(appends_it) != nullptr);
-}
 
 std::optional<NodeLine> refusal_line(const Moment& moment, const NodeView& leader,
                                      const NodeView& node) {

@@ -5,14 +5,6 @@
 
 namespace why {
 
-// Returns null for the leader itself, for a node that is no member, and if the core does not say.
-const raft::Progress* progress_of(const NodeView& leader, NodeId node);
-// True if the leader counts the node's copy of its entry at this index.
-// If the leader does not report that, the acknowledgements that have reached it count.
-bool counts_copy(const Moment& moment, const NodeView& leader, NodeId node, raft::Index index);
-// False if neither the leader nor the facts say which copies of the entry it knows of.
-bool knows_copies(const Moment& moment, const NodeView& leader, EntryId entry);
-
 // Counts the appends that the node has refused since it last accepted one. Nullopt if there is
 // none.
 std::optional<NodeLine> refusal_line(const Moment& moment, const NodeView& leader,

@@ -10,6 +10,7 @@
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/explaining/why/unreported.h"
+#include "app/simulation/analysis/timers.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/support/words/lists.h"
 #include "raft/quorum.h"
@@ -35,8 +36,7 @@ std::optional<NodeLine> may_not_lead(const Moment& moment, const NodeView& node)
 std::optional<Shortfall> too_few(const Moment& moment, const raft::ConfState& members,
                                  NodeId from = {}) {
   return shortfall(members, [&](NodeId id) {
-    const NodeView* node = moment.view.node(id);
-    return node != nullptr && is_up(*node) && (from == raft::kNoNode || moment.connected(from, id));
+    return analysis::can_talk(moment.view, from == raft::kNoNode ? id : from, id);
   });
 }
 
@@ -46,21 +46,18 @@ bool require_reach(const Moment& moment, Answer& answer, bool reaches) {
   return require(answer, phrase("It can exchange messages with a majority."), reaches);
 }
 
-std::uint64_t ticks_left(const NodeView& node) {
-  if (!node.timer) return UINT64_MAX;
-  return node.timer->elapsed < node.timer->limit ? node.timer->limit - node.timer->elapsed : 1;
-}
-
 Phrase timer_words(const NodeView& node) {
   if (node.role == sim::RoleName::kLeader && !node.unknown.term)
     return phrase("{1} leads term {2}", node.id, node.term);
   if (!node.timer) return phrase("{1} does not report its election timer", node.id);
-  if (ticks_left(node) == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
-  return phrase("{1}'s election timer has {2} ticks left", node.id, ticks_left(node));
+  const std::uint64_t left = *analysis::ticks_left(node);
+  if (left == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
+  return phrase("{1}'s election timer has {2} ticks left", node.id, left);
 }
 
 NodeLine timer_line(const Moment& moment, const NodeView& node) {
   if (auto line = may_not_lead(moment, node)) return *line;
+  if (auto line = silent(moment, node)) return *line;
   return {node.id, Standing::kWaits, left_out_unawares(moment, node).value_or(timer_words(node))};
 }
 
@@ -81,10 +78,16 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
     return answer;
   }
   if (const auto paused = not_running(moment, leader)) answer.more.push_back(paused->text);
+  if (const auto line = silent(moment, leader)) {
+    answer.reason = phrase("{1} has led term {2}, but {3}", leader.id, leader.term, line->text);
+    answer.reported = false;
+  }
   for (const NodeView& node : moment.view.nodes) {
-    if (node.id != leader.id && leads(node) && !node.unknown.term)
-      answer.more.push_back(
-          phrase("{1} also takes itself for the leader, in term {2}", node.id, node.term));
+    if (node.id == leader.id || !leads(node) || node.unknown.term) continue;
+    const auto line = silent(moment, node);
+    answer.more.push_back(
+        line ? phrase("{1} has led term {2}, but {3}", node.id, node.term, line->text)
+             : phrase("{1} also takes itself for the leader, in term {2}", node.id, node.term));
   }
   for (const NodeView& node : moment.view.nodes) {
     if (node.term <= leader.term || may_have_forgotten(moment, node)) continue;
@@ -96,14 +99,8 @@ Answer is_leader(const Moment& moment, const NodeView& leader, NodeId goal) {
 
 // Returns a clause if enough voters have newer logs to stop the node.
 std::optional<Phrase> old_log_warning(const Moment& moment, const NodeView& node) {
-  std::vector<NodeId> newer;
-  for (const NodeView& other : moment.view.nodes) {
-    if (raft::is_voter(node.config, other.id) && has_newer_log(moment, other, node))
-      newer.push_back(other.id);
-  }
-  const auto missing = shortfall(
-      node.config, [&](NodeId id) { return std::count(newer.begin(), newer.end(), id) == 0; });
-  if (!missing || !moment.keeps_rules) return std::nullopt;
+  const std::vector<NodeId> newer = analysis::newer_logs_against(moment.view, node);
+  if (newer.empty() || !moment.keeps_rules) return std::nullopt;
   return phrase("{1} could not win now, because its log is older than that of {2} (§5.4.1)",
                 node.id, words::node_list(newer));
 }
@@ -121,23 +118,12 @@ bool says_no(const NodeLine& line) {
   return line.standing == Standing::kRefused || line.standing == Standing::kIgnored;
 }
 
-// True if the voters that have not said no are no majority.
-bool is_turned_down(const NodeView& candidate, const std::vector<NodeLine>& lines) {
-  return shortfall(candidate.config,
-                   [&](NodeId id) {
-                     return std::none_of(lines.begin(), lines.end(), [id](const NodeLine& line) {
-                       return line.node == id && says_no(line);
-                     });
-                   })
-      .has_value();
-}
-
 // If refusals or an old log decide the election, a lost message or a node that is down is no cause.
 void name_the_obstacles(const Moment& moment, const NodeView& node, const Election& election,
                         const Shortfall& missing, Answer& answer) {
   const auto warning = old_log_warning(moment, node);
   if (warning) answer.more.push_back(*warning);
-  if (!warning && !is_turned_down(node, answer.nodes)) return name_the_missing(answer, missing);
+  if (!warning && !election.is_turned_down()) return name_the_missing(answer, missing);
   for (const NodeLine& line : answer.nodes) {
     const bool too_late = line.standing == Standing::kVoted && !election.has_vote(line.node);
     if (too_late || says_no(line)) answer.more.push_back(line.text);
@@ -147,9 +133,9 @@ void name_the_obstacles(const Moment& moment, const NodeView& node, const Electi
 // Explains an election that the node runs, or has just lost.
 void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
   const Election election(moment, node);
-  answer.nodes = election.lines();
+  answer.nodes = ballot_lines(moment, node, election);
   add_event(answer, election.start());
-  const auto missing = shortfall(node.config, [&](NodeId id) { return election.has_vote(id); });
+  const auto missing = election.missing();
   answer.counts_majority = moment.reports.votes || !missing;
   if (missing && !moment.reports.votes) {
     answer.reason =
@@ -170,35 +156,17 @@ void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
   answer.reason = phrase("{1} has the votes of a majority, but has not become leader", node.id);
 }
 
-// If several nodes have voted for themselves in the newest term, and none of them can get a
-// majority from the nodes that run, says how the votes fell.
-std::optional<Phrase> split_vote(const Moment& moment) {
-  const raft::Term term = moment.view.term;
-  std::vector<Phrase> shares;
-  std::uint64_t need = 0;
-  const auto is_vote = [](const Fact& fact) { return fact.kind == FactKind::kVote; };
-  const bool reports_votes = !moment.is_trace() || moment.latest(is_vote) != nullptr;
-  for (const NodeView& node : moment.view.nodes) {
-    if (node.term == term && may_have_forgotten(moment, node)) return std::nullopt;
-    if (node.unknown.vote && !reports_votes) return std::nullopt;
-    if (node.term != term || node.vote != node.id) continue;
-    std::vector<NodeId> voters;
-    const auto missing = shortfall(node.config, [&](NodeId id) {
-      const NodeView* voter = moment.view.node(id);
-      if (voter == nullptr) return false;
-      if (voter->term < term || voter->vote == raft::kNoNode) return is_up(*voter);
-      if (voter->vote == node.id && std::count(voters.begin(), voters.end(), id) == 0)
-        voters.push_back(id);
-      return voter->vote == node.id;
-    });
-    if (!missing) return std::nullopt;
-    need = missing->need;
-    shares.push_back(phrase("{1} for {2}", voters.size(), node.id));
+// Says how the votes of the newest term fell, if they are split.
+std::optional<Phrase> split_words(const Moment& moment) {
+  const auto tie = analysis::tie_in(moment.view, moment.view.term);
+  if (!tie || !tie->split) return std::nullopt;
+  Phrase list;
+  for (const auto& [candidate, votes] : tie->votes) {
+    const Phrase share = phrase("{1} for {2}", votes.have, candidate);
+    list = list.empty() ? share : phrase("{1}, {2}", list, share);
   }
-  if (shares.size() < 2) return std::nullopt;
-  Phrase list = shares.front();
-  for (std::size_t i = 1; i < shares.size(); ++i) list = phrase("{1}, {2}", list, shares[i]);
-  return phrase("the votes of term {1} are split ({2}), and a leader needs {3}", term, list, need);
+  return phrase("the votes of term {1} are split ({2}), and a leader needs {3}", tie->term, list,
+                tie->votes.back().second.need());
 }
 
 void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& missing,
@@ -209,6 +177,10 @@ void explain_reach(const Moment& moment, const NodeView& node, const Shortfall& 
                       node.id, missing.have, missing.need)
              : phrase("{1} reaches only {2} of the {3} voters that it needs", node.id, missing.have,
                       missing.need);
+  if (counts && !analysis::unheard_by(moment.view, node).empty())
+    answer.reason = phrase(
+        "{1} can exchange messages with only {2} of the {3} voters that it needs, itself included",
+        node.id, missing.have, missing.need);
   if (!moment.reports.links)
     answer.reason = phrase("{1} reaches at most {2} of the {3} voters that it needs", node.id,
                            missing.have, missing.need);
@@ -253,7 +225,7 @@ void explain_follower(const Moment& moment, const NodeView& node, Answer& answer
   const NodeView* leader =
       moment.view.node(moment.is_built_in() ? node.leader : moment.view.leader);
   if (leader != nullptr && is_up(*leader) && leader->role == sim::RoleName::kLeader &&
-      leader->term == node.term && moment.is_open(leader->id, node.id)) {
+      leader->term == node.term && analysis::is_open(moment.view, leader->id, node.id)) {
     // Whether the user's timer is reset is not known.
     answer.reason =
         moment.is_built_in()
@@ -271,7 +243,9 @@ void explain_follower(const Moment& moment, const NodeView& node, Answer& answer
 void explain_not_leading(const Moment& moment, const NodeView& node, Answer& answer) {
   std::optional<Phrase> obstacle = left_out_unawares(moment, node);
   if (const auto line = may_not_lead(moment, node)) obstacle = line->text;
-  if (!require(answer, phrase("The node runs, and may lead."), !obstacle)) {
+  if (const auto line = silent(moment, node); line && !obstacle) {
+    answer.more.push_back(line->text);
+  } else if (!require(answer, phrase("The node runs, and may lead."), !obstacle)) {
     answer.reason = *obstacle;
     return;
   }
@@ -304,14 +278,14 @@ void explain_not_leading(const Moment& moment, const NodeView& node, Answer& ans
 // True if the node's log is too old to win, or if too many voters have said no to its election.
 bool is_hopeless(const Moment& moment, const NodeView& node) {
   return old_log_warning(moment, node) ||
-         (is_candidate(node) && is_turned_down(node, Election(moment, node).lines()));
+         (is_candidate(node) && Election(moment, node).is_turned_down());
 }
 
 // The user's candidate may stay one although it has a majority.
 bool has_won(const Moment& moment, const NodeView& node) {
   if (moment.is_built_in() || !is_candidate(node)) return false;
   const Election election(moment, node);
-  return !shortfall(node.config, [&](NodeId id) { return election.has_vote(id); });
+  return !election.missing();
 }
 
 // Says that no election is under way that could succeed, and when the node starts one.
@@ -325,6 +299,34 @@ Phrase wait_for_timer(const Moment& moment, const NodeView& node) {
                 timer_words(node));
 }
 
+// Says of each candidate why its election cannot succeed.
+void explain_candidates(const Moment& moment, Answer& answer) {
+  for (const NodeView& node : moment.view.nodes) {
+    if (!is_candidate(node)) continue;
+    Answer own;
+    explain_not_leading(moment, node, own);
+    own.more.insert(own.more.begin(), own.reason);
+    for (const Phrase& clause : own.more) {
+      if (std::count(answer.more.begin(), answer.more.end(), clause) == 0)
+        answer.more.push_back(clause);
+    }
+  }
+}
+
+// Returns a clause for each silent voter, if the voters that are known to run are no majority.
+std::vector<Phrase> doubts_about_majority(const Moment& moment, const raft::ConfState& members) {
+  const auto runs = [&](NodeId id) {
+    return moment.view.node(id) != nullptr && analysis::is_known_to_run(*moment.view.node(id));
+  };
+  std::vector<Phrase> doubts;
+  if (!shortfall(members, runs)) return doubts;
+  for (const NodeView& node : moment.view.nodes) {
+    const auto line = silent(moment, node);
+    if (line && raft::is_voter(members, node.id)) doubts.push_back(line->text);
+  }
+  return doubts;
+}
+
 // Explains why nobody leads, up to the first condition that fails.
 void explain_no_leader(const Moment& moment, Answer& answer) {
   // Each node counts by its own configuration. Take the one that is nearest to winning.
@@ -335,15 +337,17 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
                       has_won(moment, node), !is_hopeless(moment, node), stands,
                       !left_out_unawares(moment, node), stands ? node.term : raft::Term{},
-                      node.votes.granted.size(), UINT64_MAX - ticks_left(node));
+                      node.votes.granted.size(),
+                      UINT64_MAX - analysis::ticks_left(node).value_or(UINT64_MAX));
   };
   for (const NodeView& node : moment.view.nodes) {
     if (!may_not_lead(moment, node) && (best == nullptr || rank(node) > rank(*best))) best = &node;
   }
   const NodeView& counter = best != nullptr ? *best : best_informed(moment);
   const auto down = too_few(moment, counter.config);
+  if (!down) answer.more = doubts_about_majority(moment, counter.config);
   // If no disk can be read, nobody knows the voters.
-  if (!counter.config.voters.empty() &&
+  if (!counter.config.voters.empty() && answer.more.empty() &&
       !require(answer, phrase("A majority of the voters runs."), !down)) {
     answer.reason = phrase("a leader needs {1} votes, and only {2} of the {3} voters can vote",
                            down->need, down->have, down->voters.size());
@@ -363,11 +367,12 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     answer.reason = phrase("no node that may lead can reach a majority");
     return;
   }
-  const auto split = split_vote(moment);
+  const auto split = split_words(moment);
   if (require(answer, phrase("It has started an election."), is_candidate(*best))) {
     count_votes(moment, *best, answer);
   } else {
     answer.reason = wait_for_timer(moment, *best);
+    explain_candidates(moment, answer);
   }
   if (const auto left_out = left_out_unawares(moment, *best)) answer.more.push_back(*left_out);
   // A pre-vote already asks for the next term.
@@ -379,13 +384,6 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
 }
 
 }  // namespace
-
-const Fact* election_of(const Moment& moment, const NodeView& leader) {
-  return moment.latest([&](const Fact& fact) {
-    return fact.node == leader.id && fact.kind == FactKind::kRole && fact.term == leader.term &&
-           fact.core.role == raft::Role::kLeader;
-  });
-}
 
 Answer no_leader(const Moment& moment) {
   if (const NodeView* leader = moment.view.node(moment.view.leader))

@@ -10,7 +10,5 @@ Answer not_leader(const Moment& moment, const NodeView& node);
 
 // Returns a clause if the leader is handing over to another node.
 std::optional<Phrase> pending_transfer(const Moment& moment);
-// Returns the fact in which the node became the leader of its term, or null.
-const Fact* election_of(const Moment& moment, const NodeView& leader);
 
 }  // namespace why

@@ -24,7 +24,7 @@ Phrase known_copies(const NodeView& leader, const Shortfall& missing) {
 }
 
 // Explains why the leader has not committed an entry whose copies it counts.
-void count_copies(const Moment& moment, const NodeView& leader, EntryId entry, Answer& answer) {
+void explain_copies(const Moment& moment, const NodeView& leader, EntryId entry, Answer& answer) {
   answer.nodes = copy_lines(moment, &leader, entry);
   if (!knows_copies(moment, leader, entry)) {
     answer.reason =
@@ -101,23 +101,6 @@ bool is_doomed(const Moment& moment, EntryId entry) {
   return fates.assumption().empty() && fates.of({entry.index, entry.term}) == drawn::Fate::kDoomed;
 }
 
-// True if no log, disk or message has the entry.
-bool is_gone(const Moment& moment, EntryId entry) {
-  // A disk that writes or cannot be read may have other entries than those in view.
-  const auto may_have_it = [&](const NodeView& node) {
-    return has_entry(moment, node, entry) || node.pending_epochs > 0 || !node.reason.empty();
-  };
-  const auto may_carry_it = [&](const sim::MessageView& one) {
-    return one.message != nullptr &&
-           std::any_of(one.message->entries.begin(), one.message->entries.end(),
-                       [entry](const raft::EntryPtr& carried) {
-                         return EntryId{carried->index, carried->term} == entry;
-                       });
-  };
-  return moment.keeps_rules && moment.message(may_carry_it) == nullptr &&
-         std::none_of(moment.view.nodes.begin(), moment.view.nodes.end(), may_have_it);
-}
-
 void missing_at_leader(const Moment& moment, const NodeView& leader, EntryId entry,
                        Answer& answer) {
   const raft::Term other = term_at(moment, leader, entry.index);
@@ -139,11 +122,7 @@ void warn_of_rival(const Moment& moment, EntryId entry, Answer& answer) {
   for (const NodeView& rival : moment.view.nodes) {
     const raft::Term own = term_at(moment, rival, entry.index);
     if (own.value == 0 || own == entry.term || !raft::is_voter(rival.config, rival.id)) continue;
-    const auto would_vote = [&](NodeId id) {
-      const NodeView* voter = moment.view.node(id);
-      return voter != nullptr && !has_newer_log(moment, *voter, rival);
-    };
-    if (shortfall(rival.config, would_vote)) continue;
+    if (!analysis::newer_logs_against(moment.view, rival).empty()) continue;
     return answer.more.push_back(
         phrase("{1} can still be elected, and would replace the entry with its own {2} (figure 8)",
                rival.id, print({entry.index, own})));
@@ -222,7 +201,7 @@ Result<EntryId> meant_entry(const Moment& moment, EntryId asked, NodeId node) {
   if (asked.term.value != 0) {
     // An entry that every log has lost may be older than the facts.
     const bool forgotten =
-        !moment.knows_whole_run() && committed.value != 0 && asked.term <= moment.view.term;
+        !moment.whole_run && committed.value != 0 && asked.term <= moment.view.term;
     if (exists || forgotten || appending_of(moment, asked) != nullptr) return asked;
     return no_such_entry(moment, asked);
   }
@@ -245,7 +224,7 @@ Answer first_commit_of(const Moment& moment, const NodeView& leader) {
     answer.reason = phrase("{1} has no entry of its own term yet", leader.id);
     return answer;
   }
-  count_copies(moment, leader, *own, answer);
+  explain_copies(moment, leader, *own, answer);
   answer.reason = phrase("that is entry {1}: {2}", own->index, answer.reason);
   return answer;
 }
@@ -282,7 +261,7 @@ Answer not_committed(const Moment& moment, EntryId entry) {
   } else if (leader->mistakes.has(raft::Mistake::kCommitOldTermByCount) ||
              require(answer, phrase("The entry is from the leader's own term (§5.4.2)."),
                      entry.term == leader->term)) {
-    count_copies(moment, *leader, entry, answer);
+    explain_copies(moment, *leader, entry, answer);
   } else {
     Answer inner = first_commit_of(moment, *leader);
     answer.reason = phrase(

@@ -1,6 +1,5 @@
 #include "app/explaining/why/last_leader.h"
 
-#include "app/explaining/why/derived.h"
 #include "app/explaining/why/members.h"
 
 namespace why {
@@ -84,9 +83,9 @@ void tell_timeout(const Moment& moment, const Fact& start, NodeId leader, Answer
       phrase("{1} had started that term, because its election timer fired", node.id));
   if (const auto left_out = left_out_unawares(moment, node)) answer.more.push_back(*left_out);
   if (leader == raft::kNoNode) return;
-  if (is_deaf(moment, node) && moment.is_open(node.id, leader)) {
+  if (analysis::is_deaf(moment.view, node) && analysis::is_open(moment.view, node.id, leader)) {
     answer.more.push_back(
-        phrase("{1} can send, but hears nothing: all links to it are cut or held", node.id));
+        phrase("{1} can send, but hears nothing: no link to it delivers messages", node.id));
     if (moment.is_built_in() && !node.options.pre_vote && !node.options.check_quorum) {
       answer.more.push_back(phrase(
           "so {1} keeps starting elections, and its higher terms depose each leader", node.id));

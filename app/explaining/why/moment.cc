@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/causes.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/explaining/explain/obstacle_words.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/lists.h"
-#include "raft/quorum.h"
 
 namespace why {
 namespace {
@@ -38,14 +38,7 @@ Phrase loss_reason(const Fact& drop) {
 
 // A trace that does not report its links shows a cut only by the messages that are lost.
 std::optional<NodeLine> losing(const Moment& moment, NodeId node, NodeId from, NodeId to) {
-  const Fact* newest = nullptr;
-  std::uint64_t count = 0;
-  for (auto fact = moment.facts.rbegin(); fact != moment.facts.rend(); ++fact) {
-    if (fact->kind == FactKind::kRestart && fact->node == to) break;
-    if (!goes(*fact, from, to)) continue;
-    if (fact->kind == FactKind::kReceive) break;
-    if (fact->kind == FactKind::kDrop && count++ == 0) newest = &*fact;
-  }
+  const auto [count, newest] = losses_on(moment, from, to);
   if (count < 2) return std::nullopt;
   return NodeLine{node, Standing::kLost,
                   phrase("the last {1} messages from {2} to {3} were lost, the latest at tick {4}",
@@ -55,41 +48,14 @@ std::optional<NodeLine> losing(const Moment& moment, NodeId node, NodeId from, N
 
 }  // namespace
 
-const Fact* Moment::latest(const std::function<bool(const Fact&)>& fits, std::uint64_t from) const {
-  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->id >= from; ++fact) {
-    if (fits(*fact)) return &*fact;
+std::vector<analysis::Order> orders_in(const session::Session& session) {
+  std::vector<analysis::Order> orders;
+  for (const session::RecordedCommand& recorded : session.commands()) {
+    const auto command = scenario::parse_command(recorded.line);
+    const auto* campaign = command ? std::get_if<sim::Campaign>(&*command) : nullptr;
+    if (campaign != nullptr) orders.push_back({campaign->node, recorded.at.events + 1});
   }
-  return nullptr;
-}
-
-const Fact* Moment::latest(NodeId node, FactKind kind) const {
-  return latest([&](const Fact& fact) { return fact.node == node && fact.kind == kind; });
-}
-
-const sim::MessageView* Moment::message(
-    const std::function<bool(const sim::MessageView&)>& fits) const {
-  const sim::MessageView* first = nullptr;
-  for (const sim::MessageView& one : view.messages) {
-    if (!fits(one)) continue;
-    if (first == nullptr || (one.due && (!first->due || *one.due < *first->due))) first = &one;
-  }
-  return first;
-}
-
-const sim::LinkView* Moment::link(sim::Endpoint from, sim::Endpoint to) const {
-  for (const sim::LinkView& one : view.links) {
-    if (one.from == from && one.to == to) return &one;
-  }
-  return nullptr;
-}
-
-bool Moment::is_open(NodeId from, NodeId to) const {
-  const sim::LinkView* one = link({from}, {to});
-  return one == nullptr ? is_trace() : !one->cut && !one->held;
-}
-
-bool Moment::connected(NodeId a, NodeId b) const {
-  return a == b || (is_open(a, b) && is_open(b, a));
+  return orders;
 }
 
 std::string tick_text(sim::Instant at) { return sim::short_text({at.millis}); }
@@ -130,13 +96,6 @@ Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id)
   return phrase("{1}'s {2} m{3}", sender, type, id);
 }
 
-const Fact* arrival_behind(const Moment& moment, const Fact& fact) {
-  for (const Fact* cause : explain::causes_of(moment.facts, fact.id, kLongestChain)) {
-    if (cause->kind == FactKind::kReceive && cause->event == fact.event) return cause;
-  }
-  return nullptr;
-}
-
 Phrase message_name(const Fact* fact) {
   // A trace may leave out the sender, the type or the number.
   if (fact == nullptr || fact->from == sim::Endpoint{}) return phrase("a message");
@@ -148,39 +107,6 @@ Phrase message_name(const Fact* fact) {
 const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
   const Fact* arrival = arrival_behind(moment, start);
   return arrival != nullptr && arrival->message_type == "timeout-now" ? arrival : nullptr;
-}
-
-bool is_up(const NodeView& node) { return node.state == sim::NodeState::kUp; }
-
-bool is_candidate(const NodeView& node) {
-  return is_up(node) &&
-         (node.role == sim::RoleName::kCandidate || node.role == sim::RoleName::kPreCandidate);
-}
-
-bool leads(const NodeView& node) {
-  return node.role == sim::RoleName::kLeader &&
-         (is_up(node) || node.state == sim::NodeState::kPaused);
-}
-
-bool is_deaf(const Moment& moment, const NodeView& node) {
-  const auto& nodes = moment.view.nodes;
-  return is_up(node) && nodes.size() > 1 &&
-         std::none_of(nodes.begin(), nodes.end(), [&](const NodeView& other) {
-           return other.id != node.id && moment.is_open(other.id, node.id);
-         });
-}
-
-bool has_full_disk(const NodeView& node) {
-  return node.reason.starts_with("its disk is full") ||
-         (node.disk_full && node.pending_epochs == 0);
-}
-
-bool goes(const sim::MessageView& message, NodeId from, NodeId to) {
-  return message.from.node == from && message.to.node == to;
-}
-
-bool goes(const Fact& fact, NodeId from, NodeId to) {
-  return fact.from.node == from && fact.to.node == to;
 }
 
 std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) {
@@ -204,16 +130,25 @@ std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) 
   return std::nullopt;
 }
 
+std::optional<NodeLine> silent(const Moment& moment, const NodeView& node) {
+  const analysis::Obstacle obstacle = analysis::at_node(node);
+  if (obstacle.kind != analysis::Obstacle::Kind::kNotKnownToRun) return std::nullopt;
+  const Fact* last = moment.latest([&](const Fact& fact) { return fact.node == node.id; });
+  Phrase text = explain::obstacle_words(obstacle);
+  if (last != nullptr)
+    text = phrase("{1}: its last line is at tick {2}", text, tick_text(last->at));
+  return NodeLine{node.id, Standing::kWaits, text, cause_of(last)};
+}
+
 std::optional<NodeLine> closed(const Moment& moment, NodeId node, NodeId from, NodeId to) {
   if (!moment.reports.links) return losing(moment, node, from, to);
-  const sim::LinkView* link = moment.link({from}, {to});
-  if (link == nullptr || moment.is_open(from, to)) return std::nullopt;
-  if (!link->cut)
-    return NodeLine{node, Standing::kHeld, phrase("the link from {1} to {2} is held", from, to)};
+  if (analysis::is_open(moment.view, from, to)) return std::nullopt;
+  const analysis::Obstacle obstacle = analysis::on_link(moment.view, from, to);
+  const Phrase text = explain::obstacle_words(obstacle);
+  if (obstacle.flow() == analysis::Flow::kStalled) return NodeLine{node, Standing::kHeld, text};
   const Fact* drop = moment.latest(
       [&](const Fact& fact) { return fact.kind == FactKind::kDrop && goes(fact, from, to); });
-  return NodeLine{node, Standing::kLost, phrase("the link from {1} to {2} is cut", from, to),
-                  cause_of(drop)};
+  return NodeLine{node, Standing::kLost, text, cause_of(drop)};
 }
 
 std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other) {
@@ -230,8 +165,7 @@ NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what)
     return {node.id, Standing::kDiskStalled,
             phrase("{1} cannot store {2}, because its disk is full", node.id, what)};
   }
-  const bool slow = node.options.sync_latency > sim::kHealthyDelay ||
-                    node.disk_busy_until > moment.view.position.at + sim::kHealthyDelay;
+  const bool slow = analysis::at_disk(moment.view, node).flow() == analysis::Flow::kStalled;
   if (slow && node.pending_epochs > 0) {
     return {node.id, Standing::kDiskStalled,
             phrase("{1} has not stored {2}, because its disk is stalled until tick {3}", node.id,
@@ -245,16 +179,16 @@ NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& m
   const Phrase to = name_of(message.to);
   const Phrase name = is_answer ? phrase("its answer m{1}", message.id)
                                 : message_name(message.from, message.type, message.id);
-  if (message.unwritten) {
+  const analysis::Course course = analysis::course_of(moment.view, message);
+  if (course == analysis::Course::kUnsent) {
     return {node, Standing::kNotSentYet,
             phrase("{1} to {2} waits for its sender's disk", name, to)};
   }
-  const auto sent = cause_of(scene::find_fact(moment.facts, message.cause));
-  if (!message.due) return {node, Standing::kHeld, phrase("{1} to {2} is held", name, to), sent};
-  const NodeView* receiver = moment.view.node(message.to.node);
-  const bool waits = receiver != nullptr && receiver->state == sim::NodeState::kPaused;
-  const sim::LinkView* link = moment.link(message.from, message.to);
-  if (!waits && link != nullptr && link->cut) {
+  const auto sent = cause_of(analysis::find_fact(moment.facts, message.cause));
+  if (course == analysis::Course::kHeld)
+    return {node, Standing::kHeld, phrase("{1} to {2} is held", name, to), sent};
+  const bool waits = course == analysis::Course::kWaitsForResume;
+  if (course == analysis::Course::kLostAtCut) {
     return {node, Standing::kLost,
             phrase("{1} is on its way to {2}, but the link is cut", name, to), sent};
   }
@@ -268,7 +202,7 @@ NodeLine lost(const Moment& moment, NodeId node, const Fact& drop) {
   Phrase text = phrase("m{1} from {2} to {3} was lost at tick {4}", drop.message,
                        name_of(drop.from), name_of(drop.to), tick_text(drop.at));
   const auto* loss = std::get_if<sim::Loss>(&drop.detail);
-  const sim::LinkView* link = moment.link(drop.from, drop.to);
+  const sim::LinkView* link = analysis::link_of(moment.view, drop.from, drop.to);
   const bool healed = loss != nullptr && (link == nullptr || !link->cut) &&
                       (*loss == sim::Loss::kCut || *loss == sim::Loss::kCutMeanwhile);
   // The user's code may have had time to repair the loss, so a healed link is not its reason.
@@ -277,18 +211,6 @@ NodeLine lost(const Moment& moment, NodeId node, const Fact& drop) {
     text = phrase("{1}, because {2}", text, reason);
   if (healed) text = phrase("{1}; that link has healed since", text);
   return {node, Standing::kLost, text, cause_of(&drop)};
-}
-
-std::optional<Shortfall> shortfall(const raft::ConfState& members,
-                                   const std::function<bool(NodeId)>& counts) {
-  for (const std::vector<NodeId>* voters : {&members.voters, &members.outgoing}) {
-    const auto have =
-        static_cast<std::uint64_t>(std::count_if(voters->begin(), voters->end(), counts));
-    const std::uint64_t need = raft::majority_of(voters->size());
-    if (!voters->empty() && have < need)
-      return Shortfall{have, need, *voters, !members.outgoing.empty()};
-  }
-  return std::nullopt;
 }
 
 void name_the_missing(Answer& answer, const Shortfall& shortfall) {

@@ -4,7 +4,6 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/entry_words.h"
-#include "app/explaining/why/derived.h"
 #include "app/explaining/why/last_leader.h"
 #include "app/explaining/why/unreported.h"
 #include "app/simulation/checks/model.h"
@@ -34,7 +33,7 @@ const Fact* first_showing(const Moment& moment, const NodeView& node,
     if (same(fact)) first = &fact;
     return first != &fact && first != nullptr;
   });
-  return other != nullptr || (moment.is_trace() && moment.knows_whole_run()) ? first : nullptr;
+  return other != nullptr || (moment.is_trace() && moment.whole_run) ? first : nullptr;
 }
 
 // `state` says what the node has now. `how` describes `origin`, the fact that brought that about.
@@ -51,9 +50,9 @@ Answer traced(const Moment& moment, const NodeView& node, const Phrase& state, c
     answer.reason =
         phrase("{1}; the run first shows that at tick {2}", state, tick_text(shown->at));
     add_event(answer, shown);
-  } else if (origin == nullptr && moment.is_trace() && moment.knows_whole_run()) {
+  } else if (origin == nullptr && moment.is_trace() && moment.whole_run) {
     answer.reason = state;
-  } else if (origin == nullptr && moment.knows_whole_run()) {
+  } else if (origin == nullptr && moment.whole_run) {
     answer.reason = phrase("{1}: it read that from its disk when the run began", state);
   } else if (origin == nullptr) {
     const Fact& oldest = moment.facts.front();

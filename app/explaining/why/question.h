@@ -6,18 +6,15 @@
 #include <string>
 #include <string_view>
 
+#include "app/simulation/analysis/entry_id.h"
 #include "app/support/words/phrase.h"
 #include "raft/result.h"
 #include "raft/types.h"
 
 namespace why {
 
-// Names a log entry. In a question, term 0 leaves the choice to the answer.
-struct EntryId {
-  raft::Index index;
-  raft::Term term;
-  bool operator==(const EntryId&) const = default;
-};
+// In a question, term 0 leaves the choice to the answer.
+using analysis::EntryId;
 
 // The comments name the fields of Question that are set.
 enum class Asks : std::uint8_t {

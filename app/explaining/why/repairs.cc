@@ -79,7 +79,7 @@ std::optional<std::vector<Repair>> shelter_for(const Moment& moment, const NodeV
     return std::count(inside.begin(), inside.end(), id) != 0;
   };
   for (const NodeView& other : moment.view.nodes) {
-    if (!has_newer_log(moment, other, node)) inside.push_back(other.id);
+    if (!has_newer_log(other, node)) inside.push_back(other.id);
   }
   // A candidate may win before the node does, so it stays outside unless its vote is needed.
   for (const NodeView& other : moment.view.nodes) {

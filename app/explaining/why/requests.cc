@@ -9,8 +9,11 @@
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/logs.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/clients.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/scenario/print.h"
+#include "kv/server.h"
 #include "raft/quorum.h"
 
 namespace why {
@@ -46,7 +49,7 @@ void explain_refusal(const Moment& moment, const sim::RequestView& request, cons
       if (fact.id > reply.id || fact.event < request.call_event || fact.node != reply.node ||
           !fits(fact))
         return false;
-      const Fact* arrival = scene::find_fact(moment.facts, fact.cause);
+      const Fact* arrival = analysis::find_fact(moment.facts, fact.cause);
       return arrival != nullptr && arrival->kind == FactKind::kReceive && arrival->from == reply.to;
     });
   };
@@ -60,12 +63,12 @@ void explain_refusal(const Moment& moment, const sim::RequestView& request, cons
   if (!reason.empty()) {
     add_event(answer, drop);
     answer.more.push_back(phrase("{1} dropped it, because {2}", reply.node, reason));
-  } else if (request.reason == "stale-command" && append != nullptr) {
+  } else if (request.refusal == kv::ErrorKind::kStaleCommand && append != nullptr) {
     add_event(answer, append);
     answer.more.push_back(
         phrase("{1} had appended it as entry {2}, but a later leader's log lacked that", reply.node,
                print({append->core.index, append->core.term})));
-  } else if (request.reason == "not-leader" && reply.role != raft::Role::kLeader) {
+  } else if (request.refusal == kv::ErrorKind::kNotLeader && reply.role != raft::Role::kLeader) {
     answer.more.push_back(phrase("{1} did not lead when it answered", reply.node));
   }
 }
@@ -78,12 +81,12 @@ void tell_earlier_attempt(const Moment& moment, const sim::RequestView& request,
   const Fact* append = moment.latest([&](const Fact& fact) {
     if (fact.kind != FactKind::kAppend || latest_try == nullptr || fact.id > latest_try->id)
       return false;
-    const Fact* arrival = scene::find_fact(moment.facts, fact.cause);
+    const Fact* arrival = analysis::find_fact(moment.facts, fact.cause);
     const Fact* sent =
-        arrival != nullptr ? scene::find_fact(moment.facts, arrival->cause) : nullptr;
+        arrival != nullptr ? analysis::find_fact(moment.facts, arrival->cause) : nullptr;
     return sent != nullptr && sent->kind == FactKind::kSend && sent->from == client &&
            sent->event >= request.call_event &&
-           (scenario::committed_term(moment.view, fact.core.index) == fact.core.term ||
+           (analysis::committed_term(moment.view, fact.core.index) == fact.core.term ||
             leader_with(moment, {fact.core.index, fact.core.term}) != nullptr);
   });
   if (append == nullptr) return;
@@ -111,45 +114,41 @@ void tell_earlier_attempt(const Moment& moment, const sim::RequestView& request,
   answer.more.push_back(lost(moment, append->node, *drop).text);
 }
 
-// The latest attempt of a pending request: from the client to the node that it asked, and back.
-class Attempt {
+// Follows the latest attempt of a pending request from the client to the node that it asked, and
+// back.
+class AttemptWords {
  public:
-  Attempt(const Moment& moment, const sim::RequestView& request, Answer& answer)
+  AttemptWords(const Moment& moment, const sim::RequestView& request, Answer& answer)
       : moment_(moment),
         request_(request),
         answer_(answer),
         node_(*moment.view.node(request.asked)),
         client_{{}, request.client},
-        server_{request.asked} {}
+        attempt_(attempt_of(moment, request)) {}
 
   void follow() {
-    const Fact* sent = last_sent(client_, server_, nullptr);
-
+    const Fact* sent = attempt_.request.sent;
     add_event(answer_, sent);
     if (sent == nullptr) {
       answer_.reason = phrase("{1} asked {2} too long ago to say what became of it",
                               scenario::print(client_), node_.id);
       return;
     }
-    const Fact* received = first(FactKind::kReceive, *sent);
+    const Fact* received = attempt_.request.arrived;
     if (!require(answer_, phrase("The request has reached a node."), received != nullptr)) {
-      on_the_link(client_, server_, *sent);
-      return foretell_retry(*sent);
+      on_the_link(attempt_.request);
+      return foretell_retry();
     }
     add_event(answer_, received);
-    const Fact* replied = last_sent(server_, client_, received);
-    const Fact* arrived = replied != nullptr ? first(FactKind::kReceive, *replied) : nullptr;
-    // A client reacts to a refusal within a tick, unless that was for an earlier attempt.
-    if (arrived != nullptr && arrived->at + sim::ticks(1) < moment_.view.position.at)
-      replied = nullptr;
+    const Fact *replied = attempt_.answer.sent, *arrived = attempt_.answer.arrived;
     if (!require(answer_, phrase("The node has answered."), replied != nullptr)) {
-      at_the_node(*received);
-      return foretell_retry(*sent);
+      at_the_node();
+      return foretell_retry();
     }
 
     if (!require(answer_, phrase("The answer has reached the client."), arrived != nullptr)) {
-      on_the_link(server_, client_, *replied);
-      return foretell_retry(*sent);
+      on_the_link(attempt_.answer);
+      return foretell_retry();
     }
     require(answer_, phrase("The answer is a result."), false);
     add_event(answer_, arrived);
@@ -160,85 +159,38 @@ class Attempt {
   }
 
  private:
-  // Returns the latest message between the two since the request began, and after `after`.
-  const Fact* last_sent(sim::Endpoint from, sim::Endpoint to, const Fact* after) const {
-    return moment_.latest(
-        [&](const Fact& fact) {
-          return fact.kind == FactKind::kSend && fact.from == from && fact.to == to &&
-                 fact.event >= request_.call_event;
-        },
-        after != nullptr ? after->id : 0);
-  }
-
-  // True for the sent message itself, and for the duplicate that the network made with it.
-  bool is_copy(std::uint64_t message, const Fact& sent) const {
-    const auto duplicates = [&](const Fact& fact) {
-      return fact.kind == FactKind::kDuplicate && fact.message == message && fact.cause == sent.id;
-    };
-    return message == sent.message || moment_.latest(duplicates, sent.id) != nullptr;
-  }
-
-  // Returns the first fact of this kind about the message or a copy. A later copy changes nothing.
-  const Fact* first(FactKind kind, const Fact& sent) const {
-    for (auto fact = scene::fact_after(moment_.facts, sent.id); fact != moment_.facts.end();
-         ++fact) {
-      if (fact->kind == kind && fact->from == sent.from && fact->to == sent.to &&
-          is_copy(fact->message, sent))
-        return &*fact;
-    }
-    return nullptr;
-  }
-
-  // The attempt has failed. Returns true if there is no other, so that no answer can come.
-  bool give_up_if_sent_once() {
-    const auto is_copied = [this](const Fact& fact) {
-      return fact.kind == FactKind::kDuplicate && fact.event >= request_.call_event &&
-             (fact.from == client_ || fact.to == client_);
-    };
-    answer_.never = request_.request.via != raft::kNoNode && moment_.latest(is_copied) == nullptr;
-    return answer_.never;
-  }
-
   void state(const NodeLine& line) {
     answer_.reason = line.text;
     answer_.nodes = {line};
   }
 
-  void on_the_link(sim::Endpoint from, sim::Endpoint to, const Fact& sent) {
-    const sim::MessageView* message = moment_.message([&](const sim::MessageView& one) {
-      return one.from == from && one.to == to && is_copy(one.id, sent);
-    });
-    if (message != nullptr) {
+  void on_the_link(const analysis::Leg& leg) {
+    const Fact& sent = *leg.sent;
+    const bool is_answer = sent.to == client_;
+    if (const sim::MessageView* message = leg.in_flight) {
       NodeLine line = travelling(moment_, node_.id, *message);
       if (message->refusal) {
         line.text = phrase("{1} has turned r{2} away, and {3}", node_.id, request_.id, line.text);
         explain_refusal(moment_, request_, sent, answer_);
-      } else if (from == server_) {
+      } else if (is_answer) {
         line.text = phrase("{1} has replied, and {2}", node_.id, line.text);
       }
       state(line);
-      if (const auto stopped = not_running(moment_, node_); stopped && to == server_)
+      if (const auto stopped = not_running(moment_, node_); stopped && !is_answer)
         answer_.more.push_back(stopped->text);
-    } else if (const Fact* drop = first(FactKind::kDrop, sent)) {
+    } else if (const Fact* drop = leg.lost) {
       state(lost(moment_, node_.id, *drop));
-      if (give_up_if_sent_once()) return;
+      answer_.never = attempt_.is_only_one;
+      if (answer_.never) return;
     } else {
       answer_.reason = phrase("m{1} has not arrived", sent.message);
     }
-    if (to == server_) mention_leadership();
+    if (!is_answer) mention_leadership();
   }
 
-  void at_the_node(const Fact& received) {
-    const auto at_node = [&](FactKind kind, bool its_effect) {
-      return moment_.latest(
-          [&](const Fact& fact) {
-            return fact.node == node_.id && fact.kind == kind &&
-                   (!its_effect || fact.cause == received.id);
-          },
-          received.id);
-    };
-    if (const Fact* crash = at_node(FactKind::kCrash, false)) {
-      give_up_if_sent_once();
+  void at_the_node() {
+    if (const Fact* crash = attempt_.crashed) {
+      answer_.never = attempt_.is_only_one;
       return state({node_.id, is_up(node_) ? Standing::kLost : Standing::kDown,
                     phrase("{1} received r{2}, but crashed at tick {3} before it answered",
                            node_.id, request_.id, tick_text(crash->at)),
@@ -246,7 +198,7 @@ class Attempt {
     }
     if (const auto stopped = not_running(moment_, node_)) return state(*stopped);
     const sim::Request& asked = request_.request;
-    if (const Fact* append = at_node(FactKind::kAppend, true)) {
+    if (const Fact* append = attempt_.appended) {
       add_event(answer_, append);
       waits_for({append->core.index, append->core.term});
     } else if (moment_.is_built_in() &&  // an own core reads through its log
@@ -305,24 +257,26 @@ class Attempt {
     take_details(answer_, std::move(inner));
   }
 
-  void foretell_retry(const Fact& sent) {
+  void foretell_retry() {
     const std::string client = scenario::print(client_);
     if (answer_.never) {
       answer_.more.push_back(
           phrase("{1} sends this request only once, so it will get no answer", client));
       return;
     }
-    answer_.more.push_back(request_.request.via != raft::kNoNode
-                               ? phrase("{1} sends this request only once", client)
-                               : phrase("{1}'s time-out for this attempt is at tick {2}", client,
-                                        tick_text(sent.at + moment_.view.config.client_timeout)));
+    answer_.more.push_back(
+        request_.request.via != raft::kNoNode
+            ? phrase("{1} sends this request only once", client)
+            : phrase("{1}'s time-out for this attempt is at tick {2}", client,
+                     tick_text(analysis::wait_of(moment_.view, request_)->until)));
   }
 
   const Moment& moment_;
   const sim::RequestView& request_;
   Answer& answer_;
   const NodeView& node_;
-  sim::Endpoint client_, server_;
+  sim::Endpoint client_;
+  analysis::Attempt attempt_;
 };
 
 }  // namespace
@@ -334,7 +288,7 @@ bool is_answered(const sim::RequestView& request) {
 Answer not_answered(const Moment& moment, const sim::RequestView& request) {
   Answer answer{.goal = answered(request.id)};
   if (request.outcome == sim::Outcome::kPending) {
-    Attempt(moment, request, answer).follow();
+    AttemptWords(moment, request, answer).follow();
     tell_earlier_attempt(moment, request, answer);
     return answer;
   }
@@ -359,7 +313,8 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
     return fact.event == request.return_event && fact.kind == FactKind::kReceive &&
            fact.client == request.client;
   });
-  const Fact* reply = arrival != nullptr ? scene::find_fact(moment.facts, arrival->cause) : nullptr;
+  const Fact* reply =
+      arrival != nullptr ? analysis::find_fact(moment.facts, arrival->cause) : nullptr;
   if (request.outcome != sim::Outcome::kOk && reply != nullptr && reply->kind == FactKind::kSend)
     explain_refusal(moment, request, *reply, answer);
   return answer;

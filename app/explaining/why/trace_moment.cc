@@ -9,7 +9,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/trace_node.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace why {
 
@@ -155,7 +155,7 @@ TraceMoment::TraceMoment(const explain::TraceRun& trace) : trace_(trace), view_(
 }
 
 void TraceMoment::add_fact(const TraceRecord& line, std::uint64_t id, const Known& node) {
-  const Fact& plain = *scene::find_fact(trace_.facts(), id);
+  const Fact& plain = *analysis::find_fact(trace_.facts(), id);
   Fact fact;
   fact.id = id;
   fact.cause = plain.cause;
@@ -163,7 +163,7 @@ void TraceMoment::add_fact(const TraceRecord& line, std::uint64_t id, const Know
   fact.node = line.node;
   fact.kind = line.known.value_or(FactKind::kNote);
   // Without numbers, a line belongs to the event of its cause at the same node.
-  const Fact* cause = scene::find_fact(facts_, fact.cause);
+  const Fact* cause = analysis::find_fact(facts_, fact.cause);
   const bool follows = cause != nullptr && cause->node == fact.node;
   fact.event = line.event.value_or(follows ? cause->event : id);
   fact.term = fact.core.term = node.term;
@@ -210,7 +210,7 @@ void TraceMoment::add_fact(const TraceRecord& line, std::uint64_t id, const Know
 void TraceMoment::add_message(const TraceRecord& line, Fact& fact) {
   const explain::LineLinks& links = trace_.links(static_cast<std::size_t>(fact.id));
   if (links.request != 0) fact.cause = links.request;
-  if (const Fact* sent = scene::find_fact(facts_, links.send)) {
+  if (const Fact* sent = analysis::find_fact(facts_, links.send)) {
     fact.cause = sent->id;
     fact.content = sent->content;
   }
@@ -245,7 +245,7 @@ void TraceMoment::complete_view(const std::map<NodeId, Known>& nodes, bool has_d
     }
   }
   for (sim::MessageView& flight : view_.messages) {
-    const Fact* sent = scene::find_fact(facts_, flight.cause);
+    const Fact* sent = analysis::find_fact(facts_, flight.cause);
     flight.message = sent != nullptr ? sent->content.get() : nullptr;
   }
 }

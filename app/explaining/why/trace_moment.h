@@ -14,7 +14,10 @@ class TraceMoment {
  public:
   // The moment is valid until the trace moves.
   explicit TraceMoment(const explain::TraceRun& trace);
-  Moment moment() const { return {view_, facts_, false, nullptr, Source::kTrace, reports_}; }
+  Moment moment() const {
+    return {view_,          facts_,  facts_.size() < session::kFactWindow, false, nullptr,
+            Source::kTrace, reports_};
+  }
 
  private:
   struct Known;

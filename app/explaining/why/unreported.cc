@@ -55,8 +55,10 @@ std::optional<Phrase> unreported_entry(const Moment& moment, const NodeView& nod
 
 std::optional<Phrase> unreported_leader(const Moment& moment) {
   if (!moment.is_trace()) return std::nullopt;
-  if (const NodeView* leader = moment.view.node(moment.view.leader))
+  if (const NodeView* leader = moment.view.node(moment.view.leader)) {
+    if (const auto line = silent(moment, *leader)) return line->text;
     return unreported(moment, *leader, NodeValue::kTerm);
+  }
   std::vector<NodeId> unknown;
   bool votes_are_sought = false;
   for (const NodeView& node : moment.view.nodes) {

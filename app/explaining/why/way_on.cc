@@ -8,6 +8,7 @@
 #include "app/explaining/why/own_search.h"
 #include "app/explaining/why/repairs.h"
 #include "app/explaining/why/requests.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/quorum.h"
@@ -121,7 +122,7 @@ class Try {
       return request->outcome == sim::Outcome::kUnknown;
     const EntryId entry = answer_.question.entry;
     if (entry.term.value == 0) return false;
-    const raft::Term committed = scenario::committed_term(cluster_.nodes_view(), entry.index);
+    const raft::Term committed = analysis::committed_term(cluster_.nodes_view(), entry.index);
     return committed.value != 0 && committed != entry.term;
   }
 
@@ -161,7 +162,7 @@ class Try {
     const bool refused = !raft::is_voter(view.node(node)->config, node) ||
                          !raft::is_voter(leader->config, node) ||
                          (leader->options.check_quorum &&
-                          scenario::committed_term(view, leader->commit) != leader->term);
+                          analysis::committed_term(view, leader->commit) != leader->term);
     if (refused) return kShortPause;
     if (act(sim::Transfer{node})) mention(phrase("transfer the leadership to {1}", node));
     return sim::ticks(2 * timeout_);
@@ -171,7 +172,7 @@ class Try {
   sim::Duration end_shelter() {
     const Question& question = answer_.question;
     const bool committed =
-        scenario::committed_term(cluster_.nodes_view(), question.entry.index).value != 0;
+        analysis::committed_term(cluster_.nodes_view(), question.entry.index).value != 0;
     if (!committed || question.asks != Asks::kNotApplied) return kShortPause;
     const std::vector<std::vector<NodeId>> groups = cluster_.view().partition;
     const auto has_both = [&](const std::vector<NodeId>& group) {

@@ -17,6 +17,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/own_program.h"
@@ -147,8 +148,8 @@ void toggle_inbox(App& app) {
 
 void choose_cause(App& app) {
   const auto& facts = app.playback().run().facts();
-  const sim::Fact* fact = scene::find_fact(facts, app.state().selected.fact);
-  const sim::Fact* cause = fact == nullptr ? nullptr : scene::find_fact(facts, fact->cause);
+  const sim::Fact* fact = analysis::find_fact(facts, app.state().selected.fact);
+  const sim::Fact* cause = fact == nullptr ? nullptr : analysis::find_fact(facts, fact->cause);
   if (cause == nullptr) {
     app.state().notice = tr("Its cause is not among the events that are still in memory");
     return;

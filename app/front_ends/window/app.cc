@@ -12,6 +12,7 @@
 #include "app/front_ends/window/state/violations.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/presenting/wrong_file.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -47,7 +48,7 @@ scene::Box room_above_lesson(Layout& layout) {
 void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& marks,
                         LayoutWishes& wishes) {
   const std::size_t islands =
-      wishes.banner ? 1 : std::max<std::size_t>(scene::islands_of(view).size(), 1);
+      wishes.banner ? 1 : std::max<std::size_t>(analysis::islands_of(view).size(), 1);
   const float more =
       scene::room_for_replaced(marks.gone) + scene::island_gap() * static_cast<float>(islands - 1);
   // A trace may have many more nodes. Their rows get lower.

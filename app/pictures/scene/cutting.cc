@@ -3,6 +3,7 @@
 #include <string>
 
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -13,11 +14,6 @@ namespace {
 
 bool cross(Point a, Point b, Point p, Point q) {
   return side_of(a, b, p) * side_of(a, b, q) < 0 && side_of(p, q, a) * side_of(p, q, b) < 0;
-}
-
-bool is_cut(const sim::ClusterView& view, NodeId a, NodeId b) {
-  const sim::LinkView *there = link_of(view, a, b), *back = link_of(view, b, a);
-  return there != nullptr && there->cut && back != nullptr && back->cut;
 }
 
 // Returns true if no link inside any of the `islands` is cut. The caller checks this because the
@@ -42,14 +38,14 @@ std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Partin
 
 Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to) {
   Parting out;
-  for (const auto& island : islands_of(view)) {
+  for (const auto& island : analysis::islands_of(view)) {
     std::vector<std::pair<NodeId, NodeId>> crossed, between;
     std::vector<NodeId> left, right;
     for (std::size_t i = 0; i < island.size(); ++i) {
       const Point p = layout.places.at(island[i]);
       (side_of(from, to, p) > 0 ? left : right).push_back(island[i]);
       for (std::size_t j = i + 1; j < island.size(); ++j) {
-        if (is_cut(view, island[i], island[j])) continue;
+        if (analysis::are_apart(view, island[i], island[j])) continue;
         const Point q = layout.places.at(island[j]);
         if (cross(from, to, p, q)) crossed.emplace_back(island[i], island[j]);
         if (side_of(from, to, p) * side_of(from, to, q) < 0)
@@ -83,13 +79,14 @@ void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const 
   std::string words;
   if (parting.parts) {
     for (const auto& island : parting.islands) {
-      Strength strength = strength_of(view, island);
-      strength.majority = strength.majority && !covers_majority(view);
-      list.path(
-          outline_of(layout, island, layout.r + 20, 30), true,
-          strength.majority ? pen.stroked(theme.accent, 2) : pen.dashed(theme.control, 1.8f, 6, 5));
+      const analysis::Strength strength = analysis::strength_of(view, island);
+      const bool majority = strength.tally.is_majority() && !covers_majority(view);
+      list.path(outline_of(layout, island, layout.r + 20, 30), true,
+                majority ? pen.stroked(theme.accent, 2) : pen.dashed(theme.control, 1.8f, 6, 5));
       words += (words.empty() ? "" : "  |  ") +
-               (covers_majority(view) ? "?" : tr("{1} out of {2}", strength.here, strength.of));
+               (covers_majority(view)
+                    ? "?"
+                    : tr("{1} out of {2}", strength.tally.voters.have, strength.tally.voters.of));
     }
   } else {
     words = tr("cuts {1} and {2} from each other", node_label(parting.links.front().first),

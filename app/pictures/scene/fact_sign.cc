@@ -29,21 +29,6 @@ void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
 
 }  // namespace
 
-const Fact* find_fact(const std::deque<Fact>& facts, std::uint64_t id) {
-  if (facts.empty() || id < facts.front().id) return nullptr;
-  // The ids are nearly always consecutive, so try the direct position before searching.
-  const std::uint64_t place = id - facts.front().id;
-  if (place < facts.size() && facts[static_cast<std::size_t>(place)].id == id)
-    return &facts[static_cast<std::size_t>(place)];
-  const Fact& found = *std::prev(fact_after(facts, id));
-  return found.id == id ? &found : nullptr;
-}
-
-std::deque<Fact>::const_iterator fact_after(const std::deque<Fact>& facts, std::uint64_t id) {
-  return std::upper_bound(facts.begin(), facts.end(), id,
-                          [](std::uint64_t wanted, const Fact& fact) { return wanted < fact.id; });
-}
-
 MessageGlyph message_glyph(const Fact& fact, float r) {
   MessageGlyph glyph{.type = fact.message_type, .r = r};
   // A fact from a trace has no `content`. For a reply, `has_core` is set if its result is known.

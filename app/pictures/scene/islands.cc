@@ -6,6 +6,7 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -14,64 +15,6 @@ using words::tr;
 
 bool holds(const std::vector<NodeId>& nodes, NodeId id) {
   return std::find(nodes.begin(), nodes.end(), id) != nodes.end();
-}
-
-namespace {
-
-bool is_up(const sim::NodeView* node) {
-  return node != nullptr && node->state == sim::NodeState::kUp;
-}
-
-// True if the node is one of `nodes` and can answer.
-bool answers(const sim::ClusterView& view, const std::vector<NodeId>& nodes, NodeId id) {
-  return is_up(view.node(id)) && holds(nodes, id);
-}
-
-// The leader with the highest term among the nodes, or null.
-const sim::NodeView* leader_among(const sim::ClusterView& view, const std::vector<NodeId>& nodes) {
-  const sim::NodeView* best = nullptr;
-  for (const NodeId id : nodes) {
-    const sim::NodeView* node = view.node(id);
-    if (!is_up(node) || node->role != sim::RoleName::kLeader) continue;
-    if (best == nullptr || node->term > best->term) best = node;
-  }
-  return best;
-}
-
-}  // namespace
-
-std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
-  // Bit b of cut[a] is set if the link from node a to node b is cut.
-  std::array<std::uint32_t, sim::kMaxNodes + 1> cut{};
-  for (const sim::LinkView& link : view.links) {
-    const std::uint64_t from = link.from.node.value, to = link.to.node.value;
-    if (link.cut && from < cut.size() && to < cut.size()) cut[from] |= 1u << to;
-  }
-  const auto apart = [&](NodeId a, NodeId b) {
-    return a.value < cut.size() && b.value < cut.size() && (cut[a.value] >> b.value & 1) != 0 &&
-           (cut[b.value] >> a.value & 1) != 0;
-  };
-  std::vector<std::vector<NodeId>> out;
-  std::vector<NodeId> seen;
-  // Nearly always, no link is cut.
-  if (std::all_of(cut.begin(), cut.end(), [](std::uint32_t bits) { return bits == 0; })) {
-    for (const sim::NodeView& node : view.nodes) seen.push_back(node.id);
-    out.push_back(std::move(seen));
-    return out;
-  }
-  for (const sim::NodeView& first : view.nodes) {
-    if (holds(seen, first.id)) continue;
-    std::vector<NodeId> island = {first.id};
-    for (std::size_t i = 0; i < island.size(); ++i) {
-      for (const sim::NodeView& other : view.nodes) {
-        if (!holds(island, other.id) && !apart(island[i], other.id)) island.push_back(other.id);
-      }
-    }
-    std::sort(island.begin(), island.end());
-    seen.insert(seen.end(), island.begin(), island.end());
-    out.push_back(std::move(island));
-  }
-  return out;
 }
 
 namespace {
@@ -199,61 +142,13 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
   return out;
 }
 
-namespace {
-
-// Returns the configuration that these nodes use. Other nodes may use a different one during a
-// membership change, or if a partition has kept the change from reaching some nodes.
-const raft::ConfState* members_among(const sim::ClusterView& view,
-                                     const std::vector<NodeId>& nodes) {
-  if (const sim::NodeView* leader = leader_among(view, nodes)) return &leader->config;
-  const sim::NodeView* newest = nullptr;
-  for (const NodeId id : nodes) {
-    const sim::NodeView* node = view.node(id);
-    if (!is_up(node) || node->config.voters.empty()) continue;
-    if (newest == nullptr || node->applied > newest->applied) newest = node;
-  }
-  return newest != nullptr ? &newest->config : view.members();
-}
-
-}  // namespace
-
-Strength strength_of(const sim::ClusterView& view, const std::vector<NodeId>& nodes) {
-  Strength out;
-  const auto count = [&](const std::vector<NodeId>& voters) {
-    return static_cast<std::size_t>(std::count_if(
-        voters.begin(), voters.end(), [&](NodeId voter) { return answers(view, nodes, voter); }));
-  };
-  const raft::ConfState* members = members_among(view, nodes);
-  if (members == nullptr || members->voters.empty()) {
-    // A trace may omit the configuration. Then all known nodes count as voters.
-    out.here = count(nodes);
-    out.of = view.nodes.size();
-    out.majority = out.here > out.of / 2;
-    return out;
-  }
-  out.here = count(members->voters);
-  out.of = members->voters.size();
-  out.here_too = count(members->outgoing);
-  out.of_too = members->outgoing.size();
-  out.majority = out.here > out.of / 2 && (out.of_too == 0 || out.here_too > out.of_too / 2);
-  return out;
-}
-
 bool covers_majority(const sim::ClusterView& view) {
   return !view.nodes.empty() && view.nodes.front().unknown.majority;
 }
 
 bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node) {
-  if (node.role != sim::RoleName::kLeader || node.state != sim::NodeState::kUp) return false;
-  if (covers_majority(view)) return false;
-  // No node passes on a leader's messages, so it needs its own links, in both directions.
-  std::vector<NodeId> reached;
-  for (const sim::NodeView& other : view.nodes) reached.push_back(other.id);
-  for (const sim::LinkView& link : view.links) {
-    if (link.cut && link.from.node == node.id) std::erase(reached, link.to.node);
-    if (link.cut && link.to.node == node.id) std::erase(reached, link.from.node);
-  }
-  return !strength_of(view, reached).majority;
+  return analysis::is_up(node) && analysis::leads(node) && !covers_majority(view) &&
+         analysis::is_cut_off(view, node);
 }
 
 void draw_islands(const RingContext& c) {
@@ -270,15 +165,16 @@ void draw_islands(const RingContext& c) {
 namespace {
 
 std::string ruler_words(const sim::ClusterView& view, const Island& island, bool majority) {
-  const sim::NodeView* leader = leader_among(view, island.nodes);
+  const sim::NodeView* leader = analysis::leader_among(view, island.nodes);
   if (leader == nullptr) return tr(majority ? "nobody leads yet" : "nobody can be elected");
   const std::string name = node_label(leader->id);
   return majority ? tr("{1} leads term {2}", name, term_text(leader->term))
                   : tr("{1} still leads term {2}", name, term_text(leader->term));
 }
 
-// Draws the voters that are up on this island, then a dividing line, then the other voters.
-void draw_voters(const RingContext& c, const Island& island, const std::string& count, Point at) {
+// Draws the voters that count for this island, then a dividing line, then the other voters.
+void draw_voters(const RingContext& c, const Island& island, const analysis::Strength& strength,
+                 const std::string& count, Point at) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr) return;
   constexpr float kStep = 30, kR = 12;
@@ -293,7 +189,7 @@ void draw_voters(const RingContext& c, const Island& island, const std::string& 
   other.color = c.t.ink3;
   for (const bool here : {true, false}) {
     for (const NodeId voter : members->voters) {
-      if (answers(c.view, island.nodes, voter) != here) continue;
+      if (holds(strength.nodes, voter) != here) continue;
       c.list.circle(x, at.y, kR,
                     here ? Paint{.fill = c.t.accent} : c.pen().dashed(c.t.control, 1.3f, 3, 2.5f));
       c.list.text(x, at.y + 4.5f, node_label(voter), here ? name : other);
@@ -310,11 +206,12 @@ void draw_voters(const RingContext& c, const Island& island, const std::string& 
 
 void draw_island_words(const RingContext& c) {
   for (const Island& island : c.layout.islands) {
-    const Strength strength = strength_of(c.view, island.nodes);
-    std::string count = tr("{1} out of {2}", strength.here, strength.of);
-    if (strength.of_too > 0)
-      count = tr("{1} and {2}", count, tr("{1} out of {2}", strength.here_too, strength.of_too));
-    const std::string title = tr(strength.majority ? "Majority" : "No majority");
+    const analysis::Strength strength = analysis::strength_of(c.view, island.nodes);
+    std::string count = tr("{1} out of {2}", strength.tally.voters.have, strength.tally.voters.of);
+    if (strength.tally.outgoing.of > 0)
+      count = tr("{1} and {2}", count,
+                 tr("{1} out of {2}", strength.tally.outgoing.have, strength.tally.outgoing.of));
+    const std::string title = tr(strength.tally.is_majority() ? "Majority" : "No majority");
     Point at = island.words;
     if (covers_majority(c.view)) {
       // The lesson asks which island has a majority, so do not show the answer.
@@ -330,7 +227,8 @@ void draw_island_words(const RingContext& c) {
       std::string words = title + ", " + count;
       // With little room, only the island with a majority says so.
       const float room = c.input.stage.w / static_cast<float>(c.layout.islands.size());
-      if (c.list.width(words, style) + 8 > room) words = strength.majority ? title : count;
+      if (c.list.width(words, style) + 8 > room)
+        words = strength.tally.is_majority() ? title : count;
       const float half = c.list.width(words, style) / 2 + 4;
       const Box& stage = c.input.stage;
       at.x = std::max(std::min(at.x, stage.right() - half), stage.x + half);
@@ -342,11 +240,12 @@ void draw_island_words(const RingContext& c) {
     const float room = island.anchor == Anchor::kEnd ? at.x - c.input.stage.x - 12
                                                      : c.input.stage.right() - at.x - 12;
     const Style line{.size = 14, .color = c.t.ink2, .anchor = island.anchor};
-    c.list.text_within(at.x, at.y + 26, ruler_words(c.view, island, strength.majority), room, line);
+    c.list.text_within(at.x, at.y + 26, ruler_words(c.view, island, strength.tally.is_majority()),
+                       room, line);
     float y = at.y + 26;
-    if (!strength.majority && leader_among(c.view, island.nodes) != nullptr)
+    if (!strength.tally.is_majority() && analysis::leader_among(c.view, island.nodes) != nullptr)
       c.list.text(at.x, y += 20, tr("and can commit nothing"), line);
-    draw_voters(c, island, count, {at.x, y + 30});
+    draw_voters(c, island, strength, count, {at.x, y + 30});
     std::size_t waiting = 0;
     for (const sim::RequestView& request : c.view.requests)
       waiting += request.outcome == sim::Outcome::kPending && holds(island.nodes, request.asked);

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/nodes.h"
 
 namespace scene {
 
@@ -25,8 +26,7 @@ Leadership leadership_of(const sim::ClusterView& view) {
 std::string leader_names(const sim::ClusterView& view, sim::NodeId except) {
   std::string names;
   for (const sim::NodeView& node : view.nodes) {
-    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (!runs || node.role != sim::RoleName::kLeader || node.id == except) continue;
+    if (!analysis::leads(node) || node.unknown.running || node.id == except) continue;
     names += (names.empty() ? "" : " ") + node_label(node.id);
   }
   return names;

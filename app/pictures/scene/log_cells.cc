@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -46,36 +47,6 @@ void draw_hatching(const Pen& pen, Box box, Color color) {
   pen.list.pop_clip();
 }
 
-// True if a leader of a later term lacks the committed entry, which takes a broken rule. That
-// leader spreads its own log, so the commit no longer decides which entry stays.
-bool overrules(const sim::NodeView* leader, const sim::CommittedTerms& committed,
-               raft::Index index) {
-  if (leader == nullptr || leader->log == nullptr || index < leader->first) return false;
-  if (leader->term <= committed.newest()) return false;
-  if (index > leader->last) return true;
-  const raft::EntryPtr theirs = leader->log->entry(index);
-  return theirs != nullptr && theirs->term != committed.at(index);
-}
-
-void find_conflict(const sim::NodeView& node, raft::Index index, const sim::NodeView* leader,
-                   CellView& cell) {
-  const raft::Term committed = node.committed == nullptr ? raft::Term{} : node.committed->at(index);
-  if (committed.value != 0 && !overrules(leader, *node.committed, index)) {
-    cell.doomed = committed != cell.term;
-    if (cell.doomed) cell.state = CellState::kConflict;
-    return;
-  }
-  if (leader == nullptr || leader->id == node.id || leader->log == nullptr) return;
-  // A deposed leader cannot replace newer entries. Skip this test if that leader's term is unknown.
-  if (leader->term < std::min(cell.term, node.term) && !leader->unknown.term) return;
-  // Past the end of the leader's log there is nothing to compare the entry with.
-  if (index < leader->first || index > leader->last) return;
-  const raft::EntryPtr theirs = leader->log->entry(index);
-  if (theirs == nullptr || theirs->term.value == 0 || theirs->term == cell.term) return;
-  cell.state = CellState::kConflict;
-  cell.doomed = leader->commit >= index;
-}
-
 void hatch_cell(const Pen& pen, Box box, CellView cell) {
   const bool filled = cell.state == CellState::kCommitted || cell.state == CellState::kApplied;
   hatch_term(pen, box, cell.term, filled ? TermGround::kFilled : TermGround::kOutlined);
@@ -92,9 +63,11 @@ CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::No
   // A trace may show that a log has an entry, but not its term.
   if (entry == nullptr && !node.unknown.disk) return {};
   CellView cell{CellState::kDurable, entry == nullptr ? raft::Term{} : entry->term};
-  if (node.foretells && index > node.commit.value && cell.term.value > 0)
-    find_conflict(node, {index}, leader, cell);
-  if (cell.state == CellState::kConflict) return cell;
+  if (node.foretells && index > node.commit.value && cell.term.value > 0) {
+    const analysis::Threat threat = analysis::threat_to(node, {index}, leader);
+    if (threat != analysis::Threat::kNone)
+      return {CellState::kConflict, cell.term, threat == analysis::Threat::kDoomed};
+  }
   if (node.unknown.durable || node.unknown.commit.is_covered()) {
     cell.state = CellState::kHeld;
     if (index <= node.commit.value) cell.state = CellState::kCommitted;

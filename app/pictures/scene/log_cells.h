@@ -16,7 +16,7 @@ enum class CellState : std::uint8_t {
   kCommitted,  // as far as this node knows
   kApplied,
   kHeld,      // in the log, but it is unknown whether the disk has it
-  kConflict,  // differs from the committed entry, or from a newer leader's entry, at this index
+  kConflict,  // here or earlier, the log differs from the committed one, or from a newer leader's
 };
 
 struct CellView {

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -186,7 +187,7 @@ VotePips vote_pips(const sim::NodeView& node) {
   pips.refused = among_voters(node.votes.rejected);
   const std::size_t voters = node.config.voters.size();
   pips.unknown = voters > pips.granted + pips.refused ? voters - pips.granted - pips.refused : 0;
-  pips.quorum = node.unknown.majority ? 0 : voters / 2 + 1;
+  pips.quorum = node.unknown.majority ? 0 : analysis::majority_of(voters);
   return pips;
 }
 
@@ -204,6 +205,7 @@ words::Phrase role_words(const sim::NodeView& node) {
   }
   if (node.unknown.role) return phrase("role unknown");
   if (node.role == RoleName::kNone) return phrase("not a member");
+  if (node.unknown.running && node.role != RoleName::kFollower) return phrase("silent {1}", role);
   return role;
 }
 

@@ -7,6 +7,7 @@
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/pictures/scene/seats.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -376,7 +377,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.places[view.nodes[i].id] = {g.centre.x + units[i].x * g.rx, g.centre.y + units[i].y * g.ry};
   }
   if (simple) {
-    const auto groups = islands_of(view);
+    const auto groups = analysis::islands_of(view);
     // The islands lie below the stage's controls and above the narration.
     const float head = small ? 50 : 56, foot = small ? 44 : 62;
     const Box land{stage.x, stage.y + head, stage.w, stage.h - head - foot};

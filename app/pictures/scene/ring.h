@@ -119,9 +119,5 @@ std::string endpoint_name(const sim::Endpoint& endpoint);
 // Returns the node's name, such as "n3". For node 0, returns "none" in the user's language.
 std::string node_label(NodeId node);
 bool is_reply_type(std::string_view type);
-// True for a heartbeat and for its reply.
-inline bool is_heartbeat_type(std::string_view type) {
-  return type == "heartbeat" || type == "heartbeat-reply";
-}
 
 }  // namespace scene

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -66,7 +67,7 @@ Point label_place(const RingContext& c, NodeId node, float width) {
 
 RingLayout layout_bare_ring(const sim::ClusterView& view, Box stage, bool islands) {
   if (is_multitude(view)) return layout_multitude(view, stage);
-  const auto groups = islands ? islands_of(view) : std::vector<std::vector<NodeId>>{};
+  const auto groups = islands ? analysis::islands_of(view) : std::vector<std::vector<NodeId>>{};
   RingLayout g;
   g.bare = true;
   // Start large, and shrink the nodes until the messages have room between them.

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
@@ -153,7 +154,8 @@ void draw_simple_card(const RingContext& c, const sim::NodeView& node) {
                     [](const sim::NodeView& one) { return one.unknown.vote.is_covered(); });
     const bool as_then =
         !covered && (!told || of == c.view.config.nodes) && c.view.term == node.term;
-    if (votes > of / 2 && as_then) second = tr("{1} of {2} voted for it", votes, of);
+    if (votes >= analysis::majority_of(of) && as_then)
+      second = tr("{1} of {2} voted for it", votes, of);
   } else if (node.trap) {
     second = tr("will crash at its moment");
   } else if (node.state == NodeState::kDown && !node.unknown.disk) {

@@ -5,6 +5,8 @@
 
 #include "app/pictures/scene/ring_parts.h"
 
+#include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
@@ -142,13 +144,6 @@ std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
   return way;
 }
 
-const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to) {
-  for (const sim::LinkView& link : view.links) {
-    if (link.from == sim::Endpoint{from, 0} && link.to == sim::Endpoint{to, 0}) return &link;
-  }
-  return nullptr;
-}
-
 float side_of(Point a, Point b, Point p) {
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
@@ -260,7 +255,7 @@ void draw_links(const RingContext& c) {
       const NodeId a = c.view.nodes[i].id, b = c.view.nodes[j].id;
       const Lane mesh = lane(c.layout.places.at(a), c.layout.places.at(b), rim, 0);
       const Color color = c.t.mesh.faded(0.75f);
-      const sim::LinkView* there = link_of(c.view, a, b);
+      const sim::LinkView* there = analysis::link_of(c.view, {a}, {b});
       const bool lossy = there != nullptr && there->quality.loss.numerator > 0;
       const auto parts_them = [&](const Island& one) {
         return holds(one.nodes, a) != holds(one.nodes, b);
@@ -285,7 +280,7 @@ void draw_links(const RingContext& c) {
             lane(c.layout.places.at(from), c.layout.places.at(to), rim, c.layout.lane_offset);
         const Target target{.kind = Target::Kind::kLink, .from = from, .to = to};
         c.hits.push_back({target, true, way.from, way.to, 5.6f});
-        const sim::LinkView* link = link_of(c.view, from, to);
+        const sim::LinkView* link = analysis::link_of(c.view, {from}, {to});
         const bool marked = (c.input.hovered == target || c.input.selected == target);
         if (marked) c.list.line(way.from, way.to, c.pen().stroked(c.t.accent.faded(0.7f), 1.5f));
         if (link != nullptr && link->cut && !parted(c.view, from, to) && c.layout.islands.empty()) {
@@ -346,7 +341,8 @@ class Traffic {
       if (c.input.jumps) share = std::floor(share * 10) / 10;
       if (message.fate == sim::Fate::kLostOnWay) share *= kLostShare;
       flying_.push_back({&message, *road, share});
-      if (!is_heartbeat_type(message.type)) newest_ = &message;  // messages are sorted by id
+      if (!analysis::is_heartbeat_type(message.type))
+        newest_ = &message;  // messages are sorted by id
     }
     for (Road& road : roads_) {
       const float length =

@@ -34,8 +34,6 @@ float side_of(Point a, Point b, Point p);
 // Returns the convex hull of circles around the nodes. Each circle has `corners` points.
 std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
                               int corners);
-// Returns null if the view has no such link.
-const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to);
 // The baseline of the first line of text beside the node.
 float card_baseline(const RingContext& c, NodeId node);
 // Returns a text such as "2 requests wait".

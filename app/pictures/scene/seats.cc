@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/reach.h"
 #include "raft/conf_change.h"
 
 namespace scene {
@@ -26,13 +27,9 @@ const sim::NodeView* seeking_votes(const sim::ClusterView& view) {
 // Returns the nodes that count for a majority now.
 std::vector<NodeId> counting(const sim::ClusterView& view) {
   if (const sim::NodeView* asking = seeking_votes(view)) return asking->votes.granted;
-  std::vector<NodeId> nodes;
-  for (const std::vector<NodeId>& island : islands_of(view)) {
-    if (view.leader == raft::kNoNode ? island.size() > nodes.size() : holds(island, view.leader))
-      nodes = island;
-  }
-  std::erase_if(nodes, [&](NodeId id) { return view.node(id)->state != sim::NodeState::kUp; });
-  return nodes;
+  std::vector<NodeId> all;
+  for (const sim::NodeView& node : view.nodes) all.push_back(node.id);
+  return analysis::strength_of(view, all).nodes;
 }
 
 // Returns the changes that the leader has appended, but not applied yet.
@@ -102,7 +99,7 @@ void draw_seat_row(const Pen& pen, const std::vector<Seat>& row, bool majority, 
   for (std::size_t i = 0; i < row.size(); ++i) {
     draw_member(pen, row[i], {x + kSeatStep * r / 2, left.y}, r, true);
     x += kSeatStep * r;
-    if (!majority || i != row.size() / 2) continue;
+    if (!majority || i + 1 != analysis::majority_of(row.size())) continue;
     const float bar = x + kMajorityBar * r / 2;
     pen.list.line({bar, left.y - 1.3F * r}, {bar, left.y + 1.3F * r},
                   {.stroke = pen.t.ink, .width = 0.18F * r});

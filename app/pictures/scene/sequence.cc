@@ -6,6 +6,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -147,7 +148,7 @@ class Picture {
     float label_end = g_.plot.x - 100;
     for (const Mark& mark : in_.model->commands()) {
       if (mark.at > to_) break;
-      const sim::Fact* fact = find_fact(*in_.facts, mark.fact);
+      const sim::Fact* fact = analysis::find_fact(*in_.facts, mark.fact);
       if (fact == nullptr) continue;
       const float at = x(mark.at);
       if (at < g_.plot.x - 1) continue;
@@ -492,7 +493,7 @@ class Picture {
       if (mark->kind == FactKind::kStart || mark->kind == FactKind::kApply) continue;
       const bool shown = chosen(mark->fact) || zoom() >= shown_from(mark->kind);
       if (!shown && mark->kind != FactKind::kRole) continue;
-      const sim::Fact* fact = find_fact(*in_.facts, mark->fact);
+      const sim::Fact* fact = analysis::find_fact(*in_.facts, mark->fact);
       if (fact == nullptr || hidden(*fact)) continue;
       const bool leads = fact->kind == FactKind::kRole && fact->core.role == raft::Role::kLeader;
       if (!shown && !leads) continue;
@@ -613,7 +614,7 @@ class Picture {
   // Marks the selected fact on its node's line.
   void draw_chosen() {
     if (in_.selected.kind != Target::Kind::kFact) return;
-    const sim::Fact* fact = find_fact(*in_.facts, in_.selected.fact);
+    const sim::Fact* fact = analysis::find_fact(*in_.facts, in_.selected.fact);
     if (fact == nullptr) return;
     const float* line = row(fact->node);
     if (line == nullptr) return;

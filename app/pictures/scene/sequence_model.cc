@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace scene {
 namespace {
@@ -70,7 +72,7 @@ void SequenceModel::take_message(const sim::Fact& fact) {
     arrow.to = fact.to.node;
     arrow.sent = arrow.ended = fact.at;
     arrow.term = fact.content ? fact.content->term : fact.core.term;
-    arrow.heartbeat = is_heartbeat_type(fact.message_type);
+    arrow.heartbeat = analysis::is_heartbeat_type(fact.message_type);
     arrow.answer = is_reply_type(fact.message_type);
     const MessageGlyph glyph = message_glyph(fact, 1);
     arrow.type = glyph.type;
@@ -96,7 +98,7 @@ void SequenceModel::take(const sim::Fact& fact) {
   take_message(fact);
   if (fact.kind == FactKind::kCommand) commands_.push_back({fact.id, fact.at, {}, fact.kind});
   if (is_mark(fact)) marks_.push_back({fact.id, fact.at, fact.node, fact.kind});
-  const bool quiet = is_heartbeat_type(fact.message_type) ||
+  const bool quiet = analysis::is_heartbeat_type(fact.message_type) ||
                      (fact.kind == FactKind::kNote && !is_mark(fact)) ||
                      fact.kind == FactKind::kDuplicate;
   if (!quiet && (busy_.empty() || busy_.back() < fact.at)) {
@@ -190,7 +192,7 @@ void SequenceModel::update(const std::deque<sim::Fact>& facts) {
   }
   if (facts.empty()) return;
   first_ = facts.front().at;
-  for (auto fact = fact_after(facts, last_); fact != facts.end(); ++fact) take(*fact);
+  for (auto fact = analysis::fact_after(facts, last_); fact != facts.end(); ++fact) take(*fact);
   last_ = facts.back().id;
   forget(facts);
 }

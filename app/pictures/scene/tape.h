@@ -8,6 +8,10 @@
 #include "app/pictures/scene/glyphs.h"
 #include "app/simulation/cluster/time.h"
 
+namespace analysis {
+enum class Repair : std::uint8_t;
+}
+
 namespace scene {
 
 struct TapeBand {
@@ -38,8 +42,9 @@ enum class TapeMark : std::uint8_t {
 struct TapeEvent {
   sim::Instant at;
   TapeMark mark = TapeMark::kWrite;
-  raft::NodeId node{};  // the node that its words name, if any
-  std::string text{};   // of a bookmark, a caption or a stop; a broken property; a client
+  raft::NodeId node{};        // the node that its words name, if any
+  std::string text{};         // of a bookmark, a caption or a stop; a broken property; a client
+  analysis::Repair repair{};  // of a kHeal
 };
 
 // A branch other than the current one. It is drawn as a thin lane from its fork to its end.

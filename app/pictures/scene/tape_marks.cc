@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -11,6 +12,13 @@ namespace {
 constexpr float kSignWidth = 16;
 // A mark that would stand further from its moment is left out. The tape's tooltip still names it.
 constexpr float kMostShift = 3 * kSignWidth;
+
+std::string repair_label(analysis::Repair repair) {
+  using words::tr;
+  if (repair == analysis::Repair::kRestoredAll) return tr("healed");
+  if (repair == analysis::Repair::kRestoredSome) return tr("partly healed");
+  return repair == analysis::Repair::kReleased ? tr("messages released") : tr("nothing to heal");
+}
 
 std::string mark_words(const TapeEvent& event) {
   using words::tr;
@@ -29,7 +37,7 @@ std::string mark_words(const TapeEvent& event) {
     case TapeMark::kCut:
       return event.node == raft::kNoNode ? tr("links cut") : tr("{1} is cut off", node);
     case TapeMark::kHeal:
-      return tr("healed");
+      return repair_label(event.repair);
     case TapeMark::kCompaction:
       return tr("{1} compacts", node);
     case TapeMark::kSnapshotSent:

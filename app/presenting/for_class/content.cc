@@ -5,6 +5,7 @@
 
 #include "app/pictures/scene/islands.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
 
@@ -114,13 +115,14 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
 
 void add_network(const Stage& stage, Content& content) {
   const sim::ClusterView& view = stage.view();
-  for (std::vector<raft::NodeId>& nodes : scene::islands_of(view)) {
-    const scene::Strength strength = scene::strength_of(view, nodes);
-    class_picture::Island island{std::move(nodes), strength.here,
-                                 strength.of_too == 0 ? strength.of : 0};
+  for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
+    const analysis::Strength strength = analysis::strength_of(view, nodes);
+    class_picture::Island island{std::move(nodes), strength.tally.voters.have,
+                                 strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
     // With two lists of voters, this verdict is what a question asks for.
-    const bool answers = strength.of_too != 0 && stage.covers().hides(lesson::Coverable::kForecast);
-    if (!scene::covers_majority(view) && !answers) island.majority = strength.majority;
+    const bool answers =
+        strength.tally.outgoing.of != 0 && stage.covers().hides(lesson::Coverable::kForecast);
+    if (!scene::covers_majority(view) && !answers) island.majority = strength.tally.is_majority();
     content.islands.push_back(std::move(island));
   }
   for (const sim::LinkView& link : view.links) {

@@ -37,4 +37,7 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, const Subject& subject, class_picture::Content& content);
 
+// True if the fact can be a headline. The picture shows a lost message by itself.
+bool is_news(const sim::Fact& fact);
+
 }  // namespace presenting

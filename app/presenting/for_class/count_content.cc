@@ -4,6 +4,8 @@
 
 #include "app/pictures/scene/islands.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/majority.h"
 
 namespace presenting {
 namespace {
@@ -15,16 +17,17 @@ using words::phrase;
 void add_for_voters(const sim::ClusterView& view, const raft::ConfState& members, Count count,
                     const std::function<bool(raft::NodeId)>& counts, std::vector<Count>& all) {
   count.shows_majority = !scene::covers_majority(view);
+  const analysis::Tally tally = analysis::tally(members, counts);
   for (const bool outgoing : {true, false}) {
-    const std::vector<raft::NodeId>& voters = outgoing ? members.outgoing : members.voters;
-    if (voters.empty()) continue;
+    const analysis::Count& half = outgoing ? tally.outgoing : tally.voters;
+    if (half.of == 0) continue;
     if (!members.outgoing.empty() && count.index == 0)
       count.what = outgoing ? phrase("votes, old list") : phrase("votes, new list");
     if (!members.outgoing.empty() && count.index != 0)
       count.what = outgoing ? phrase("copies, old list") : phrase("copies, new list");
     count.outgoing = outgoing;
-    count.of = voters.size();
-    count.have = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), counts));
+    count.of = half.of;
+    count.have = half.have;
     all.push_back(count);
   }
 }
@@ -103,26 +106,18 @@ words::Phrase copies_words(const sim::ClusterView& view, EntryId counted) {
   return unique && !command.empty() ? phrase("copies of {1}", command) : words::Phrase();
 }
 
-void count_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count>& counts) {
+void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count>& counts) {
   if (counted.index == 0 || counted.term.value == 0 || view.members() == nullptr) return;
   // Nobody can see which entry a snapshot has taken in.
   const auto is_unclear = [&](const sim::NodeView& node) {
     return node.unknown.last || node.unknown.durable || node.first.value > counted.index;
   };
-  const auto has_it = [&](const sim::NodeView& node) {
-    const raft::EntryPtr entry = entry_of(node, counted.index);
-    return entry != nullptr && entry->term == counted.term;
-  };
-  if (std::any_of(view.nodes.begin(), view.nodes.end(), is_unclear) ||
-      std::none_of(view.nodes.begin(), view.nodes.end(), has_it))
-    return;
+  const analysis::Holders holders = analysis::holders_of(view, {{counted.index}, counted.term});
+  if (holders.all.empty() || std::any_of(view.nodes.begin(), view.nodes.end(), is_unclear)) return;
   const Count count{
       .what = copies_words(view, counted), .index = counted.index, .term = counted.term};
   if (count.what.empty()) return;
-  const auto stores_it = [&](raft::NodeId id) {
-    const sim::NodeView* node = view.node(id);
-    return node != nullptr && has_it(*node) && node->durable.value >= counted.index;
-  };
+  const auto stores_it = [&](raft::NodeId id) { return analysis::lists(holders.stored, id); };
   add_for_voters(view, *view.members(), count, stores_it, counts);
 }
 
@@ -130,7 +125,8 @@ EntryId oldest_open_entry(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader == nullptr || leader->unknown.commit || leader->commit >= leader->last) return {};
   // A new leader's commit index may lag behind what is known to be committed.
-  return view.commit >= leader->last ? EntryId{} : entry_at(view, view.commit.value + 1);
+  const raft::Index committed = analysis::committed_index(view);
+  return committed >= leader->last ? EntryId{} : entry_at(view, committed.value + 1);
 }
 
 }  // namespace
@@ -151,12 +147,12 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
   // In a script, each island shows its own size.
   const bool has_copies = !ring && (subject.is_free_play() || content.islands.size() == 1);
   if (has_copies && !subject.pointed.entries.empty())
-    count_copies(view, subject.counted, content.counts);
+    add_copies(view, subject.counted, content.counts);
   if (content.counts.empty()) count_candidates(view, content);
   if (content.counts.empty() && subject.counts_winner) count_winner(stage, content);
   if (content.counts.empty() && has_copies)
-    count_copies(view, subject.counts_oldest ? oldest_open_entry(view) : subject.counted,
-                 content.counts);
+    add_copies(view, subject.counts_oldest ? oldest_open_entry(view) : subject.counted,
+               content.counts);
 }
 
 }  // namespace presenting

@@ -6,6 +6,7 @@
 #include "app/explaining/explain/rule_behind.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/changes.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -18,20 +19,6 @@ using sim::FactKind;
 constexpr double kHeadlineSeconds = 1.5;
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
-
-// The lecturer's actions come first, then a new leader, an election and a commit. 0: no headline.
-int rank_of(const sim::Fact& fact) {
-  const int weight = fact.kind == FactKind::kDrop ? 0 : explain::weight(fact);
-  if (weight == 0) return 0;
-  if (fact.kind == FactKind::kCrash || fact.kind == FactKind::kRestart ||
-      fact.kind == FactKind::kHalt || fact.kind == FactKind::kPause ||
-      fact.kind == FactKind::kResume)
-    return 50 + weight;
-  if (fact.kind == FactKind::kCommand) return 45;
-  if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return 40;
-  if (fact.kind == FactKind::kRole && fact.role != raft::Role::kFollower) return 30;
-  return fact.kind == FactKind::kCommit && fact.role == raft::Role::kLeader ? 20 : weight;
-}
 
 class_picture::Highlight cell_of(const sim::Fact& fact) {
   if (fact.kind == FactKind::kCommit)
@@ -60,6 +47,11 @@ std::string as_sentence(const std::string& text) {
 
 }  // namespace
 
+bool is_news(const sim::Fact& fact) {
+  const analysis::Change change = analysis::change_of(fact);
+  return is_notable(change) && change != analysis::Change::kLoss;
+}
+
 void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
   const sim::Position now = stage.view().position;
   const bool runs = setting.ticks_per_second > 0 && shown_ && now.events >= looked_to_;
@@ -69,7 +61,9 @@ void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
   const sim::Fact* best = nullptr;
   last_fact(stage, [&](const sim::Fact& fact) {
     if (runs ? fact.event <= looked_to_ : best != nullptr && fact.event != best->event) return true;
-    if (rank_of(fact) > (best == nullptr ? 0 : rank_of(*best))) best = &fact;
+    if (is_news(fact) &&
+        (best == nullptr || analysis::change_of(fact) > analysis::change_of(*best)))
+      best = &fact;
     return false;
   });
   std::uint64_t since = best == nullptr ? 0 : best->event;

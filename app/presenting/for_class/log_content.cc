@@ -4,6 +4,7 @@
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
@@ -116,8 +117,7 @@ std::optional<std::string> command_of(const raft::Entry& entry) {
 }
 
 raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index) {
-  if (node.log == nullptr || index < node.first.value || index > node.last.value) return nullptr;
-  return node.log->entry({index});
+  return analysis::entry_at(node, {index});
 }
 
 bool has_drawn_logs(const sim::ClusterView& view) {

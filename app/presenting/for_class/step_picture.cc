@@ -6,6 +6,7 @@
 #include "app/explaining/why/answer.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace presenting {
 namespace {
@@ -30,7 +31,7 @@ class_picture::Highlight refused_entry(const Stage& stage, const sim::Fact& refu
     if (cause->kind == sim::FactKind::kReceive && append != nullptr &&
         append->type == raft::MessageType::kAppend && cause->node == refusal.from.node)
       return {append->index.value, append->index.value, cause->node};
-    cause = scene::find_fact(stage.facts(), cause->cause);
+    cause = analysis::find_fact(stage.facts(), cause->cause);
   }
   return {};
 }
@@ -57,7 +58,7 @@ MarkedMessage message_of_step(const Stage& stage) {
 
 MarkedMessage message_of_answer(const Stage& stage, const why::Answer& answer) {
   for (auto cause = answer.events.rbegin(); cause != answer.events.rend(); ++cause) {
-    const sim::Fact* fact = scene::find_fact(stage.facts(), cause->fact);
+    const sim::Fact* fact = analysis::find_fact(stage.facts(), cause->fact);
     if (fact != nullptr && is_between_nodes(*fact))
       return {fact->message, fact->from.node, fact->to.node};
   }

@@ -2,4 +2,4 @@ raftarium_library(fact_words
   difference.cc
   narrate.cc
   note.cc)
-target_link_libraries(fact_words PUBLIC words sim)
+target_link_libraries(fact_words PUBLIC analysis words sim)

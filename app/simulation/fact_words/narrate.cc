@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/fact_words/difference.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/lists.h"
@@ -60,11 +61,6 @@ Phrase configured(const raft::ConfState& config) {
   return out;
 }
 
-bool refuses_change(raft::Reason reason) {
-  return reason == raft::Reason::kPendingConfChange || reason == raft::Reason::kStillJoint ||
-         reason == raft::Reason::kNotJoint;
-}
-
 Phrase changed_role(const Fact& fact) {
   switch (fact.core.role) {
     case raft::Role::kLeader:
@@ -105,8 +101,8 @@ Phrase decided(const raft::Event& event) {
                  ? phrase("does not hand leadership to {1}", event.peer)
                  : phrase("ignores a message of {1}", event.peer);
     case EventKind::kProposalDropped:
-      return refuses_change(event.reason) ? phrase("refuses the change of members")
-                                          : phrase("does not take a proposal");
+      return analysis::refuses_change(event.reason) ? phrase("refuses the change of members")
+                                                    : phrase("does not take a proposal");
     case EventKind::kTransferStarted:
       return phrase("hands leadership to {1}", event.peer);
     case EventKind::kTransferAborted:
@@ -282,18 +278,6 @@ Narration narrate(const Fact& fact) {
     out.reason = Phrase::of_key(fact.text);
   }
   return out;
-}
-
-bool is_repeated(const Fact& fact) {
-  const auto* note = std::get_if<kv::Note>(&fact.detail);
-  return note != nullptr && note->repeated;
-}
-
-bool is_refusal(const Fact& fact) {
-  if (fact.kind != FactKind::kNote) return false;
-  if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return is_refusal(*note);
-  return refuses_change(fact.core.reason) || fact.core.reason == raft::Reason::kNotPromotable ||
-         fact.core.reason == raft::Reason::kFormerLease;
 }
 
 std::string trace_text(const Fact& fact) {

@@ -24,11 +24,6 @@ std::string english_sentence(const sim::Fact& fact);
 // Joins a subject ("n4") and the rest of the sentence ("grants n3 its vote").
 Narration subject_and_deed(const Phrase& who, Phrase did);
 
-// True if the fact reports that a user's request was not carried out.
-bool is_refusal(const sim::Fact& fact);
-// True if the user's program has given the same refusal before, since it last started.
-bool is_repeated(const sim::Fact& fact);
-
 // Returns the English text that a trace stores with a fact, such as the command "put x=1" or the
 // reason why a message was lost.
 std::string trace_text(const sim::Fact& fact);

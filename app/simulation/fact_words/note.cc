@@ -113,22 +113,6 @@ Phrase note_words(const kv::Note& note) {
   return {};
 }
 
-bool is_refusal(const kv::Note& note) {
-  switch (note.kind) {
-    case NoteKind::kLeadsAlready:
-    case NoteKind::kHandsOverAlready:
-    case NoteKind::kForgetsNobody:
-    case NoteKind::kDoesNotCompact:
-    case NoteKind::kDoesNotChange:
-    case NoteKind::kDoesNotInstall:
-    case NoteKind::kRefuses:
-    case NoteKind::kHasNoCall:
-      return true;
-    default:
-      return false;
-  }
-}
-
 Phrase loss_words(sim::Loss loss) {
   switch (loss) {
     case sim::Loss::kCut:

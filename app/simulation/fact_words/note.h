@@ -8,7 +8,6 @@ namespace words {
 
 // Describes what a node did, without its name: "makes a snapshot of its state at entry 7".
 Phrase note_words(const kv::Note& note);
-bool is_refusal(const kv::Note& note);
 
 // Says why a message was lost: "the link is cut".
 Phrase loss_words(sim::Loss loss);

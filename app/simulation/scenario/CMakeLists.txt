@@ -19,4 +19,4 @@ raftarium_library(scenario
   syntax_nodes.cc
   syntax_requests.cc
   text.cc)
-target_link_libraries(scenario PUBLIC characters check sim)
+target_link_libraries(scenario PUBLIC analysis characters check sim)

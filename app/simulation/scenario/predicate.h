@@ -95,12 +95,10 @@ std::string explain(const Predicate& predicate, const sim::ClusterView& view);
 std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& predicate);
 // Counts the snapshot transfers begun from one node to another. Node 0 means any node.
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to);
-// Counts the nodes whose disks hold the entry, in the log or in a snapshot. With term 0, counts the
-// entry at this index that the most disks hold.
-std::uint64_t disks_with(const sim::ClusterView& view, raft::Index index, raft::Term term);
-// Counts the other nodes whose links to and from this node are not cut.
-std::uint64_t peers_of(const sim::ClusterView& view, NodeId node);
-// Returns the term of the entry that some node has committed at this index, or 0.
-raft::Term committed_term(const sim::ClusterView& view, raft::Index index);
+// For `disks`: counts the nodes whose disks hold the entry, in the log or in a snapshot. With term
+// 0, counts the entry at this index that the most disks hold.
+std::uint64_t count_disks(const sim::ClusterView& view, raft::Index index, raft::Term term);
+// For `peers`: counts the other nodes whose links to and from this node are not cut.
+std::uint64_t count_peers(const sim::ClusterView& view, NodeId node);
 
 }  // namespace scenario

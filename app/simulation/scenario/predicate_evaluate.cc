@@ -3,6 +3,8 @@
 #include <set>
 #include <tuple>
 
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
@@ -136,14 +138,15 @@ struct Evaluator {
     return compare(snapshots_begun(view, p.from, p.to), p.comparison, p.value);
   }
   bool operator()(const DisksAre& p) const {
-    return compare(disks_with(view, p.index, p.term), p.comparison, p.value);
+    return compare(count_disks(view, p.index, p.term), p.comparison, p.value);
   }
   bool operator()(const IsCommitted& p) const {
-    const raft::Term term = committed_term(view, p.index);
+    const raft::Term term = analysis::committed_term(view, p.index);
     return term.value != 0 && (p.term.value == 0 || p.term == term);
   }
   bool operator()(const PeersAre& p) const {
-    return view.node(p.node) != nullptr && compare(peers_of(view, p.node), p.comparison, p.value);
+    return view.node(p.node) != nullptr &&
+           compare(count_peers(view, p.node), p.comparison, p.value);
   }
   bool operator()(const VotersAre& p) const {
     const raft::ConfState* config = view.members();
@@ -231,40 +234,20 @@ std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId 
   return count;
 }
 
-raft::Term committed_term(const sim::ClusterView& view, raft::Index index) {
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.committed != nullptr) return node.committed->at(index);
-    // A trace has only the nodes' own commit indexes.
-    if (node.log == nullptr || index < node.first || index > std::min(node.commit, node.last))
-      continue;
-    if (const raft::EntryPtr entry = node.log->entry(index)) return entry->term;
-  }
-  return {};
-}
-
-std::uint64_t peers_of(const sim::ClusterView& view, NodeId node) {
+std::uint64_t count_peers(const sim::ClusterView& view, NodeId node) {
   const auto is_peer = [&](const sim::NodeView& other) {
-    const auto cuts = [&](const sim::LinkView& link) {
-      return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(node, other.id);
-    };
-    return other.id != node && std::none_of(view.links.begin(), view.links.end(), cuts);
+    return other.id != node && !analysis::has_cut(view, node, other.id);
   };
   return static_cast<std::uint64_t>(std::count_if(view.nodes.begin(), view.nodes.end(), is_peer));
 }
 
-std::uint64_t disks_with(const sim::ClusterView& view, raft::Index index, raft::Term term) {
-  std::map<raft::Term, std::uint64_t> disks;
+std::uint64_t count_disks(const sim::ClusterView& view, raft::Index index, raft::Term term) {
+  if (term.value != 0) return analysis::holders_of(view, {index, term}).stored.size();
+  std::size_t most = 0;
   for (const sim::NodeView& node : view.nodes) {
-    if (node.log == nullptr || index > std::min(node.durable, node.last)) continue;
-    if (index < node.first) {
-      ++disks[committed_term(view, index)];
-    } else if (const raft::EntryPtr entry = node.log->entry(index)) {
-      ++disks[entry->term];
-    }
+    const analysis::EntryId own{index, analysis::term_at(view, node, index)};
+    most = std::max(most, analysis::holders_of(view, own).stored.size());
   }
-  if (term.value != 0) return disks[term];
-  std::uint64_t most = 0;
-  for (const auto& [held, count] : disks) most = std::max(most, count);
   return most;
 }
 

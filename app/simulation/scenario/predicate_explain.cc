@@ -1,6 +1,7 @@
 // Describes the values that a predicate tests. A failed `expect` prints them after "but".
 #include <set>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
@@ -132,11 +133,11 @@ struct Explainer {
            " begun there";
   }
   std::string operator()(const DisksAre& p) const {
-    const std::uint64_t disks = disks_with(view, p.index, p.term);
+    const std::uint64_t disks = count_disks(view, p.index, p.term);
     return "it is on " + std::to_string(disks) + (disks == 1 ? " disk" : " disks");
   }
   std::string operator()(const IsCommitted& p) const {
-    const raft::Term term = committed_term(view, p.index);
+    const raft::Term term = analysis::committed_term(view, p.index);
     const std::string place = "index " + std::to_string(p.index.value);
     return term.value == 0
                ? "nothing is committed at " + place
@@ -144,7 +145,7 @@ struct Explainer {
   }
   std::string operator()(const PeersAre& p) const {
     return view.node(p.node) == nullptr ? "there is no such node"
-                                        : "it reaches " + std::to_string(peers_of(view, p.node));
+                                        : "it reaches " + std::to_string(count_peers(view, p.node));
   }
   std::string operator()(const VotersAre&) const {
     const raft::ConfState* config = view.members();

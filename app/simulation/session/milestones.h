@@ -1,11 +1,11 @@
-// Finds a run's milestones (notable events) by looking at its facts and commands.
+// Keeps a run's milestones: the turning points that the analysis finds, commands and bookmarks.
 #pragma once
 
 #include <algorithm>
-#include <set>
 #include <string>
 #include <vector>
 
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/session/printed.h"
 #include "app/simulation/session/session.h"
@@ -17,8 +17,8 @@ namespace session {
 class MilestoneFinder {
  public:
   void see(const sim::Fact& fact);
-  // Records a command. `at` is the position before it, and `line` is its text.
-  void see(const sim::Command& command, const sim::Position& at, const std::string& line);
+  // `repair` counts only for a `heal` or `mend`.
+  void see(const sim::Command& command, const RecordedCommand& recorded, analysis::Repair repair);
   void see(const check::Violation& violation);
   void add_bookmark(const sim::Position& at, const std::string& text);
   // Marks all world events up to `events` as seen.
@@ -35,19 +35,13 @@ class MilestoneFinder {
 
  private:
   void add(MilestoneKind kind, const sim::Fact& fact);
-  void see_difference(const sim::Fact& fact);
-  void see_snapshot(const sim::Fact& fact);
-  void see_retry(const sim::Fact& fact);
-  void note_leader(const Milestone& milestone);
+  // Takes over a milestone of another branch.
+  void recall(const Milestone& milestone);
   void insert(Milestone milestone);
 
   std::vector<Milestone> list_;  // in the order of time
   PrintedFinder printed_;
-  raft::Index compacted_;
-  bool differs_ = false;  // the list already has a kDifference
-  raft::Term highest_term_;
-  raft::Term committed_term_;       // the latest term in which a leader committed an entry
-  std::set<raft::NodeId> leaders_;  // leaders that have not stepped down, crashed or halted
+  analysis::Turns turns_;
   std::uint64_t seen_ = 0;
 };
 

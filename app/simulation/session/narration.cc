@@ -1,5 +1,6 @@
 #include "app/simulation/session/narration.h"
 
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
@@ -38,7 +39,7 @@ bool is_narrated(const sim::Fact& fact) {
     case sim::FactKind::kCommand:
       return fact.node.value != 0;  // a disk fault
     case sim::FactKind::kNote:
-      return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_program_fault(fact);
+      return analysis::change_of(fact) == analysis::Change::kRefusal || is_program_fault(fact);
     case sim::FactKind::kStart:
     case sim::FactKind::kTerm:
     case sim::FactKind::kVote:

@@ -43,7 +43,7 @@ void Session::State::on_fact(const sim::Fact& fact) {
 
 void Session::State::after_event() {
   const auto& repeated = walk->repeated();
-  if (repeated) finder().see(repeated->first, repeated->second.at, repeated->second.line);
+  if (repeated) finder().see(repeated->first, repeated->second, walk->world().last_repair());
   const std::vector<check::Violation>& found = walk->world().checkers().violations();
   for (; violations_reported < found.size(); ++violations_reported) {
     finder().see(found[violations_reported]);
@@ -115,7 +115,7 @@ Status Session::State::act(const sim::Command& command) {
   undone.clear();
   undo_branch.clear();
   if (!mark_changes.empty()) ++mark_changes.back().later_commands;
-  finder().see(command, at, text);
+  finder().see(command, {at, text}, walk->world().last_repair());
   after_event();
   return ok();
 }

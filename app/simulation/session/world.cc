@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/halts.h"
 
 namespace session {
@@ -76,8 +77,12 @@ void World::check_event() {
 }
 
 Status World::execute(const sim::Command& command) {
+  const bool repairs = analysis::intent_of(command) == analysis::Intent::kRepair;
+  std::vector<sim::LinkView> links;
+  if (repairs) links = cluster_.view().links;
   RAFT_TRY(cluster_.execute(command));
   check_event();
+  if (repairs) last_repair_ = analysis::repair_between(links, cluster_.view().links);
   return ok();
 }
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/cluster/cluster.h"
@@ -33,6 +34,8 @@ class World : private sim::FactSink {
 
   const sim::Cluster& cluster() const { return cluster_; }
   sim::Position position() const { return cluster_.position(); }
+  // What the `heal` or `mend` has done that this world has just executed.
+  analysis::Repair last_repair() const { return last_repair_; }
   check::CheckerSet& checkers() { return checkers_; }
   const check::CheckerSet& checkers() const { return checkers_; }
   // Empty for the built-in core.
@@ -51,6 +54,7 @@ class World : private sim::FactSink {
   check::CheckerSet checkers_;
   check::DifferenceFinder differences_;
   bool has_program_;
+  analysis::Repair last_repair_{};
   std::vector<sim::Fact> halts_;  // those of the current event
   sim::FactSink* observer_ = nullptr;
 };

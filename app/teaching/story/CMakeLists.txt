@@ -19,7 +19,6 @@ raftarium_library(story COLD
   document_run.cc
   draft.cc
   election_words.cc
-  entry_lives.cc
   lost_elections.cc
   log_words.cc
   machine_words.cc

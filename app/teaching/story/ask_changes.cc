@@ -67,7 +67,7 @@ void ask_what_survives(Asker& asker) {
   };
   if (std::any_of(earlier.begin(), earlier.end(), tells_rule)) return;
   const std::uint64_t now = passage.span.from.events;
-  for (const Life* life : passage.lives().of_request(passage.before.view.requests, *write, now)) {
+  for (const Life* life : passage.lives().of_request(*write, now)) {
     if (!life->is_committed(now)) continue;
     const std::string winner = node_name(wins.front()->fact.node);
     const std::string leads = "leader " + winner + " and last " + winner;
@@ -102,11 +102,10 @@ void ask_about_members(Asker& asker) {
   const raft::ConfState *old = passage.before.view.members(), *now = passage.after.view.members();
   const std::vector<const Headline*> settings = passage.all(News::kSetting);
   if (passage.all(News::kMembers).size() != 1 || settings.size() != 1 ||
-      !settings.front()->fact.text.starts_with("change") || old == nullptr || now == nullptr ||
-      *old == *now || !old->outgoing.empty() || !now->outgoing.empty() ||
-      now->voters.size() < kFewestVoters)
+      !settings.front()->is<sim::Change>() || old == nullptr || now == nullptr || *old == *now ||
+      !old->outgoing.empty() || !now->outgoing.empty() || now->voters.size() < kFewestVoters)
     return;
-  const std::size_t voters = now->voters.size(), majority = voters / 2 + 1;
+  const std::size_t voters = now->voters.size(), majority = analysis::majority_of(voters);
   const bool adds_learner = now->voters == old->voters;
   std::string names;
   for (const raft::NodeId id : now->voters) names += (names.empty() ? "" : " ") + node_name(id);

@@ -25,12 +25,12 @@ std::string one_leads(const Nodes& nodes) {
 // True if the logs of a majority allow a vote for the node. With `in_reach`, only the nodes that it
 // can talk to count.
 bool log_can_win(const Moment& moment, const sim::NodeView& node, bool in_reach) {
-  raft::Votes votes;
-  for (const auto& [voter, last] : moment.last_entries) {
-    votes.emplace_back(voter, last <= moment.last_entries.at(node.id) &&
-                                  (!in_reach || moment.can_talk(node.id, voter)));
-  }
-  return raft::vote_result(node.config, votes) == raft::VoteResult::kWon;
+  const auto would_vote = [&](raft::NodeId voter) {
+    const auto& logs = moment.last_entries;
+    return logs.contains(voter) && logs.at(voter) <= logs.at(node.id) &&
+           (!in_reach || analysis::can_talk(moment.view, node.id, voter));
+  };
+  return analysis::tally(node.config, would_vote).is_majority();
 }
 
 // The nodes beside the winner and the old leader that a learner may think of.
@@ -50,7 +50,8 @@ Rivals rivals_of(const Passage& passage, const Headline& win, const Moment& eve)
     if (node.id == win.fact.node) rivals.equals.push_back(node.id);
     const sim::NodeView* shown = passage.before.view.node(node.id);
     if (node.id == win.fact.node || node.id == passage.before.view.leader || shown == nullptr ||
-        !raft::is_voter(node.config, node.id) || !eve.can_talk(node.id, win.fact.node))
+        !raft::is_voter(node.config, node.id) ||
+        !analysis::can_talk(eve.view, node.id, win.fact.node))
       continue;
     if (log_can_win(eve, node, true)) {
       (win.ordered ? rivals.slower : rivals.equals).push_back(node.id);
@@ -69,16 +70,22 @@ void ask_about_two_leaders(Asker& asker, const sim::NodeView& old, const Headlin
   if (passage.played.chronicle.has_heard(old.id, win.fact.term, passage.span.to) ||
       old.term >= win.fact.term || old.options.check_quorum)
     return;
-  asker.add(Topic::kLeader, 9, phrase("Who acts as leader a little later?"),
-            {{phrase("Only {1}", old.id),
-              phrase("The others do not wait for the old leader: a majority can elect a new one."),
-              stays + " and not " + other},
-             {phrase("Only {1}", one_of(equals)),
-              phrase("{1} has not heard of the new term, so it still acts as leader.", old.id),
-              "not " + stays + " and " + other},
-             {phrase("{1}, and also {2}", old.id, one_of(equals)),
-              phrase("Raft allows two leaders at once, as long as their terms differ."),
-              stays + " and " + other}});
+  const bool paused = passage.after.view.node(old.id)->state == sim::NodeState::kPaused;
+  asker.add(
+      Topic::kLeader, 9,
+      paused ? phrase("Who believes that it leads a little later?")
+             : phrase("Who acts as leader a little later?"),
+      {{phrase("Only {1}", old.id),
+        phrase("The others do not wait for the old leader: a majority can elect a new one."),
+        stays + " and not " + other},
+       {phrase("Only {1}", one_of(equals)),
+        paused ? phrase("{1} is paused, so it still takes itself for the leader of term {2}.",
+                        old.id, old.term)
+               : phrase("{1} has not heard of the new term, so it still acts as leader.", old.id),
+        "not " + stays + " and " + other},
+       {phrase("{1}, and also {2}", old.id, one_of(equals)),
+        phrase("Raft allows two leaders at once, as long as their terms differ."),
+        stays + " and " + other}});
 }
 
 Phrase nobody_words(const Moment& now) {
@@ -199,8 +206,8 @@ void ask_about_a_tie(Asker& asker) {
   const Nodes rivals = {tie->votes.front().first, tie->votes.back().first};
   // Unless the links decide who votes for whom, chance does.
   for (const sim::NodeView& voter : passage.after.view.nodes) {
-    if (passage.after.can_talk(voter.id, rivals.front()) &&
-        passage.after.can_talk(voter.id, rivals.back()))
+    if (analysis::can_talk(passage.after.view, voter.id, rivals.front()) &&
+        analysis::can_talk(passage.after.view, voter.id, rivals.back()))
       return;
   }
   const auto starts_both = [&](const Headline& one) {
@@ -246,7 +253,7 @@ void ask_about_a_candidate(Asker& asker) {
   if (all.front().fact.event <= passage.span.from.events) return;
   const sim::NodeView* node = passage.before.view.node(all.front().fact.node);
   if (node == nullptr || node->state != sim::NodeState::kUp ||
-      passage.before.reach_of(*node).majority)
+      analysis::reach_of(passage.before.view, *node).is_majority())
     return;
   const bool trial = all.front().fact.role == raft::Role::kPreCandidate;
   if (trial != (passage.after.view.node(node->id)->term == node->term)) return;

@@ -38,9 +38,10 @@ void ask_about_a_client(Asker& asker) {
       leader->options.read_mode != raft::ReadMode::kSafe)
     return;
   // The picture must show the reason, from the question to the answer.
-  const Reach reach = passage.before.reach_of(*leader);
+  const analysis::Tally reach = analysis::reach_of(passage.before.view, *leader);
   const sim::NodeView& later = *passage.after.view.node(leader->id);
-  if (reach.majority != done || passage.after.reach_of(later).majority != done ||
+  if (reach.is_majority() != done ||
+      analysis::reach_of(passage.after.view, later).is_majority() != done ||
       later.role != sim::RoleName::kLeader || (!done && request->outcome != sim::Outcome::kPending))
     return;
   const std::string result = "result r" + std::to_string(request->id) + " = ";
@@ -64,7 +65,7 @@ void ask_about_a_client(Asker& asker) {
   }
   choices.front().holds = result + "ok";
   int worth = done ? 5 : 8;
-  if (done && reach.count == reach.of) {
+  if (done && !reach.is_joint() && reach.voters.have == reach.voters.of) {
     if (passage.has_had(News::kAnswer)) return;
     worth = 0;
   }

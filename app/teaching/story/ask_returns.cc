@@ -127,15 +127,18 @@ void ask_about_a_reunion(Asker& asker) {
     const sim::NodeView *leader = before.view.node(down->fact.node),
                         *other = before.view.node(down->fact.core.peer);
     if (down->fact.core.reason == raft::Reason::kHigherTermSeen && leader != nullptr &&
-        other != nullptr && other->term > leader->term && after.can_talk(leader->id, other->id))
+        other != nullptr && other->term > leader->term &&
+        analysis::can_talk(after.view, leader->id, other->id))
       return ask_if_the_leader_stays(asker, *leader, *other);
   }
   const sim::NodeView* leader = before.view.node(before.view.leader);
   if (leader == nullptr || after.view.leader != leader->id || after.view.term != leader->term)
     return;
   for (const sim::NodeView& other : before.view.nodes) {
-    if (other.role == sim::RoleName::kPreCandidate && !before.can_talk(leader->id, other.id) &&
-        after.can_talk(leader->id, other.id) && after.view.node(other.id)->leader == leader->id)
+    if (other.role == sim::RoleName::kPreCandidate &&
+        !analysis::can_talk(before.view, leader->id, other.id) &&
+        analysis::can_talk(after.view, leader->id, other.id) &&
+        after.view.node(other.id)->leader == leader->id)
       return ask_if_the_leader_stays(asker, *leader, other);
   }
 }

@@ -31,7 +31,7 @@ void ask_about_entry(Asker& asker, const OpenEntry& open) {
   // If a majority has it already, the picture gives the answer.
   const bool is_plain = passage.all(News::kAnswer).empty() || open.disks >= passage.before.majority;
   if (commits && !inherited && is_plain) return;
-  const std::string committed = "committed " + open.id(), disks = "disks " + open.id();
+  const std::string committed = "committed " + id_of(open), disks = "disks " + id_of(open);
   const Phrase commit_reason =
       inherited
           ? phrase("The leader commits an entry of its own term, and with it all earlier ones.")
@@ -76,11 +76,12 @@ void ask_about_the_present(Asker& asker) {
       return std::count(one.holders.begin(), one.holders.end(), leader->id) > 0 &&
              !life.label.empty() && is_just_sent(passage, life);
     });
-    if (open == now.open.end() || open->disks >= now.majority || now.reach_of(*leader).majority ||
-        leader->options.check_quorum || leader->config != *now.view.members())
+    if (open == now.open.end() || open->disks >= now.majority ||
+        analysis::reach_of(now.view, *leader).is_majority() || leader->options.check_quorum ||
+        leader->config != *now.view.members())
       continue;
     const raft::Entry& entry = *open->entry;
-    const std::string disks = "disks " + open->id(), needed = std::to_string(now.majority);
+    const std::string disks = "disks " + id_of(*open), needed = std::to_string(now.majority);
     asker.add({Topic::kNotCommitted,
                1,
                phrase("Why has {1} not committed {2}?", leader->id,
@@ -95,7 +96,7 @@ void ask_about_the_present(Asker& asker) {
                 {phrase("{1} has stepped down", leader->id),
                  phrase("A leader does not step down just because it gets no answers."),
                  "not leader " + node_name(leader->id)}},
-               "expect not committed " + open->id()});
+               "expect not committed " + id_of(*open)});
   }
 }
 

@@ -59,12 +59,18 @@ class Grouper {
     return news;
   }
 
-  // True if the group has a command that begins with one of these words.
-  bool has_command(std::initializer_list<std::string_view> commands) const {
+  // True if the group has a command of one of these kinds that no node has refused.
+  template <class... Kinds>
+  bool has_command() const {
+    return std::any_of(group_.begin(), group_.end(), [](const Headline* one) {
+      return one->refuser == raft::kNoNode && one->is<Kinds...>();
+    });
+  }
+
+  bool has_command_like(const Headline& next) const {
     return std::any_of(group_.begin(), group_.end(), [&](const Headline* one) {
-      return one->news == News::kSetting && one->refuser == raft::kNoNode &&
-             std::any_of(commands.begin(), commands.end(),
-                         [&](std::string_view word) { return one->fact.text.starts_with(word); });
+      return one->refuser == raft::kNoNode && one->command != nullptr &&
+             one->command->index() == next.command->index();
     });
   }
 
@@ -84,7 +90,7 @@ class Grouper {
     // Crashes, and also restarts, share a title.
     if (next.news == News::kCrash || next.news == News::kRestart) return true;
     if (next.news == News::kSetting)
-      return count(News::kSetting) < kMostSettings && has_command({next.fact.text.substr(0, 4)});
+      return count(News::kSetting) < kMostSettings && has_command_like(next);
     return next.news != News::kRequest && next.at.at == last.at.at;
   }
 
@@ -99,15 +105,15 @@ class Grouper {
       return is_among(point, {kOverwrite, kInherited}) && next.news == kAnswer &&
              (point == kInherited) == (request.outcome == sim::Outcome::kOk);
     }
-    if (has_command({"campaign", "transfer"}) && is_among(point, {kSetting, kStepDown}))
+    if (has_command<sim::Campaign, sim::Transfer>() && is_among(point, {kSetting, kStepDown}))
       return is_among(next.news, {kStepDown, kLeader, kViolation}) ||
              (point == kSetting && is_among(next.news, {kNoWinner, kHandover}));
     if (point == kSetting) {
-      return (has_command({"compact"}) && next.news == kCompacted) ||
-             (has_command({"change"}) && is_among(next.news, {kMembers, kCaughtUp}));
+      return (has_command<sim::Compact>() && next.news == kCompacted) ||
+             (has_command<sim::Change>() && is_among(next.news, {kMembers, kCaughtUp}));
     }
     if (point == kHeal) return is_among(next.news, {kStepDown, kCaughtUp, kSnapshot, kOverwrite});
-    if (point == kCaughtUp && next.news == kMembers) return has_command({"change"});
+    if (point == kCaughtUp && next.news == kMembers) return has_command<sim::Change>();
     if (next.news == kCaughtUp)
       return point >= kCaughtUp &&
              !is_among(point, {kHandover, kStepDown, kNoWinner, kCompacted, kSnapshotSent});

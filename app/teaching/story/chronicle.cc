@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/checks/history_watch.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/story/bursts.h"
+#include "app/teaching/story/command_words.h"
 #include "app/teaching/story/lost_elections.h"
 
 namespace story {
@@ -31,9 +33,12 @@ const Headline* first_obeyed(const std::vector<Headline>& orders, News kind,
 
 }  // namespace
 
+Chronicle::Chronicle()
+    : lives_([](const raft::Entry& entry) { return shortened(scene::entry_label(entry)); }) {}
+
 void Chronicle::add(News news, const sim::Fact& fact) {
   Headline headline{news, position_of(fact), fact, fact.kind == sim::FactKind::kCommand,
-                    leaders_.contains(fact.node)};
+                    fact.node != raft::kNoNode && was_leader_};
   headline.ordered = news == News::kLeader && ordered_.contains(fact.node);
   if (news == News::kAnswer) headline.request = fact.message;
   // A command such as `crash` is told by what it does.
@@ -59,9 +64,11 @@ void Chronicle::on_begin(const scenario::Statement& statement, const sim::Positi
   if (sim::is_one_of<sim::Crash, sim::Restart, sim::Pause, sim::Resume>(*command))
     machine_command_ = fact.event;
   News news = News::kSetting;
-  if (sim::is_one_of<sim::Request>(*command)) news = News::kRequest;
-  if (sim::is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(*command)) news = News::kCut;
-  if (sim::is_one_of<sim::Heal, sim::Mend>(*command)) {
+  const analysis::Intent intent = analysis::intent_of(*command);
+  if (intent == analysis::Intent::kRead || intent == analysis::Intent::kWrite)
+    news = News::kRequest;
+  if (intent == analysis::Intent::kCut) news = News::kCut;
+  if (intent == analysis::Intent::kRepair) {
     news = News::kHeal;
     last_heal_ = fact.event;
   }
@@ -74,17 +81,16 @@ void Chronicle::stir(const sim::Fact& fact) {
   if (stirs_.empty() || stirs_.back() != at) stirs_.push_back(at);
 }
 
-void Chronicle::note_election(const sim::Fact& fact) {
+void Chronicle::note_election(const sim::Fact& fact, analysis::Change turn) {
   if (fact.kind == sim::FactKind::kVote || fact.kind == sim::FactKind::kRole)
     ballots_.push_back(fact);
   if (fact.kind == sim::FactKind::kRole) {
     if (fact.core.reason == raft::Reason::kAskedToCampaign) ordered_.insert(fact.node);
     if (fact.core.reason == raft::Reason::kElectionTimeout) ordered_.erase(fact.node);
     stir(fact);
-    if (fact.role == raft::Role::kLeader) {
+    if (turn == analysis::Change::kLeader) {
       add(News::kLeader, fact);
-      leaders_.insert(fact.node);
-    } else if (leaders_.erase(fact.node) > 0) {
+    } else if (turn == analysis::Change::kFollows) {
       // No picture shows a leader that gives up in the event of its win.
       const Headline& last = headlines_.back();
       if (last.news == News::kLeader && last.fact.node == fact.node &&
@@ -104,37 +110,32 @@ void Chronicle::note_election(const sim::Fact& fact) {
     terms[fact.content->term] = fact.event;
 }
 
-void Chronicle::note_machine(const sim::Fact& fact) {
-  using enum sim::FactKind;
-  if (fact.kind == kHalt) halted_.insert(fact.node);
+void Chronicle::note_machine(const sim::Fact& fact, analysis::Change turn) {
+  using enum analysis::Change;
+  if (turn == kHalt) halted_.insert(fact.node);
   // A restart first ends the node's process. That is no news if the node has stopped already.
-  if (fact.kind == kCrash && halted_.erase(fact.node) > 0) return;
-  if (fact.kind == kRestart) halted_.erase(fact.node);
-  if (fact.kind == kStart || fact.kind == kRestart || fact.kind == kResume)
+  if (turn == kCrash && halted_.erase(fact.node) > 0) return;
+  if (turn == kRestart) halted_.erase(fact.node);
+  if (fact.kind == sim::FactKind::kStart || turn == kRestart || turn == kResume)
     returns_[fact.node] = fact.event;
-  if (fact.kind == kRestart || fact.kind == kResume) add(News::kRestart, fact);
-  if (fact.kind == kPause) add(News::kCrash, fact);
-  if (fact.kind != kCrash && fact.kind != kHalt) return;
+  if (turn == kRestart || turn == kResume) add(News::kRestart, fact);
+  if (turn == kPause) add(News::kCrash, fact);
+  if (turn != kCrash && turn != kHalt) return;
   // An entry that the node was just replacing or appending is not on its disk.
   while (!headlines_.empty() && headlines_.back().at.events == fact.event &&
          headlines_.back().fact.node == fact.node &&
          (headlines_.back().news == News::kOverwrite || headlines_.back().news == News::kCaughtUp))
     headlines_.pop_back();
   add(News::kCrash, fact);
-  leaders_.erase(fact.node);
 }
 
-void Chronicle::note_log(const sim::Fact& fact) {
+void Chronicle::note_log(const sim::Fact& fact, analysis::Change turn) {
   using enum sim::FactKind;
   const bool leads = fact.role == raft::Role::kLeader;
-  const auto* note = std::get_if<kv::Note>(&fact.detail);
-  if (fact.kind == kTruncate) add(News::kOverwrite, fact);
-  if (note != nullptr && note->kind == kv::NoteKind::kPlacedSnapshot) add(News::kSnapshot, fact);
-  if (note != nullptr && note->kind == kv::NoteKind::kCompacted && note->entry > compacted_) {
-    compacted_ = note->entry;
-    add(News::kCompacted, fact);
-  }
-  if (fact.kind == kConfig && leaders_.contains(fact.node) && fact.commit > changed_) {
+  if (turn == analysis::Change::kOverwrite) add(News::kOverwrite, fact);
+  if (turn == analysis::Change::kSnapshotInstalled) add(News::kSnapshot, fact);
+  if (turn == analysis::Change::kCompaction) add(News::kCompacted, fact);
+  if (fact.kind == kConfig && was_leader_ && fact.commit > changed_) {
     changed_ = fact.commit;
     add(News::kMembers, fact);
   }
@@ -175,11 +176,11 @@ void Chronicle::note_message(const sim::Fact& fact) {
     orders_.push_back({News::kSnapshotSent, position_of(fact), fact});
 }
 
-void Chronicle::note_client(const sim::Fact& fact) {
+void Chronicle::note_client(const sim::Fact& fact, analysis::Change turn) {
   if (fact.client >= sim::kFirstWorkloadClient) return;
   if (std::holds_alternative<sim::Ending>(fact.detail)) add(News::kAnswer, fact);
-  if (const auto* again = std::get_if<sim::TriesAgain>(&fact.detail)) {
-    retries_.emplace(again->request, fact.event);
+  if (turn == analysis::Change::kRetry) {
+    retries_.emplace(std::get<sim::TriesAgain>(fact.detail).request, fact.event);
     stir(fact);
     effects_.push_back({position_of(fact), Effect::Kind::kRetry});
   }
@@ -190,13 +191,16 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   if (beats_.empty() || fact.at - beats_.back().at >= sim::ticks(1))
     beats_.push_back(position_of(fact));
   lives_.on_fact(fact);
-  if (words::is_refusal(fact) && !headlines_.empty() && headlines_.back().at.events == fact.event)
+  was_leader_ = turns_.leaders.contains(fact.node);
+  const analysis::Change turn = turns_.see(fact);
+  if (analysis::is_refusal(fact) && !headlines_.empty() &&
+      headlines_.back().at.events == fact.event)
     headlines_.back().refuser = fact.node;
-  note_election(fact);
-  note_machine(fact);
-  note_log(fact);
+  note_election(fact, turn);
+  note_machine(fact, turn);
+  note_log(fact, turn);
   note_message(fact);
-  note_client(fact);
+  note_client(fact, turn);
 }
 
 // A broken cluster violates a property again and again, so only the first time is news. But each

@@ -10,13 +10,17 @@
 #include <vector>
 
 #include <memory>
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/entry_lives.h"
 #include "app/simulation/session/session.h"
-#include "app/teaching/story/entry_lives.h"
 #include "app/teaching/story/span.h"
 
 namespace story {
 
-// In the order of their weight.
+using analysis::EntryLives;
+using analysis::Life;
+
+// The kinds of steps. A step that has several takes its title from the last kind.
 enum class News : std::uint8_t {
   kSetting,  // any other command
   kRequest,
@@ -85,6 +89,7 @@ struct Effect {
 
 class Chronicle : public session::Listener {
  public:
+  Chronicle();
   // Call begin() before the run, and finish() after it. Only then are the answers below complete.
   void begin(const sim::ClusterView& view) { lives_.begin(view); }
   void finish(session::Session& session);
@@ -113,11 +118,11 @@ class Chronicle : public session::Listener {
  private:
   void add(News news, const sim::Fact& fact);
   void stir(const sim::Fact& fact);
-  void note_machine(const sim::Fact& fact);
-  void note_log(const sim::Fact& fact);
+  void note_machine(const sim::Fact& fact, analysis::Change turn);
+  void note_log(const sim::Fact& fact, analysis::Change turn);
   void note_message(const sim::Fact& fact);
-  void note_client(const sim::Fact& fact);
-  void note_election(const sim::Fact& fact);
+  void note_client(const sim::Fact& fact, analysis::Change turn);
+  void note_election(const sim::Fact& fact, analysis::Change turn);
   void add_violations(session::Session& session);
 
   std::vector<Headline> headlines_;
@@ -130,9 +135,11 @@ class Chronicle : public session::Listener {
   std::map<std::uint64_t, std::uint64_t> retries_;  // by request: the event of its first retry
   std::map<raft::NodeId, std::uint64_t> returns_;   // the event of each node's last start
   std::uint64_t last_heal_ = 0;
-  raft::Index compacted_{}, changed_{};  // the newest compaction and change of members
+  raft::Index changed_{};  // the newest change of members
+  analysis::Turns turns_;
+  bool was_leader_ = false;  // the node of the current fact, before it
   sim::Position end_{};
-  std::set<raft::NodeId> leaders_, halted_, ordered_;
+  std::set<raft::NodeId> halted_, ordered_;
   std::map<raft::NodeId, std::map<raft::Term, std::uint64_t>> heard_;  // the event of each new term
   std::uint64_t machine_command_ = 0;  // the event of the last crash, restart, pause or resume
   EntryLives lives_;

@@ -7,18 +7,15 @@
 #include <utility>
 #include <vector>
 
+#include "app/simulation/analysis/elections.h"
 #include "app/teaching/story/chronicle.h"
 #include "app/teaching/story/moment.h"
 
 namespace story {
 
-struct Tie {
-  raft::Term term{};
-  std::vector<std::pair<raft::NodeId, std::size_t>> votes{};  // given to each candidate
-};
+using analysis::Tie;
 
-// Returns the tie in which this candidate stands. In a tie, a majority has voted, but not for one
-// candidate, and the term never gets a leader.
+// Returns the tie in the term of this candidate, unless a later command gives that term a leader.
 std::optional<Tie> tie_of(const Moment& now, const Chronicle& chronicle, raft::NodeId candidate);
 
 // Returns the nodes that commands tell to start an election at the instant of `first`, from it on.

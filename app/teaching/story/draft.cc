@@ -265,7 +265,7 @@ class Drafter {
     std::erase_if(bursts, [this](const Burst& burst) {
       const std::span<const Headline> all = played_.chronicle.headlines(burst.span);
       return burst.span.to.at == sim::Instant{} && all.size() == 1 &&
-             all.front().fact.text.starts_with("network ");
+             all.front().is<sim::SetNetwork>();
     });
     // Where there is too much to tell, a setting is told in the next step.
     const auto is_setting = [](const Burst& burst) { return burst.news == News::kSetting; };

@@ -15,7 +15,8 @@ using words::Phrase;
 
 Phrase tally_words(const sim::NodeView& winner, const sim::Fact& win) {
   const std::size_t votes = win.core.votes.granted, voters = winner.config.voters.size();
-  if (!winner.config.outgoing.empty() || votes > voters || win.core.votes.needed != voters / 2 + 1)
+  if (!winner.config.outgoing.empty() || votes > voters ||
+      win.core.votes.needed != analysis::majority_of(voters))
     return {};
   return phrase("{1} wins with {2} of {3} votes, which is a majority.", winner.id, votes, voters);
 }
@@ -60,22 +61,9 @@ std::vector<raft::NodeId> refusers_of(const Passage& passage, const Headline& ca
   return {nodes.begin(), nodes.end()};
 }
 
-// True if the term has had several candidates, and no winner.
-bool is_split(const Passage& passage, raft::Term term) {
-  std::size_t candidates = 0;
-  for (const sim::Fact& fact : passage.played.chronicle.ballots({{}, passage.span.to})) {
-    if (fact.kind != sim::FactKind::kRole || fact.term != term) continue;
-    if (fact.role == raft::Role::kLeader) return false;
-    candidates += fact.role == raft::Role::kCandidate ? 1U : 0U;
-  }
-  return candidates > 1;
-}
-
 bool has_writes(const Passage& passage) {
   const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
-  return std::any_of(all.begin(), all.end(), [](const Headline& one) {
-    return one.fact.text.starts_with("put") || one.fact.text.starts_with("append");
-  });
+  return std::any_of(all.begin(), all.end(), [](const Headline& one) { return one.is_write(); });
 }
 
 // Beside logs, the votes would take the room of the commands.
@@ -84,22 +72,23 @@ std::string vote_focus(const Passage& passage) {
 }
 
 Point tie_point(const Passage& passage, const Tie& tie) {
-  const Moment& now = passage.after;
-  Point point{.title = phrase("The votes of term {1} are split", tie.term),
+  Point point{.title = tie.split ? phrase("The votes of term {1} are split", tie.term)
+                                 : phrase("No candidate of term {1} reaches a majority", tie.term),
               .focus = vote_focus(passage)};
+  const analysis::Count first = tie.votes.front().second;
   std::vector<raft::NodeId> candidates;
   bool even = true;
   for (const auto& [candidate, votes] : tie.votes) {
     candidates.push_back(candidate);
-    even = even && votes == tie.votes.front().second;
-    point.text = then(
-        point.text, phrase("{1} gets {2} of {3} votes.", candidate, votes, now.view.nodes.size()));
+    even = even && votes.have == first.have;
+    point.text =
+        then(point.text, phrase("{1} gets {2} of {3} votes.", candidate, votes.have, votes.of));
   }
   if (even)
-    point.text = phrase("{1} each get {2} of {3} votes.", all_of(candidates),
-                        tie.votes.front().second, now.view.nodes.size());
-  point.text =
-      then(point.text, phrase("A leader needs {1}, and no node votes twice.", now.majority));
+    point.text = phrase("{1} each get {2} of {3} votes.", all_of(candidates), first.have, first.of);
+  point.text = then(point.text,
+                    tie.split ? phrase("A leader needs {1}, and no node votes twice.", first.need())
+                              : phrase("A candidate needs the votes of a majority."));
   return point;
 }
 
@@ -129,7 +118,8 @@ Point win_point(const Passage& passage, const Headline& win) {
   const auto is_in_the_way = [&](const sim::NodeView& node) {
     const bool runs = node.state == sim::NodeState::kUp;
     return runs && node.id != winner.id &&
-           (node.role != sim::RoleName::kFollower || !passage.after.can_talk(node.id, winner.id));
+           (node.role != sim::RoleName::kFollower ||
+            !analysis::can_talk(passage.after.view, node.id, winner.id));
   };
   if (!point.text.empty() && std::none_of(nodes.begin(), nodes.end(), is_in_the_way))
     point.focus += ", show election";
@@ -204,15 +194,18 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
       node.term != fact.term)
     return {};
   const bool trial = fact.role == raft::Role::kPreCandidate;
-  if (const auto tie = trial ? std::nullopt : tie_of(now, passage.played.chronicle, node.id))
+  const auto tie =
+      trial || now.majority == 0 ? std::nullopt : tie_of(now, passage.played.chronicle, node.id);
+  // Candidates that are cut off from each other are rivals only if the teacher has set them up.
+  if (tie && (tie->split || fact.core.reason == raft::Reason::kAskedToCampaign))
     return tie_point(passage, *tie);
-  const Reach reach = now.reach_of(node);
+  const analysis::Tally reach = analysis::reach_of(now.view, node);
   Point point{.focus = "show only, show count"};
-  if (!reach.majority && reach.of > 0) {
+  if (!reach.is_majority() && !reach.is_joint()) {
     point.title = trial ? phrase("{1} cannot win, and keeps its term", node.id)
                         : phrase("{1} cannot win, but its term rises to {2}", node.id, node.term);
     point.text = then(
-        phrase("It reaches only {1} of {2} voters, counting itself.", reach.count, reach.of),
+        short_reach_words(now, node),
         trial
             ? phrase("With pre-vote, a node raises its term only if a majority would vote for it.")
             : phrase("Each time that its timer runs out, it starts an election in a new term."));
@@ -225,8 +218,8 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
     point.text = then(phrase("It gets no vote from {1}.", one_of(stricter)),
                       phrase("A node refuses a candidate whose log is behind its own."));
     point.focus = refusal_focus(passage, node.id, stricter);
-  } else if (!taken.empty() && !trial && is_split(passage, node.term)) {
-    point.title = phrase("The votes of term {1} are split", node.term);
+  } else if (!taken.empty() && !trial) {
+    point.title = phrase("{1} asks for votes, but has no majority", node.id);
     point.text = phrase("{1} gets no vote from {2}, because a node has only one vote in each term.",
                         node.id, one_of(taken));
     point.text =

@@ -45,11 +45,11 @@ std::vector<raft::NodeId> nodes_with(const Passage& passage, News news) {
   return {nodes.begin(), nodes.end()};
 }
 
-std::vector<const Headline*> settings_like(const Passage& passage, std::string_view word) {
+template <class Kind>
+std::vector<const Headline*> settings_like(const Passage& passage) {
   std::vector<const Headline*> found = passage.all(News::kSetting);
-  std::erase_if(found, [word](const Headline* one) {
-    return !one->fact.text.starts_with(word) || one->refuser != raft::kNoNode;
-  });
+  std::erase_if(
+      found, [](const Headline* one) { return !one->is<Kind>() || one->refuser != raft::kNoNode; });
   return found;
 }
 
@@ -170,7 +170,7 @@ Point compaction_point(const Passage& passage, const Headline& compaction) {
                  "their result, and serves as a snapshot."),
           {},
           plain_focus(),
-          settings_like(passage, "compact")};
+          settings_like<sim::Compact>(passage)};
 }
 
 Point sending_point(const Passage& passage, const Headline& snapshot) {
@@ -201,8 +201,11 @@ Point members_point(const Passage& passage, const Headline& change) {
   if (before == nullptr || now.voters.empty() ||
       passage.after.view.node(change.fact.node)->config != now)
     return {};
-  Point point{
-      members_title(before->config, now), {}, {}, plain_focus(), settings_like(passage, "change")};
+  Point point{members_title(before->config, now),
+              {},
+              {},
+              plain_focus(),
+              settings_like<sim::Change>(passage)};
   const Phrase how =
       before->config.outgoing.empty()
           ? phrase("The leader has committed this change as an entry of the log.")
@@ -217,10 +220,10 @@ Point members_point(const Passage& passage, const Headline& change) {
     point.text = phrase(
         "A learner gets the log, but has no vote, so no commit waits while it catches up. A "
         "majority is still {1} of {2}.",
-        now.voters.size() / 2 + 1, now.voters.size());
+        analysis::majority_of(now.voters.size()), now.voters.size());
   } else {
-    point.text = then(how, phrase("A majority is now {1} of {2} voters.", now.voters.size() / 2 + 1,
-                                  now.voters.size()));
+    point.text = then(how, phrase("A majority is now {1} of {2} voters.",
+                                  analysis::majority_of(now.voters.size()), now.voters.size()));
   }
   return point;
 }

@@ -4,53 +4,14 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include "app/simulation/analysis/elections.h"
 
 namespace story {
 namespace {
 
-// An election is decided within this time, unless the network is slow.
-constexpr sim::Duration kElection{4000};
-
-struct Candidacy {
-  const sim::Fact* start = nullptr;
-  const sim::Fact* last = nullptr;       // the last answer, or else the start
-  const sim::Fact* last_vote = nullptr;  // the last vote of the term, for any candidate
-  bool outdated = false, split = false;
-};
-
 bool starts_candidacy(const sim::Fact& fact) {
   return fact.kind == sim::FactKind::kRole &&
          (fact.role == raft::Role::kCandidate || fact.role == raft::Role::kPreCandidate);
-}
-
-// `ballots` begins with the candidacy. Returns nothing if it or a rival succeeds.
-std::optional<Candidacy> lost_candidacy(std::span<const sim::Fact> ballots) {
-  const sim::Fact& start = ballots.front();
-  const bool trial = start.role == raft::Role::kPreCandidate;
-  Candidacy lost{&start, &start};
-  bool open = true;
-  for (const sim::Fact& fact : ballots.subspan(1)) {
-    const bool late = fact.at - start.at > kElection;
-    if (late && !open) break;
-    const bool own = fact.kind == sim::FactKind::kRole && fact.node == start.node;
-    if (fact.kind == sim::FactKind::kRole && fact.role == raft::Role::kLeader &&
-        (own || (!late && fact.term >= start.term)))
-      return std::nullopt;
-    if (own && open && trial && fact.role == raft::Role::kCandidate) return std::nullopt;
-    if (own && open && fact.core.reason != raft::Reason::kLostElection && !late)
-      return std::nullopt;
-    open = open && !own;
-    if (!late && !trial && fact.kind == sim::FactKind::kVote && fact.core.granted &&
-        fact.term == start.term)
-      lost.last_vote = &fact;
-    if (late || fact.kind != sim::FactKind::kVote || fact.core.peer != start.node ||
-        fact.node == start.node || fact.core.pre_vote != trial)
-      continue;
-    lost.last = &fact;
-    lost.outdated = lost.outdated || fact.core.reason == raft::Reason::kLogOlder;
-    lost.split = lost.split || fact.core.reason == raft::Reason::kAlreadyVoted;
-  }
-  return lost;
 }
 
 }  // namespace
@@ -64,7 +25,7 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
   bool lonely = false, split = false, may_replace = false;
   for (std::size_t i = 0; i < ballots.size(); ++i) {
     const sim::Fact& start = ballots[i];
-    if (!starts_candidacy(start) || end.at - start.at < kElection) continue;
+    if (!starts_candidacy(start) || end.at - start.at < analysis::kElectionTime) continue;
     for (; next != headlines.end() && next->at.events <= start.event; ++next) {
       may_replace = false;
       if (next->news == News::kLeader) split = false;
@@ -73,12 +34,12 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
         lonely = false;
       }
     }
-    const std::optional<Candidacy> lost = lost_candidacy(ballots.subspan(i));
+    const std::optional<analysis::Defeat> lost = analysis::defeat_in(ballots.subspan(i));
     if (!lost) continue;
     Headline headline{News::kNoWinner, {lost->last->at, lost->last->event}, start};
     // A command that comes in between is the reason, and no rule.
     const bool disturbed = std::any_of(next, headlines.end(), [&](const Headline& one) {
-      const bool steers = one.news == News::kRequest || one.fact.text.starts_with("deliver ");
+      const bool steers = one.news == News::kRequest || one.is<sim::Deliver>();
       return one.commanded && !steers && one.at.events <= headline.at.events;
     });
     if (disturbed) continue;
@@ -87,13 +48,13 @@ std::vector<Headline> lost_elections(std::span<const sim::Fact> ballots,
     const auto comes_before_vote = [vote](const Headline& one) {
       return one.at.events <= vote->event;
     };
-    if (lost->split && vote != nullptr && vote->event > headline.at.events &&
+    if (lost->forestalled && vote != nullptr && vote->event > headline.at.events &&
         std::none_of(
             std::find_if(next, headlines.end(),
                          [&](const Headline& one) { return one.at.events > headline.at.events; }),
             headlines.end(), comes_before_vote))
       headline.at = {vote->at, vote->event};
-    if (lost->outdated || lost->split) {
+    if (lost->outdated || lost->forestalled) {
       headline.refusal = lost->outdated ? raft::Reason::kLogOlder : raft::Reason::kAlreadyVoted;
       const bool told =
           lost->outdated ? !outdated.insert(start.node).second : std::exchange(split, true);

@@ -2,8 +2,9 @@
 #include <algorithm>
 #include <set>
 
+#include "app/explaining/explain/obstacle_words.h"
 #include "app/explaining/explain/plain_words.h"
-#include "app/pictures/scene/islands.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
 
@@ -13,17 +14,12 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// False for a `heal` or `mend` that finds no link between nodes cut or held.
-bool repairs_a_link(const Passage& passage, const Headline& repair) {
-  const auto& links = passage.before.view.links;
-  bool harmed = std::any_of(links.begin(), links.end(),
-                            [](const sim::LinkView& link) { return link.cut || link.held; });
-  for (const Headline& earlier : passage.headlines()) {
-    if (&earlier == &repair) break;
-    if (earlier.news == News::kCut) harmed = true;
-    if (earlier.news == News::kHeal && earlier.fact.text == "heal") harmed = false;
+analysis::Repair repair_by(const Passage& passage, const Headline& command) {
+  for (const session::Milestone& one : passage.played.session.milestones()) {
+    if (one.kind == session::MilestoneKind::kHeal && one.at.events + 1 == command.at.events)
+      return one.repair;
   }
-  return harmed;
+  return analysis::Repair::kNothing;
 }
 
 bool has_cut_link(const Moment& moment) {
@@ -82,12 +78,16 @@ Phrase machine_deed(const Passage& passage, const Headline& command) {
   if (fact.kind == kResume) return as_sentence(phrase("{1} runs again", fact.node));
   if (fact.kind == kHalt) return as_sentence(phrase("{1} halts", fact.node));
   if (command.news != News::kCut && command.news != News::kHeal) return {};
-  if (command.news == News::kHeal && !repairs_a_link(passage, command)) return {};
-  if (fact.text == "heal") return phrase("The network heals.");
+  if (command.news == News::kHeal) {
+    const analysis::Repair repair = repair_by(passage, command);
+    if (repair == analysis::Repair::kNothing) return {};
+    if (command.is<sim::Heal>() && repair == analysis::Repair::kRestoredAll)
+      return phrase("The network heals.");
+  }
   // One group of all nodes is cut off from nobody.
-  const auto named = std::count(fact.text.begin(), fact.text.end(), ' ');
-  if (std::count(fact.text.begin(), fact.text.end(), '{') == 1 &&
-      static_cast<std::size_t>(named) >= passage.before.view.nodes.size())
+  const auto* partition = command.as<sim::Partition>();
+  if (partition != nullptr && partition->groups.size() == 1 &&
+      partition->groups.front().size() >= passage.before.view.nodes.size())
     return {};
   const auto network =
       explain::network_told(passage.played.session.milestones(), command.at, fact.event);
@@ -184,9 +184,8 @@ Point cut_point(const Passage& passage, const Headline& cut) {
     point.title = deed.arguments().front();
     point.tells = {&cut};
   }
-  const auto islands = scene::islands_of(now.view);
-  if (islands.size() != 2 || !cut.fact.text.starts_with("partition") ||
-      &cut != passage.all(News::kCut).back())
+  const auto islands = analysis::islands_of(now.view);
+  if (islands.size() != 2 || !cut.is<sim::Partition>() || &cut != passage.all(News::kCut).back())
     return point;
   const auto& fewer = islands[islands[1].size() < islands[0].size() ? 1 : 0];
   point.title = fewer == std::vector{now.view.leader}
@@ -198,10 +197,11 @@ Point cut_point(const Passage& passage, const Headline& cut) {
 
 Point heal_point(const Passage& passage, const Headline& heal) {
   const Moment& now = passage.after;
-  const bool whole = heal.fact.text == "heal";
-  if (!repairs_a_link(passage, heal) || (whole && has_cut_link(now))) return {};
+  const bool whole = heal.is<sim::Heal>();
+  const analysis::Repair repair = repair_by(passage, heal);
+  if (repair == analysis::Repair::kNothing || (whole && has_cut_link(now))) return {};
   Point point = standing_point(passage);
-  point.title = whole ? phrase("The network heals") : phrase("A link is restored");
+  point.title = whole ? explain::repair_words(repair) : phrase("A link is restored");
   if (whole) point.tells = {&heal};
   if (now.view.leader == raft::kNoNode) return point;
   point.hint = {};

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 
-#include "raft/quorum.h"
-
 namespace story {
 
-std::string OpenEntry::id() const {
-  return std::to_string(entry->index.value) + ":" + std::to_string(entry->term.value);
+std::string id_of(const OpenEntry& open) {
+  return std::to_string(open.entry->index.value) + ":" + std::to_string(open.entry->term.value);
 }
 
 const OpenEntry* Moment::find(const raft::Entry& entry) const {
@@ -24,37 +22,11 @@ bool Moment::is_committed(const raft::Entry& entry) const {
 std::vector<const sim::NodeView*> Moment::leaders() const {
   std::vector<const sim::NodeView*> found;
   for (const sim::NodeView& node : view.nodes) {
-    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (runs && node.role == sim::RoleName::kLeader) found.push_back(&node);
+    if (analysis::leads(node)) found.push_back(&node);
   }
   std::stable_sort(found.begin(), found.end(),
                    [](const auto* a, const auto* b) { return a->term < b->term; });
   return found;
-}
-
-bool Moment::can_talk(raft::NodeId one, raft::NodeId other) const {
-  const auto cuts = [&](const sim::LinkView& link) {
-    return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
-  };
-  const auto runs = [this](raft::NodeId id) {
-    return view.node(id) != nullptr && view.node(id)->state == sim::NodeState::kUp;
-  };
-  return runs(one) && runs(other) && std::none_of(view.links.begin(), view.links.end(), cuts);
-}
-
-Reach Moment::reach_of(const sim::NodeView& node) const {
-  raft::Votes votes;
-  for (const raft::NodeId voter : raft::voter_ids(node.config)) {
-    if (can_talk(node.id, voter)) votes.emplace_back(voter, true);
-  }
-  return {votes.size(), node.config.outgoing.empty() ? node.config.voters.size() : 0,
-          !votes.empty() && raft::vote_result(node.config, votes) == raft::VoteResult::kWon};
-}
-
-bool Moment::can_elect() const {
-  return std::any_of(view.nodes.begin(), view.nodes.end(), [this](const sim::NodeView& node) {
-    return raft::is_voter(node.config, node.id) && reach_of(node).majority;
-  });
 }
 
 Result<Moment> moment_at(session::Session& session, const sim::Position& at) {
@@ -63,27 +35,19 @@ Result<Moment> moment_at(session::Session& session, const sim::Position& at) {
   const raft::ConfState* members = moment.view.members();
   if (members != nullptr && members->outgoing.empty() &&
       members->voters.size() == moment.view.nodes.size())
-    moment.majority = members->voters.size() / 2 + 1;
+    moment.majority = analysis::majority_of(members->voters.size());
   if (const auto* committed = moment.view.nodes.front().committed) moment.committed = *committed;
-  std::map<std::pair<raft::Index, raft::Term>, OpenEntry> open;
+  moment.open = analysis::open_entries(moment.view);
+  moment.election = analysis::outlook_of_election(moment.view);
+  for (const sim::NodeView* leader : moment.leaders())
+    moment.commits[leader->id] = analysis::outlook_of_commit(moment.view, *leader);
   for (sim::NodeView& node : moment.view.nodes) {
-    auto& last = moment.last_entries[node.id] = {node.snapshot_term, node.snapshot_index};
-    for (raft::Index i = node.last; node.log != nullptr && i >= node.first; --i.value) {
-      const raft::EntryPtr entry = node.log->entry(i);
-      if (entry == nullptr) break;
-      if (i == node.last) last = {entry->term, i};
-      if (i <= node.commit || moment.is_committed(*entry)) break;
-      OpenEntry& one = open[{i, entry->term}];
-      one.entry = entry;
-      one.holders.push_back(node.id);
-      one.disks += i <= node.durable ? 1 : 0;
-    }
+    moment.last_entries[node.id] = {analysis::term_in_log(node, node.last), node.last};
     node.log = nullptr;
     node.committed = nullptr;
     node.rows = nullptr;
   }
   moment.view.messages.clear();
-  for (auto& [id, one] : open) moment.open.push_back(std::move(one));
   return moment;
 }
 

@@ -5,24 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/outlook.h"
 #include "app/simulation/session/session.h"
 
 namespace story {
 
-// An entry that is in a log, and that no node has committed.
-struct OpenEntry {
-  raft::EntryPtr entry{};
-  std::vector<raft::NodeId> holders{};
-  std::size_t disks = 0;
-  // Returns "5:2", as predicates name it.
-  std::string id() const;
-};
-
-// The voters that a node can talk to in both directions, itself included.
-struct Reach {
-  std::size_t count = 0, of = 0;  // `of` is 0 in a joint configuration
-  bool majority = false;
-};
+using analysis::OpenEntry;
+// Returns "5:2", as predicates name it.
+std::string id_of(const OpenEntry& open);
 
 struct Moment {
   sim::ClusterView view{};  // its nodes have no logs and no rows
@@ -30,16 +21,13 @@ struct Moment {
   sim::CommittedTerms committed{};
   std::map<raft::NodeId, std::pair<raft::Term, raft::Index>> last_entries{};
   std::size_t majority = 0;  // 0 unless all nodes are voters, in a configuration that is not joint
+  analysis::Outlook election{};
+  std::map<raft::NodeId, analysis::Outlook> commits{};  // of each leader
 
   const OpenEntry* find(const raft::Entry& entry) const;
   bool is_committed(const raft::Entry& entry) const;
-  // The nodes that act as leaders, the one with the highest term last.
+  // The nodes that take themselves for leaders, the one with the highest term last.
   std::vector<const sim::NodeView*> leaders() const;
-  // True if both nodes run, and no link between them is cut.
-  bool can_talk(raft::NodeId one, raft::NodeId other) const;
-  Reach reach_of(const sim::NodeView& node) const;
-  // True if some voter reaches a majority.
-  bool can_elect() const;
 };
 
 // Moves the session there. Errors: those of Session::seek().

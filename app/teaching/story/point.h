@@ -72,6 +72,11 @@ Point ending_point(const Passage& passage, const Theme& theme);
 // Tells how many of the old and of the new voters the node reaches. Empty unless its configuration
 // is joint.
 words::Phrase joint_reach_words(const Moment& now, const sim::NodeView& node);
+// Tells why a node can talk to too few voters. REQUIRES: its configuration is not joint.
+words::Phrase short_reach_words(const Moment& now, const sim::NodeView& node);
+// Tells what keeps the leader from committing. Empty if nothing does, or if the picture shows it as
+// cuts and stopped nodes.
+words::Phrase hindrance_words(const Moment& now, const sim::NodeView& leader);
 // Tells who leads and whom it reaches. The hint says what follows from that.
 Point standing_point(const Passage& passage);
 

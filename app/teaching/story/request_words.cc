@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <map>
 
+#include "app/simulation/analysis/clients.h"
 #include "app/teaching/story/command_words.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
+#include "kv/server.h"
 #include "raft/quorum.h"
 
 namespace story {
@@ -27,7 +29,7 @@ Phrase request_title(const RequestView& request) {
 }
 
 std::vector<const Life*> entries_of(const Passage& passage, const RequestView& request) {
-  return passage.lives().of_request(passage.after.view.requests, request, passage.span.to.events);
+  return passage.lives().of_request(request, passage.span.to.events);
 }
 
 // Says why the entry is committed. Empty if the picture does not show that any more.
@@ -40,24 +42,18 @@ Phrase commit_words(const Passage& passage, const Life& life) {
                 phrase("A commit needs a majority of both lists."));
   if (life.commit_term != entry.term || members == nullptr)
     return phrase("It is committed as entry {1}.", entry.index);
-  const auto stores = [&](raft::NodeId id) {
-    const sim::NodeView* node = view.node(id);
-    if (node == nullptr || node->log == nullptr || node->first > entry.index ||
-        node->durable < entry.index || node->last < entry.index)
-      return false;
-    const raft::EntryPtr own = node->log->entry(entry.index);
-    return own != nullptr && own->term == entry.term;
-  };
-  const auto& voters = members->voters;
-  const auto disks = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), stores));
-  if (disks <= voters.size() / 2) return phrase("It is committed as entry {1}.", entry.index);
-  return disks == voters.size()
+  const analysis::Nodes stored = analysis::holders_of(view, {entry.index, entry.term}).stored;
+  const analysis::Count disks = analysis::tally(*members, [&](raft::NodeId id) {
+                                  return analysis::lists(stored, id);
+                                }).voters;
+  if (!disks.is_majority()) return phrase("It is committed as entry {1}.", entry.index);
+  return disks.have == disks.of
              ? phrase("It is committed as soon as a majority, {1} of {2}, has stored it.",
-                      voters.size() / 2 + 1, voters.size())
+                      disks.need(), disks.of)
              : phrase(
                    "It is committed because {1} of {2} voters have stored it: a majority is "
                    "enough.",
-                   disks, voters.size());
+                   disks.have, disks.of);
 }
 
 void explain_write(const Passage& passage, const RequestView& request, Point& point) {
@@ -126,7 +122,7 @@ void explain_wait(const Passage& passage, const RequestView& request, Point& poi
   if (asked == nullptr) return;
   if (asked->state != sim::NodeState::kUp) {
     point.text = then(phrase("The client has asked {1}, which is not running.", asked->id),
-                      request.request.via == raft::kNoNode
+                      analysis::wait_of(now.view, request)->tries_again
                           ? phrase("After a timeout, it tries another node.")
                           : Phrase());
     return;
@@ -134,14 +130,15 @@ void explain_wait(const Passage& passage, const RequestView& request, Point& poi
   if (now.leaders().empty() && request.request.read != sim::ReadMode::kLocal)
     point.text = phrase("No node leads, and only a leader can answer it.");
   if (asked->role != sim::RoleName::kLeader) return;
-  const Reach reach = now.reach_of(*asked);
-  const bool stuck = !reach.majority && reach.of > 0 && raft::is_voter(asked->config, asked->id);
+  const analysis::Tally reach = analysis::reach_of(now.view, *asked);
+  const bool stuck =
+      !reach.is_majority() && !reach.is_joint() && raft::is_voter(asked->config, asked->id);
   if (sim::is_read(request.request.operation) && stuck && asked->mistakes.empty() &&
       request.request.read <= sim::ReadMode::kIndex &&
       asked->options.read_mode == raft::ReadMode::kSafe) {
     point.text =
         then(phrase("{1} may answer only when a majority confirms that it still leads.", asked->id),
-             phrase("It reaches only {1} of {2} voters, counting itself.", reach.count, reach.of));
+             short_reach_words(now, *asked));
   }
   for (const Life* life : entries_of(passage, request)) {
     const OpenEntry* open = now.find(*life->entry);
@@ -151,9 +148,13 @@ void explain_wait(const Passage& passage, const RequestView& request, Point& poi
                         life->entry->index);
     point.foretells = Hint::kWhyItWaits;
     point.hint = stuck ? phrase("It reaches only {1} of {2} voters, and a commit needs {3}.",
-                                reach.count, reach.of, reach.of / 2 + 1)
+                                reach.voters.have, reach.voters.of, reach.voters.need())
                        : phrase("A leader answers a write only when it is committed.");
-    if (const Phrase joint = joint_reach_words(now, *asked); !joint.empty() && !reach.majority)
+    if (stuck && !analysis::unheard_by(now.view, *asked).empty())
+      point.hint = short_reach_words(now, *asked);
+    if (const Phrase hindrance = hindrance_words(now, *asked); !hindrance.empty())
+      point.hint = hindrance;
+    if (const Phrase joint = joint_reach_words(now, *asked); !joint.empty() && !reach.is_majority())
       point.hint = then(joint, phrase("A commit needs a majority of both lists."));
     if (const raft::Term newest = now.view.led_term(); !stuck && newest > asked->term)
       point.hint =
@@ -164,7 +165,7 @@ void explain_wait(const Passage& passage, const RequestView& request, Point& poi
 Phrase refusal_reason(const RequestView& request) {
   if (request.outcome == Outcome::kUnknown)
     return phrase("The client gives up, and cannot know whether the request took effect.");
-  if (request.reason == "not-leader" && request.answered != raft::kNoNode)
+  if (request.refusal == kv::ErrorKind::kNotLeader && request.answered != raft::kNoNode)
     return phrase("{1} refuses it, because it does not lead.", request.answered);
   return phrase("The request is refused, and has no effect.");
 }
@@ -197,12 +198,15 @@ Point writes_point(const Passage& passage) {
       "The leader appends each write to its log, and commits it as soon as a majority has stored "
       "it.");
   const sim::NodeView* leader = passage.after.view.node(passage.after.view.leader);
-  const Reach reach = leader == nullptr ? Reach{} : passage.after.reach_of(*leader);
-  if (reach.majority && reach.count < reach.of)
+  const analysis::Tally reach =
+      leader == nullptr ? analysis::Tally{} : analysis::reach_of(passage.after.view, *leader);
+  if (reach.is_majority() && !reach.is_joint() && reach.voters.have < reach.voters.of &&
+      passage.after.commits.at(leader->id).flow == analysis::Flow::kFree &&
+      analysis::unheard_by(passage.after.view, *leader).empty())
     point.text = phrase(
         "The leader {1} reaches only {2} of {3} voters. That is a majority, which is enough to "
         "commit.",
-        leader->id, reach.count, reach.of);
+        leader->id, reach.voters.have, reach.voters.of);
   return point;
 }
 

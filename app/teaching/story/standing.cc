@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/obstacle_words.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
 #include "raft/quorum.h"
@@ -14,7 +15,7 @@ using words::Phrase;
 
 // The members that are not up to date, by the reason.
 struct Stragglers {
-  std::vector<raft::NodeId> stopped{}, cut_off{}, behind{};
+  std::vector<raft::NodeId> stopped{}, cut_off{}, unheard{}, behind{};
 };
 
 Stragglers stragglers_of(const Moment& now, const sim::NodeView& leader) {
@@ -23,8 +24,10 @@ Stragglers stragglers_of(const Moment& now, const sim::NodeView& leader) {
     if (!raft::is_member(leader.config, node.id)) continue;
     if (node.state != sim::NodeState::kUp) {
       all.stopped.push_back(node.id);
-    } else if (!now.can_talk(leader.id, node.id)) {
+    } else if (!analysis::is_open(now.view, leader.id, node.id)) {
       all.cut_off.push_back(node.id);
+    } else if (!analysis::is_open(now.view, node.id, leader.id)) {
+      all.unheard.push_back(node.id);
     } else if (now.last_entries.at(node.id) != now.last_entries.at(leader.id)) {
       all.behind.push_back(node.id);
     }
@@ -38,6 +41,8 @@ Phrase straggler_words(const Stragglers& all, raft::NodeId leader) {
   if (all.stopped.size() > 1) text = phrase("{1} are not running.", all_of(all.stopped));
   if (!all.cut_off.empty())
     text = then(text, phrase("{1} cannot reach {2}.", leader, one_of(all.cut_off)));
+  if (!all.unheard.empty())
+    text = then(text, phrase("{1} cannot hear {2}.", leader, one_of(all.unheard)));
   if (!all.behind.empty())
     text = then(text, phrase("Its newest entry has not reached {1} yet.", one_of(all.behind)));
   return text;
@@ -48,35 +53,83 @@ const sim::NodeView* running_leader(const Moment& now) {
   return leader != nullptr && leader->state == sim::NodeState::kUp ? leader : nullptr;
 }
 
+// Empty unless some voters get the node's messages, and cannot answer. "Reaches" would be unclear
+// then.
+Phrase one_way_words(const Moment& now, const sim::NodeView& node) {
+  const std::size_t unheard = analysis::unheard_by(now.view, node).size();
+  if (unheard == 0) return {};
+  if (analysis::is_deaf(now.view, node)) return phrase("{1} can send, but hears nothing.", node.id);
+  const analysis::Count reach = analysis::reach_of(now.view, node).voters;
+  return phrase("Counting itself, {1} can send to {2} of {3} voters, but hears only {4} of them.",
+                node.id, reach.have + unheard, reach.of, reach.have);
+}
+
+Phrase commit_outlook_words(const Moment& now, const sim::NodeView& leader) {
+  if (Phrase hindrance = hindrance_words(now, leader); !hindrance.empty()) return hindrance;
+  const analysis::Flow flow = now.commits.at(leader.id).flow;
+  if (flow == analysis::Flow::kFree) return phrase("It has a majority, so it can still commit.");
+  if (flow == analysis::Flow::kBlocked)
+    return phrase("It has no majority, so it cannot commit new entries.");
+  return {};
+}
+
+Phrase election_outlook_words(const analysis::Outlook& outlook) {
+  switch (outlook.flow) {
+    case analysis::Flow::kFree:
+      return phrase("A majority can talk, so it can elect a leader.");
+    case analysis::Flow::kUncertain:
+      break;
+    case analysis::Flow::kStalled:
+      return phrase("An election has to wait, because {1}.",
+                    explain::obstacle_words(outlook.obstacle));
+    case analysis::Flow::kBlocked:
+      return phrase("No node reaches a majority, so none can win an election.");
+  }
+  return {};
+}
+
 }  // namespace
 
 Phrase joint_reach_words(const Moment& now, const sim::NodeView& node) {
-  const auto reached = [&](const std::vector<raft::NodeId>& voters) {
-    return std::count_if(voters.begin(), voters.end(),
-                         [&](raft::NodeId id) { return now.can_talk(node.id, id); });
-  };
-  const raft::ConfState& members = node.config;
-  if (members.outgoing.empty()) return {};
+  const analysis::Tally reach = analysis::reach_of(now.view, node);
+  if (!reach.is_joint()) return {};
   return phrase("{1} reaches {2} of the {3} old voters, and {4} of the {5} new ones.", node.id,
-                reached(members.outgoing), members.outgoing.size(), reached(members.voters),
-                members.voters.size());
+                reach.outgoing.have, reach.outgoing.of, reach.voters.have, reach.voters.of);
+}
+
+Phrase short_reach_words(const Moment& now, const sim::NodeView& node) {
+  if (Phrase one_way = one_way_words(now, node); !one_way.empty()) return one_way;
+  const analysis::Count reach = analysis::reach_of(now.view, node).voters;
+  return phrase("It reaches only {1} of {2} voters, counting itself.", reach.have, reach.of);
+}
+
+Phrase hindrance_words(const Moment& now, const sim::NodeView& leader) {
+  const analysis::Outlook& outlook = now.commits.at(leader.id);
+  const Phrase obstacle = explain::obstacle_words(outlook.obstacle);
+  if (obstacle.empty() || outlook.obstacle.kind >= analysis::Obstacle::Kind::kCut) return {};
+  if (outlook.flow == analysis::Flow::kUncertain)
+    return phrase("A commit may be late or fail, because {1}.", obstacle);
+  return outlook.flow == analysis::Flow::kStalled
+             ? phrase("New entries have to wait, because {1}.", obstacle)
+             : phrase("{1} cannot commit new entries, because {2}.", leader.id, obstacle);
 }
 
 Point standing_point(const Passage& passage) {
   const Moment& now = passage.after;
   Point point{.focus = plain_focus()};
   if (const sim::NodeView* leader = running_leader(now)) {
-    const Reach reach = now.reach_of(*leader);
-    const bool counts = reach.of > 0 && raft::is_voter(leader->config, leader->id);
+    const analysis::Tally reach = analysis::reach_of(now.view, *leader);
+    const bool counts = !reach.is_joint() && raft::is_voter(leader->config, leader->id);
     point.text = !counts ? phrase("{1} leads term {2}.", leader->id, leader->term)
                          : phrase("The leader {1} reaches {2} of {3} voters, counting itself.",
-                                  leader->id, reach.count, reach.of);
+                                  leader->id, reach.voters.have, reach.voters.of);
     if (const Phrase joint = joint_reach_words(now, *leader); !joint.empty()) {
       point.text = joint;
       return point;
     }
-    point.hint = reach.majority ? phrase("It has a majority, so it can still commit.")
-                                : phrase("It has no majority, so it cannot commit new entries.");
+    if (const Phrase one_way = one_way_words(now, *leader); counts && !one_way.empty())
+      point.text = one_way;
+    point.hint = commit_outlook_words(now, *leader);
     return point;
   }
   // The newest leader may be paused.
@@ -96,8 +149,7 @@ Point standing_point(const Passage& passage) {
     point.text = phrase("Only 1 of {1} nodes is running, and it does not lead.", nodes.size());
   if (running == 0) point.text = phrase("No node is running.");
   point.foretells = Hint::kElections;
-  point.hint = now.can_elect() ? phrase("A majority can talk, so it can elect a leader.")
-                               : phrase("No majority can talk, so no node can win an election.");
+  point.hint = election_outlook_words(now.election);
   return point;
 }
 
@@ -123,11 +175,13 @@ Point ending_point(const Passage& passage, const Theme& theme) {
   if (const Headline* violation = passage.played.chronicle.first_violation())
     return violation_moral(passage, *violation);
   const sim::NodeView* leader = running_leader(now);
-  if (leader == nullptr || !now.reach_of(*leader).majority) {
+  if (leader == nullptr || now.commits.at(leader->id).flow >= analysis::Flow::kStalled) {
     Point point = standing_point(passage);
-    point.title = leader == nullptr
-                      ? phrase("In the end, the cluster has no leader")
-                      : phrase("In the end, {1} leads without a majority", leader->id);
+    point.title = phrase("In the end, the cluster has no leader");
+    if (leader == nullptr) return point;
+    point.title = analysis::is_cut_off(now.view, *leader)
+                      ? phrase("In the end, {1} leads without a majority", leader->id)
+                      : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
     return point;
   }
   if (!theme.answer.empty()) return {theme.answer, theme.because, {}, plain_focus()};

@@ -20,8 +20,7 @@ using words::Phrase;
 // command.
 Phrase delivery_title(const Headline& command) {
   const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
-  if (!command.fact.text.starts_with("deliver ") || from == raft::kNoNode || to == raft::kNoNode)
-    return {};
+  if (!command.is<sim::Deliver>() || from == raft::kNoNode || to == raft::kNoNode) return {};
   return command.fact.message_type == "vote" ? phrase("{2} gets the vote request of {1}", from, to)
                                              : phrase("{2} gets a message from {1}", from, to);
 }
@@ -29,8 +28,7 @@ Phrase delivery_title(const Headline& command) {
 // Returns a title for a message that a command has dropped. Empty for any other command.
 Phrase loss_title(const Headline& command) {
   const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
-  if (!command.fact.text.starts_with("drop ") || (from == raft::kNoNode && to == raft::kNoNode))
-    return {};
+  if (!command.is<sim::Drop>() || (from == raft::kNoNode && to == raft::kNoNode)) return {};
   if (from == raft::kNoNode) return phrase("A client's request to {1} is lost", to);
   return to == raft::kNoNode ? phrase("The reply of {1} to a client is lost", from)
                              : phrase("A message from {1} to {2} is lost", from, to);
@@ -80,10 +78,10 @@ Point setting_point(const Passage& passage, const Headline& command) {
 Phrase refusal_words(const Passage& passage, const Headline& command) {
   const raft::NodeId node = command.refuser;
   const bool leads = passage.after.view.node(node)->role == sim::RoleName::kLeader;
-  if (leads && command.fact.text.ends_with(" " + raft::node_name(node)) &&
-      (command.fact.text.starts_with("transfer") || command.fact.text.starts_with("campaign")))
+  const auto* transfer = command.as<sim::Transfer>();
+  if (leads && (command.is<sim::Campaign>() || (transfer != nullptr && transfer->node == node)))
     return phrase("But {1} leads already.", node);
-  return !leads && command.fact.text.starts_with("compact")
+  return !leads && command.is<sim::Compact>()
              ? phrase("{1} refuses, because only a leader can do that.", node)
              : phrase("{1} refuses.", node);
 }

@@ -58,7 +58,8 @@ void add_mistakes(const Moment& now, Themes& themes) {
 // `now` is just after the command. `lasts` is false if a node comes back soon.
 void add_fault(const Headline& command, const Moment& now, bool lasts, Themes& themes) {
   const sim::NodeView* leader = now.view.node(now.view.leader);
-  if (command.news == News::kCut && leader != nullptr && !now.reach_of(*leader).majority) {
+  if (command.news == News::kCut && leader != nullptr &&
+      !analysis::reach_of(now.view, *leader).is_majority()) {
     themes[Matter::kLeaderCutOff] = {phrase("a leader that is cut off"),
                                      phrase("What happens when the network cuts off the leader?")};
   } else if (command.news == News::kCut) {
@@ -73,7 +74,7 @@ void add_fault(const Headline& command, const Moment& now, bool lasts, Themes& t
       return node.state == sim::NodeState::kDown;
     });
     if (down > 1 && !lasts) return;
-    if (!now.can_elect()) {
+    if (now.election.flow == analysis::Flow::kBlocked) {
       themes[Matter::kNoMajority] = {phrase("a lost majority"),
                                      phrase("How many nodes does the cluster need to work?")};
     } else if (down > 1) {
@@ -102,7 +103,8 @@ void add_overwrite(const Headline& overwrite, const Moment& eve, Themes& themes)
 
 void add_step_down(const Headline& step_down, const Moment& eve, Themes& themes) {
   if (step_down.fact.core.reason == raft::Reason::kHigherTermSeen && eve.leaders().size() == 1 &&
-      eve.reach_of(*eve.leaders().front()).majority)
+      analysis::reach_of(eve.view, *eve.leaders().front()).is_majority() &&
+      analysis::can_talk(eve.view, step_down.fact.node, step_down.fact.core.peer))
     themes[Matter::kDisruption] = {
         phrase("a node that returns"),
         phrase("What does a node that was cut off do to a healthy leader?")};
@@ -122,8 +124,7 @@ bool is_repeated(Played& played, const Headline& answer) {
   const sim::Requests& requests = played.session.view().requests;
   if (answer.news != News::kAnswer || answer.request > requests.size()) return false;
   const auto lives = played.chronicle.lives().of_request(
-      requests, requests[static_cast<std::size_t>(answer.request - 1)],
-      played.chronicle.end().events);
+      requests[static_cast<std::size_t>(answer.request - 1)], played.chronicle.end().events);
   return std::count_if(lives.begin(), lives.end(),
                        [](const Life* life) { return life->commit.has_value(); }) > 1;
 }
@@ -143,7 +144,6 @@ void add_news(const Headline& one, Themes& themes) {
   if (one.refusal == raft::Reason::kLogOlder)
     themes[Matter::kOutdatedCandidate] = {phrase("the election restriction"),
                                           phrase("Can any node become leader?")};
-  if (one.refusal == raft::Reason::kAlreadyVoted) add_split_vote(themes);
   if (one.news == News::kCompacted)
     themes[Matter::kCompaction] = {phrase("log compaction"),
                                    phrase("How do the nodes keep their logs short?")};
@@ -279,10 +279,12 @@ Result<Theme> theme_of(Played& played) {
   std::set<raft::NodeId> lonely;  // they have started an election that nobody answered
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
     add_news(one, themes);
-    if (one.news == News::kNoWinner && one.fact.core.reason == raft::Reason::kAskedToCampaign &&
+    if (one.news == News::kNoWinner &&
+        (one.refusal || one.fact.core.reason == raft::Reason::kAskedToCampaign) &&
         ++looks <= kMostLooks) {
       RAFT_TRY_ASSIGN(const Moment now, moment_at(played.session, one.at));
-      if (tie_of(now, played.chronicle, one.fact.node)) add_split_vote(themes);
+      if (const auto tie = tie_of(now, played.chronicle, one.fact.node); tie && tie->split)
+        add_split_vote(themes);
     }
     if (one.news == News::kOverwrite && ++looks <= kMostLooks) {
       RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));

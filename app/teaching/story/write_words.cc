@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "app/simulation/analysis/clients.h"
 #include "app/teaching/story/wording.h"
 
 namespace story {
@@ -13,14 +14,11 @@ using words::Phrase;
 
 constexpr std::uint64_t kEver = std::numeric_limits<std::uint64_t>::max();
 
-// A client numbers its requests from 1. One with `via` sends a request only once.
 bool client_can_try_again(const Passage& passage, const Life& life) {
-  std::uint64_t sequence = 0;
-  for (const sim::RequestView& request : passage.after.view.requests) {
-    if (request.client != life.client || ++sequence != life.sequence) continue;
-    return request.outcome == sim::Outcome::kPending && request.request.via == raft::kNoNode;
-  }
-  return false;
+  const sim::ClusterView& view = passage.after.view;
+  const sim::RequestView* request = analysis::request_of(view, life.client, life.sequence);
+  const auto wait = request == nullptr ? std::nullopt : analysis::wait_of(view, *request);
+  return wait && wait->tries_again;
 }
 
 // True if the write is, or may come to be, in another entry.

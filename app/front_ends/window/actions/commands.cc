@@ -7,6 +7,7 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -41,7 +42,7 @@ std::string Commands::refusal_since(std::uint64_t before) const {
   const ShownRun& run = playback_.run();
   for (auto fact = run.facts().rbegin(); fact != run.facts().rend(); ++fact) {
     if (fact->id <= before) break;
-    if (!words::is_refusal(*fact)) continue;
+    if (!analysis::is_refusal(*fact)) continue;
     const words::Narration words = run.words(*fact);
     return words.reason.empty() ? words.what.text()
                                 : words.what.text() + ": " + words.reason.text();

@@ -3,6 +3,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
@@ -146,7 +147,8 @@ void stop_entries(Builder& b, const UiState::LogEntry& entry, const sim::Cluster
                       why_off = scenario::evaluate(when, view) ? tr("That is true already") : "";
     b.entries.push_back({{name, label, "", why_off.empty(), false, why_off, text}, StopWhen{text}});
   };
-  for (std::uint64_t disks = scenario::disks_with(view, entry.index, entry.term) + 1;
+  for (std::uint64_t disks =
+           analysis::holders_of(view, {entry.index, entry.term}).stored.size() + 1;
        disks <= view.nodes.size(); ++disks) {
     add("menu.stop_disks:" + std::to_string(disks),
         disks == 1 ? tr("Stop when it is on a disk") : tr("Stop when it is on {1} disks", disks),

@@ -9,6 +9,7 @@
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/predicate.h"
 
 namespace ui {
@@ -69,7 +70,7 @@ std::string safety_of(const scene::CellView& cell) {
 
 // Asks about the first thing that has not happened to the node's entry yet.
 void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId entry) {
-  if (scenario::committed_term(c.view, entry.index) != entry.term) {
+  if (analysis::committed_term(c.view, entry.index) != entry.term) {
     c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, entry});
   } else if (node.applied < entry.index) {
     c.out.emplace_back(why::Question{why::Asks::kNotApplied, node.id, entry});
@@ -97,7 +98,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
                      cell.state != scene::CellState::kCompacted && c.puzzle == nullptr &&
                      !c.run.covers().any();
   const bool open = shown && c.run.why_not(Needs::kActing).empty();
-  const bool waits = open && scenario::committed_term(c.view, {index}).value == 0;
+  const bool waits = open && analysis::committed_term(c.view, {index}).value == 0;
   const bool clicked = shown && touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (clicked && c.asking->why_not().empty()) {
     ask_about_entry(c, *node, {{index}, cell.term});

@@ -9,6 +9,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace ui {
 namespace {
@@ -23,7 +24,7 @@ void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis&
   if (id == state.shown) return;
   state.shown = id;
   state.lit.clear();
-  const sim::Fact* fact = scene::find_fact(c.run.facts(), id);
+  const sim::Fact* fact = analysis::find_fact(c.run.facts(), id);
   if (fact == nullptr) return;
   state.lit = explain::causal_past(c.run.facts(), id);
   const double place = axis.place_of(fact->at);
@@ -71,7 +72,7 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
 
 void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Target& over) {
   if (over.kind == scene::Target::Kind::kFact) {
-    if (const sim::Fact* fact = scene::find_fact(c.run.facts(), over.fact)) {
+    if (const sim::Fact* fact = analysis::find_fact(c.run.facts(), over.fact)) {
       const words::Narration words = c.run.words(*fact);
       const std::string when = sim::screen_text(fact->at);
       const std::string more = words.reason.empty()

@@ -10,6 +10,7 @@
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/own_core/program.h"
 #include "os/system.h"
 
@@ -169,7 +170,7 @@ void draw_past(PanelContext& c, Surface& s, float right, float y) {
       c.layout.small)
     return;
   if (c.state.selected.kind != scene::Target::Kind::kFact) return;
-  const sim::Fact* fact = scene::find_fact(c.run.facts(), c.state.selected.fact);
+  const sim::Fact* fact = analysis::find_fact(c.run.facts(), c.state.selected.fact);
   if (fact == nullptr) return;
   const scene::Style style{.size = 13, .color = t.ink, .weight = 500};
   const float cap = keycap_width(s, "Esc");

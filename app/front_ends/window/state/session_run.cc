@@ -10,6 +10,7 @@
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"
 
@@ -28,7 +29,7 @@ constexpr const char* kStandsStill =
 
 }  // namespace
 
-const sim::Fact* ShownRun::fact(std::uint64_t id) const { return scene::find_fact(facts(), id); }
+const sim::Fact* ShownRun::fact(std::uint64_t id) const { return analysis::find_fact(facts(), id); }
 
 std::uint64_t ShownRun::event_of(const check::Violation& violation) const {
   return line_of(violation).value_or(violation.event);

@@ -4,6 +4,7 @@
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/predicate.h"
 
 namespace ui {
@@ -79,7 +80,7 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
         piece::button("answer.show",
                       {.label = tr("Show a run in which it happens"), .kind = ButtonKind::kPrimary},
                       c.sends(ShowWayOn{})));
-  } else if (missing && scenario::committed_term(c.view, entry.index).value != 0) {
+  } else if (missing && analysis::committed_term(c.view, entry.index).value != 0) {
     buttons.push_back(piece::button(
         "answer.winner", {.label = tr("Show the committed entry"), .kind = ButtonKind::kPrimary},
         [&c, entry] {

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace ui {
 namespace {
@@ -52,7 +53,7 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
 
 void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
   const Type& type = row.type();
-  const sim::Fact* fact = scene::find_fact(c.run.facts(), line.id);
+  const sim::Fact* fact = analysis::find_fact(c.run.facts(), line.id);
   const std::string event = scene::grouped(line.event);
   const ItemOptions options{
       .chosen =

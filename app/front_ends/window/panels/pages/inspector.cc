@@ -11,6 +11,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace ui {
 namespace {
@@ -122,7 +123,7 @@ void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
                                   {.focusable = false, .tip = tip, .padding = Gap::kTight},
                                   [&](Column& item) { draw_decision(c, item, decision.at, tip); });
     if (!touch.clicked) continue;
-    if (const sim::Fact* fact = scene::find_fact(c.run.facts(), decision.fact))
+    if (const sim::Fact* fact = analysis::find_fact(c.run.facts(), decision.fact))
       c.state.selected = explain::target_of(*fact);
   }
 }

@@ -11,7 +11,7 @@
 
 #include "app/simulation/cluster/view.h"
 
-namespace story {
+namespace analysis {
 
 // Times are the numbers of events.
 struct Life {
@@ -30,6 +30,10 @@ struct Life {
 
 class EntryLives {
  public:
+  // Returns the name under which the caller shows a write.
+  using Labeller = std::string (*)(const raft::Entry&);
+  explicit EntryLives(Labeller label) : label_(label) {}
+
   // Takes the logs with which the nodes have booted.
   void begin(const sim::ClusterView& view);
   void on_fact(const sim::Fact& fact);
@@ -42,8 +46,7 @@ class EntryLives {
   // True if another entry has the same label by then: another try, or another such request.
   bool shares_label(const raft::Entry& entry, std::uint64_t by) const;
   // Returns the entries of a client's write by then, in the order of their first append.
-  std::vector<const Life*> of_request(const sim::Requests& all, const sim::RequestView& request,
-                                      std::uint64_t by) const;
+  std::vector<const Life*> of_request(const sim::RequestView& request, std::uint64_t by) const;
   // Returns the last write of an older term that this commit of a leader was the first to commit.
   const Life* inherited(const sim::Fact& commit) const;
 
@@ -54,6 +57,7 @@ class EntryLives {
   void commit(raft::NodeId node, raft::Index through, std::uint64_t event, bool leads,
               raft::Term term);
 
+  Labeller label_;
   std::map<Id, Life> lives_;
   std::map<std::string, std::vector<Id>> by_label_;
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::vector<Id>>
@@ -61,4 +65,4 @@ class EntryLives {
   std::map<raft::NodeId, std::map<raft::Index, raft::Term>> uncommitted_;
 };
 
-}  // namespace story
+}  // namespace analysis

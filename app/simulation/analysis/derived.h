@@ -4,9 +4,10 @@
 
 #include <vector>
 
-#include "app/explaining/why/moment.h"
+#include "app/simulation/analysis/entry_id.h"
+#include "app/simulation/analysis/moment.h"
 
-namespace why {
+namespace analysis {
 
 // True if the fact, a change of term or role, is the start of an election or a pre-vote.
 bool starts_election(const Moment& moment, const Fact& change);
@@ -25,4 +26,4 @@ std::vector<const Fact*> refusals_of(const Moment& moment, const NodeView& leade
 // Returns the fact in which the node removed or replaced the entry.
 const Fact* removal_of(const Moment& moment, NodeId node, EntryId entry);
 
-}  // namespace why
+}  // namespace analysis

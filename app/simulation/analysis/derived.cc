@@ -1,13 +1,8 @@
-#include "app/explaining/why/derived.h"
+#include "app/simulation/analysis/derived.h"
 
 #include <algorithm>
-#include <string>
 
-#include "app/explaining/explain/causes.h"
-#include "app/pictures/scene/fact_sign.h"
-#include "raft/node_name.h"
-
-namespace why {
+namespace analysis {
 namespace {
 
 bool seeks_votes(raft::Role role) {
@@ -25,13 +20,11 @@ bool brings_term(const Fact& arrival, raft::Term term) {
 // An own core gets the call `campaign` at once, or else when its disk has finished a write. It
 // receives no message in between.
 bool follows_campaign(const Moment& moment, const Fact& start) {
-  const std::string line = "campaign " + raft::node_name(start.node);
-  const auto command = std::find_if(moment.commands.rbegin(), moment.commands.rend(),
-                                    [&](const session::RecordedCommand& one) {
-                                      return one.at.events < start.event && one.line == line;
-                                    });
-  if (command == moment.commands.rend()) return false;
-  const std::uint64_t event = command->at.events + 1;
+  const auto order = std::find_if(
+      moment.orders.rbegin(), moment.orders.rend(),
+      [&](const Order& one) { return one.event <= start.event && one.node == start.node; });
+  if (order == moment.orders.rend()) return false;
+  const std::uint64_t event = order->event;
   if (event == start.event) return true;
   bool after_write = false;
   const Fact* before = moment.latest([&](const Fact& fact) {
@@ -134,10 +127,8 @@ const Fact* request_behind(const Moment& moment, const Fact& reply) {
            fact.content->type == raft::MessageType::kAppend && fact.from == reply.to &&
            fact.to == reply.from;
   };
-  for (const Fact* cause : explain::causes_of(moment.facts, reply.cause, kLongestChain)) {
-    if (cause->kind == FactKind::kReceive) return is_request(*cause) ? cause : nullptr;
-  }
-  return nullptr;
+  const Fact* arrival = arrival_before(moment.facts, reply.cause);
+  return arrival != nullptr && is_request(*arrival) ? arrival : nullptr;
 }
 
 const Fact* acknowledgement_of(const Moment& moment, const NodeView& leader, NodeId node,
@@ -166,8 +157,7 @@ const Fact* removal_of(const Moment& moment, NodeId node, EntryId entry) {
            });
   });
   if (appended == nullptr) return nullptr;
-  for (auto fact = scene::fact_after(moment.facts, appended->id); fact != moment.facts.end();
-       ++fact) {
+  for (auto fact = fact_after(moment.facts, appended->id); fact != moment.facts.end(); ++fact) {
     if (fact->node != node) continue;
     if (fact->kind == FactKind::kRestart && fact->last < entry.index) return nullptr;
     const bool cuts = fact->kind == FactKind::kTruncate ||
@@ -177,4 +167,4 @@ const Fact* removal_of(const Moment& moment, NodeId node, EntryId entry) {
   return nullptr;
 }
 
-}  // namespace why
+}  // namespace analysis

@@ -1,20 +1,18 @@
-#include "app/teaching/story/entry_lives.h"
+#include "app/simulation/analysis/entry_lives.h"
 
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
-#include "app/teaching/story/command_words.h"
 #include "kv/command.h"
 
-namespace story {
+namespace analysis {
 namespace {
 
-Life life_of(const raft::EntryPtr& entry, std::uint64_t event) {
+Life life_of(const raft::EntryPtr& entry, std::uint64_t event, EntryLives::Labeller label) {
   Life life{.entry = entry, .first_append = event};
   if (entry->type != raft::EntryType::kNormal || entry->data.empty()) return life;
   const Result<kv::Command> command = kv::decode(entry->data);
   if (!command || kv::is_read(command->op) || command->op == kv::Op::kCompact) return life;
-  life.label = shortened(scene::entry_label(*entry));
+  life.label = label(*entry);
   life.client = command->client;
   life.sequence = command->sequence;
   return life;
@@ -34,7 +32,7 @@ void EntryLives::append(raft::NodeId node, const raft::EntryPtr& entry, std::uin
   if (entry == nullptr) return;
   const auto [place, is_new] = lives_.try_emplace({entry->index, entry->term});
   Life& life = place->second;
-  if (is_new) life = life_of(entry, event);
+  if (is_new) life = life_of(entry, event, label_);
   if (is_new && !life.label.empty()) by_label_[life.label].push_back(place->first);
   if (is_new && life.client != 0) by_sender_[{life.client, life.sequence}].push_back(place->first);
   life.last_append = event;
@@ -85,16 +83,16 @@ std::vector<const Life*> EntryLives::tries(const raft::Entry& entry, std::uint64
   return all;
 }
 
-std::vector<const Life*> EntryLives::of_request(const sim::Requests& all,
-                                                const sim::RequestView& request,
+std::vector<const Life*> EntryLives::of_request(const sim::RequestView& request,
                                                 std::uint64_t by) const {
-  // A client numbers its requests from 1.
-  std::uint64_t sequence = 0;
-  for (std::size_t i = 0; i < request.id; ++i)
-    sequence += all[i].client == request.client ? 1U : 0U;
-  const auto found = by_sender_.find({request.client, sequence});
-  if (found == by_sender_.end() || lives_.at(found->second.front()).first_append > by) return {};
-  return tries(*lives_.at(found->second.front()).entry, by);
+  std::vector<const Life*> all;
+  const auto found = by_sender_.find({request.client, request.sequence});
+  if (found == by_sender_.end()) return all;
+  for (const Id& id : found->second) {
+    const Life& life = lives_.at(id);
+    if (life.first_append >= request.call_event && life.first_append <= by) all.push_back(&life);
+  }
+  return all;
 }
 
 const Life* EntryLives::inherited(const sim::Fact& commit) const {
@@ -117,4 +115,4 @@ bool EntryLives::shares_label(const raft::Entry& entry, std::uint64_t by) const 
   });
 }
 
-}  // namespace story
+}  // namespace analysis

@@ -1,0 +1,30 @@
+#include "app/simulation/analysis/messages.h"
+
+#include "app/simulation/analysis/reach.h"
+
+namespace analysis {
+
+Course course_of(const ClusterView& view, const sim::MessageView& message) {
+  if (message.unwritten) return Course::kUnsent;
+  if (!message.due) return Course::kHeld;
+  const sim::LinkView* link = link_of(view, message.from, message.to);
+  if (!message.at_receiver && link != nullptr && link->cut) return Course::kLostAtCut;
+  if (message.fate == sim::Fate::kLostOnWay) return Course::kLostOnWay;
+  const NodeView* receiver = view.node(message.to.node);
+  if (receiver == nullptr || is_up(*receiver)) return Course::kArrives;
+  return receiver->state == sim::NodeState::kPaused ? Course::kWaitsForResume
+                                                    : Course::kLostAtReceiver;
+}
+
+Losses losses_on(const Moment& moment, NodeId from, NodeId to) {
+  Losses losses;
+  for (auto fact = moment.facts.rbegin(); fact != moment.facts.rend(); ++fact) {
+    if (fact->kind == FactKind::kRestart && fact->node == to) break;
+    if (!goes(*fact, from, to)) continue;
+    if (fact->kind == FactKind::kReceive) break;
+    if (fact->kind == FactKind::kDrop && losses.count++ == 0) losses.newest = &*fact;
+  }
+  return losses;
+}
+
+}  // namespace analysis

@@ -1,0 +1,40 @@
+// What becomes of a message in flight, if nobody gives another command.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include "app/simulation/analysis/moment.h"
+
+namespace analysis {
+
+// A message that has left its sender no longer depends on it.
+enum class Course : std::uint8_t {
+  kArrives,
+  kUnsent,  // it waits for its sender's disk
+  kHeld,
+  kWaitsForResume,  // its receiver is paused
+  kLostAtCut,
+  kLostOnWay,
+  kLostAtReceiver,  // its receiver is down or halted
+};
+Course course_of(const ClusterView& view, const sim::MessageView& message);
+constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
+
+// True for a heartbeat and for its reply.
+inline bool is_heartbeat_type(std::string_view type) {
+  return type == "heartbeat" || type == "heartbeat-reply";
+}
+// True for the requests and replies of an election or a pre-vote.
+inline bool is_vote_type(std::string_view type) {
+  return type == "vote" || type == "vote-reply" || type == "pre-vote" || type == "pre-vote-reply";
+}
+
+// The messages that a link has lost since it last delivered one. A trace that does not report its
+// links shows a cut only by them.
+struct Losses {
+  std::uint64_t count = 0;
+  const Fact* newest = nullptr;
+};
+Losses losses_on(const Moment& moment, NodeId from, NodeId to);
+
+}  // namespace analysis
