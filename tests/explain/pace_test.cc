@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/simulation/session/session.h"
 
 namespace explain {
 namespace {
@@ -59,8 +60,9 @@ TEST(Pace, TakesTwoToSixSecondsAndNoneWhereNothingIsToBeSeen) {
   EXPECT_DOUBLE_EQ(Pace(many, {}, {{20'000}, 200}).seconds(), Pace::kMost);
   const std::deque<sim::Fact> one{fact(1, 0, sim::FactKind::kCrash)};
   EXPECT_DOUBLE_EQ(Pace(one, {}, {{0}, 1}).seconds(), Pace::kLeast);
-  const std::deque<sim::Fact> option{fact(1, 0, sim::FactKind::kCommand, "set pre-vote on")};
-  EXPECT_EQ(Pace(option, {}, {{0}, 1}).seconds(), 0);
+  auto run = session::Session::start({});
+  ASSERT_TRUE(run->act(sim::SetOption{{}, "pre-vote", "on"}));
+  EXPECT_EQ(Pace(run->facts(), {}, run->position()).seconds(), 0);
   EXPECT_EQ(Pace({}, {{500}, 7}, {{500}, 7}).seconds(), 0);
 }
 

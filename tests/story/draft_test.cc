@@ -90,7 +90,7 @@ TEST(Draft, TellsCommandsInWordsAndWhatTheClusterWaitsFor) {
   EXPECT_EQ(story.text_of(2), "The clock of n3 runs at 50 % of normal speed.");
   EXPECT_EQ(story.title_of(4), "n2 and n3 crash");
   EXPECT_EQ(story.text_of(4),
-            "2 of 5 nodes are running, and none of them leads. No majority can talk, so no node "
+            "2 of 5 nodes are running, and none of them leads. No node reaches a majority, so none "
             "can win an election.");
   EXPECT_EQ(story.title_of(5), "In the end, the cluster has no leader");
 }

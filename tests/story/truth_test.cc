@@ -93,8 +93,13 @@ TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {
 
 TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
-  EXPECT_EQ(tie.title(), "Raft: a split vote");
-  EXPECT_EQ(tie.title_of(1), "The votes of term 1 are split");
+  // Neither candidate could win alone, so the rival is not the reason.
+  EXPECT_EQ(tie.title(), "Raft: a network partition");
+  EXPECT_EQ(tie.title_of(1), "No candidate of term 1 reaches a majority");
+  const Document split =
+      drafted(run_of("nodes 3\ncampaign n1\ncampaign n2\ncampaign n3\ntick 30\n"));
+  EXPECT_EQ(split.title(), "Raft: a split vote");
+  EXPECT_EQ(split.title_of(0), "The votes of term 1 are split");
   EXPECT_EQ(answer_of(asked(tie, "How many leaders does term 1 get?")).text, "No leader");
   const Document twice = drafted(run_of_file("vote-twice.scenario"), 3);
   EXPECT_EQ(twice.title_of(2), "Both n1 and n3 lead term 1");
