@@ -82,7 +82,7 @@ def main(night: Sequence[Part], arguments: Sequence[str], results: Results) -> i
         results.print_status(night)
         return 0
     if arguments and arguments[0] == "--save":
-        print(f"{SAVED} has the results of {results.save()} of {len(night)} parts. Commit it to go on with the night on another machine.")
+        print(f"{SAVED} has the results of {results.save()} of {len(night)} parts. To go on in another clone, copy it to the same place there.")
         return 0
     if arguments and arguments[0] == "--keep":
         return keep(night, arguments[1:], results)

@@ -15,8 +15,8 @@ from parts import ROOT, Outcome, Part
 
 # CI checks these with each commit. Lessons and puzzles are a part of the program.
 DOCUMENT = re.compile(rb"docs/.*|[A-Z]+\.md|(?!lessons|puzzles).*/README\.md")
-# The results that go with the tree to other machines.
-SAVED = "tests/night.json"
+# The results that one copies to another machine. Git ignores the file.
+SAVED = "build/night.json"
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ def git(root: Path, *arguments: str) -> bytes:
 
 def version_of(root: Path) -> Version:
     def code_files(*arguments: str) -> set[bytes]:
-        names = set(git(root, *arguments, "-z").split(b"\0")) - {b"", SAVED.encode()}
+        names = set(git(root, *arguments, "-z").split(b"\0")) - {b""}
         return {name for name in names if not DOCUMENT.fullmatch(name)}
 
     commit = git(root, "rev-parse", "HEAD").decode().strip()
@@ -130,8 +130,9 @@ class Results:
         return saved | own | counting
 
     def save(self) -> int:
-        """Writes the finished results into the tree, without a failure's output, which has this machine's paths. Returns their number."""
+        """Writes the finished results to SAVED, without a failure's output, which has this machine's paths. Returns their number."""
         finished = {name: replace(one, outcome=replace(one.outcome, cause=[])) for name, one in self.of.items() if one.finished}
+        (self.root / SAVED).parent.mkdir(exist_ok=True)
         write_results(self.root / SAVED, finished)
         return len(finished)
 

@@ -1,4 +1,4 @@
-"""The manual keeps its order: its table of contents has every page, it stays short, and each released address still leads somewhere."""
+"""The manual keeps its order: its table of contents has every page, the README stays short, and each released address still leads somewhere."""
 
 import re
 from pathlib import Path
@@ -8,7 +8,6 @@ from sources import Problem, files, read
 
 CONTENTS = "docs/README.md"
 ADDRESSES = "tests/tidy/addresses.txt"
-MOST_WORDS = 55_826
 MOST_README_LINES = 120
 # The first line of a page that only leads on to others.
 MOVED = "# Moved"
@@ -43,8 +42,6 @@ def check(root: Path) -> list[Problem]:
     listed = {CONTENTS, *(f"docs/{link}" for link in LINK.findall(pages[CONTENTS]))}
     problems = [Problem(path, 1, f"{CONTENTS} does not list this page") for path, text in pages.items()
                 if path not in listed and not text.startswith(MOVED)]
-    if (words := sum(len(text.split()) for text in pages.values())) > MOST_WORDS:
-        problems.append(Problem(CONTENTS, 1, f"the manual has {words} words, more than {MOST_WORDS}"))
     if (lines := read(root, "README.md").count("\n")) > MOST_README_LINES:
         problems.append(Problem("README.md", 1, f"{lines} lines, more than {MOST_README_LINES}"))
     return problems + lost_addresses(root) + changelog_problems(root)

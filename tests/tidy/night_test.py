@@ -139,11 +139,15 @@ class Night(unittest.TestCase):
         (self.build / "broken").touch()
         self.night("good", "bad")
         self.assertEqual(self.night("--save")[:2], (0, []))
+        self.assertEqual(self.git("status", "--porcelain"), "")
+        saved = self.build / "night.json"
         self.commit("README.md")
         self.git("clone", ".", "build/other")
         self.root = self.build / "other"
         self.build = self.root / "build"
         self.build.mkdir()
+        self.assertEqual(self.status()[0], "good not run")
+        saved.rename(self.build / "night.json")
         self.assertEqual(self.status()[:3],
                          [f"good passed {first} only documents differ", "lab not run", f"bad failed {first} only documents differ"])
         self.assertNotIn("good", self.night()[1])

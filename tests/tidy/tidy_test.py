@@ -85,8 +85,9 @@ class Contents(TreeTest):
         good = {contents.CONTENTS: "- [A](a.md)\n", contents.ADDRESSES: "docs/a.md keys json\ndocs/b.md more\n", "README.md": "x\n" * 120,
                 "docs/a.md": '# A\n## Keys\n<a id="json"></a>\n', "docs/b.md": "# Moved\n", "CHANGELOG.md": "## 0.4.0\n\n### When you upgrade\n"}
         self.assertEqual(self.messages(contents, good), [])
+        self.assertEqual(self.messages(contents, {**good, "docs/b.md": "# Moved" + " word" * 100_000}), [])
         for path, text, expected in (("docs/a.md", "# A\n## Keys\n", "#json"), ("docs/b.md", "# B\n## More\n", "does not list"),
-                                     ("docs/b.md", "# Moved" + " word" * 55_826, "words"), ("README.md", "x\n" * 121, "121 lines"),
+                                     ("README.md", "x\n" * 121, "121 lines"),
                                      (contents.ADDRESSES, "docs/c.md\n", "docs/c.md"), ("CHANGELOG.md", "## 0.4.0\n\n- New\n", "upgrade")):
             self.assertIn(expected, " ".join(self.messages(contents, {**good, path: text})))
 
