@@ -13,6 +13,7 @@
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/characters/shortened.h"
 #include "app/teaching/story/outline.h"
 #include "raft/node_name.h"
 
@@ -23,12 +24,6 @@ constexpr float kLogsWidth = 420;
 constexpr scene::Box kTape{0, 0, 760, 64};
 
 std::string node_word(raft::NodeId id) { return id.value == 0 ? "none" : raft::node_name(id); }
-
-// Shortens a value, which may be as large as a mebibyte.
-std::string head_of(std::string_view text, std::size_t most) {
-  std::string out(text.substr(0, most));
-  return text.size() > most ? out + "…" : out;
-}
 
 // Lists the snapshot and the newest entries, each as index:term, such as "snapshot 3:2 | 4:2 5:2".
 std::string log_words(const sim::NodeView& node) {
@@ -59,7 +54,8 @@ std::string store_words(const sim::NodeView& node) {
       out += " … " + std::to_string(node.rows->size()) + " keys";
       break;
     }
-    out += (out.empty() ? "" : "  ") + head_of(key, 24) + "=" + head_of(value.value, 32);
+    out += (out.empty() ? "" : "  ") + characters::shortened(key, 24) + "=" +
+           characters::shortened(value.value, 32);
   }
   return out.empty() ? "empty" : out;
 }

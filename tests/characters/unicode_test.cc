@@ -1,6 +1,7 @@
 #include "app/support/characters/unicode.h"
 
 #include <gtest/gtest.h>
+#include "app/support/characters/shortened.h"
 
 namespace characters {
 namespace {
@@ -58,6 +59,14 @@ TEST(Unicode, ABeginningHasWholeCharacters) {
   EXPECT_EQ(beginning("a\u4e2db", 3), "a");
   EXPECT_EQ(beginning("a\u4e2db", 4), "a\u4e2d");
   EXPECT_EQ(beginning("a", 40), "a");
+}
+
+TEST(Shortened, CutsBetweenCharacters) {
+  const std::string text = "aé中😀";
+  std::string all;
+  for (std::size_t bytes = 0; bytes <= text.size(); ++bytes) all += shortened(text, bytes) + " ";
+  EXPECT_EQ(all, "… a… a… aé… aé… aé… aé中… aé中… aé中… aé中… aé中😀 ");
+  EXPECT_EQ(shortened("ab\x80\x80\x80\x80\x80\x80", 7), "a…") << "digests depend on this";
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "app/support/characters/lines.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 
 namespace interact {
@@ -47,7 +48,7 @@ Status check_input(std::string_view line, std::size_t number) {
     at += character.bytes;
   }
   if (dashes == 0) return ok();
-  return bad(number, "'" + std::string(text.substr(0, 40)) +
+  return bad(number, "'" + characters::shortened(text, 40) +
                          "' is no separator; write ----, four of the key -");
 }
 

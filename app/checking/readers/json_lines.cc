@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 
 namespace check {
@@ -100,7 +101,7 @@ bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 
 std::string other_word(std::string_view word) {
   const std::string small = characters::in_small_letters(word);
   if (word == "true" || word == "false" || word == "null") return {};
-  const std::string what = "the word " + std::string(word.substr(0, 40));
+  const std::string what = "the word " + characters::shortened(word, 40);
   if (small == "true" || small == "false" || small == "null") return what + ", JSON has " + small;
   if (small == "none" || small == "nil") return what + ", JSON has null";
   if (small == "nan" || small == "inf" || small == "infinity")
@@ -166,7 +167,7 @@ Error wrong(std::string_view what, std::string_view right) {
 Error wrong_number(const JsonValue& value, std::string_view what, std::string_view right) {
   Error error = wrong(what, right);
   if (value.is(Kind::kText) && scaled_number(value.text, 0))
-    error.message += "; leave out the quotes around " + value.text.substr(0, 40);
+    error.message += "; leave out the quotes around " + characters::shortened(value.text, 40);
   else
     error.message += ", found " + shown_value(value);
   return error;
@@ -224,8 +225,7 @@ std::optional<std::uint64_t> short_decimal(std::string_view text, int power) {
 
 std::string shown_value(const JsonValue& value) {
   constexpr std::size_t kMostBytes = 40;
-  std::string text(characters::beginning(value.text, kMostBytes));
-  if (text.size() < value.text.size()) text += "…";
+  std::string text = characters::shortened(value.text, kMostBytes);
   if (value.is(Kind::kNumber)) return text;
   if (value.is(Kind::kText)) return '"' + text + '"';
   constexpr const char* kWords[] = {"nothing", "null", "false",  "true",

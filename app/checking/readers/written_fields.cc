@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 
 namespace check {
@@ -61,8 +62,7 @@ WrittenField written_field(const std::string& name, const JsonValue& value) {
     if (characters::in_small_letters(name) == "entries") field.text = entries_in_brief(value);
     if (field.text.empty()) field.text = value_in_brief(value);
   }
-  if (field.kind == ValueKind::kText && field.text.size() > kLongest)
-    field.text = std::string(characters::beginning(field.text, kLongest)) + "…";
+  if (field.kind == ValueKind::kText) field.text = characters::shortened(field.text, kLongest);
   return field;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/simulation/analysis/entries.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"
 #include "kv/command.h"
 #include "raft/conf_change.h"
@@ -18,7 +19,7 @@ namespace {
 std::string cut(const std::string& text) {
   constexpr std::size_t kMost = 60;
   if (text.size() <= kMost) return text;
-  return text.substr(0, kMost) + "… (" + std::to_string(text.size()) + " B)";
+  return characters::shortened(text, kMost) + " (" + std::to_string(text.size()) + " B)";
 }
 
 // Describes the command in the form of a client's request.

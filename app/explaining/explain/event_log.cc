@@ -8,6 +8,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"
 
 namespace explain {
@@ -148,8 +149,8 @@ void EventLog::update(const std::deque<sim::Fact>& facts, const EventFilter& fil
                    first->at,
                    first->node,
                    first->term,
-                   words.what.text().substr(0, 300),
-                   words.reason.text().substr(0, 300),
+                   characters::shortened(words.what.text(), 300),
+                   characters::shortened(words.reason.text(), 300),
                    words.rule};
     if (wanted(line)) lines_.push_back(std::move(line));
   }

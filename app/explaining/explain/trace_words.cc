@@ -2,6 +2,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/ring.h"
+#include "app/support/characters/shortened.h"
 
 namespace explain {
 
@@ -33,8 +34,9 @@ Phrase role(const TraceRecord& record) {
   if (record.role == "candidate") {
     return certain ? phrase("asks for votes in term {1}", record.term) : phrase("asks for votes");
   }
-  return phrase("is {1}", record.role ? Phrase::of_key(record.role->substr(0, kLongestWord))
-                                      : phrase("in a role that is not told"));
+  return phrase("is {1}", record.role
+                              ? Phrase::of_key(characters::shortened(*record.role, kLongestWord))
+                              : phrase("in a role that is not told"));
 }
 
 Phrase vote(const TraceRecord& record) {
@@ -60,9 +62,10 @@ Phrase entries(const TraceRecord& record) {
 
 words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
   const std::string number = record.message ? " m" + std::to_string(*record.message) : "";
-  const Phrase what = record.type.empty()
-                          ? phrase("a message{1}", number)
-                          : Phrase::as_is(record.type.substr(0, kLongestWord) + number);
+  const Phrase what =
+      record.type.empty()
+          ? phrase("a message{1}", number)
+          : Phrase::as_is(characters::shortened(record.type, kLongestWord) + number);
   const Phrase from = name(fact.from), to = name(fact.to);
   if (record.known == FactKind::kSend)
     return words::subject_and_deed(from, phrase("sends {1} to {2}", what, to));
@@ -108,7 +111,8 @@ Phrase own_deed(const TraceRecord& record) {
 words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
   const Phrase who =
       record.node == raft::kNoNode ? phrase("the network") : name(std::optional(record.node));
-  if (!record.known) return {phrase("{1}: {2}", who, record.kind.substr(0, 80)), {}, "", {}};
+  if (!record.known)
+    return {phrase("{1}: {2}", who, characters::shortened(record.kind, 80)), {}, "", {}};
   if (is_about_message(*record.known)) return message(record, fact);
   if (record.known == FactKind::kNote) return {phrase("{1}: note", who), {}, "", {}};
   if (Phrase deed = own_deed(record); !deed.empty())
@@ -124,7 +128,8 @@ words::Narration trace_words(const TraceRecord& record, const sim::Fact& fact) {
   words::Narration out = sentence(record, fact);
   // The reason is quoted from the trace.
   out.reason = Phrase::of_key(record.reason);
-  if (!record.known && out.reason.empty()) out.reason = Phrase::as_is(record.json.substr(0, 300));
+  if (!record.known && out.reason.empty())
+    out.reason = Phrase::as_is(characters::shortened(record.json, 300));
   return out;
 }
 

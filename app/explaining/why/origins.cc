@@ -8,6 +8,7 @@
 #include "app/explaining/why/unreported.h"
 #include "app/simulation/checks/model.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"
 #include "kv/command.h"
 
@@ -189,12 +190,6 @@ Answer absent_value(const Moment& moment, const NodeView& node, const std::strin
   return answer;
 }
 
-std::string shortened(const std::string& value) {
-  constexpr std::size_t kMostBytes = 60;
-  const std::string shown = scenario::printed_value(value.substr(0, kMostBytes));
-  return value.size() > kMostBytes ? shown + "…" : shown;
-}
-
 }  // namespace
 
 Answer origin_of_term(const Moment& moment, const NodeView& node) {
@@ -291,10 +286,11 @@ Answer origin_of_value(const Moment& moment, const NodeView& node, const std::st
     if (entry == origin->entries.end()) return phrase("it applied that entry");
     return phrase("it applied that entry ({1})", explain::entry_words(**entry));
   };
-  return traced(moment, node,
-                phrase("{1} has {2} = {3} from entry {4}", node.id, scenario::printed_value(key),
-                       shortened(row->second.value), index),
-                origin, how);
+  return traced(
+      moment, node,
+      phrase("{1} has {2} = {3} from entry {4}", node.id, scenario::printed_value(key),
+             scenario::printed_value(characters::shortened(row->second.value, 60)), index),
+      origin, how);
 }
 
 }  // namespace why

@@ -1,6 +1,7 @@
 #include "app/pictures/scene/entry_label.h"
 
 #include "app/simulation/cluster/command.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
 #include "raft/conf_change.h"
@@ -11,13 +12,7 @@ namespace {
 // The most bytes of a key or value that a label shows. A value may be as large as a mebibyte, and
 // labels are drawn in every frame.
 constexpr std::size_t kMost = 40;
-std::string cut(const std::string& text) {
-  if (text.size() <= kMost) return text;
-  std::size_t end = kMost;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80)
-    --end;  // do not cut inside a character
-  return text.substr(0, end) + "…";
-}
+std::string cut(const std::string& text) { return characters::shortened(text, kMost); }
 
 std::string operation(const kv::Command& command) {
   const std::string key = cut(command.key), value = cut(command.value);

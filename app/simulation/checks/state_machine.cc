@@ -1,6 +1,7 @@
 #include "app/simulation/checks/state_machine.h"
 
 #include <utility>
+#include "app/support/characters/shortened.h"
 
 namespace check {
 
@@ -225,7 +226,9 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
                                             found->second.index == expected.index
                                       : !present;
     if (right || node.diverged) return;
-    const auto quoted = [](const std::string& text) { return "'" + text.substr(0, 40) + "'"; };
+    const auto quoted = [](const std::string& text) {
+      return "'" + characters::shortened(text, 40) + "'";
+    };
     const words::Phrase has =
         present ? words::Phrase::as_is(quoted(found->second.value)) : phrase("nothing");
     const words::Phrase says = expected.value ? words::Phrase::as_is(quoted(*expected.value))

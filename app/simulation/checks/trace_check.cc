@@ -11,6 +11,7 @@
 #include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/checks/trace_doubts.h"
 #include "app/simulation/checks/trace_seen.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"
 
 namespace check {
@@ -288,7 +289,7 @@ class Adapter {
       if (const auto role = role_of(*record.role)) {
         node.role = *role;
       } else {
-        remark_unread(record, "'" + record.role->substr(0, 40) + "' is no role");
+        remark_unread(record, "'" + characters::shortened(*record.role, 40) + "' is no role");
       }
     }
     // Some programs do not report that a leader steps down. In a later term it is a follower until

@@ -5,6 +5,7 @@
 
 #include "app/simulation/own_core/call_watch.h"
 #include "app/simulation/own_core/output_summary.h"
+#include "app/support/characters/shortened.h"
 
 namespace own {
 namespace {
@@ -35,13 +36,7 @@ Step no_program() {
 
 }  // namespace
 
-std::string shortened(const std::string& text) {
-  if (text.size() <= kShownBytes) return text;
-  std::size_t end = kShownBytes;
-  // Do not cut in the middle of a UTF-8 character.
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
-  return text.substr(0, end) + "…";
-}
+std::string shortened(const std::string& text) { return characters::shortened(text, kShownBytes); }
 
 std::string call_name(const Step& step) {
   // The line starts with {"call":"NAME", so take NAME from there.

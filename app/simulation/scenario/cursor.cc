@@ -5,25 +5,16 @@
 
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/text.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/shortened.h"
 
 namespace scenario {
 namespace {
 
 constexpr std::uint64_t kMaxTicks = 1'000'000'000;
 
-// Shortens a long value, which would push the end of the error message off the screen.
-std::string shortened(std::string_view text) {
-  constexpr std::size_t kLongest = 40;
-  if (text.size() <= kLongest) return std::string(text);
-  std::size_t end = 0;
-  while (end < kLongest) end += characters::bytes_at(text, end).size();
-  return std::string(text.substr(0, end)) + "…";
-}
-
 std::string described(const Token& token) {
-  if (token.kind == TokenKind::kQuoted) return in_quotes(shortened(token.text));
-  return "'" + shortened(token.text) + "'";
+  if (token.kind == TokenKind::kQuoted) return in_quotes(characters::shortened(token.text, 40));
+  return "'" + characters::shortened(token.text, 40) + "'";
 }
 
 }  // namespace

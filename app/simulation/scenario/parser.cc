@@ -6,6 +6,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 
 namespace scenario {
@@ -36,8 +37,8 @@ What parse_what(Cursor& cursor) {
     cursor.fail_at(first.column, first.text + " is for the window's console only");
     return Tick{};
   }
-  cursor.fail_at(first.column,
-                 unknown_command(first.text) + " (found '" + first.text.substr(0, 40) + "')");
+  cursor.fail_at(first.column, unknown_command(first.text) + " (found '" +
+                                   characters::shortened(first.text, 40) + "')");
   return Tick{};
 }
 

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "app/support/characters/unicode.h"
 #include "os/files.h"
 #include "os/paths.h"
 #include "os/system.h"
@@ -16,10 +17,7 @@ constexpr int kMostLinks = 40;               // the most symbolic links to follo
 
 // Joins `stem` and `tail`. If the name is too long, it cuts the stem between two characters.
 std::string named(std::string_view stem, std::string_view tail) {
-  std::size_t room = kMostNameBytes - tail.size();
-  if (stem.size() <= room) return std::string(stem) + std::string(tail);
-  while (room > 0 && (static_cast<unsigned char>(stem[room]) & 0xC0) == 0x80) --room;
-  return std::string(stem.substr(0, room)) + std::string(tail);
+  return std::string(characters::beginning(stem, kMostNameBytes - tail.size())) + std::string(tail);
 }
 
 // Follows symbolic links, even to a file that does not exist yet.

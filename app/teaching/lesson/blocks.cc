@@ -9,6 +9,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
@@ -255,7 +256,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     item.kind = FocusKind::kPanel;
     item.panel = std::string(rest);
     if (std::find(kPanels.begin(), kPanels.end(), rest) != kPanels.end()) return item;
-    wrong = "there is no panel '" + std::string(rest.substr(0, 40)) + "'; there is";
+    wrong = "there is no panel '" + characters::shortened(rest, 40) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
     constexpr std::array<std::string_view, 9> kValues = {
@@ -266,7 +267,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "show expects commit, match, vote, timer, held, count, election, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
-            std::string(text.substr(0, 40)) + "'";
+            characters::shortened(text, 40) + "'";
   }
   return Error{Code::kInvalidArgument, wrong};
 }
@@ -289,7 +290,7 @@ Status read_cover_item(std::string_view line, std::string_view item, std::vector
   if (found == kCoverWords.end()) {
     std::string what = "expected what to cover:";
     for (const std::string_view one : kCoverWords) what += " " + std::string(one);
-    return wrong(word, what + " or nothing; found '" + std::string(word.substr(0, 40)) + "'");
+    return wrong(word, what + " or nothing; found '" + characters::shortened(word, 40) + "'");
   }
   const auto what = static_cast<Coverable>(found - kCoverWords.begin());
   if (item.empty()) {
@@ -302,7 +303,7 @@ Status read_cover_item(std::string_view line, std::string_view item, std::vector
     const auto node = scenario::to_node(name);
     if (!node) {
       return wrong(name, "expected a node, such as " + std::string(word) + " n2, found '" +
-                             std::string(name.substr(0, 40)) + "'");
+                             characters::shortened(name, 40) + "'");
     }
     out.push_back({what, *node});
   }

@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -115,7 +116,7 @@ struct Reader {
       if (!minutes || *minutes == 0 || *minutes > kMostMinutes) {
         return complain(number, "minutes expects a number from 1 to " +
                                     std::to_string(kMostMinutes) + ", found '" +
-                                    value.substr(0, 40) + "'");
+                                    characters::shortened(value, 40) + "'");
       }
       out.minutes = *minutes;
     } else if (key == "needs") {
@@ -129,7 +130,7 @@ struct Reader {
     } else if (key == "names") {
       names(number, value);
     } else {
-      std::string what = "there is no key '" + key.substr(0, 40) +
+      std::string what = "there is no key '" + characters::shortened(key, 40) +
                          "'; there is title, goal, minutes, needs, short, idea, picture, names";
       const std::string_view near = scenario::nearest_word(key, {kKeys.begin(), kKeys.end()});
       if (!near.empty()) what += "; did you mean " + std::string(near) + "?";

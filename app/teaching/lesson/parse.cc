@@ -4,6 +4,7 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
@@ -138,7 +139,7 @@ class LessonReader {
       take_commands(block, rest, to);
     } else if (!rest.empty()) {
       complain(block.line, "expected nothing after " + word + ", found '" +
-                               std::string(rest.substr(0, 40)) + "'");
+                               characters::shortened(rest, 40) + "'");
     } else if (word == "goal") {
       if (to.goal()) complain(block.line, "the step has a goal already; begin another step");
       to.parts.emplace_back(read_goal(block, file_, complaints_));
@@ -183,7 +184,7 @@ class LessonReader {
       return complain(block.line,
                       "expected nothing, do, hidden, notes, wall, window, page, opening or step "
                       "after raft, found '" +
-                          std::string(how.substr(0, 40)) + "'");
+                          characters::shortened(how, 40) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
     if (by_hand && to.by_hand())

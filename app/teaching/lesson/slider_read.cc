@@ -4,6 +4,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/meant.h"
+#include "app/support/characters/shortened.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/slider.h"
 #include "app/teaching/lesson/slider_trial.h"
@@ -123,7 +124,7 @@ class SliderReader {
     const std::string_view near = scenario::nearest_word(characters::as_meant(word), words);
     cursor.fail_at(cursor.column(),
                    "expected value, count, average, runs or a command" +
-                       (near.empty() ? ", found '" + word.substr(0, 40) + "'"
+                       (near.empty() ? ", found '" + characters::shortened(word, 40) + "'"
                                      : "; did you mean " + std::string(near) + "?"));
   }
 

@@ -3,7 +3,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/shortened.h"
 #include "app/teaching/story/wording.h"
 
 namespace story {
@@ -213,8 +213,7 @@ struct CommandTeller {
 
 std::string shortened(const std::string& text) {
   constexpr std::size_t kMost = 40;
-  return scenario::printable(
-      text.size() <= kMost ? text : std::string(characters::beginning(text, kMost)) + "…");
+  return scenario::printable(characters::shortened(text, kMost));
 }
 
 CommandWords command_words(const std::string& line) {

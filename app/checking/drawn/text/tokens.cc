@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "app/checking/drawn/text/matching.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/characters/unicode.h"
 
 namespace drawn {
@@ -238,8 +239,7 @@ std::string quotation(TokenSpan tokens) {
     if (!text.empty() && token.blanks > 0) text += ' ';
     text += token.text == "\t" ? " " : token.text;
   }
-  return text.size() > kMostQuoted ? std::string(characters::beginning(text, kMostQuoted)) + "…"
-                                   : text;
+  return characters::shortened(text, kMostQuoted);
 }
 
 }  // namespace drawn

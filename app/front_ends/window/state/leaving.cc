@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/state/work.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -21,8 +21,7 @@ std::string question_about(const Work& work) {
 std::string shown_name(const std::string& name) {
   constexpr std::size_t kMostBytes = 60;
   if (name.empty()) return words::tr("Untitled");
-  return std::string(characters::beginning(name, kMostBytes)) +
-         (name.size() > kMostBytes ? "…" : "");
+  return characters::shortened(name, kMostBytes);
 }
 
 Work* Leaving::work_of(Writing kind) const {

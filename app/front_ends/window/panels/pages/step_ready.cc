@@ -5,7 +5,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -39,10 +39,9 @@ void draw_sql(PanelContext& c, Column& page, const step::NodeAccount& node) {
       if (!transaction.committed) item.text(tr("This transaction failed:"), type.error);
       for (const std::string& statement : transaction.statements) {
         if (++count > most || only_count) continue;
-        const std::string text =
-            statement.size() > kMostBytes
-                ? std::string(characters::beginning(statement, kMostBytes)) + "…"
-                : statement + ";";
+        const std::string text = statement.size() > kMostBytes
+                                     ? characters::shortened(statement, kMostBytes)
+                                     : statement + ";";
         const scene::Style style = colored(type.small_code, type.soft.color);
         if (open) {
           item.text(text, style);

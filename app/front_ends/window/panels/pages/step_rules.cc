@@ -3,7 +3,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -99,8 +99,7 @@ void draw_reported(PanelContext& c, Column& page, const step::Account& account) 
 
 std::string short_value(const std::string& text) {
   constexpr std::size_t kMostBytes = 60;
-  return text.size() <= kMostBytes ? text
-                                   : std::string(characters::beginning(text, kMostBytes)) + "…";
+  return characters::shortened(text, kMostBytes);
 }
 
 std::string cite_words(std::string_view cite) {
