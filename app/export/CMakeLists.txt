@@ -4,7 +4,7 @@ if(EMSCRIPTEN)
   # Its job is a global object that needs all exports. In a file of its own, it stays out of the lessons' program, which only writes SVG.
   set_source_files_properties(job.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 else()
-  set(by_platform cairo_back_end.cc documents.cc encoder.cc film.cc font_set.cc still.cc)
+  set(by_platform cairo_back_end.cc documents.cc encoder.cc ffmpeg_features.cc film.cc font_set.cc still.cc)
 endif()
 
 set(PLAYER ${CMAKE_CURRENT_BINARY_DIR}/player.cc)

@@ -56,26 +56,28 @@ class Reel {
   Reel(ShapeBook& book, const class_picture::Frame& frame, const class_picture::Needs& needs)
       : book_(book), frame_(frame), needs_(needs) {}
 
-  // Takes the next picture, kSampleMillis after the last one. `glide` is moved on.
-  void take(const Content& content, class_picture::Glide& glide) {
-    glide.pass(static_cast<double>(kSampleMillis) / 1000);
+  // Takes the next picture, `millis` after the last one. `glide` is moved on.
+  void take(const Content& content, class_picture::Glide& glide, std::uint64_t millis) {
+    glide.pass(static_cast<double>(millis) / 1000);
     Sample sample{content, glide, scene::DisplayList(book_.measure())};
     draw({sample.list, *book_.themes().front()}, content, glide);
     sample.places = places_in(sample.list);
+    sample.millis = samples_.empty() ? 0 : samples_.back().millis + millis;
     samples_.push_back(std::move(sample));
   }
 
   // Each key is its time in milliseconds, 1 if its shapes move on to the next key, and the shapes.
-  json::List keys() const {
+  // The scene ends at the last key, so a still end takes time only with `keeps_still_end`.
+  json::List keys(bool keeps_still_end) const {
     json::List out;
     for (std::size_t at = 0; at < samples_.size();) {
       std::size_t end = at;
       while (end + 1 < samples_.size() && moves_evenly(at, end + 1)) ++end;
       const bool moves = samples_[end].places != samples_[at].places;
-      json::List key{at * kSampleMillis, moves ? 1 : 0};
+      json::List key{samples_[at].millis, moves ? 1 : 0};
       for (const std::size_t id : ids_of(samples_[at])) key.add(id);
       out.add(key);
-      const bool goes_on = end + 1 < samples_.size() && moves_evenly(end, end + 1);
+      const bool goes_on = end + 1 < samples_.size() ? moves_evenly(end, end + 1) : keeps_still_end;
       at = moves || (goes_on && end > at) ? end : end + 1;
     }
     return out;
@@ -87,6 +89,7 @@ class Reel {
     class_picture::Glide glide;  // as it was before the picture
     scene::DisplayList list;     // in the first theme
     std::vector<float> places{};
+    std::uint64_t millis = 0;
   };
 
   void draw(const scene::Pen& pen, const Content& content, class_picture::Glide& glide) const {
@@ -105,7 +108,8 @@ class Reel {
     if (!has_same_parts(samples_[first].list, samples_[last].list)) return false;
     const std::vector<float>&from = samples_[first].places, &to = samples_[last].places;
     for (std::size_t at = first + 1; at < last; ++at) {
-      const float share = static_cast<float>(at - first) / static_cast<float>(last - first);
+      const float share = static_cast<float>(samples_[at].millis - samples_[first].millis) /
+                          static_cast<float>(samples_[last].millis - samples_[first].millis);
       for (std::size_t i = 0; i < from.size(); ++i) {
         const float moved = from[i] + (to[i] - from[i]) * share;
         if (std::abs(moved - samples_[at].places[i]) > kMostOff) return false;
@@ -120,18 +124,47 @@ class Reel {
   std::vector<Sample> samples_;
 };
 
-// Returns what the picture shows on the way to a scene, kSampleMillis apart.
+// The moments of the run that the page shows on its way to a scene.
+struct SampledWay {
+  std::vector<sim::Position> positions{};
+  std::uint64_t millis_apart = kSampleMillis;
+};
+
+SampledWay evenly_sampled(const story::Span& span, Options options) {
+  // A long way gets fewer pictures a second, so that the page stays small.
+  constexpr std::uint64_t kMostSeconds = 60;
+  std::uint64_t shown = (span.to.at - span.from.at).millis;
+  for (const story::Span& trim : options.story->trimmed) {
+    const sim::Instant from = std::max(trim.from.at, span.from.at);
+    const sim::Instant to = std::min(trim.to.at, span.to.at);
+    if (from < to) shown -= std::min(shown, (to - from).millis);
+  }
+  const std::uint64_t stride = 1 + shown / options.millis_per_second / kMostSeconds;
+  options.fps = 1000 / kSampleMillis;
+  options.millis_per_second *= stride;
+  return {even_way(span, options), stride * kSampleMillis};
+}
+
+Result<SampledWay> sampled_way_to(session::Session& session, const Options& options,
+                                  std::size_t press) {
+  if (options.even_speed) return evenly_sampled(span_to(*options.story, press), options);
+  RAFT_TRY_ASSIGN(const explain::Pace pace, pace_to(session, *options.story, press));
+  SampledWay way;
+  for (std::uint64_t millis = 0; static_cast<double>(millis) < 1000 * pace.seconds();
+       millis += kSampleMillis)
+    way.positions.push_back(pace.at(static_cast<double>(millis) / 1000));
+  return way;
+}
+
+// Returns what the picture shows at each moment of the way, and then in the scene itself.
 Result<std::vector<Content>> contents_to(session::Session& session, const presenting::Deck& deck,
-                                         std::size_t press) {
+                                         std::size_t press, const SampledWay& way) {
   // An arc has other points at each length, so a timer moves in steps.
   constexpr float kTimerSteps = 8;
-  RAFT_TRY_ASSIGN(const explain::Pace pace, pace_to(session, deck.outline(), press));
   presenting::Stage stage;
   std::vector<Content> contents;
-  for (std::uint64_t millis = 0; static_cast<double>(millis) < 1000 * pace.seconds();
-       millis += kSampleMillis) {
-    RAFT_TRY(play_to(session, span_to(deck.outline(), press),
-                     pace.at(static_cast<double>(millis) / 1000)));
+  for (const sim::Position& at : way.positions) {
+    RAFT_TRY(play_to(session, span_to(deck.outline(), press), at));
     contents.push_back(deck.scene().on_the_way(press, session, stage));
     for (class_picture::Node& node : contents.back().nodes)
       node.timer = std::floor(node.timer * kTimerSteps) / kTimerSteps;
@@ -157,13 +190,14 @@ Result<std::string> class_page_data(session::Session& session, const Options& op
   for (std::size_t press = 0; press < deck.size(); ++press) {
     if (progress && !progress(press * 1000 / deck.size()))
       return Error{Code::kUnavailable, "cancelled"};
-    RAFT_TRY_ASSIGN(const std::vector<Content> contents, contents_to(session, deck, press));
+    RAFT_TRY_ASSIGN(const SampledWay way, sampled_way_to(session, options, press));
+    RAFT_TRY_ASSIGN(const std::vector<Content> contents, contents_to(session, deck, press, way));
     json::List by_frame;
     for (std::size_t i = 0; i < frames.size(); ++i) {
       Reel reel(book, frames[i], moments.needs(press));
-      for (const Content& content : contents) reel.take(content, glides[i]);
-      while (glides[i].moving()) reel.take(contents.back(), glides[i]);
-      by_frame.add(reel.keys());
+      for (const Content& content : contents) reel.take(content, glides[i], way.millis_apart);
+      while (glides[i].moving()) reel.take(contents.back(), glides[i], kSampleMillis);
+      by_frame.add(reel.keys(options.even_speed));
     }
     reels.add_line(by_frame);
     described.add(json::list_of(
@@ -171,11 +205,14 @@ Result<std::string> class_page_data(session::Session& session, const Options& op
   }
   for (const class_picture::Frame& frame : frames)
     sizes.add(json::List{std::lround(frame.box.w), std::lround(frame.box.h)});
+  // How many milliseconds of a reel the page plays in a second. An even speed is in the reel
+  // itself.
+  const std::uint64_t speed = options.even_speed ? 1000 : options.millis_per_second;
   json::Object out{{"version", 1},
                    {"title", page_string(page_title(session.recording(), options))},
                    {"language", words::language() == words::Language::kChinese ? "zh" : "en"},
                    {"fixed", options.theme != nullptr},
-                   {"speed", options.millis_per_second},
+                   {"speed", speed},
                    {"sizes", sizes}};
   out.add_line("themes", colors_json(book.themes()));
   out.add_line("story", story_json(outline_as_shown(options)));

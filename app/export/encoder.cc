@@ -2,6 +2,8 @@
 
 #include <utility>
 #include <vector>
+#include "app/export/ffmpeg_features.h"
+#include "app/support/characters/shortened.h"
 
 namespace exporter {
 namespace {
@@ -25,7 +27,8 @@ std::string stream_header(const Encoder::Film& film) {
   return bytes;
 }
 
-std::vector<std::string> words_of(const Encoder::Film& film, const std::string& path) {
+std::vector<std::string> words_of(const Encoder::Film& film, const FfmpegFeatures& features,
+                                  const std::string& path) {
   std::vector<std::string> words = {"ffmpeg", "-hide_banner", "-loglevel", "error", "-y"};
   const auto add = [&](std::initializer_list<const char*> more) {
     words.insert(words.end(), more.begin(), more.end());
@@ -36,7 +39,8 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
     add({"-f", "ffmetadata", "-i", chapters.c_str(), "-map_metadata", "1", "-map_chapters", "1"});
   }
   const std::string time_base = "1:" + std::to_string(film.fps);
-  add({"-vsync", "passthrough", "-enc_time_base", time_base.c_str()});
+  add({features.fps_mode ? "-fps_mode" : "-vsync", "passthrough"});
+  add({"-enc_time_base", time_base.c_str()});
   // With one palette, a frame holds only what has changed. But ffmpeg then keeps all frames in
   // memory.
   constexpr std::uint64_t kMostKeptPixels = 100'000'000;
@@ -55,8 +59,14 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
     add({"-vf", "setparams=range=tv:color_primaries=bt709:color_trc=bt709:colorspace=bt709"});
     add({"-color_primaries", "bt709", "-color_trc", "bt709"});
     add({"-colorspace", "bt709", "-color_range", "tv"});
-    add({"-c:v", "libx264", "-preset", film.skips_frames ? "superfast" : "veryfast"});
-    add({"-crf", "20", "-pix_fmt", "yuv420p"});
+    if (features.x264) {
+      add({"-c:v", "libx264", "-preset", film.skips_frames ? "superfast" : "veryfast"});
+      add({"-crf", "20"});
+    } else {
+      // OpenH264 has no constant quality, so a fixed quantizer keeps small text sharp.
+      add({"-c:v", "libopenh264", "-qmin", "20", "-qmax", "20", "-g", "250"});
+    }
+    add({"-pix_fmt", "yuv420p"});
     // If frames of unequal lengths are reordered, the file states a wrong length.
     if (film.skips_frames) add({"-bf", "0"});
     if (!film.chapters.empty()) add({"-force_key_frames", "chapters"});
@@ -73,7 +83,12 @@ Encoder::Encoder(os::Process ffmpeg, Film film)
     : ffmpeg_(std::move(ffmpeg)), film_(std::move(film)), unsent_(stream_header(film_)) {}
 
 Result<Encoder> Encoder::start(const Film& film, const std::string& path) {
-  Result<os::Process> started = os::Process::start(words_of(film, path));
+  const FfmpegFeatures features = ask_ffmpeg();
+  if (!film.gif && !features.x264 && !features.openh264)
+    return Error{Code::kIo,
+                 "an MP4 needs the encoder libx264 or libopenh264, and this ffmpeg has neither; "
+                 "install an ffmpeg that has one, or export a GIF"};
+  Result<os::Process> started = os::Process::start(words_of(film, features, path));
   if (started) return Encoder(*std::move(started), film);
   if (started.error().code == Code::kNotFound)
     return Error{Code::kIo,
@@ -88,7 +103,7 @@ bool Encoder::listen(bool sends) {
   std::string unread;
   ffmpeg_.receive(os::Stream::kOutput, unread);
   const bool more = ffmpeg_.receive(os::Stream::kErrors, messages_);
-  if (messages_.size() > kMostBytes) messages_.resize(kMostBytes);
+  messages_ = characters::shortened(messages_, kMostBytes);
   return more;
 }
 

@@ -103,23 +103,6 @@ std::vector<sim::Position> way_of(const explain::Pace& pace, const std::deque<si
   return way;
 }
 
-// The same at an even speed. Trimmed time is skipped.
-std::vector<sim::Position> even_way(const story::Span& span, const Options& options) {
-  std::vector<sim::Position> way;
-  sim::Instant begin = span.from.at;
-  for (std::uint64_t frame = 0;; ++frame) {
-    sim::Instant at = begin + sim::Duration{frame * options.millis_per_second / options.fps};
-    for (const story::Span& trim : options.story->trimmed) {
-      if (at < trim.from.at || at > trim.to.at) continue;
-      const sim::Duration skipped{trim.to.at.millis - at.millis + 1};
-      begin = begin + skipped;
-      at = at + skipped;
-    }
-    if (at >= span.to.at) return way;
-    way.push_back({at, span.from.events});
-  }
-}
-
 double reading_seconds(const story::Scene& scene) {
   return static_cast<double>(story::reading_millis(scene)) / 1000;
 }
@@ -144,6 +127,22 @@ Result<explain::Pace> pace_to(session::Session& session, const story::Outline& o
   explain::Pace pace(seen, span.from, span.to);
   for (const story::Span& trim : outline.trimmed) pace.skip(trim.from, trim.to);
   return pace;
+}
+
+std::vector<sim::Position> even_way(const story::Span& span, const Options& options) {
+  std::vector<sim::Position> way;
+  sim::Instant begin = span.from.at;
+  for (std::uint64_t frame = 0;; ++frame) {
+    sim::Instant at = begin + sim::Duration{frame * options.millis_per_second / options.fps};
+    for (const story::Span& trim : options.story->trimmed) {
+      if (at < trim.from.at || at > trim.to.at) continue;
+      const sim::Duration skipped{trim.to.at.millis - at.millis + 1};
+      begin = begin + skipped;
+      at = at + skipped;
+    }
+    if (at >= span.to.at) return way;
+    way.push_back({at, span.from.events});
+  }
 }
 
 Status play_to(session::Session& session, const story::Span& span, const sim::Position& at) {

@@ -34,7 +34,10 @@ story::Span span_to(const story::Outline& outline, std::size_t scene);
 Status play_to(session::Session& session, const story::Span& span, const sim::Position& at);
 Status go_to_frame(session::Session& session, const Shot& shot, std::uint64_t frame);
 
-// All three REQUIRE: options.story.
+// All four REQUIRE: options.story.
+// Returns the position of each frame before the span's end, at the options' ticks per second.
+// Trimmed time is skipped.
+std::vector<sim::Position> even_way(const story::Span& span, const Options& options);
 // It moves the session. Errors: those of approach().
 Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options);
 // A chapter for each step, in ffmpeg's metadata format.

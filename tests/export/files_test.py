@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The files that export writes, read by other programs: pictures, data, films; and what it says when it cannot."""
+import base64
 import html
 import json
 import os
@@ -243,6 +244,23 @@ for line in sys.stdin:
         with open(out, encoding="utf-8") as file:
             self.assertEqual(file.read(), "mine")
 
+    def test_the_speed_of_a_lessons_page_is_ticks_per_second(self):
+        lesson = self.path("even.md")
+        with open(lesson, "w", encoding="utf-8") as file:
+            file.write("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## Busy\n```raft\nnodes 3\ncampaign n1\ntick 4\n"
+                       "# trim\ntick 300\n# end of trim\ntick 2\n```\nOne.\n"
+                       "## Still\n```raft\ncrash n1\ncrash n2\ncrash n3\ntick 40\n```\nTwo.\n")
+
+        def seconds(*options):
+            packed = re.search(rb'<script id="data"[^>]*>([^<]*)', self.export("even.html", *options, recording=lesson))[1]
+            data = json.loads(zlib.decompress(base64.b64decode(packed)))
+            return [wide[-1][0] / data["speed"] for wide, _ in data["reels"]]
+
+        for speed in (0.25, 1, 4):
+            for found, ticks in zip(seconds("--speed", str(speed)), (6, 40), strict=True):
+                self.assertAlmostEqual(found, ticks / speed, delta=0.5, msg=speed)
+        self.assertEqual(seconds("--pace", "2"), [usual / 2 for usual in seconds()])
+
     def test_a_film_without_ffmpeg_names_the_package(self):
         done = case.call("export", self.recording, "--mp4", self.path("no.mp4"), "--to", "tick:1", expect=2,
                          environment={"PATH": "/nonexistent", "HOME": self.folder.name})
@@ -357,6 +375,32 @@ class FilmTest(unittest.TestCase):
         film.stderr.close()
         self.assertEqual(film.returncode, -signal.SIGINT)
         self.assertEqual(os.listdir(folder), [])
+
+    def with_other_ffmpeg(self, unknown_option, encoders):
+        """Returns an environment whose ffmpeg lacks the option and has only these encoders. Its films hold its arguments."""
+        folder = tempfile.mkdtemp(dir=self.folder.name)
+        with open(os.path.join(folder, "ffmpeg"), "w", encoding="utf-8") as file:
+            file.write(f"""#!/bin/sh
+for word; do [ "$word" != {unknown_option} ] || {{ echo "Unrecognized option" >&2; exit 8; }}; done
+[ "$word" != -encoders ] || exec printf ' V....D %-20s like libx264 H.264\\n' gif {encoders}
+cat >/dev/null; echo "$@" >"${{word#file:}}"
+""")
+        os.chmod(os.path.join(folder, "ffmpeg"), 0o755)
+        return dict(os.environ, PATH=folder + os.pathsep + os.environ["PATH"])
+
+    def test_each_ffmpeg_gets_the_options_and_the_encoder_that_it_has(self):
+        small = ("--to", "tick:1", "--size", "320x180", "--fps", "2")
+        for unknown, known in (("-vsync", "-fps_mode"), ("-fps_mode", "-vsync")):
+            for ending, encoders, wanted in (("mp4", "libopenh264 libx264", "-c:v libx264"), ("mp4", "libopenh264", "-c:v libopenh264"),
+                                             ("gif", "", "-f gif")):
+                film = self.path("other." + ending)
+                case.call("export", self.recording, "--" + ending, film, *small, environment=self.with_other_ffmpeg(unknown, encoders))
+                with open(film, encoding="utf-8") as file:
+                    self.assertRegex(file.read(), f"{known} passthrough .* {wanted} ")
+        done = case.call("export", self.recording, "--mp4", self.path("none.mp4"), *small, expect=2,
+                         environment=self.with_other_ffmpeg("-vsync", "mpeg4"))
+        self.assertIn(b"or export a GIF", done.stderr)
+        self.assertFalse(any("none.mp4" in name for name in os.listdir(self.folder.name)))
 
     def test_an_encoder_that_fails_leaves_no_file(self):
         folder = self.path("bin")

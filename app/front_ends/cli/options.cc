@@ -312,7 +312,7 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--theme", "T",
                "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
-    OptionSpec{"--speed", "X", "ticks per second in a film, or in the page of a run (default 1)"},
+    OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1 for a run)"},
     OptionSpec{"--pace", "X",
                "let a lesson's film or page move X times as fast as it usually does"},
 };
