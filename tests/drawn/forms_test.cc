@@ -345,5 +345,20 @@ TEST(DrawnForms, TheAnswersToFilesOfUsers) {
               HasSubstr("as part of a larger one: add n3 with an empty log."));
 }
 
+TEST(DrawnForms, AnEmptyLogNeedsNoNameAmongNamedOnes) {
+  for (const auto& [text, logs] :
+       Texts{{"leader: 1 1 2 2\n(a) 1 1 2\n-\n-\n", "1 1 2 2 | 1 1 2 | - | -"},
+             {"S1: 1 1\n-\nS3: 1", "1 1 | - | 1"},
+             {"-\nn2: 1\n[]\nempty", "- | 1 | - | -"},
+             {"1 1 4\n-\n(b) 1 1", "1 1 4 | - | 1 1"},
+             {"alice: 1 1\n-\n-", "1 1 | - | -"},
+             {"alice: 1 2 3\n-\n-", "1 2 3 | - | -"},
+             {"Week 3\n1 1\n-", "1 1 | -"},
+             {"S1: 1 1\n-----\nS2: 1", "1 1 | 1"},
+             {"S1,1,1\n,,\nS2,1,", "1 1 | 1"}})
+    EXPECT_EQ(outcome_of(text).logs, logs) << text;
+  EXPECT_THAT(outcome_of("S1: 1\nS2:\n-").logs, HasSubstr("f:3:1: this line has no name"));
+}
+
 }  // namespace
 }  // namespace drawn

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <functional>
 #include "app/checking/drawn/text/matching.h"
 #include "app/simulation/cluster/boot.h"
 
@@ -107,7 +108,8 @@ Status take_unnamed_indexes(Rows& rows, Rows& indexes, Remarks& remarks) {
   // Any word may stand above names such as n1. Above other names it may be one of them.
   const bool heading = first.name.meaning == Meaning::kNode ||
                        (named && std::none_of(rows.begin() + 1, rows.end(), has_free_name)) ||
-                       !named;
+                       (!named && !std::all_of(rows.begin() + 1, rows.end(),
+                                               std::mem_fn(&Row::is_nameless_empty_log)));
   const bool sure =
       is_named(first) ? has_free_name(first) && heading : named || first.first_cell_empty;
   if (sure && rows.size() > 1 && counts_up(first) && !first.has_fields() &&
@@ -164,12 +166,15 @@ Status remove_node_numbers(const Rows& indexes, Rows& rows) {
   return ok();
 }
 
-// Only the leader of figure 7 goes without a name, above the logs (a) to (f).
+// Only empty logs go without a name, and the leader of figure 7 above the logs (a) to (f).
 Status refuse_mixed_names(const Rows& rows) {
-  if (!any_in(rows, is_named)) return ok();
-  for (const Row& row : rows) {
-    if (is_named(row) || (&row == &rows.front() && row.numbers.size() > 1 && rows[1].name.letter))
-      continue;
+  const auto named = std::find_if(rows.begin(), rows.end(), is_named);
+  if (named == rows.end()) return ok();
+  for (std::size_t at = 0; at < rows.size(); ++at) {
+    const Row& row = rows[at];
+    if (is_named(row) || (at == 0 && row.numbers.size() > 1 && named->name.letter)) continue;
+    // Below a bare name, the dash may be that node's log.
+    if (row.is_nameless_empty_log() && (at == 0 || rows[at - 1].has_log())) continue;
     return error_at(row.place,
                     "this line has no name, but other logs have one; put each log on one line with "
                     "its name, or put # before this line");

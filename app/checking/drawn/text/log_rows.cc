@@ -105,6 +105,7 @@ class RowSorter {
       if (is_sure_log(row)) sure_.push_back(&row);
       if (row.error || names_no_node(row) || holds_indexes(row) || !row.has_log()) continue;
       if (is_unnamed(row)) ++unnamed_;
+      if (row.is_nameless_empty_log()) ++unnamed_empty_;
       if (!is_unnamed(row) && !has_usual_name(row)) ++unusual_;
       if (row.marked) ++marked_;
     }
@@ -240,10 +241,12 @@ class RowSorter {
   Result<bool> unusual_name_is_a_node(const Row& row) const {
     const auto counted =
         count_in(sure_, [](const Row* log) { return log->name.meaning != Meaning::kRole; });
-    const bool stands_out = row.name.stray || std::max(counted, unnamed_) > unusual_ ||
-                            (counted > 0 && counted == unusual_ && row.numbers.size() == 1);
     // "Week 3" above the logs, or "Spring 2024"
     const bool title = row.numbers.size() == 1 && !row.marked;
+    // An empty log needs no name, even among logs that have one.
+    const std::size_t unnamed = title ? unnamed_ : unnamed_ - unnamed_empty_;
+    const bool stands_out = row.name.stray || std::max(counted, unnamed) > unusual_ ||
+                            (counted > 0 && counted == unusual_ && row.numbers.size() == 1);
     if (title && logs_.empty() && (stands_out || marked_ > 1)) return false;
     if (title && row.numbers[0].value > sim::kHighestBootTerm && (stands_out || marked_ > 1))
       return false;
@@ -314,6 +317,7 @@ class RowSorter {
   std::vector<const Row*> sure_;
   // How many rows with a log have no name, an unusual name, and a sign after the name.
   std::size_t unnamed_ = 0, unusual_ = 0, marked_ = 0;
+  std::size_t unnamed_empty_ = 0;
   std::size_t skipped_ = 0;
   Rows logs_;
   std::optional<RowNumber> term_;

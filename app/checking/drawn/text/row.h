@@ -48,6 +48,8 @@ struct Row {
   std::string note{};  // words in brackets that mean nothing here
 
   bool has_log() const { return !numbers.empty() || empty; }
+  // Such as a line with only "-".
+  bool is_nameless_empty_log() const { return name.text.empty() && empty && numbers.empty(); }
   bool has_fields() const { return term || commit || vote || down; }
 };
 using Rows = std::vector<Row>;
