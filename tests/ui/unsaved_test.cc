@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "app/simulation/session/journal.h"
+#include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -189,6 +190,31 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   EXPECT_TRUE(asks());
   h.app().files().keep(nullptr);
   ASSERT_EQ(unsetenv("XDG_STATE_HOME"), 0);
+}
+
+TEST_F(Unsaved, NeitherARunNorAStoryIsSavedUnderAScenariosName) {
+  ASSERT_TRUE(h.app().open_file(other_));
+  work();
+  EXPECT_FALSE(h.app().files().save(other_));
+  for (const std::string ending : {".raftrec", ".md"}) {
+    if (ending == ".md") h.key('4', true);
+    h.key('S', true);
+    for (const std::string& name : {other_, folder_ + "new.SCENARIO"}) {
+      h.frame(3);
+      h.replace(name);
+      h.key(key::kEnter);
+      h.frame(3);
+      ASSERT_EQ(h.state().dialog.open, Dialog::kSave);
+      EXPECT_TRUE(
+          h.draws("A .scenario file cannot hold this. Choose a name that ends in " + ending + "."));
+    }
+    h.replace(folder_ + "other");
+    h.key(key::kEnter);
+    h.frame(3);
+    EXPECT_TRUE(std::filesystem::exists(folder_ + "other" + ending));
+  }
+  EXPECT_EQ(*files::read_file(other_, 99'999), "tick 7\n");
+  EXPECT_FALSE(std::filesystem::exists(folder_ + "new.SCENARIO"));
 }
 
 }  // namespace

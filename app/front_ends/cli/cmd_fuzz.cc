@@ -12,6 +12,7 @@
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/session/recording_name.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
 #include "os/paths.h"
@@ -251,6 +252,7 @@ Result<Exit> shrink_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
   if (out.empty()) out = os::text_of(std::filesystem::path(file).replace_extension(".min.raftrec"));
   if (same_file(out, file)) return usage_error("--out would overwrite the input file, " + file);
+  RAFT_TRY(or_file_error(session::check_recording_name(out)));
   RAFT_TRY(check_writable(out));
   RAFT_TRY_ASSIGN(const auto recording, load_recording(file));
 

@@ -7,6 +7,8 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/simulation/session/link.h"
+#include "app/simulation/session/recording_name.h"
+#include "app/support/files/text_file.h"
 
 namespace ui {
 namespace {
@@ -89,6 +91,13 @@ struct Handler {
   void operator()(const SaveFile& ask) {
     DialogState& dialog = app.state().dialog;
     dialog.path = ask.path;
+    if (!name_fits(dialog.writing, ask.path)) {
+      dialog.open = Dialog::kSave;
+      dialog.fresh = true;  // the field takes the keyboard again
+      dialog.error = tr("A {1} file cannot hold this. Choose a name that ends in {2}.",
+                        files::ending_of(ask.path), dialog.ending);
+      return;
+    }
     const bool exists = std::filesystem::exists(ask.path, ignored);
     // The desktop's dialog has only asked because the file exists.
     const std::string objection =
@@ -224,6 +233,12 @@ struct Handler {
   void operator()(const GiveHome& ask) { app.classroom().give_home(ask.minutes); }
 
  private:
+  static bool name_fits(Writing what, const std::string& path) {
+    if (what == Writing::kRun)
+      return files::names_lesson(path) || session::check_recording_name(path).has_value();
+    // Only a drawing is saved in the language of scenarios.
+    return what == Writing::kDrawing || files::ending_of(path) != ".scenario";
+  }
   std::string objection_to(const std::string& path) {
     const UiState& state = app.state();
     const bool shares_story = state.dialog.writing == Writing::kExport && state.exporting.lesson &&

@@ -27,6 +27,7 @@ raftarium_library(session
   record_log.cc
   recording.cc
   recording_file.cc
+  recording_name.cc
   recording_write.cc
   replay.cc
   run_scenario.cc

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 
+#include "app/simulation/session/recording_name.h"
 #include "os/files.h"
 
 namespace session {
@@ -16,6 +17,7 @@ GrowingRecording::GrowingRecording(std::string path, files::NewFile file, HeldOu
 
 Result<std::unique_ptr<GrowingRecording>> GrowingRecording::begin(const std::string& path,
                                                                   HeldOutput output) {
+  RAFT_TRY(check_recording_name(path));
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   return std::unique_ptr<GrowingRecording>(
       new GrowingRecording(path, std::move(file), std::move(output)));

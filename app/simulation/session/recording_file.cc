@@ -2,6 +2,7 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
 #include "app/simulation/session/recording.h"
+#include "app/simulation/session/recording_name.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 
@@ -31,6 +32,7 @@ Result<LoadedRecording> read_recording(const std::string& path) {
 }
 
 Status write_recording(const std::string& path, const Recording& recording) {
+  RAFT_TRY(check_recording_name(path));
   const auto bytes = encode_storable(recording);
   if (bytes) return files::write_file(path, *bytes);
   return Error{bytes.error().code, path + ": was not written: " + bytes.error().message};
