@@ -92,6 +92,46 @@ class Histories(Case):
             with self.subTest(text):
                 self.check(2, "nothing was checked", "check", self.write("a.edn", text))
 
+    def test_a_history_in_which_nothing_succeeded_gets_a_warning(self):
+        none = FAULTS / "traces" / "no_leader_ever.edn"
+        for options in ([], ["--json"], ["--strict"]):
+            self.assertIn("no operation succeeded", self.ends(0, "check", none, *options))
+        unanswered = self.write("a.jsonl", '{"client":4,"op":"put","key":"x","value":"9","call":30,"ok":"unknown"}\n')
+        self.assertIn("no operation succeeded", self.ends(0, "check", unanswered))
+        read = "{:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value 1}\n"
+        self.assertEqual(self.ends(0, "check", self.write("a.edn", none.read_text() + read)), "4 operations are linearizable\n")
+
+
+class RecordingNames(Case):
+    def test_a_recording_never_replaces_a_text(self):
+        scenario, failed = Path(SCENARIOS) / "mistakes" / "sync-error-ignored.scenario", self.path("failed.raftrec")
+        self.ends(0, "run", scenario, "--record", failed)
+        for name in ("x.scenario", "Y.SCENARIO", "x.scenario.txt", "x.md", "x.playlist", "x.raftlogs"):
+            mine = self.write(name, "# mine\n")
+            for command in (["run", scenario, "--record"], ["shrink", failed, "--out"]):
+                self.assertIn("ends in .raftrec", self.ends(2, *command, mine))
+                self.assertEqual(Path(mine).read_text(), "# mine\n")
+        self.ends(2, "run", scenario, "--record", self.path("new.scenario"))
+        self.assertFalse(os.path.exists(self.path("new.scenario")))
+
+    def test_other_names_still_get_a_recording(self):
+        for name in 2 * ("plain", "a.rec", "a.md", "a.scenario.raftrec"):
+            self.ends(0, "run", self.write("a.scenario", "tick 1\n"), "--record", self.path(name))
+            self.ends(0, "replay", self.path(name))
+
+
+class LongTexts(Case):
+    def test_they_are_cut_between_characters(self):
+        for start in ("", "1", "12"):
+            long = start + "号" * 40
+            run = self.write("a.scenario", f"nodes 3\ncampaign n1\nuntil converged\nput x {long}\ntick 8\n")
+            lesson = self.write("a.md", f"---\ntitle: T\ngoal: G\nminutes: 1\n{long}: 1\n---\n## One\nText.\n")
+            for command in (["why", run, "value n1 x"], ["run", self.write("b.scenario", long)],
+                            ["run", self.write("c.scenario", "crash " + long)], ["lesson", "check", lesson]):
+                result = self.run_cli(*command)
+                self.assertIn("号…", result.out + result.err, command)
+                self.assertNotRegex(result.out + result.err, r"\\x|\ufffd", command)
+
 
 class Logs(Case):
     def test_files_are_put_in_the_order_of_their_clocks(self):

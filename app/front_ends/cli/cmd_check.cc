@@ -1,4 +1,5 @@
 // raftarium check: is a history linearizable?
+#include <algorithm>
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/jepsen_history.h"
 #include "app/front_ends/cli/arguments.h"
@@ -33,6 +34,12 @@ Status check_quotes(std::string_view value) {
   return usage_error("--absent begins with " + characters::named(first) + "; write --absent ''");
 }
 
+// Such a history is always linearizable, even if the store has never worked.
+bool no_operation_succeeded(const check::History& history) {
+  return std::none_of(history.operations.begin(), history.operations.end(),
+                      [](const check::Operation& op) { return op.effect == check::Effect::kDone; });
+}
+
 }  // namespace
 
 Result<Exit> check_command(const Arguments& arguments) {
@@ -64,6 +71,10 @@ Result<Exit> check_command(const Arguments& arguments) {
   } else if (linearizable) {
     print_line(std::to_string(history->operations.size()) + " operations are linearizable");
   }
+  if (no_operation_succeeded(*history))
+    message(file +
+            ": no operation succeeded, so there was no answer to check; see whether the cluster "
+            "had a leader, and whether the clients reached it");
   if (linearizable) return Exit::kOk;
   if (unknown) {
     message(file + ": it stays unknown whether it is linearizable: " + report.text.english());
