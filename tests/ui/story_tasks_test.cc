@@ -67,6 +67,28 @@ class StoryAsking : public ::testing::Test {
     press({field});
     h.replace(text);
   }
+  // Chooses a step after the second one that offers several questions, and rewords the first.
+  std::size_t reword_an_offer() {
+    press({"mode:Story"});
+    for (std::size_t step = 2; step < story().document()->steps(); ++step) {
+      story().choose(step);
+      if (story().proposals().size() > 1) break;
+    }
+    fill("story.question", "Zebra?");
+    fill("story.option:1", "Yak");
+    const std::size_t step = story().step();
+    press({"story.span:1"});
+    EXPECT_EQ(story().step(), 0U);
+    return step;
+  }
+  std::string offer_at(std::size_t step) {
+    story().choose(step);
+    h.frame(3);
+    return story().opened ? story().reworded().question + story().reworded().options[0].text : "";
+  }
+  bool would_save(const std::string& words) {
+    return story().file().text().find(words) != std::string::npos;
+  }
   void open_lesson_six() {
     ASSERT_TRUE(h.app().guide().open(in_source_tree("lessons/06-leader-in-the-minority.md")));
     h.frame(3);
@@ -166,6 +188,55 @@ TEST_F(StoryAsking, AnUnfinishedQuestionWaitsAtItsStep) {
   EXPECT_EQ(story().form()->question.words.question, "Mine?");
   press({"story.drop_form"});
   EXPECT_EQ(story().form(), nullptr);
+}
+
+TEST_F(StoryAsking, ARewordedOfferWaitsAtItsStepUntilItIsAddedOrCancelled) {
+  const std::size_t step = reword_an_offer();
+  EXPECT_TRUE(would_save("Q: Zebra?") && story().file().is_unsaved());
+  ASSERT_EQ(offer_at(step), "Zebra?Yak");
+  scroll_to("story.proposal:2", "story.own_question");
+  press({"story.proposal:2"});
+  fill("story.question", "Gnu?");
+  EXPECT_TRUE(would_save("Zebra?") && would_save("Gnu?"));
+  press({"story.drop_words"});
+  EXPECT_FALSE(would_save("Gnu?"));
+  ASSERT_EQ(offer_at(step), "Zebra?Yak");
+  story().reworded().options[1].text.clear();
+  press({"story.add_question"});
+  ASSERT_EQ(offer_at(step), "Zebra?Yak") << "a refused question keeps its words";
+  fill("story.option:2", "Emu");
+  press({"story.add_question"});
+  EXPECT_TRUE(would_save("Q: Zebra?"));
+  EXPECT_EQ(story().file().text(), story().document()->text());
+}
+
+TEST_F(StoryAsking, ARewordedOfferFollowsItsStepAndComesBackWithUndo) {
+  const std::size_t step = reword_an_offer();
+  ASSERT_TRUE(story().edit([](story::Document& edited) { return edited.join_with_next(0); }));
+  EXPECT_EQ(offer_at(step - 1), "Zebra?Yak");
+  story().undo();
+  ASSERT_TRUE(story().edit([&](story::Document& edited) { return edited.join_with_next(step); }));
+  EXPECT_FALSE(would_save("Zebra?"));
+  story().undo();
+  EXPECT_EQ(offer_at(step), "Zebra?Yak");
+  story().draft_again();
+  h.frame(3);
+  press({"dialog.discard"});
+  EXPECT_FALSE(would_save("Zebra?"));
+  story().undo();
+  EXPECT_EQ(offer_at(step), "Zebra?Yak");
+}
+
+TEST_F(StoryAsking, EscLeavesEachFieldAndKeepsItsWords) {
+  press({"mode:Story"});
+  for (const std::string field : {"title", "goal", "step_title", "text", "question", "option:1"}) {
+    const std::string words = "Zebra " + field.substr(0, 4);
+    fill("story." + field, words);
+    h.key(key::kEscape);
+    h.frame(3);
+    EXPECT_FALSE(ImGui::GetIO().WantTextInput) << field;
+    EXPECT_TRUE(would_save(words)) << field;
+  }
 }
 
 TEST_F(StoryAsking, ASentenceInLessonOnesFirstFieldReachesSlidesAndPage) {

@@ -89,6 +89,7 @@ raftarium_library(ui
   state/playback.cc
   state/program.cc
   state/puzzle_run.cc
+  state/reworded_offers.cc
   state/session_run.cc
   state/settings.cc
   state/shown.cc

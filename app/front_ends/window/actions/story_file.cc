@@ -1,6 +1,5 @@
 #include "app/front_ends/window/actions/story_file.h"
 
-#include <algorithm>
 #include <cctype>
 #include <filesystem>
 #include <memory>
@@ -22,19 +21,6 @@ void unwrap_question(story::Proposal& question) {
   for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
 }
 
-// Returns the offered question whose words the user has changed, if there is one.
-std::optional<story::Proposal> reworded_offer(Storytelling& telling) {
-  if (!telling.opened || telling.form() != nullptr) return std::nullopt;
-  const story::Proposal& offered = telling.proposals()[*telling.opened];
-  story::Proposal question = telling.reworded;
-  unwrap_question(question);
-  const auto same = [](const auto& one, const auto& other) { return one.text == other.text; };
-  const bool unchanged = question.question == offered.question &&
-                         std::equal(question.options.begin(), question.options.end(),
-                                    offered.options.begin(), offered.options.end(), same);
-  return unchanged ? std::nullopt : std::optional(question);
-}
-
 // Returns the story's text with the questions whose words the user is changing.
 std::string with_open_questions(Storytelling& telling) {
   const story::Document& document = *telling.document();
@@ -49,8 +35,12 @@ std::string with_open_questions(Storytelling& telling) {
     unwrap_question(own.words);
     if (!own.write(edited())) unfinished.emplace_back(step, own.words);
   }
-  if (const auto offer = reworded_offer(telling); offer && !edited().ask(telling.step(), *offer))
-    unfinished.emplace_back(telling.step(), *offer);
+  for (const RewordedOffers::Offer& offer : telling.reworded_offers().all()) {
+    if (offer.withdrawn || !offer.is_changed()) continue;
+    story::Proposal question = offer.words;
+    unwrap_question(question);
+    if (!edited().ask(offer.step, question)) unfinished.emplace_back(offer.step, question);
+  }
   std::string text = copy ? copy->text() : document.text();
   for (const auto& [step, question] : unfinished)
     text = story::with_question_in_notes(std::move(text), step, question);

@@ -18,7 +18,8 @@ Status Storytelling::draft_run() {
   // Each holds a whole run.
   constexpr std::size_t kMostEarlier = 5;
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());
-  if (document_ != nullptr) earlier_.push_back({std::move(document_), file_.origin()});
+  if (document_ != nullptr)
+    earlier_.push_back({std::move(document_), file_.origin(), "", forms_, offers_});
   later_.clear();
   take(std::move(drafted));
   file_.begin_without_file();
@@ -39,8 +40,8 @@ void Storytelling::begin(std::unique_ptr<story::Document> document) {
 void Storytelling::exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to) {
   Replaced other = std::move(from.back());
   from.pop_back();
-  to.push_back({std::move(document_), file_.origin(), other.document->text()});
-  take(std::move(other.document));
+  to.push_back({std::move(document_), file_.origin(), other.document->text(), forms_, offers_});
+  take(std::move(other.document), std::move(other.forms), std::move(other.offers));
   file_.begin(std::move(other.origin));
   state_.notice.clear();
 }

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/soft_lines.h"
 #include "app/front_ends/window/widgets/keys.h"
+#include "app/front_ends/window/widgets/own_field.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/draft.h"
 
@@ -93,9 +94,11 @@ void Storytelling::enter_with(std::unique_ptr<story::Document> proof) {
   });
 }
 
-void Storytelling::take(std::unique_ptr<story::Document> document) {
+void Storytelling::take(std::unique_ptr<story::Document> document,
+                        std::map<std::size_t, QuestionForm> forms, RewordedOffers offers) {
   document_ = std::move(document);
-  forms_.clear();
+  forms_ = std::move(forms);
+  offers_ = std::move(offers);
   recorded_run_.reset();
   step_ = 0;
   refresh();
@@ -111,6 +114,7 @@ void Storytelling::refresh() {
     return;
   }
   trim_start_.reset();
+  offers_.follow(*document_);
   show_step(std::min(step_, std::max<std::size_t>(document_->steps(), 1) - 1));
 }
 
@@ -124,12 +128,10 @@ void Storytelling::show_step(std::size_t step) {
   if (auto found = document_->proposals_after(step)) proposals_ = *std::move(found);
   tasks_ = story::tasks_of(*played, step);
   if (QuestionForm* open = form()) show_error(state_, open->question.follow(*document_));
-  if (!proposals_.empty()) open_proposal(0);
-}
-
-void Storytelling::open_proposal(std::size_t proposal) {
-  opened = proposal;
-  reworded = proposals_[proposal];
+  if (!proposals_.empty()) opened = 0;
+  for (std::size_t i = proposals_.size(); i-- > 0;) {
+    if (offers_.changed(step, proposals_[i]) != nullptr) opened = i;
+  }
 }
 
 QuestionForm* Storytelling::form() {
@@ -158,12 +160,23 @@ void Storytelling::add_question() {
     story::OwnQuestion question = open->question;
     unwrap(question.words);
     if (edit([&](story::Document& story) { return question.write(story); })) drop_question();
-  } else {
-    story::Proposal question = reworded;
+  } else if (opened) {
+    const std::size_t proposal = *opened;
+    story::Proposal question = reworded();
     unwrap(question);
-    edit([&](story::Document& story) { return story.ask(step_, question); });
+    const bool added = edit([&](story::Document& story) -> Status {
+      RAFT_TRY(story.ask(step_, question));
+      offers_.forget(step_, proposals_[proposal]);
+      return ok();
+    });
+    if (!added) return;
   }
   opened.reset();
+}
+
+void Storytelling::drop_question() {
+  if (forms_.erase(step_) == 0 && opened) offers_.forget(step_, proposals_[*opened]);
+  file_.keep();
 }
 
 void Storytelling::choose(std::size_t step) {
@@ -240,6 +253,10 @@ void Storytelling::follow(double seconds) {
     view_.pause();
     return;
   }
+  // On Esc, ImGui would take back all that was typed in the field. So leave the field first.
+  if (ImGui::GetIO().WantTextInput && state_.dialog.open == Dialog::kNone &&
+      key_pressed(key::kEscape, false))
+    imgui::leave_field();
   state_.playing = false;
   view_.pass(seconds);
 }

@@ -12,6 +12,7 @@
 
 #include "app/front_ends/window/actions/story_file.h"
 #include "app/front_ends/window/state/question_form.h"
+#include "app/front_ends/window/state/reworded_offers.h"
 #include "app/front_ends/window/state/story_editing.h"
 #include "app/front_ends/window/state/story_view.h"
 #include "app/teaching/story/document.h"
@@ -94,8 +95,9 @@ class Storytelling {
   const std::vector<story::Task>& tasks() const { return tasks_; }
   // The proposal that the user rewords, if any.
   std::optional<std::size_t> opened;
-  story::Proposal reworded;
-  void open_proposal(std::size_t proposal);
+  // Its words. They stay while other proposals or steps are chosen. REQUIRES: `opened`.
+  story::Proposal& reworded() { return offers_.words_for(*document_, step_, proposals_[*opened]); }
+  const RewordedOffers& reworded_offers() const { return offers_; }
   // The question that the user writes or changes at the chosen step, or null. It waits there while
   // other steps are chosen.
   QuestionForm* form();
@@ -103,9 +105,10 @@ class Storytelling {
   const std::map<std::size_t, QuestionForm>& forms() const { return forms_; }
   // `question` may be story::kNewQuestion.
   void open_question(std::size_t step, std::size_t question);
-  // Writes the form, or else `reworded`, into the lesson.
+  // Writes the form, or else reworded(), into the lesson.
   void add_question();
-  void drop_question() { forms_.erase(step_); }
+  // Closes the form, or else gives the opened proposal its offered words back.
+  void drop_question();
 
   // Replaces the user's run, after asking to save it. enter() returns to the story.
   void record_again();
@@ -123,13 +126,16 @@ class Storytelling {
     std::unique_ptr<story::Document> document;
     TextWork::Origin origin;
     std::string follows{};  // redo() returns to it from this text
+    std::map<std::size_t, QuestionForm> forms{};
+    RewordedOffers offers{};
   };
 
   Status draft_run();
   void exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to);
   bool can_redo_draft() const;
   void keep_typed(double seconds);
-  void take(std::unique_ptr<story::Document> document);
+  void take(std::unique_ptr<story::Document> document,
+            std::map<std::size_t, QuestionForm> forms = {}, RewordedOffers offers = {});
   // Brings the fields, the offers and the view in line with the document.
   void refresh();
   void show_step(std::size_t step);
@@ -154,6 +160,7 @@ class Storytelling {
   std::vector<story::Proposal> proposals_;
   std::vector<story::Task> tasks_;
   std::map<std::size_t, QuestionForm> forms_;  // by step
+  RewordedOffers offers_;
   std::optional<sim::Position> trim_start_;
   struct Origin {
     std::uint64_t run = 0, work = 0;

@@ -2,12 +2,17 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/story/story.h"
+#include "app/front_ends/window/state/soft_lines.h"
 
 namespace ui {
 namespace {
 
+const story::Proposal* changed_proposal(const Storytelling& story, std::size_t number) {
+  return story.reworded_offers().changed(story.step(), story.proposals()[number]);
+}
+
 void add_open_proposal(PanelContext& c, Column& page) {
-  story::Proposal& proposal = c.story->reworded;
+  story::Proposal& proposal = c.story->reworded();
   page.line({drawing::prose_field("story.question", proposal.question, 3)});
   for (std::size_t i = 0; i < proposal.options.size(); ++i) {
     story::Option& option = proposal.options[i];
@@ -22,20 +27,25 @@ void add_open_proposal(PanelContext& c, Column& page) {
                  [&](Column& rest) { rest.text(option.comment, rest.type().faint); });
   }
   page.flow({piece::button("story.add_question", {.label = tr("Add this question")},
-                           c.sends(InStory{in_story::Button::kAddQuestion}))},
+                           c.sends(InStory{in_story::Button::kAddQuestion})),
+             changed_proposal(*c.story, *c.story->opened) == nullptr
+                 ? piece::none()
+                 : piece::button("story.drop_words", {.label = tr("Cancel")},
+                                 c.sends(InStory{in_story::Button::kDropQuestion}))},
             Gap::kSmall);
 }
 
 void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
-  const story::Proposal& proposal = c.story->proposals()[number];
+  const story::Proposal* changed = changed_proposal(*c.story, number);
+  const story::Proposal& proposal = changed == nullptr ? c.story->proposals()[number] : *changed;
   const auto right = std::find_if(proposal.options.begin(), proposal.options.end(),
                                   [](const story::Option& option) { return option.right; });
   const Touch touch =
       page.item("story.proposal:" + std::to_string(number + 1), {}, [&](Column& row) {
-        row.text(proposal.question, row.type().body);
+        row.text(unwrapped(proposal.question), row.type().body);
         row.line({piece::text(right->text, row.type().faint)});
       });
-  if (touch.clicked) c.story->open_proposal(number);
+  if (touch.clicked) c.story->opened = number;
 }
 
 void add_tasks(PanelContext& c, Column& page) {
