@@ -3,15 +3,20 @@ import json
 import os
 import re
 import shlex
+import signal
+import subprocess
 import sys
+import time
 import unittest
 
-from cli_case import SCENARIOS, CliCase
+from cli_case import PROGRAM, SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
     BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL)[::-1])  # the first block of each kind
 CUT = BLOCKS["scenario"]
+BLAME, STALE, IDLE_MISTAKE = (os.path.join(ROOT, "tests", "why", "runs", name + ".scenario") for name in ("blame", "stale", "wrong-title"))
+STALE_NEEDS = ["campaign n1", "put x 1", "partition {n3}", "put x 2", "get x read=local via n3"]
 
 
 class Why(CliCase):
@@ -99,6 +104,74 @@ class Why(CliCase):
     def test_a_value_stays_text(self):
         scenario = self.write("a.scenario", 'put "a b" "\\x1b[2J{1}"\nuntil converged\n')
         self.assertIn('n1 has "a b" = "\\x1b[2J{1}"', self.run_cli("why", scenario, 'value n1 "a b"').out.replace("\\x1B", "\\x1b"))
+
+    def test_the_manuals_violation(self):
+        with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
+            blocks = dict(re.findall(r"```(\w+)\n(.*?)```", page.read().split("## What a violation needs")[1], re.DOTALL)[::-1])
+        self.write("broken.scenario", blocks["scenario"])
+        result = self.run_cli(*shlex.split(blocks["sh"])[1:], cwd=self.folder.name)
+        self.assertTrue(result.out.startswith(blocks["text"]), result.out)
+        self.passes("short.scenario", "expect violation leader-completeness")
+
+    def test_only_an_experiment_names_a_cause(self):
+        self.assertNotIn("cause", self.run_cli("run", BLAME).err.replace(BLAME, ""))
+        answer = self.ask(BLAME, "violated")
+        self.assertIn("mistake vote-without-log-check on", answer["needs"])
+        self.assertNotIn("disk", json.dumps(answer))
+        self.assertNotIn("mistake", self.ask(IDLE_MISTAKE, "term n2")["answer"])
+        self.assertIn("mistake", self.ask(BLAME, "term n2")["answer"])
+
+    def test_a_stale_read_is_named_in_a_recording_and_at_a_position(self):
+        recording = self.path("a.raftrec")
+        self.run_cli("run", STALE, "--record", recording)
+        for file, *at in ((STALE,), (recording,), (STALE, "--at", "event:205"), (recording, "--at", "event:205")):
+            self.assertIn("This run violated linearizability", self.ask(file, "value n3 x", *at)["answer"])
+            self.assertEqual(self.ask(file, "violated", *at)["needs"], STALE_NEEDS)
+        early = self.ask(recording, "violated", "--at", "tick:9", "--out", self.path("none.scenario"))
+        self.assertEqual((early["holds"], early["needs"]), (False, []))
+        self.assertFalse(os.path.exists(self.path("none.scenario")))
+
+    def test_a_violation_on_a_branch_and_after_a_boot_from_databases(self):
+        recording, forked = self.path("a.raftrec"), self.path("b.raftrec")
+        self.run_cli("run", self.write("a.scenario", "nodes 3\ncampaign n1\ntick 5\nput x 1\ntick 9\nput y 1\ntick 5\n"), "--record", recording)
+        rest = "partition {n3}\nput x 2\ntick 4\nget x via n3 read=local\ntick 2\n"
+        self.run_cli("run", self.write("b.scenario", rest), "--onto", recording, "--at", "tick:9", "--record", forked)
+        self.assertEqual(self.ask(forked, "violated")["needs"], STALE_NEEDS)
+        os.mkdir(self.path("disks"))
+        for node in ("n1", "n2", "n3"):
+            self.run_cli("disk", "extract", recording, "--node", node, self.path(f"disks/{node}.sqlite"))
+        booted = self.write("c.scenario", "disk-images disks\ncampaign n1\ntick 3\nput z 1\ntick 2\n" + rest)
+        self.assertEqual(self.ask(booted, "violated", "--out", self.path("short.scenario"))["needs"], ["campaign n1", *STALE_NEEDS[2:]])
+        self.passes("short.scenario", "expect violation linearizability")
+
+    def test_the_search_runs_an_own_core_only_if_it_is_given(self):
+        core = shlex.join([os.path.realpath(sys.executable), "-S", os.path.join(ROOT, "assets", "cores", "raft.py")])
+        recording, short = self.path("a.raftrec"), self.path("short.scenario")
+        self.run_cli("run", STALE, "--core", core, "--record", recording)
+        self.assertIsNone(self.ask(recording, "violated")["needs"])
+        self.assertEqual(self.ask(recording, "violated", "--core", core, "--out", short)["needs"], STALE_NEEDS)
+        self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
+        for other in (self.path("missing"), shlex.join([sys.executable, "-c", "pass"])):
+            self.assertIn("stopped early, because your core failed", self.ask(recording, "violated", "--core", other)["answer"])
+
+        # This core never answers, so the search is still running when Ctrl+C comes.
+        silent = shlex.join([sys.executable, "-c", "import sys; open(sys.argv[1], 'w'); sys.stdin.read()", self.path("started")])
+        os.remove(short)
+        with subprocess.Popen([PROGRAM, "why", recording, "violated", "--json", "--core", silent, "--out", short], stdout=subprocess.PIPE) as process:
+            while not os.path.exists(self.path("started")) and process.poll() is None:
+                time.sleep(0.01)
+            process.send_signal(signal.SIGINT)
+            answer = json.loads(process.communicate(timeout=60)[0])
+        self.assertEqual((process.returncode, answer["search"]["complete"], answer["needs"]), (0, False, STALE_NEEDS))
+        self.assertIn("stopped early, so fewer commands may be enough", answer["answer"])
+        self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
+
+    def test_a_trace_names_its_violation_and_no_cause(self):
+        trace = self.write("two.jsonl", "".join(f'{{"tick":{n},"node":{n},"kind":"role","term":1,"role":"leader"}}\n' for n in (1, 2)))
+        answer = self.ask(trace, "violated")
+        self.assertRegex(answer["answer"], "violated election-safety .* no experiment can find the cause")
+        self.assertIsNone(answer["needs"])
+        self.assertIn("Not all properties could be checked", self.ask(trace, "violated", "--at", "event:1")["answer"])
 
     def test_bad_input(self):
         scenario = self.write("cut.scenario", CUT)

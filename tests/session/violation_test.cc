@@ -46,7 +46,8 @@ TEST(Violations, AreFoundAndSayHowTheRunEnded) {
   const RunOutcome outcome = run(kLostDisk + "tick 5\n");
   EXPECT_EQ(outcome.exit, Exit::kViolated);
   EXPECT_TRUE(says(outcome, "test: violated: leader-completeness at tick ")) << outcome.message;
-  EXPECT_TRUE(says(outcome, "earlier in the run: crash n1 lose=disk")) << outcome.message;
+  EXPECT_TRUE(says(outcome, "earlier, and perhaps unrelated: crash n1 lose=disk"))
+      << outcome.message;
   // It did not stop the run.
   const std::vector<check::Violation>& found = outcome.session->violations();
   ASSERT_FALSE(found.empty());

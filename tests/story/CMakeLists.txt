@@ -1,4 +1,5 @@
 raftarium_test(story_tests
+  blame_test.cc
   campaigns_test.cc
   conditions_test.cc
   document_test.cc

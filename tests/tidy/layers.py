@@ -8,7 +8,7 @@ from sources import Problem, code_only, files, read
 GROUPS = {
     "support": ("characters", "files", "words"),
     "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session", "bench"),
-    "checking": ("readers", "interact", "explore", "fuzz", "core_check", "drawn"),
+    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "class_picture"),
     "explaining": ("explain", "why", "step"),
@@ -22,7 +22,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
-SESSION = (*SIMULATION, "readers")
+SESSION = (*SIMULATION, "readers", "experiment")
 PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
@@ -45,7 +45,8 @@ SEES = {
     "readers": (*FACT_WORDS, "checks"),
     "scenario": (*FACT_WORDS, "checks"),
     "session": SIMULATION,
-    "bench": SIMULATION,
+    "experiment": SIMULATION,
+    "bench": (*SIMULATION, "experiment"),
     "core_check": SESSION,
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),

@@ -36,6 +36,7 @@ raftarium_test(ui_test
   puzzle_test.cc
   menus_test.cc
   movement_test.cc
+  needs_test.cc
   open_test.cc
   own_core_test.cc
   pages_fit_test.cc

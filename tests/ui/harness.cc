@@ -42,7 +42,7 @@ void Harness::frame(int count) {
 void Harness::settle() {
   do {
     frame(2);
-  } while (session_.seeking() || app_->stepping().busy());
+  } while (session_.seeking() || app_->stepping().busy() || app_->asking().experiments().busy());
   frame(2);
 }
 

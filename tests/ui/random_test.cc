@@ -242,7 +242,7 @@ class RandomUser {
     const std::string line =
         "why " + one_of<std::string>({"not committed " + last, "not applied " + name + " " + last,
                                       "no leader", "not leader " + name, "not answered r1",
-                                      "behind " + name, "term " + name});
+                                      "behind " + name, "term " + name, "violated"});
     done_ += "'" + line + "', ";
     h_.app().commands().run({line});
   }
@@ -254,8 +254,9 @@ class RandomUser {
     if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
     const explain::TraceRun* trace = h_.app().playback().run().trace();
     const words::ServerNumbers numbers(h_.app().playback().run().first_server());
-    const Result<why::Answer> fresh = trace != nullptr ? why::answer(*trace, open->question)
-                                                       : why::answer(h_.session(), open->question);
+    const Result<why::Answer> fresh = trace != nullptr
+                                          ? why::answer(*trace, open->question)
+                                          : why::answer(h_.session(), open->question, open->acting);
     const bool same =
         fresh ? open->answer && why::text_of(*fresh) == why::text_of(*open->answer) : !open->answer;
     return same ? "" : "the answer is about another moment";

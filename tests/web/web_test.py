@@ -441,6 +441,13 @@ class Manners(unittest.TestCase):
         user.click("answer.show")
         user.wait("raftarium.state().nodes.some((node) => node.status === 'up' && node.role === 'leader' && node.kv.k3 === 't3')")
 
+    def test_the_commands_that_a_violation_needs_are_found_beside_the_frames(self) -> None:
+        user = self.open_link_to("tests/scenarios/first_election.scenario")
+        for line in ("partition {n3}", "put z 1", "tick 90", "get z via n3 read=local", "tick 2", "why violated"):
+            user.get(f"(raftarium.execute('{line}'), true)")
+        user.wait("'needs.command:2' in raftarium.places() && !('needs.cancel' in raftarium.places())")
+        user.picture(PICTURES / "needs.png")
+
     def test_set_up_loses_an_entry_of_figure_8_and_keeps_the_run(self) -> None:
         user = self.open_link_to("assets/examples/old-leader.scenario")
         digest = user.state()["digest"]

@@ -11,6 +11,5 @@ raftarium_library(fuzz COLD
   ${pool}
   report.cc
   shrink.cc
-  shrink_run.cc
 )
-target_link_libraries(fuzz PUBLIC session PRIVATE os)
+target_link_libraries(fuzz PUBLIC session PRIVATE experiment os)

@@ -2,6 +2,7 @@
 
 #include "app/checking/fuzz/healing.h"
 #include "app/checking/fuzz/nemesis.h"
+#include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/own_core/program.h"
 #include "raft/assert.h"
 
@@ -28,7 +29,8 @@ Outcome outcome_of(session::Session& session) {
     outcome.property = violation->property;
     outcome.event = violation->event;
     outcome.at = violation->at;
-    outcome.text = violation->text.english() + also_violated(session, *violation);
+    outcome.text =
+        check::text_with_earlier_faults(*violation).english() + also_violated(session, *violation);
   } else if (!verdict.text.empty()) {
     outcome.text = verdict.text.substr(verdict.text.find_first_not_of(": "));
   }

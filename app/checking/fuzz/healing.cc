@@ -1,7 +1,10 @@
 #include "app/checking/fuzz/healing.h"
 
 #include <algorithm>
+#include <variant>
 
+#include "app/checking/experiment/script.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/node_name.h"
@@ -18,13 +21,21 @@ constexpr sim::Duration kSlowestDisk{500};
 
 // Returns true if a command made the node's disk lose stored data.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
-  const std::string disk = "disk " + raft::node_name(node) + " ";
   const auto commands = session.commands();
-  return std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
-    const std::string& line = command.line;
-    return line.starts_with(disk + "rot") || line.starts_with(disk + "misdirect") ||
-           line.starts_with(disk + "lie");
+  return std::any_of(commands.begin(), commands.end(), [&](const auto& recorded) {
+    const Result<sim::Command> command = scenario::parse_command(recorded.line);
+    const auto* fault = command ? std::get_if<sim::DiskFault>(&*command) : nullptr;
+    return fault != nullptr && fault->node == node && experiment::damages_data(fault->kind);
   });
+}
+
+// Returns true if the command can make a call of the node's disk fail.
+bool disturbs_disk(const session::RecordedCommand& recorded, sim::NodeId node) {
+  const Result<sim::Command> command = scenario::parse_command(recorded.line);
+  if (!command) return false;
+  if (const auto* fault = std::get_if<sim::DiskFault>(&*command)) return fault->node == node;
+  const auto* crash = std::get_if<sim::Crash>(&*command);
+  return crash != nullptr && crash->node == node && crash->at == sim::CrashPoint::kIo;
 }
 
 // Ignores errors, because a repair that is impossible at this moment is not needed.
@@ -100,13 +111,12 @@ std::optional<std::string> halt_by_mistake(session::Session& session) {
   const auto commands = session.commands();
   for (const session::Milestone& halt : session.milestones()) {
     if (halt.kind != session::MilestoneKind::kHalt) continue;
+    if (session.view().node(halt.node)->mistakes.empty()) continue;
     const std::string node = raft::node_name(halt.node);
     const bool disk_fault = std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
-      return command.at.events < halt.at.events &&
-             (command.line.starts_with("disk " + node + " ") ||
-              command.line.starts_with("crash " + node + " at=io"));
+      return command.at.events < halt.at.events && disturbs_disk(command, halt.node);
     });
-    if (disk_fault || session.view().node(halt.node)->mistakes.empty()) continue;
+    if (disk_fault) continue;
     return node + " halted at tick " + sim::short_text({halt.at.at.millis}) + ": " + halt.text;
   }
   return std::nullopt;

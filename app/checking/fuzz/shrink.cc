@@ -1,14 +1,61 @@
 #include "app/checking/fuzz/shrink.h"
 
 #include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
 #include <variant>
 
+#include "app/checking/experiment/replay.h"
+#include "app/checking/experiment/thinning.h"
 #include "app/checking/fuzz/healing.h"
-#include "app/checking/fuzz/shrink_run.h"
-#include "app/simulation/session/line.h"
 
 namespace fuzz {
 namespace {
+
+using experiment::Replay;
+using experiment::Script;
+using experiment::Seen;
+using experiment::Step;
+
+// The failure that a smaller run must reproduce. Any nodes and values will do.
+struct Goal : experiment::Outcome {
+  check::Property property = check::Property::kLiveness;
+  bool first = true;  // it must be the first violation of the run
+  // The failure happens after all faults are repaired (healing.h). That phase is not part of the
+  // script, and is played again after the script's end.
+  bool healing = false;
+
+  const check::Violation* found_in(const session::Session& session) const {
+    const auto& all = session.violations();
+    const auto it = std::find_if(all.begin(), all.end(), [this](const check::Violation& one) {
+      return one.property == property;
+    });
+    return it == all.end() || (first && it != all.begin()) ? nullptr : &*it;
+  }
+
+  bool is_reached(session::Session& session) const {
+    if (property == check::Property::kLinearizability) session.check_linearizability();
+    return found_in(session) != nullptr;
+  }
+
+  Seen look(Replay& replay) override {
+    session::Session& session = replay.session();
+    if (session.violations().empty() || (!first && found_in(session) == nullptr))
+      return Seen::kNotYet;
+    // A violation before the healing phase is a different failure.
+    return !healing && is_reached(session) ? Seen::kYes : Seen::kNo;
+  }
+
+  bool holds_at_end(Replay& replay) override {
+    session::Session& session = replay.session();
+    const auto missing = healing ? heal_and_demand(session) : std::nullopt;
+    if (!missing || property != check::Property::kLiveness || !session.violations().empty())
+      return is_reached(session);
+    session.note(*missing);
+    return true;
+  }
+};
 
 RunSize size_of(const session::Session& session) {
   const sim::Position at = session.position();
@@ -47,8 +94,8 @@ std::optional<sim::Command> with_fewer_nodes(const sim::Command& command, std::u
 
 class Shrinker {
  public:
-  Shrinker(Candidate start, Goal goal, const ShrinkProgress& progress)
-      : best_(std::move(start)), goal_(goal), progress_(progress) {}
+  Shrinker(Script start, Goal goal, const ShrinkProgress& progress)
+      : best_(std::move(start)), goal_(std::move(goal)), progress_(progress) {}
 
   // Returns false if the original candidate does not fail.
   bool begin() { return accept(best_); }
@@ -68,56 +115,49 @@ class Shrinker {
     }
   }
 
-  session::Session& session() { return failure_->session; }
+  session::Session& session() { return failure_->session(); }
   std::uint64_t runs() const { return runs_; }
   bool given_up() const { return given_up_; }
 
  private:
   // Plays the candidate. If it fails as goal_ requires, stores it in best_ and returns true.
-  bool accept(const Candidate& candidate) {
+  bool accept(const Script& candidate) {
     if (given_up_) return false;
     ++runs_;
-    std::optional<Failure> failure = play(candidate, goal_);
-    const bool fails = failure.has_value();
+    auto replay = Replay::start(candidate, goal_, {.skips_impossible = true});
+    const bool fails = replay && (*replay)->finish();
     if (fails) {
       ++accepted_;
-      best_ = candidate;
-      best_.steps = failure->steps;
-      best_.end = failure->end;
-      size_ = size_of(failure->session);
-      failure_ = std::move(failure);
+      failure_ = *std::move(replay);
+      const sim::Instant end =
+          goal_.healing ? candidate.end.at : goal_.found_in(session())->at + sim::Duration{1};
+      best_ = failure_->played();
+      best_.end = {end};
+      std::erase_if(best_.steps, [end](const Step& step) { return step.when.at > end; });
+      size_ = size_of(session());
     }
     if (progress_ && !progress_(size_, runs_)) given_up_ = true;
     return fails;
   }
 
   void drop_commands() {
-    for (std::size_t chunk = std::max<std::size_t>(best_.steps.size() / 2, 1);; chunk /= 2) {
-      bool again = true;
-      while (again && !given_up_) {
-        again = false;
-        // Start at the end, because removing a late command changes less of the run.
-        for (std::size_t end = best_.steps.size(); end > 0 && !given_up_;) {
-          const std::size_t begin = end > chunk ? end - chunk : 0;
-          Candidate smaller = best_;
-          smaller.steps.erase(smaller.steps.begin() + static_cast<std::ptrdiff_t>(begin),
-                              smaller.steps.begin() + static_cast<std::ptrdiff_t>(end));
-          if (accept(smaller)) again = chunk == 1;
-          end = std::min(begin, best_.steps.size());
-        }
-      }
-      if (chunk == 1) return;
+    experiment::Thinning thinning;
+    while (!given_up_) {
+      std::optional<experiment::Steps> fewer = thinning.next(best_.steps);
+      if (!fewer) return;
+      accept({best_.config, best_.disk_images, *std::move(fewer), best_.end});
     }
   }
 
   void drop_nodes() {
-    while (best_.config.nodes > 1 && best_.disk_images.empty() && best_.config.boots.empty()) {
-      Candidate smaller = best_;
+    while (best_.config.nodes > 1 && best_.disk_images->empty() && best_.config.boots.empty()) {
+      Script smaller = best_;
       --smaller.config.nodes;
       smaller.steps.clear();
       for (const Step& step : best_.steps) {
         if (auto command = with_fewer_nodes(step.command, smaller.config.nodes)) {
-          smaller.steps.push_back({step.at, step.events, *std::move(command)});
+          smaller.steps.push_back(step);
+          smaller.steps.back().command = *std::move(command);
         }
       }
       if (!accept(smaller)) return;
@@ -129,7 +169,7 @@ class Shrinker {
       while (i < best_.steps.size()) {
         const auto* workload = std::get_if<sim::Workload>(&best_.steps[i].command);
         if (workload == nullptr || workload->clients <= 1) break;
-        Candidate smaller = best_;
+        Script smaller = best_;
         --std::get<sim::Workload>(smaller.steps[i].command).clients;
         if (!accept(smaller)) break;
       }
@@ -140,7 +180,7 @@ class Shrinker {
   void drop_settings() {
     const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
     for (const sim::OptionValue& option : defaults) {
-      Candidate plainer = best_;
+      Script plainer = best_;
       if (!sim::set_option(plainer.config, raft::kNoNode, option.key, option.value)) continue;
       if (!(plainer.config == best_.config)) accept(plainer);
     }
@@ -159,8 +199,8 @@ class Shrinker {
     const auto gap = [&]() -> std::uint64_t {
       const auto& steps = best_.steps;
       if (i > steps.size()) return 0;
-      const sim::Instant begin = i == 0 ? sim::Instant{} : steps[i - 1].at;
-      const sim::Instant end = i < steps.size() ? steps[i].at : best_.end;
+      const sim::Instant begin = i == 0 ? sim::Instant{} : steps[i - 1].when.at;
+      const sim::Instant end = i < steps.size() ? steps[i].when.at : best_.end.at;
       return end < begin ? 0 : (end - begin).millis;
     };
     std::uint64_t too_short = 0;
@@ -171,19 +211,20 @@ class Shrinker {
       const std::uint64_t wanted =
           first_try ? 0 : (too_short + (now - std::min(now, too_short)) / 2) / 1000 * 1000;
       if (wanted >= now || (!first_try && wanted <= too_short)) return;
-      Candidate shorter = best_;
+      Script shorter = best_;
       const std::uint64_t less = now - wanted;
-      for (std::size_t j = i; j < shorter.steps.size(); ++j) shorter.steps[j].at.millis -= less;
-      shorter.end.millis -= less;
+      for (std::size_t j = i; j < shorter.steps.size(); ++j)
+        shorter.steps[j].when.at.millis -= less;
+      shorter.end.at.millis -= less;
       if (!accept(shorter)) too_short = wanted;
       first_try = false;
     }
   }
 
-  Candidate best_;
+  Script best_;
   Goal goal_;
   const ShrinkProgress& progress_;
-  std::optional<Failure> failure_;  // how `best_` fails
+  std::unique_ptr<Replay> failure_;  // how `best_` fails
   RunSize size_;
   std::uint64_t runs_ = 0;
   std::uint64_t accepted_ = 0;
@@ -198,11 +239,14 @@ std::optional<Goal> goal_of(session::Session& session) {
   if (violation == nullptr && !session.violations().empty()) {
     violation = &session.violations().front();  // an expected violation can be shrunk too
   }
+  Goal goal;
   if (violation == nullptr) {
     if (!healing) return std::nullopt;
-    return Goal{check::Property::kLiveness, true, true};
+    goal.healing = true;
+    return goal;
   }
-  Goal goal{violation->property, violation == &session.violations().front(), false};
+  goal.property = violation->property;
+  goal.first = violation == &session.violations().front();
   goal.healing = healing && violation->event > healing->events;
   return goal;
 }
@@ -227,12 +271,8 @@ Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress&
                       "no property is violated in it, so that there is nothing to shrink"};
   const std::optional<Goal> goal = goal_of(whole);
   if (!goal) return nothing;
-  RAFT_TRY_ASSIGN(Candidate candidate, candidate_of(recording));
-  if (goal->healing) {
-    const sim::Position begin = *healing_of(whole);
-    candidate.end = begin.at;
-    std::erase_if(candidate.steps, [&](const Step& step) { return step.at >= begin.at; });
-  }
+  const sim::Position end = goal->healing ? *healing_of(whole) : whole.position();
+  RAFT_TRY_ASSIGN(Script candidate, experiment::script_of(recording, end));
   Shrinker shrinker(std::move(candidate), *goal, progress);
   if (!shrinker.begin()) return nothing;
   Shrunk out;

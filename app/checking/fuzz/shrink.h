@@ -1,5 +1,5 @@
 // Makes a failing run smaller while it still violates the same property: fewer commands, less time,
-// fewer nodes and fewer clients (delta debugging, Zeller 1999). The result is deterministic.
+// fewer nodes and fewer clients. The result is deterministic.
 #pragma once
 
 #include <cstdint>

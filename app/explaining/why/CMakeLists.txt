@@ -12,6 +12,7 @@ raftarium_library(why COLD
   logs.cc
   members.cc
   moment.cc
+  needs.cc
   origins.cc
   own_search.cc
   question.cc
@@ -22,4 +23,4 @@ raftarium_library(why COLD
   unreported.cc
   way_on.cc
 )
-target_link_libraries(why PUBLIC drawn explain words session scenario sim)
+target_link_libraries(why PUBLIC drawn experiment explain words session scenario sim)

@@ -10,6 +10,7 @@
 #include "app/explaining/why/catching_up.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
+#include "app/explaining/why/needs.h"
 #include "app/explaining/why/origins.h"
 #include "app/explaining/why/requests.h"
 #include "app/explaining/why/trace_moment.h"
@@ -66,6 +67,8 @@ Answer answer_to(const Moment& moment, const Question& question) {
     case Asks::kValue:
       if (moment.is_trace()) return value_in_trace(moment, *node, question.key);
       return origin_of_value(moment, *node, question.key);
+    case Asks::kViolated:
+      break;
   }
   return {};
 }
@@ -127,7 +130,11 @@ std::string_view standing_name(Standing standing) {
   return kNames[static_cast<std::size_t>(standing)];
 }
 
-Result<Answer> answer(session::Session& session, const Question& question) {
+Result<Answer> answer(session::Session& session, const Question& question,
+                      const std::optional<raft::MistakeSet>& acting) {
+  // A replay or a seek does not check the clients' answers.
+  session.follow_history(check::kLinearizabilitySteps);
+  if (question.asks == Asks::kViolated) return answer_about_violation(session);
   const bool sound = keeps_rules(session);
   const std::deque<Fact>& facts = session.facts();
   const sim::ClusterView& view = session.view();
@@ -143,7 +150,7 @@ Result<Answer> answer(session::Session& session, const Question& question) {
   // Predicates know only one committed entry at each index, and not which one a node has applied.
   if (!sound && found.goal && scenario::evaluate(*found.goal, view) == found.holds)
     found.goal.reset();
-  add_breaches(session, found);
+  add_breaches(session, acting, found);
   collect_events(found, [&facts](Cause& cause) {
     cause.text = words::narrate(*analysis::find_fact(facts, cause.fact)).what;
   });
@@ -152,6 +159,7 @@ Result<Answer> answer(session::Session& session, const Question& question) {
 }
 
 Result<Answer> answer(const explain::TraceRun& trace, const Question& question) {
+  if (question.asks == Asks::kViolated) return answer_about_violation(trace);
   const TraceMoment now(trace);
   const Moment moment = now.moment();
   RAFT_TRY_ASSIGN(Answer found, answer_at(moment, question));

@@ -90,7 +90,9 @@ struct Answer {
 };
 
 // Errors: kNotFound if the node, entry or request does not exist. The message names those that do.
-Result<Answer> answer(session::Session& session, const Question& question);
+// `acting` comes from experiment::acting_mistakes(). If it is known, no other mistake is mentioned.
+Result<Answer> answer(session::Session& session, const Question& question,
+                      const std::optional<raft::MistakeSet>& acting = {});
 // The same for the current line of a trace. The answer has no goal.
 Result<Answer> answer(const explain::TraceRun& trace, const Question& question);
 

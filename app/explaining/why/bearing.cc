@@ -93,6 +93,7 @@ class Bearing {
                (leader_ == raft::kNoNode || is_about(one, leader_) || is_about(one, asked_));
       case Asks::kCommit:
       case Asks::kValue:
+      case Asks::kViolated:
         return on_commits(one, matter) || on_log_of(asked_, one, matter);
       case Asks::kBehind:
       case Asks::kNotApplied:

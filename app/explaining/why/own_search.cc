@@ -3,6 +3,7 @@
 #include <deque>
 #include <utility>
 
+#include "app/checking/experiment/program_copy.h"
 #include "app/simulation/session/own_program.h"
 
 namespace why {
@@ -11,14 +12,8 @@ Result<OwnSearch> OwnSearch::of(const session::Session& session,
                                 const session::Progress& progress) {
   const own::Program& original = *session::program_of(session);
   session::Recording recording = session.recording();
-  RAFT_TRY_ASSIGN(recording.config.program, own::Program::of_command(original.command()));
-  own::Program& program = *recording.config.program;
-  for (own::Step step : original.steps()) {
-    if (step.before != nullptr) step.before = &program.steps()[step.before->place];
-    step.next.clear();
-    program.add_known(std::move(step));
-  }
-  if (progress) program.set_patience([&progress] { return progress(0); });
+  RAFT_TRY_ASSIGN(recording.config.program, experiment::copy_of_program(original));
+  if (progress) recording.config.program->set_patience([&progress] { return progress(0); });
   RAFT_TRY_ASSIGN(session::Session copy,
                   session::Session::replay(recording, session::AtPosition{session.position()}));
   return OwnSearch(std::move(copy), original.steps().size());

@@ -1,5 +1,6 @@
 #include "app/explaining/why/question.h"
 
+#include <algorithm>
 #include <array>
 
 #include "app/simulation/scenario/cursor.h"
@@ -27,6 +28,7 @@ constexpr std::array kForms = {
     Form{Asks::kVote, "vote", "", true},
     Form{Asks::kCommit, "commit", "", true},
     Form{Asks::kValue, "value", "", true},
+    Form{Asks::kViolated, "violated", ""},
 };
 
 std::optional<EntryId> to_entry(std::string_view word) {
@@ -74,7 +76,7 @@ Question read_question(scenario::Cursor& c) {
   if (c.take("not")) c.fail_here("committed, applied, leader or answered");
   c.fail_here(
       "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
-      "behind n3, term n1, vote n1, commit n1, value n1 x)");
+      "behind n3, term n1, vote n1, commit n1, value n1 x, violated)");
   return {};
 }
 
@@ -91,6 +93,14 @@ Result<Question> parse_question(std::string_view text) {
                  "column " + std::to_string(error->column) + ": " + error->message};
   }
   return question;
+}
+
+std::vector<std::string> question_starts() {
+  std::vector<std::string> starts;
+  for (const Form& form : kForms) {
+    if (std::count(starts.begin(), starts.end(), form.first) == 0) starts.emplace_back(form.first);
+  }
+  return starts;
 }
 
 std::string print(EntryId entry) {
@@ -136,6 +146,8 @@ words::Phrase title(const Question& question) {
     case Asks::kValue:
       return phrase("Where does {1}'s value of {2} come from?", question.node,
                     scenario::printed_value(question.key));
+    case Asks::kViolated:
+      return phrase("Why is a property violated?");
   }
   return {};
 }

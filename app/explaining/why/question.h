@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/simulation/analysis/entry_id.h"
 #include "app/support/words/phrase.h"
@@ -28,6 +29,7 @@ enum class Asks : std::uint8_t {
   kVote,         // node
   kCommit,       // node
   kValue,        // node, key
+  kViolated,
 };
 
 struct Question {
@@ -39,13 +41,15 @@ struct Question {
   bool operator==(const Question&) const = default;
 };
 
-// False for the questions about where a value comes from.
+// False for the questions about where a value or a violation comes from.
 inline bool asks_for_missing_thing(const Question& question) { return question.asks < Asks::kTerm; }
 
 // Reads a text such as "not committed 4". Errors: kInvalidArgument, with the column.
 Result<Question> parse_question(std::string_view text);
 // Returns a text that parses back to an equal question.
 std::string print(const Question& question);
+// Returns the words with which a question can begin, for completion.
+std::vector<std::string> question_starts();
 // Returns "4:2", or "4" if the term is 0.
 std::string print(EntryId entry);
 // Returns the question as a sentence: "Why is entry 4 not committed?"

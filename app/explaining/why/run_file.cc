@@ -20,8 +20,8 @@ Status check_traps(const session::Session& session) {
   // A later `crash` for the same node replaces a trap, so go backwards.
   std::map<raft::NodeId, sim::Instant> replaced_at;
   for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
-    if (!command->line.starts_with("crash ")) continue;
     RAFT_TRY_ASSIGN(const sim::Command parsed, scenario::parse_command(command->line));
+    if (!sim::is_one_of<sim::Crash>(parsed)) continue;
     const auto& crash = std::get<sim::Crash>(parsed);
     const sim::Instant deadline = command->at.at + sim::kTrapPatience;
     sim::Instant& end = replaced_at.try_emplace(crash.node, session.position().at).first->second;
@@ -42,12 +42,7 @@ Status check_traps(const session::Session& session) {
 
 }  // namespace
 
-Result<std::string> scenario_of(session::Session& session, const Answer& answer, const WayOn& way,
-                                const std::string& images_folder) {
-  WayOn marked = way;
-  marked.steps.insert(marked.steps.begin(),
-                      {scenario::Bookmark{"why " + print(answer.question)}, {}});
-  RAFT_TRY(play(session, marked));
+Result<std::string> scenario_of(session::Session& session, const std::string& images_folder) {
   RAFT_TRY(check_traps(session));
   session.check_linearizability();
   std::set<check::Property> violated;
@@ -57,6 +52,16 @@ Result<std::string> scenario_of(session::Session& session, const Answer& answer,
   for (const check::Property property : violated) session.expect_violation({property});
   RAFT_TRY_ASSIGN(std::string text, session::scenario_text(session.recording(), images_folder));
   if (session::program_of(session)) text.insert(0, "# Run this with --core and your own core.\n");
+  return text;
+}
+
+Result<std::string> scenario_of(session::Session& session, const Answer& answer, const WayOn& way,
+                                const std::string& images_folder) {
+  WayOn marked = way;
+  marked.steps.insert(marked.steps.begin(),
+                      {scenario::Bookmark{"why " + print(answer.question)}, {}});
+  RAFT_TRY(play(session, marked));
+  RAFT_TRY_ASSIGN(std::string text, scenario_of(session, images_folder));
   if (!answer.goal) return text;
   return text + scenario::print({scenario::Expect{*answer.goal}, {}}) + "\n";
 }

@@ -1,9 +1,15 @@
 // raftarium why: answers a question about one moment of a run or a trace.
+#include <memory>
+#include <utility>
+
+#include "app/checking/experiment/same_course.h"
 #include "app/explaining/explain/trace_run.h"
+#include "app/explaining/why/needs.h"
 #include "app/explaining/why/run_file.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/characters/json_writer.h"
@@ -38,18 +44,29 @@ json::Value why_difference_json(const std::optional<why::Difference>& difference
                       {"suspicion", difference->suspicion}};
 }
 
+json::Object why_answer_json(const why::Answer& answer, const why::WayOn& way) {
+  return json::Object{{"question", why::print(answer.question)},
+                      {"answer", why::text_of(answer).english()},
+                      {"holds", answer.holds},
+                      {"conditions", json::list_of(answer.conditions, condition_json)},
+                      {"nodes", json::list_of(answer.nodes, node_line_json)},
+                      {"events", json::list_of(answer.events, cause_json)},
+                      {"can_happen", way.can_happen},
+                      {"how", json::text_or_null(way.text.english())},
+                      {"difference", why_difference_json(answer.difference)},
+                      {"reported", answer.reported}};
+}
+
 void print_answer_json(const why::Answer& answer, const why::WayOn& way) {
-  print_line(json::Object{{"question", why::print(answer.question)},
-                          {"answer", why::text_of(answer).english()},
-                          {"holds", answer.holds},
-                          {"conditions", json::list_of(answer.conditions, condition_json)},
-                          {"nodes", json::list_of(answer.nodes, node_line_json)},
-                          {"events", json::list_of(answer.events, cause_json)},
-                          {"can_happen", way.can_happen},
-                          {"how", json::text_or_null(way.text.english())},
-                          {"difference", why_difference_json(answer.difference)},
-                          {"reported", answer.reported}}
-                 .text());
+  print_line(why_answer_json(answer, way).text());
+}
+
+void print_causes(const std::string& title, const std::vector<why::Cause>& causes) {
+  if (!causes.empty()) print_line("\n" + title);
+  for (const why::Cause& cause : causes) {
+    print_one_line("  event:" + std::to_string(cause.at.events) + "  tick " +
+                   sim::screen_text(cause.at.at) + "  " + cause.text.english());
+  }
 }
 
 void print_answer(const why::Answer& answer, const why::WayOn& way) {
@@ -62,11 +79,41 @@ void print_answer(const why::Answer& answer, const why::WayOn& way) {
   for (const why::NodeLine& line : answer.nodes) {
     print_one_line("  " + words::short_name(line.node) + "  " + why::sentence(line.text).english());
   }
-  if (!answer.events.empty()) print_line("\nevents");
-  for (const why::Cause& cause : answer.events) {
-    print_one_line("  event:" + std::to_string(cause.at.events) + "  tick " +
-                   sim::screen_text(cause.at.at) + "  " + cause.text.english());
+  print_causes("events", answer.events);
+}
+
+// `finding` is null if there was no search.
+void print_needs_json(why::Answer answer, const experiment::Finding* finding) {
+  const why::NeededCommands needs = finding ? why::needs_of(*finding) : why::NeededCommands{};
+  if (finding != nullptr) answer.more.push_back(needs.summary);
+  answer.more.insert(answer.more.end(), needs.remarks.begin(), needs.remarks.end());
+  const auto line_of = [](const why::Cause& command) { return command.text.english(); };
+  const bool known = !answer.holds || (finding != nullptr && finding->enough);
+  json::Object object = why_answer_json(answer, {});
+  object.add("needs", known ? json::Value(json::list_of(needs.commands, line_of)) : nullptr);
+  json::Value search = nullptr;
+  if (finding != nullptr) {
+    search = json::Object{{"complete", finding->state == experiment::SearchState::kComplete},
+                          {"replays", finding->replays},
+                          {"other_seeds", finding->seeds},
+                          {"other_seeds_violated", finding->seeds_with_outcome}};
   }
+  object.add("search", search);
+  print_line(object.text());
+}
+
+void print_needs(const Arguments& arguments, const why::Answer& answer,
+                 const experiment::Finding* finding) {
+  if (arguments.has("--json")) return print_needs_json(answer, finding);
+  print_one_line(why::text_of(answer).english());
+  if (finding != nullptr) {
+    const why::NeededCommands needs = why::needs_of(*finding);
+    print_one_line(why::sentence(needs.summary).english());
+    for (const words::Phrase& remark : needs.remarks)
+      print_one_line(why::sentence(remark).english());
+    print_causes("commands", needs.commands);
+  }
+  print_causes("events", answer.events);
 }
 
 void say_nothing_written(const std::string& path) {
@@ -84,6 +131,49 @@ Status write_way_on(session::Session& session, const why::Answer& answer, const 
   return or_file_error(write_scenario(path, text, session.recording()));
 }
 
+// Ctrl+C ends the search, but not the program.
+void search_until_interrupted(experiment::Search& search, Interrupt& interrupt) {
+  const experiment::Finding& finding = search.finding();
+  StatusLine status;
+  std::uint64_t shown = 0;
+  search.go_on([&] {
+    if (finding.enough && std::exchange(shown, finding.replays) != finding.replays) {
+      status.show("searching " + std::to_string(finding.permille / 10) +
+                  " %: the shortest run has " + std::to_string(finding.enough->size()) + " of " +
+                  counted(finding.commands, "command") + "; Ctrl+C stops");
+    }
+    return !interrupt.came();
+  });
+  search.stop();
+  interrupt.forget();
+}
+
+Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& session,
+                                 const std::string& out) {
+  session.check_linearizability();
+  RAFT_TRY_ASSIGN(const why::Answer answer, why::answer(session, {why::Asks::kViolated}));
+  Interrupt interrupt;
+  std::unique_ptr<experiment::Search> search;
+  if (const check::Violation* violation = why::violation_in_question(session)) {
+    search = why::search_for_needs(session, *violation,
+                                   {.patience = [&interrupt] { return !interrupt.came(); }});
+    search_until_interrupted(*search, interrupt);
+  }
+  print_needs(arguments, answer, search ? &search->finding() : nullptr);
+  if (search && search->finding().state == experiment::SearchState::kNoProgram)
+    message("give the command of your core with --core");
+  if (out.empty()) return Exit::kOk;
+  session::Session* shortest = search ? search->shortest_run() : nullptr;
+  if (shortest == nullptr) {
+    say_nothing_written(out);
+    return Exit::kOk;
+  }
+  RAFT_TRY_ASSIGN(const std::string text,
+                  or_file_error(why::scenario_of(*shortest, images_folder_of(out))));
+  RAFT_TRY(or_file_error(write_scenario(out, text, shortest->recording())));
+  return Exit::kOk;
+}
+
 Result<why::Question> question_in(const Arguments& arguments) {
   // People may leave out the quotes around the question.
   const std::vector<std::string>& rest = arguments.rest();
@@ -99,8 +189,12 @@ Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
   RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments));
   RAFT_TRY(or_usage_error(trace.go_to(target)));
   RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(trace, question)));
-  (arguments.has("--json") ? print_answer_json : print_answer)(answer,
-                                                               why::way_on_in_trace(answer));
+  if (question.asks == why::Asks::kViolated) {
+    print_needs(arguments, answer, nullptr);
+  } else {
+    (arguments.has("--json") ? print_answer_json : print_answer)(answer,
+                                                                 why::way_on_in_trace(answer));
+  }
   if (!out.empty()) say_nothing_written(out);
   return Exit::kOk;
 }
@@ -124,7 +218,9 @@ Result<Exit> why_command(const Arguments& arguments) {
   const auto& program = session::program_of(session);
   if (program && !program->may_run() && !core.empty())
     RAFT_TRY(or_usage_error(program->allow(core), "--core: "));
-  RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(session, question)));
+  if (question.asks == why::Asks::kViolated) return ask_about_violation(arguments, session, out);
+  const auto acting = experiment::acting_mistakes(session.recording(), session.position());
+  RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(session, question, acting)));
   StatusLine status;
   const why::WayOn way = why::find_way_on(session, answer, status.percent("searching for a run"));
   status.hide();

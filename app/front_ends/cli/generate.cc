@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "app/checking/fuzz/plan.h"
+#include "app/explaining/why/question.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/options.h"
 #include "app/front_ends/cli/output.h"
@@ -30,6 +31,11 @@ std::string words_of(const OptionSpec& option) {
     }
   }
   return joined(out, " ");
+}
+
+// Returns the words that may follow a command's file, or "".
+std::string words_after_file(const CommandSpec& command) {
+  return command.name == "why" ? joined(why::question_starts(), " ") : "";
 }
 
 // Returns the extension of the files that a command reads, such as ".raftrec", or "" for any.
@@ -130,6 +136,10 @@ std::string bash_case(const CommandSpec& command) {
         (words.empty() ? std::string("_raftarium_files") : "_raftarium_words '" + words + "'") +
         "; return ;;\n";
   }
+  if (const std::string words = words_after_file(command); !words.empty()) {
+    values += "        *) if [[ -f $prev && $cur != -* ]]; then _raftarium_words '" + words +
+              "'; return; fi ;;\n";
+  }
   return "    '" + std::string(command.name) + "')\n      case $prev in\n" + values +
          "      esac\n      if [[ $cur == -* ]]; then _raftarium_words '" + options +
          "'; else _raftarium_files '" + ending_of(command) + "'; fi ;;\n";
@@ -199,6 +209,8 @@ std::string zsh_arguments(const CommandSpec& command) {
     }
     out += "'";
   }
+  if (const std::string words = words_after_file(command); !words.empty())
+    return out + " \\\n        '1:file:_files' '*:word:(" + words + ")'";
   if (command.most > 0) {
     const std::string ending = ending_of(command);
     out += " \\\n        '*:file:_files" +

@@ -83,7 +83,8 @@ constexpr std::string_view kQuestions =
     "  not answered r3        why has this request no answer?\n"
     "  behind n3              why is this node behind?\n"
     "  term n1                where does this value come from? Also vote n1, commit n1, value n1 "
-    "x\n";
+    "x\n"
+    "  violated               which commands are enough for the first violation?\n";
 
 constexpr std::string_view kLogForms =
     "the file\n"
@@ -116,7 +117,8 @@ constexpr std::array kExercisesOptions = {
 constexpr std::array kWhyOptions = {
     OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--json", "", "print the answer as JSON (docs/formats.md)"},
-    OptionSpec{"--out", "RUN.scenario", "write a run in which the missing thing happens"},
+    OptionSpec{"--out", "RUN.scenario",
+               "write a run in which the missing thing, or the violation, happens"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node and in the search"},
 };
 
@@ -332,7 +334,7 @@ constexpr std::array kCommands = {
                 "raftarium explain crash.raftrec --at event:200", kExplainOptions, 1, 1,
                 explain_command, false, kStopNames},
     CommandSpec{"why", "FILE QUESTION",
-                "ask why something has not happened, or where a value comes from",
+                "ask why something has not happened, or where a value or violation comes from",
                 "raftarium why crash.raftrec \"no leader\" --at tick:30", kWhyOptions, 2, 6,
                 why_command, false, kQuestions},
     CommandSpec{"logs", "FILE", "say if drawn logs can occur, who can be elected, and what is safe",
@@ -429,7 +431,7 @@ constexpr std::array kCommands = {
     CommandSpec{"interact", "FILE", "play a test file in the language of etcd's interaction tests",
                 "raftarium interact probe.txt", kInteractOptions, 1, 1, interact_command},
     CommandSpec{"bench",
-                "[core|kv|storage|sim|answers|seek|ui]",
+                "[core|kv|storage|sim|answers|seek|needs|ui]",
                 "run one benchmark or all of them, and print lines of JSON",
                 "raftarium bench storage",
                 {},

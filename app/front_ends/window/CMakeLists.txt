@@ -19,6 +19,7 @@ raftarium_library(ui
   actions/completion.cc
   actions/drawing_file.cc
   actions/exercising.cc
+  actions/experimenting.cc
   actions/exporting.cc
   actions/lecture_slides.cc
   actions/message_actions.cc

@@ -120,8 +120,9 @@ bool App::moving() const {
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
   return plays || story_.plays() || story_.has_typed() || exporting_.plays() || unshown_ ||
          playback_.busy() || stepping_.busy() || guide_.busy() || classroom_.busy() ||
-         slides_.busy() || lecture_.moving() || audience_.moving() || console_fades ||
-         state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits();
+         slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
+         audience_.moving() || console_fades || state_.alarm > 0 || state_.console.focus ||
+         state_.dialog.fresh || look_.waits();
 }
 
 Work& App::shown_work() {
@@ -247,6 +248,7 @@ void App::frame(double seconds) {
   exporting_.follow(seconds);
   slides_.follow();
   searching_.follow();
+  asking_.experiments().work();
   cores_.follow();
   if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
   files_.pulse();

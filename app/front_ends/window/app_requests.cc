@@ -65,6 +65,10 @@ struct Handler {
   }
   void operator()(const CloseQuestion&) { app.asking().close(); }
   void operator()(const ShowWayOn&) { app.asking().show_way_on(); }
+  void operator()(const FindNeeds& ask) {
+    if (ask.cancel) return app.asking().experiments().cancel();
+    app.asking().find_needs();
+  }
 
   void operator()(const StartRun& ask) {
     app.files().leave([this_app = &app, ask] {

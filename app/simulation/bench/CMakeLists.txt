@@ -3,9 +3,10 @@ raftarium_library(bench
   bench_answers.cc
   bench_core.cc
   bench_kv.cc
+  bench_needs.cc
   bench_own.cc
   bench_seek.cc
   bench_sim.cc
   bench_storage.cc
 )
-target_link_libraries(bench PUBLIC session PRIVATE os raft_wire)
+target_link_libraries(bench PUBLIC session PRIVATE experiment os raft_wire)

@@ -25,6 +25,7 @@ constexpr std::array kGroups = {
     Group{"own", "calls of a program that is a node's core", run_own},
     Group{"answers", "checking what 10,000 requests heard", run_answers},
     Group{"seek", "going back in a run of a million ticks", run_seek},
+    Group{"needs", "finding the commands that a violation needs", run_needs},
     Group{"ui", "frames of the window", nullptr},
 };
 

@@ -50,6 +50,7 @@ class Stopwatch {
 Status run_answers(const Emit& emit);
 Status run_core(const Emit& emit);
 Status run_kv(const Emit& emit);
+Status run_needs(const Emit& emit);
 Status run_own(const Emit& emit);
 Status run_seek(const Emit& emit);
 Status run_sim(const Emit& emit);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/fact_words/narrate.h"
 
 namespace check {
@@ -17,6 +18,13 @@ Violation violation_at(Property property, const sim::Fact& now, words::Phrase te
           std::move(earlier), note_of(now), std::move(nodes)};
 }
 
+words::Phrase text_with_earlier_faults(const Violation& violation) {
+  if (violation.before.empty()) return violation.text;
+  std::string faults;
+  for (const std::string& line : violation.before) faults += (faults.empty() ? "" : ", ") + line;
+  return words::phrase("{1}; earlier, and perhaps unrelated: {2}", violation.text, faults);
+}
+
 void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
                    std::vector<sim::NodeId> nodes) {
   add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
@@ -29,7 +37,8 @@ void Findings::add(Violation violation) {
   violation.nodes.erase(std::unique(violation.nodes.begin(), violation.nodes.end()),
                         violation.nodes.end());
   violation.expected = violation.ordered || expected_[which];
-  violation.before = faults_;
+  // A wrong answer may be found long after it was given, and so after further faults.
+  if (violation.property != Property::kLinearizability) violation.before = faults_;
   auto place = list_.end();
   const auto later = [&violation](const Violation& known) {
     return known.event != violation.event ? known.event > violation.event

@@ -16,5 +16,6 @@ raftarium_library(sim
   digest.cc
   fact.cc
   message_pattern.cc
+  other_seed.cc
   names.cc)
 target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage raftarium::xxhash)

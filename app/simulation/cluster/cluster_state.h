@@ -323,6 +323,7 @@ struct Cluster::State : ClusterData {
   // Most facts are about messages. They all use this one, because a new Fact takes long to clear.
   Fact message_fact;
 
+  static State& of(Cluster& cluster) { return *cluster.state_; }
   std::unique_ptr<State> clone() const;
 
   // Called before and after each event.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/checks/operations.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/print.h"
@@ -323,12 +324,9 @@ std::uint64_t rules_of(const Session& session) {
 }
 
 std::string violation_text(const check::Violation& violation) {
-  std::string before;
-  for (const std::string& fault : violation.before)
-    before += (before.empty() ? "; earlier in the run: " : ", ") + fault;
   return std::string(check::property_name(violation.property)) + " at tick " +
          sim::short_text({violation.at.millis}) + ", event " + std::to_string(violation.event) +
-         ": " + violation.text.english() + before;
+         ": " + check::text_with_earlier_faults(violation).english();
 }
 
 }  // namespace session

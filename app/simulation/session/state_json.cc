@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/scenario/names.h"
 #include "app/support/characters/json_writer.h"
@@ -251,7 +252,7 @@ json::List requests_json(const Session& session, const sim::ClusterView& view) {
 json::Object violation_json(const check::Violation& violation) {
   return {{"property", check::property_name(violation.property)},
           {"event", violation.event},
-          {"text", violation.text.english()},
+          {"text", check::text_with_earlier_faults(violation).english()},
           {"expected", violation.expected}};
 }
 

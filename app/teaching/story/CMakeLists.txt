@@ -6,6 +6,7 @@ raftarium_library(story COLD
   ask_violations.cc
   ask_writes.cc
   asker.cc
+  blame.cc
   bursts.cc
   chronicle.cc
   command_words.cc
@@ -44,4 +45,4 @@ raftarium_library(story COLD
   way_in.cc
   wording.cc
   write_words.cc)
-target_link_libraries(story PUBLIC lesson step PRIVATE explain why)
+target_link_libraries(story PUBLIC lesson step PRIVATE experiment explain why)

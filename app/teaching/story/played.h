@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "app/teaching/lesson/play.h"
@@ -17,6 +18,11 @@ struct PlayedStatement {
   lesson::Doing doing = lesson::Doing::kShown;
 };
 
+struct Blame {
+  raft::MistakeSet mistakes{};
+  bool lost_disk = false;
+};
+
 struct Played {
   lesson::Lesson lesson;
   session::Session session;
@@ -27,6 +33,7 @@ struct Played {
   std::map<std::size_t, PlayedStatement> statements{};  // by line
   std::map<std::size_t, sim::Position> judged{};        // by Predict::index
   std::vector<Span> trimmed{};
+  std::optional<Blame> blame{};  // blame_of() keeps its result here
 
   bool is_whole() const { return parts.size() == lesson.steps.size(); }
   // REQUIRES: step < parts.size().

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "app/teaching/story/blame.h"
 #include "app/teaching/story/contest.h"
 #include "app/teaching/story/moment.h"
 #include "app/teaching/story/wording.h"
@@ -44,15 +45,16 @@ enum class Matter : std::uint8_t {
 };
 using Themes = std::map<Matter, Theme>;
 
-void add_mistakes(const Moment& now, Themes& themes) {
-  for (const sim::NodeView& node : now.view.nodes) {
-    for (const raft::Mistake mistake : node.mistakes.list()) {
-      themes.insert({Matter::kMistake,
-                     {phrase("the mistake {1}", raft::mistake_name(mistake)),
-                      phrase("What happens if {1}?",
-                             Phrase::of_key(std::string(raft::mistake_rule(mistake))))}});
-    }
+void add_blamed(Played& played, Themes& themes) {
+  const Blame& blame = blame_of(played);
+  for (const raft::Mistake mistake : blame.mistakes.list()) {
+    themes.insert({Matter::kMistake,
+                   {phrase("the mistake {1}", raft::mistake_name(mistake)),
+                    phrase("What happens if {1}?",
+                           Phrase::of_key(std::string(raft::mistake_rule(mistake))))}});
   }
+  if (played.chronicle.first_violation() != nullptr && !blame.lost_disk)
+    themes.erase(Matter::kLostDisk);
 }
 
 // `now` is just after the command. `lasts` is false if a node comes back soon.
@@ -135,11 +137,10 @@ void add_split_vote(Themes& themes) {
 }
 
 void add_news(const Headline& one, Themes& themes) {
-  if (one.news == News::kRequest && one.fact.text.find("read=local") != std::string::npos)
+  if (one.is<sim::Request>() && one.as<sim::Request>()->read == sim::ReadMode::kLocal)
     themes[Matter::kLocalRead] = {
         phrase("a local read"), phrase("What does a client get if it reads from one node alone?")};
-  if (one.news == News::kRequest &&
-      (one.fact.text.starts_with("put") || one.fact.text.starts_with("append")))
+  if (one.is_write())
     themes[Matter::kWrite] = {phrase("log replication"), phrase("How does a write get committed?")};
   if (one.refusal == raft::Reason::kLogOlder)
     themes[Matter::kOutdatedCandidate] = {phrase("the election restriction"),
@@ -269,8 +270,9 @@ Result<Theme> theme_of(Played& played) {
   for (const Headline& one : played.chronicle.headlines({{}, played.chronicle.end()})) {
     // These runs are about the second try. In others it is a detail of a fault.
     const bool loses_reply = one.news == News::kSetting && one.fact.to.client != 0;
-    is_about_retry = is_about_retry || loses_reply ||
-                     (one.news == News::kRequest && one.fact.text.starts_with("append"));
+    is_about_retry =
+        is_about_retry || loses_reply ||
+        (one.is_write() && one.as<sim::Request>()->operation == sim::Operation::kAppend);
     if (is_repeated(played, one))
       themes[Matter::kRepeatedWrite] = {phrase("a repeated write"),
                                         phrase("What happens if a client sends a write twice?")};
@@ -296,13 +298,12 @@ Result<Theme> theme_of(Played& played) {
       RAFT_TRY_ASSIGN(const Moment eve, moment_at(played.session, {one.at.at, one.at.events - 1}));
       add_step_down(one, eve, themes);
     }
-    const bool fault = one.news == News::kCut || one.news == News::kCrash ||
-                       (one.news == News::kSetting && one.fact.text.starts_with("mistake"));
+    const bool fault = one.news == News::kCut || one.news == News::kCrash;
     if (!fault || ++looks > kMostLooks) continue;
     RAFT_TRY_ASSIGN(const Moment now, moment_at(played.session, one.at));
-    add_mistakes(now, themes);
     add_fault(one, now, !is_soon_undone(played.chronicle, one), themes);
   }
+  add_blamed(played, themes);
   // A weightier theme includes these.
   const std::pair<Matter, Matter> parts[] = {{Matter::kSnapshot, Matter::kCompaction},
                                              {Matter::kSnapshot, Matter::kCrash},

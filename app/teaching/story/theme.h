@@ -10,7 +10,7 @@ namespace story {
 
 struct Theme {
   words::Phrase title{}, question{};  // they do not tell how the run ends
-  words::Phrase answer{}, because{};  // empty if a mistake is on
+  words::Phrase answer{}, because{};  // empty if it is about a mistake
 };
 
 // Moves the session. Errors: those of Session::seek().

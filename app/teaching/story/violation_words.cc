@@ -1,8 +1,8 @@
 // Tells a violation, which is the climax of a draft.
 #include <algorithm>
-#include <set>
 #include <utility>
 
+#include "app/teaching/story/blame.h"
 #include "app/teaching/story/command_words.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
@@ -19,14 +19,12 @@ Phrase staleness_words(const sim::RequestView& newer) {
   return phrase("But an earlier read had already returned a newer value.");
 }
 
-// Empty unless just one mistake is on.
-Phrase broken_rule_words(const sim::ClusterView& view) {
-  std::set<raft::Mistake> on;
-  for (const sim::NodeView& node : view.nodes) {
-    for (const raft::Mistake mistake : node.mistakes.list()) on.insert(mistake);
-  }
-  if (on.size() != 1) return {};
-  return phrase("The mistake: {1}.", Phrase::of_key(std::string(raft::mistake_rule(*on.begin()))));
+// Empty unless the run's first violation needs just one mistake.
+Phrase broken_rule_words(Played& played) {
+  const std::vector<raft::Mistake> needed = blame_of(played).mistakes.list();
+  if (needed.size() != 1) return {};
+  return phrase("The mistake: {1}.",
+                Phrase::of_key(std::string(raft::mistake_rule(needed.front()))));
 }
 
 }  // namespace
@@ -50,10 +48,8 @@ Point violation_moral(const Passage& passage, const Headline& violation) {
     return moral(
         phrase("A local read asks no other node"),
         phrase("A local read is fast, but may be stale. A safe read first asks a majority."));
-  for (const Headline& one : passage.played.chronicle.headlines({{}, violation.at})) {
-    if (std::holds_alternative<sim::DiskLost>(one.fact.detail))
-      return moral(disk_moral().first, disk_moral().second);
-  }
+  if (const Blame& blame = blame_of(passage.played); blame.lost_disk && blame.mistakes.empty())
+    return moral(disk_moral().first, disk_moral().second);
   if (violation.property == kVoteOnce || violation.property == kElectionSafety)
     return moral(phrase("One leader in a term needs one vote in a term"),
                  phrase("Any two majorities share a node. If each node has only one vote that "
@@ -96,8 +92,8 @@ Point violation_point(const Passage& passage, const Headline& violation) {
       point.text = then(point.text, phrase("So each of them counts a majority."));
       return point;
     }
-    if (!passage.has_had(News::kViolation))
-      point.text = then(point.text, broken_rule_words(passage.after.view));
+    if (&violation == passage.played.chronicle.first_violation())
+      point.text = then(point.text, broken_rule_words(passage.played));
     return point;
   }
   point.focus = plain_focus(request->answered) + ", panel clients, panel store";

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/explaining/why/needs.h"
 #include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/playback.h"
@@ -21,16 +22,22 @@ const std::string& branch_name(const session::Session& session) {
   return session.branch(session.active_branch()).name;
 }
 
-Result<why::Answer> answer_in(Run& run, const why::Question& question) {
+Result<why::Answer> answer_in(Run& run, const why::Question& question,
+                              const std::optional<raft::MistakeSet>& acting) {
   const words::ServerNumbers numbers(run.first_server());
   const explain::TraceRun* trace = run.trace();
-  return trace != nullptr ? why::answer(*trace, question) : why::answer(*run.session(), question);
+  return trace != nullptr ? why::answer(*trace, question)
+                          : why::answer(*run.session(), question, acting);
 }
 
 }  // namespace
 
 Asking::Asking(session::Session& session, UiState& state, Playback& playback, Wait wait)
-    : session_(session), state_(state), playback_(playback), wait_(std::move(wait)) {}
+    : session_(session),
+      state_(state),
+      playback_(playback),
+      wait_(std::move(wait)),
+      experiments_(session, playback, wait_) {}
 
 std::string Asking::why_not() const {
   const LessonRun* lesson = playback_.own_run().lesson.get();
@@ -41,14 +48,16 @@ std::string Asking::why_not() const {
 Status Asking::ask(const why::Question& question) {
   if (std::string reason = why_not(); !reason.empty())
     return Error{Code::kUnavailable, std::move(reason)};
-  RAFT_TRY_ASSIGN(why::Answer answer, answer_in(playback_.run(), question));
+  const std::optional<raft::MistakeSet>& acting = experiments_.acting_mistakes();
+  RAFT_TRY_ASSIGN(why::Answer answer, answer_in(playback_.run(), question, acting));
   playback_.stand();
   state_.playing = state_.welcome_open = false;
   state_.pane_open = true;
   // Keep the entry that was meant, even if another one takes its place later.
   const why::Question meant = answer.question;
   position_ = playback_.run().view().position;
-  open_ = Open{meant, position_, std::move(answer)};
+  open_ = Open{meant, position_, std::move(answer), {}, acting};
+  mistakes_tested_ = false;
   run_ = playback_.runs();
   moment_ = session_.cluster().moment();
   return ok();
@@ -58,14 +67,35 @@ void Asking::follow() {
   if (open_ && (run_ != playback_.runs() || !why_not().empty())) close();
   if (!open_) return;
   const sim::Position now = playback_.run().view().position;
-  if (moment_ == session_.cluster().moment() && position_ == now) return;
+  const bool moved = moment_ != session_.cluster().moment() || position_ != now;
+  if (moved) mistakes_tested_ = false;
+  // While the run plays, each frame would need another experiment.
+  const bool names_mistakes =
+      open_->question.asks != why::Asks::kViolated && playback_.run().trace() == nullptr;
+  if (names_mistakes && !state_.playing && !std::exchange(mistakes_tested_, true))
+    experiments_.test_mistakes();
+  if (!moved && open_->acting == experiments_.acting_mistakes()) return;
+  open_->acting = experiments_.acting_mistakes();
   moment_ = session_.cluster().moment();
   position_ = now;
   if (branch_name(session_) != way_branch_ || session::is_before(position_, open_->asked_at) ||
       session::is_before(way_end_, position_))
     open_->searched = {};
-  Result<why::Answer> answer = answer_in(playback_.run(), open_->question);
+  Result<why::Answer> answer = answer_in(playback_.run(), open_->question, open_->acting);
   open_->answer = answer ? std::optional(*std::move(answer)) : std::nullopt;
+}
+
+void Asking::find_needs() {
+  if (!why_not().empty() || playback_.run().trace() != nullptr) return;
+  if (lacks_program(&session_)) {
+    state_.core.asked = true;
+    return;
+  }
+  const check::Violation* asked = why::violation_in_question(session_);
+  for (const check::Violation& violation : session_.violations()) {
+    if (open_ ? &violation == asked : violation.property == state_.check_chosen)
+      return experiments_.find_needs(violation);
+  }
 }
 
 void Asking::show_way_on() {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/explaining/why/answer.h"
+#include "app/front_ends/window/actions/experimenting.h"
 #include "app/front_ends/window/actions/own_cores.h"
 
 namespace ui {
@@ -26,6 +27,11 @@ class Asking {
   void follow();
   // Searches for a run in which the missing thing happens, and plays it as a new branch.
   void show_way_on();
+  // Searches for the commands that the violation needs: that of the open question, or else the one
+  // that is chosen in the page "Checks".
+  void find_needs();
+  Experimenting& experiments() { return experiments_; }
+  const Experimenting& experiments() const { return experiments_; }
 
   struct Open {
     why::Question question;
@@ -33,6 +39,7 @@ class Asking {
     // Empty while the run is at a moment that lacks the question's node, entry or request.
     std::optional<why::Answer> answer;
     words::Phrase searched{};  // the result of the search, while the run that it found is shown
+    std::optional<raft::MistakeSet> acting{};  // as it was given to why::answer()
   };
   // Null if no question is open.
   const Open* open() const { return open_ ? &*open_ : nullptr; }
@@ -42,6 +49,8 @@ class Asking {
   UiState& state_;
   Playback& playback_;
   Wait wait_;
+  Experimenting experiments_;
+  bool mistakes_tested_ = false;  // at the moment that the answer is about
   std::optional<Open> open_;
   std::uint64_t run_ = 0;  // Playback::runs() when the question was asked
   // The moment that the answer is about. Time may pass without an event.

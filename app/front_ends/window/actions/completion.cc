@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/explaining/why/question.h"
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/parser.h"
 #include "raft/mistakes.h"
@@ -108,6 +109,7 @@ Completion complete(std::string_view text, std::size_t nodes) {
       out.what = std::string(row.what);
       add_words(row.usage.substr(std::min(row.word.size(), row.usage.size())), nodes, words);
     }
+    if (word == "why") words = why::question_starts();
     if (std::vector<std::string> names = names_for(word, text.substr(first, out.start - first));
         !names.empty()) {
       words = std::move(names);

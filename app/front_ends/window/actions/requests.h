@@ -64,6 +64,10 @@ struct Unfinished {};
 // --- Questions. A why::Question asks one.
 struct CloseQuestion {};
 struct ShowWayOn {};
+// Starts or cancels the search for the commands that a violation needs.
+struct FindNeeds {
+  bool cancel = false;
+};
 
 // --- The welcome screen
 struct FromWelcome {
@@ -178,12 +182,12 @@ struct GiveHome {
 using AnyRequest =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToEvent, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FromWelcome,
-                 SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile, LeaveWork,
-                 RecoverSpare, DeleteSpare, StartExport, BrowseFor, OpenExported, OpenDownloads,
-                 PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore, ChooseSource,
-                 AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome,
-                 Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
+                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FindNeeds,
+                 FromWelcome, SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile,
+                 LeaveWork, RecoverSpare, DeleteSpare, StartExport, BrowseFor, OpenExported,
+                 OpenDownloads, PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore,
+                 ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom,
+                 GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
                  AnswerProblem, CloseProblem, ChangeMark, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only

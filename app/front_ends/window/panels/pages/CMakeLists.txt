@@ -22,6 +22,7 @@ target_sources(ui PRIVATE
   message_inspector.cc
   mistakes.cc
   moments.cc
+  needs.cc
   own_core.cc
   right_pane.cc
   script.cc

@@ -1,8 +1,10 @@
 // The answer to a question. It takes the place of the whole right pane.
 #include <algorithm>
 
+#include "app/explaining/why/needs.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/needs.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/predicate.h"
@@ -186,6 +188,10 @@ void draw_open_question(PanelContext& c, Column& page) {
   for (const words::Phrase& clause : answer.more)
     page.text(why::sentence(clause).text(), type.body);
   draw_ways_on(c, page, open);
+  if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
+    if (const check::Violation* violation = why::violation_in_question(*c.run.session()))
+      draw_needs(c, page, *violation);
+  }
   draw_conditions(page, answer);
   draw_standings(c, page, answer);
   draw_causes(c, page, answer);

@@ -4,8 +4,10 @@
 #include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/needs.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 
@@ -169,8 +171,11 @@ void draw_violation(PanelContext& c, Column& page, const check::Violation& viola
   draw_evidence(c, page, "check.earlier", violation.earlier);
   draw_evidence(c, page, "check.later", violation.later);
   if (violation.property == Property::kElectionSafety) draw_two_majorities(c, page, violation);
-  page.paragraph(violation.text.text(), colored(type.body, page.theme().danger));
+  const words::Phrase report =
+      can_find_needs(c) ? violation.text : check::text_with_earlier_faults(violation);
+  page.paragraph(report.text(), colored(type.body, page.theme().danger));
   if (violation.expected) page.paragraph(tr("The scenario expects this."), type.faint);
+  draw_needs(c, page, violation);
   draw_violation_causes(c, page, violation);
 }
 

@@ -1,0 +1,199 @@
+#include "app/checking/experiment/replay.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "app/simulation/cluster/message_pattern.h"
+#include "app/simulation/cluster/watchers.h"
+
+namespace experiment {
+namespace {
+
+// How much earlier or later than before a message may be in flight.
+constexpr sim::Duration kMessageLeeway = sim::ticks(2);
+
+sim::MessageSelector* selector_in(sim::Command& command) {
+  if (auto* deliver = std::get_if<sim::Deliver>(&command)) return &deliver->message;
+  if (auto* drop = std::get_if<sim::Drop>(&command)) return &drop->message;
+  if (auto* duplicate = std::get_if<sim::Duplicate>(&command)) return &duplicate->message;
+  if (auto* delay = std::get_if<sim::DelayBy>(&command)) return &delay->message;
+  return nullptr;
+}
+
+const sim::MessageView* selected_message(const sim::ClusterView& view,
+                                         const sim::MessageSelector& selector) {
+  const sim::MessagePattern pattern{selector.type, selector.from, selector.to};
+  std::uint64_t matches = 0;
+  for (const sim::MessageView& message : view.messages) {
+    if (message.id == selector.id) return &message;
+    if (selector.id == 0 && pattern.matches(message.type, message.from, message.to) &&
+        ++matches == selector.nth)
+      return &message;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Replay>> Replay::start(Script script, Outcome& outcome,
+                                              const ReplayOptions& options) {
+  RAFT_TRY_ASSIGN(session::Session booted,
+                  session::Session::start(script.config, *script.disk_images));
+  std::unique_ptr<Replay> replay(
+      new Replay(std::move(script), outcome, options, std::move(booted)));
+  outcome.begin(*replay);
+  replay->session_.set_listener(replay.get());
+  replay->seen_ = outcome.look(*replay);
+  return replay;
+}
+
+Replay::Replay(Script script, Outcome& outcome, const ReplayOptions& options,
+               session::Session booted)
+    : script_(std::move(script)),
+      outcome_(outcome),
+      options_(options),
+      session_(std::move(booted)) {
+  session_.set_checkpoint_budget(0);
+  session_.keep_no_facts();
+  for (Step& step : script_.steps)
+    picks_messages_ = picks_messages_ || selector_in(step.command) != nullptr;
+}
+
+void Replay::on_fact(const sim::Fact& fact) {
+  if (picks_messages_ &&
+      (fact.kind == sim::FactKind::kReceive || fact.kind == sim::FactKind::kDrop))
+    arrivals_[{fact.message_type, fact.from, fact.to}] = fact.at;
+  outcome_.on_fact(fact);
+}
+
+Seen Replay::advance() {
+  if (seen_ == Seen::kNotYet) seen_ = next_move();
+  return seen_;
+}
+
+bool Replay::finish() {
+  while (seen_ == Seen::kNotYet) advance();
+  return seen_ == Seen::kYes;
+}
+
+Seen Replay::next_move() {
+  if (next_ == script_.steps.size()) {
+    if (has_event_before(script_.end)) return run_event();
+    session_.run_until(script_.end.at);
+    return outcome_.holds_at_end(*this) ? Seen::kYes : Seen::kNo;
+  }
+  Step& step = script_.steps[next_];
+  follow_client(step);
+  if (has_event_before(step.when))
+    return would_miss_message(step) && give(step) ? outcome_.look(*this) : run_event();
+  session_.run_until(step.when.at);
+  if (give(step)) return outcome_.look(*this);
+  if (options_.skips_impossible) {
+    ++next_;
+    return Seen::kNotYet;
+  }
+  // The message, or the write that `sync` finishes, may still come.
+  const bool waits = step.earliest || sim::is_one_of<sim::Sync>(step.command);
+  return waits && has_event_before({step.when.at + kMessageLeeway}) ? run_event() : Seen::kNo;
+}
+
+When Replay::now() const {
+  const sim::Instant at = session_.position().at;
+  return at == last_event_.at ? last_event_ : When{at};
+}
+
+bool Replay::has_event_before(const When& when) const {
+  const std::optional<sim::Instant> next = session_.next_instant();
+  if (!next || *next != when.at) return next && *next < when.at;
+  if (script_.original) return session_.position().events < when.events;
+  return (last_event_.at == when.at ? last_event_.events : 0) < when.events;
+}
+
+Seen Replay::run_event() {
+  reseed_if_due(session_.cluster().next_instant());
+  if (!session_.step_event()) return Seen::kNo;
+  last_event_ = now();
+  ++last_event_.events;
+  return outcome_.look(*this);
+}
+
+void Replay::reseed_if_due(sim::Instant at) {
+  if (other_seed_) return other_seed_->redraw_timeouts();
+  if (!options_.seed || at < options_.reseed_at) return;
+  // A session allows only changes that it records. This one is never saved, and never seeks.
+  other_seed_.emplace(const_cast<sim::Cluster&>(session_.cluster()), *options_.seed);
+}
+
+// Lets a command about a client's message name the client that has sent the request this time.
+void Replay::follow_client(Step& step) const {
+  if (!step.request) return;
+  sim::MessageSelector& selector = *selector_in(step.command);
+  for (const auto& [id, place] : requests_) {
+    if (done_[place].given.events != *step.request) continue;
+    (selector.from.client != 0 ? selector.from : selector.to).client =
+        session_.cluster().request(id)->client;
+  }
+  step.request.reset();
+}
+
+// True if the next event takes away the message that the step is about.
+bool Replay::would_miss_message(Step& step) {
+  const sim::Cluster& cluster = session_.cluster();
+  if (!step.earliest || cluster.next_instant() < *step.earliest) return false;
+  const sim::Due due = cluster.due();
+  if (due.phase != sim::Phase::kDelivery) return false;
+  const sim::MessageView* message = selected_message(session_.view(), *selector_in(step.command));
+  // A paused node leaves the message waiting.
+  const sim::NodeView* receiver = message ? session_.view().node(message->to.node) : nullptr;
+  return message != nullptr && message->id == due.subject &&
+         (receiver == nullptr || receiver->state != sim::NodeState::kPaused);
+}
+
+// Replaces a message's number, or a `*`, by the message's kind and link.
+void Replay::name_message(Step& step) {
+  sim::MessageSelector* selector = selector_in(step.command);
+  if (selector == nullptr) return;
+  const sim::ClusterView& view = session_.view();
+  const sim::MessageView* message = selected_message(view, *selector);
+  if (message == nullptr ||
+      std::count(std::begin(sim::kMessageTypes), std::end(sim::kMessageTypes), message->type) == 0)
+    return;
+  *selector = {0, std::string(message->type), message->from, message->to};
+  while (selected_message(view, *selector) != message) ++selector->nth;
+
+  const std::uint64_t at = view.position.at.millis;
+  step.earliest = sim::Instant{at - std::min(at, kMessageLeeway.millis)};
+  const auto other = arrivals_.find({message->type, message->from, message->to});
+  if (other != arrivals_.end())
+    step.earliest = std::max(*step.earliest, other->second + sim::Duration{1});
+  for (const auto& [id, place] : requests_) {
+    const std::uint64_t client = session_.cluster().request(id)->client;
+    if (client == message->from.client || client == message->to.client)
+      step.request = done_[place].given.events;
+  }
+}
+
+// Gives the next command now. Returns false if it is impossible.
+bool Replay::give(Step step) {
+  step.when = now();
+  reseed_if_due(step.when.at);
+  name_message(step);
+  if (!session_.act(step.command)) return false;
+  if (sim::is_one_of<sim::Request>(step.command))
+    requests_[session_.cluster().request_count()] = done_.size();
+  done_.push_back(std::move(step));
+  ++next_;
+  return true;
+}
+
+Script Replay::played() const { return {script_.config, script_.disk_images, done_, now()}; }
+
+const Step* Replay::step_of(std::uint64_t request) const {
+  const auto found = requests_.find(request);
+  return found == requests_.end() ? nullptr : &done_[found->second];
+}
+
+}  // namespace experiment

@@ -1,0 +1,50 @@
+// Chooses which commands the next replay leaves out (delta debugging, Zeller 1999). It plays
+// nothing itself.
+//
+// A long list first loses whole stretches. Then single commands go, the last first, until none can.
+// A fault goes together with its repair. A repair goes alone only at the very end: a fault that
+// stayed for longer could otherwise take the place of the one that did the harm.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "app/checking/experiment/script.h"
+
+namespace experiment {
+
+// Says if a command may be left out. An empty one allows all.
+using MayGo = std::function<bool(const sim::Command&)>;
+
+class Thinning {
+ public:
+  explicit Thinning(MayGo may_go = {}) : may_go_(std::move(may_go)) {}
+
+  // `best` is the shortest list so far that has the outcome. Returns the next list to try, or
+  // nullopt if all are tried.
+  std::optional<Steps> next(const Steps& best);
+  // Estimates how many lists are still to try.
+  std::size_t left(const Steps& best) const;
+
+ private:
+  enum class Stage : std::uint8_t { kStretches, kSingles, kLostDisks, kRepairs, kDone };
+
+  std::optional<Steps> next_in_stage(const Steps& best);
+
+  MayGo may_go_;
+  Stage stage_ = Stage::kStretches;
+  std::size_t stretch_ = SIZE_MAX;  // how many commands go at once
+  std::uint64_t below_ = 0;         // this pass goes on with the steps given before that event
+  std::set<std::uint64_t> tried_;   // the steps that could not go alone from the best list
+  std::size_t size_ = 0;            // of that list
+};
+
+// Returns the list without the step at `place` and its repair. Of a crash that loses the disk, it
+// takes only the loss.
+Steps without_harm_of(const Steps& steps, std::size_t place);
+
+}  // namespace experiment

@@ -1,0 +1,39 @@
+// A draft is about a mistake or a lost disk only if an experiment shows that it mattered.
+#include "app/support/files/whole_file.h"
+#include "tests/source_tree.h"
+#include "tests/story/runs.h"
+
+namespace story {
+namespace {
+
+// `first` goes before the run's first election.
+Document draft_with(const std::string& file, const std::string& first = "") {
+  std::string scenario = *files::read_file(in_source_tree("tests/" + file + ".scenario"), 1 << 16);
+  return drafted(run_of(scenario.insert(scenario.find("campaign"), first)), 3);
+}
+
+TEST(DraftBlame, TheNeededMistakeIsNamedAndNeitherTheDiskNorAnotherMistake) {
+  const Document story = draft_with("why/runs/blame", "mistake commit-old-term-by-count on\n");
+  EXPECT_EQ(story.title(), "Raft: the mistake vote-without-log-check");
+  EXPECT_NE(story.text().find("The mistake: "), std::string::npos);
+  EXPECT_EQ(titles_of(story).back(), "Each new leader must have all committed entries");
+}
+
+TEST(DraftBlame, TheNeededDiskIsNamedAndNotAMistakeThatIsOn) {
+  const Document story = draft_with("story/scenarios/forgotten-vote", "mistake no-dedupe on\n");
+  EXPECT_EQ(story.title(), "Raft: a lost disk");
+  EXPECT_EQ(story.text().find("The mistake: "), std::string::npos);
+}
+
+TEST(DraftBlame, AMistakeThatDidNothingIsNoTheme) {
+  for (const char* also : {"", "mistake no-dedupe on\n"}) {
+    const Document story = draft_with("why/runs/wrong-title", also);
+    EXPECT_EQ(story.title(), "Raft: a leader crash");
+    EXPECT_EQ(story.text().find("Despite the mistake"), std::string::npos);
+  }
+  EXPECT_EQ(drafted(run_of("mistake local-read on\ncampaign n1\ntick 5\nget x\ntick 5\n")).title(),
+            "Raft: the mistake local-read");
+}
+
+}  // namespace
+}  // namespace story
