@@ -113,11 +113,32 @@ TEST(Needs, AMessageIsFoundByItsKindAndLink) {
                            "until in-flight append n1->n3 = 1\n";
     session::Session before = run_of(scenario);
     for (const sim::MessageView& message : before.view().messages) {
-      if (message.to.node.value == 3) scenario += "drop m" + std::to_string(message.id) + "\n";
+      if (message.to.node.value != 3) continue;
+      // Half of the runs drop it when it leaves, and the others when it has nearly arrived.
+      const sim::Duration flight = message.due.value() - before.position().at;
+      if (seed % 2 == 0) scenario += "tick " + sim::short_text(flight) + "\n";
+      scenario += "drop m" + std::to_string(message.id) + "\n";
     }
     const Needed needed(scenario + "cut n3->n1\ntick 5\nget x via n3 read=local\ntick 2\n");
     EXPECT_TRUE(needed.names("drop append n1->n3")) << needed.written;
     EXPECT_FALSE(needed.names("put a 1")) << needed.written;
+  }
+}
+
+TEST(Needs, ACommandComesEarlierOrLaterToMeetItsMessage) {
+  const session::Session run = broken_run(
+      "nodes 3\nnetwork perfect\nmistake no-dedupe on\ncampaign n1\ntick 5\nappend x 1\n"
+      "until in-flight reply n1->c1 = 1\ndrop reply n1->c1\ntick 40\nget x\ntick 5\n");
+  const check::Violation& violation = run.violations().at(0);
+  const auto outcome = experiment::same_violation(violation.property, violation.event);
+  const auto original =
+      experiment::Replay::start(*experiment::script_of(run.recording(), run.position()), *outcome);
+  ASSERT_TRUE((*original)->finish());
+  for (const sim::Instant append_at : {sim::Instant{3500}, sim::Instant{6000}}) {
+    experiment::Script script = (*original)->played();
+    script.steps.at(3).when = {append_at};
+    script.end.at = script.end.at + sim::ticks(5);
+    EXPECT_TRUE((*experiment::Replay::start(script, *outcome))->finish()) << append_at.millis;
   }
 }
 
@@ -149,6 +170,14 @@ TEST(Needs, LuckIsNamed) {
       "network perfect\nmistake vote-without-log-check on\ncampaign n1\ntick 5\n"
       "partition {n1 n2 n3}\nput x 1\ntick 3\ncrash n1\nheal\ntick 30\n");
   EXPECT_TRUE(has(needed.text, "It also depends on timing")) << needed.text;
+}
+
+TEST(Needs, AWriteThatOnlyMovesLaterDelaysIsNotBlamed) {
+  const Needed needed(
+      "seed 3\nmistake vote-without-log-check on\ncampaign n1\ntick 5\nput a 1\ntick 4\n"
+      "partition {n1 n2 n3}\nput x 1\ntick 3\ncrash n1\nheal\ntick 30\n");
+  EXPECT_TRUE(has(needed.text, "With another seed, it also happened without “put a 1” at tick 5."));
+  EXPECT_EQ(needed.finding.blamed().size(), needed.lines.size() - 1);
 }
 
 TEST(Needs, SlicesChangeNothingAndAStoppedSearchBlamesNothing) {

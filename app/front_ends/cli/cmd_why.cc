@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/checking/experiment/same_course.h"
+#include "app/checking/fuzz/healing.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/run_file.h"
@@ -162,6 +163,9 @@ Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& s
   print_needs(arguments, answer, search ? &search->finding() : nullptr);
   if (search && search->finding().state == experiment::SearchState::kNoProgram)
     message("give the command of your core with --core");
+  if (const auto missing = search ? std::nullopt : fuzz::failed_healing(session))
+    message("this run of a campaign failed in another way (" + *missing +
+            "); try raftarium shrink");
   if (out.empty()) return Exit::kOk;
   session::Session* shortest = search ? search->shortest_run() : nullptr;
   if (shortest == nullptr) {

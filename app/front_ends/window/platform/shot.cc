@@ -80,7 +80,11 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   if (app.view().leader.value != 0 && !guided && options.view != "step" && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);
   // Draw several frames, because scrolling areas learn their sizes in the first one.
-  for (int i = 0; i < 3 || app.stepping().busy() || app.asking().experiments().busy(); ++i) {
+  // After some five seconds, the picture shows the progress of an experiment instead of its result.
+  constexpr int kMostFramesOfExperiment = 600;
+  for (int i = 0; i < 3 || app.stepping().busy() ||
+                  (i < kMostFramesOfExperiment && app.asking().experiments().busy());
+       ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
     finish_sliders(app.guide().lesson());

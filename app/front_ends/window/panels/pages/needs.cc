@@ -13,6 +13,7 @@ namespace {
 void draw_needed_commands(const PanelContext& c, Column& page,
                           const std::vector<why::Cause>& commands) {
   constexpr std::size_t kMostRows = 40;
+  page.gap(Gap::kSmall);
   for (std::size_t i = 0; i < std::min(commands.size(), kMostRows); ++i) {
     const why::Cause& command = commands[i];
     const Piece tick = piece::right_aligned(sim::screen_text(command.at.at), page.type().small_code,
@@ -62,20 +63,22 @@ void draw_needs(PanelContext& c, Column& page, const check::Violation& violation
     page.text(tr("The search plays the run many times with your core."), page.type().soft);
     return offer(tr("Find the commands"));
   }
-  const bool runs = finding->state == SearchState::kRunning;
   const why::NeededCommands needs = why::needs_of(*finding);
-  if (runs) {
+  if (finding->state == SearchState::kRunning) {
     draw_needs_progress(c, page, *finding);
-  } else {
-    page.text(why::sentence(needs.summary).text(), page.type().body);
+    return draw_needed_commands(c, page, needs.commands);
   }
-  page.gap(Gap::kSmall);
-  draw_needed_commands(c, page, needs.commands);
+  page.text(why::sentence(needs.summary).text(), page.type().body);
+  const bool complete = finding->state == SearchState::kComplete;
+  if (complete) draw_needed_commands(c, page, needs.commands);
   for (const words::Phrase& remark : needs.remarks) {
     page.gap(Gap::kSmall);
     page.text(why::sentence(remark).text(), page.type().soft);
   }
-  if (!runs && finding->state != SearchState::kComplete) offer(tr("Search again"));
+  if (complete) return;
+  // An unfinished list may be long, so it comes last.
+  offer(tr("Search again"));
+  draw_needed_commands(c, page, needs.commands);
 }
 
 }  // namespace ui
