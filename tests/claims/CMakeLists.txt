@@ -1,5 +1,5 @@
 # A second opinion on the program's sentences (docs/testing.md). The library links nothing that explains.
-raftarium_test_library(claims book.cc record.cc runs.cc traces.cc trial.cc untidy.cc
+raftarium_test_library(claims book.cc record.cc runs.cc traces.cc trial.cc tried_run.cc untidy.cc
   LIBS session scenario sim readers nlohmann_json::nlohmann_json source_tree)
 
 raftarium_test(claims_tests

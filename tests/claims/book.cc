@@ -63,6 +63,13 @@ NodeId Said::node(std::size_t place) const {
   return id;
 }
 
+bool shows(const std::string& shown, const std::string& text) {
+  constexpr std::string_view kEllipsis = "…";
+  if (shown == text || !shown.ends_with(kEllipsis)) return shown == text;
+  const std::size_t kept = shown.size() - kEllipsis.size();
+  return text.starts_with(shown.substr(0, kept)) && (text[kept] & 0xC0) != 0x80;
+}
+
 bool is_list(const words::Phrase& phrase) {
   const auto holds_names = [](const words::Phrase& part) {
     return part.key().empty() || is_list(part);

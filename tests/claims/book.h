@@ -43,6 +43,9 @@ class Said {
 // Returns the templates of all phrase() calls in these files or folders of the source tree.
 std::set<std::string> templates_in(std::initializer_list<std::string_view> paths);
 
+// True if `shown` is the text, or its first characters and an ellipsis.
+bool shows(const std::string& shown, const std::string& text);
+
 // True for a list of names. It claims nothing: the sentence around it does.
 bool is_list(const words::Phrase& phrase);
 

@@ -4,8 +4,6 @@
 #include <stdexcept>
 #include <utility>
 
-#include "kv/command.h"
-
 namespace claims {
 
 class Record::Recorder : public session::Listener {
@@ -19,6 +17,7 @@ class Record::Recorder : public session::Listener {
   // A node may append, commit and compact an entry in one event. So the facts keep its log.
   void on_fact(const Fact& fact) override {
     record_.facts_.push_back(fact);
+    follow_requests(fact);
     if (fact.kind == FactKind::kAppend) {
       edit(fact.node).resize(fact.core.index.value - 1);
       for (const raft::EntryPtr& entry : fact.entries) put(fact.node, entry);
@@ -48,6 +47,22 @@ class Record::Recorder : public session::Listener {
 
  private:
   using Log = std::vector<raft::EntryPtr>;
+
+  // Follows each request from its client, over its messages, into the entry that a leader appends.
+  void follow_requests(const Fact& fact) {
+    if (fact.kind == FactKind::kRequest) open_[fact.client] = fact.message;
+    if (fact.kind == FactKind::kSend && fact.from.client != 0)
+      carried_[fact.id] = open_.at(fact.from.client);
+    const auto cause = carried_.find(fact.cause);
+    if (cause == carried_.end()) return;
+    if (fact.kind == FactKind::kDuplicate || fact.kind == FactKind::kReceive)
+      carried_[fact.id] = cause->second;
+    if (fact.kind == FactKind::kAppend && fact.role == raft::Role::kLeader) {
+      const raft::Entry& entry = *fact.entries.front();
+      record_.requests_of_entries_.emplace(EntryName{entry.index.value, entry.term.value},
+                                           cause->second);
+    }
+  }
 
   Log& edit(NodeId node) {
     std::shared_ptr<Log>& log = logs_[node];
@@ -99,6 +114,7 @@ class Record::Recorder : public session::Listener {
 
   Record& record_;
   std::map<NodeId, std::shared_ptr<Log>> logs_;
+  std::map<std::uint64_t, std::uint64_t> open_, carried_;  // requests, by client and by fact
 };
 
 bool NodeState::leads() const {
@@ -201,19 +217,16 @@ raft::EntryPtr Record::entry(EntryName name) const {
 }
 
 std::vector<EntryName> Record::entries_of(const sim::RequestView& request) const {
-  // A client numbers its requests from 1.
-  const auto sequence = static_cast<std::uint64_t>(
-      std::count_if(requests_.begin(), requests_.end(), [&](const sim::RequestView& one) {
-        return one.client == request.client && one.id <= request.id;
-      }));
   std::vector<EntryName> all;
-  for (const auto& [name, entry] : entries_) {
-    if (entry->type != raft::EntryType::kNormal || entry->data.empty()) continue;
-    const Result<kv::Command> command = kv::decode(entry->data);
-    if (command && command->client == request.client && command->sequence == sequence)
-      all.push_back(name);
+  for (const auto& [name, id] : requests_of_entries_) {
+    if (id == request.id) all.push_back(name);
   }
   return all;
+}
+
+const sim::RequestView* Record::request_in(EntryName entry) const {
+  const auto found = requests_of_entries_.find(entry);
+  return found == requests_of_entries_.end() ? nullptr : &requests_.at(found->second - 1);
 }
 
 const Fact* Record::last(Event from, Event to, const std::function<bool(const Fact&)>& fits) const {

@@ -82,6 +82,8 @@ class Record {
   raft::EntryPtr entry(EntryName name) const;
   // Returns each entry that carries this request. A client that tries again makes several.
   std::vector<EntryName> entries_of(const sim::RequestView& request) const;
+  // Returns null unless a client of this run has sent the entry.
+  const sim::RequestView* request_in(EntryName entry) const;
 
   const std::deque<Fact>& facts() const { return facts_; }
   // Returns the last fact that fits among the events [from, to], or null.
@@ -105,6 +107,7 @@ class Record {
   std::map<NodeId, std::vector<Change>> changes_;
   std::multimap<std::uint64_t, Commit> commits_;
   std::map<EntryName, raft::EntryPtr> entries_;
+  std::map<EntryName, std::uint64_t> requests_of_entries_;
   std::deque<Fact> facts_;
   std::vector<sim::RequestView> requests_;
   std::vector<check::Violation> violations_;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
+#include <fstream>
 #include <numeric>
 #include <stdexcept>
 #include <utility>
@@ -319,6 +321,11 @@ Run run_of_text(const std::string& scenario, const std::string& core) {
   if (!outcome.session || outcome.exit == session::Exit::kFailed)
     throw std::runtime_error(outcome.message);
   return {scenario, outcome.session->recording()};
+}
+
+void keep_scenario(const Run& run, std::uint64_t seed) {
+  if (const char* folder = std::getenv("RAFTARIUM_RUNS"))
+    std::ofstream(std::string(folder) + "/" + to_string(seed) + ".scenario") << run.scenario;
 }
 
 std::vector<std::uint64_t> seeds_to_play(std::uint64_t usual) {

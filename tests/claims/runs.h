@@ -36,6 +36,9 @@ inline constexpr std::array kPlantedChanges = {"none",
                                                "refuses-appends",
                                                "commits-alone"};
 
+// Writes SEED.scenario into the folder RAFTARIUM_RUNS, if that is set.
+void keep_scenario(const Run& run, std::uint64_t seed);
+
 // Returns the seeds to play: RAFTARIUM_SEEDS of them, or else `usual`, from RAFTARIUM_FIRST_SEED
 // on.
 std::vector<std::uint64_t> seeds_to_play(std::uint64_t usual);

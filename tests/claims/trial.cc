@@ -164,6 +164,22 @@ std::map<NodeId, bool> receivers(const sim::Cluster& now, NodeId sender) {
   return got;
 }
 
+bool carries(const sim::LinkView& link) {
+  static std::vector<std::pair<sim::LinkView, bool>> known;
+  for (const auto& [tried, carried] : known) {
+    if (tried.cut == link.cut && tried.held == link.held && tried.quality == link.quality)
+      return carried;
+  }
+  sim::ClusterConfig pair;
+  pair.nodes = 2;
+  Trial copy(*sim::Cluster::boot(pair));
+  const sim::Endpoint from{{1}}, to{{2}};
+  copy.give(sim::SetLink{from, to, link.quality.delay, link.quality.loss, link.quality.duplicate});
+  if (link.cut) copy.give(sim::Cut{from, to});
+  if (link.held) copy.give(sim::Hold{from, to});
+  return known.emplace_back(link, receivers(copy.cluster(), from.node).at(to.node)).second;
+}
+
 std::optional<bool> arrives(const sim::Cluster& now, std::uint64_t message) {
   const std::optional<Fact> end = Trial(now).play_until([&](const Fact& fact) {
     return fact.message == message &&
@@ -242,6 +258,11 @@ Kept crash_keeps(const sim::Cluster& now, NodeId node, sim::Lose lose) {
 
 session::Session replay_without(const session::Recording& recording,
                                 const std::set<Event>& left_out) {
+  return replay_edited(recording,
+                       [&](Event event, sim::Command&) { return !left_out.contains(event); });
+}
+
+session::Session replay_edited(const session::Recording& recording, const Edit& edit) {
   session::Session old = *session::Session::replay(recording, session::AtEvent{0});
   session::Session run = *session::Session::start(recording.config, recording.disk_images);
   old.keep_no_facts();
@@ -252,7 +273,8 @@ session::Session replay_without(const session::Recording& recording,
     const sim::Position at = old.position();
     run.run_until(at.at);
     if (const session::RecordedCommand* command = old.command_at(at.events)) {
-      if (!left_out.contains(at.events)) (void)run.act(*scenario::parse_command(command->line));
+      sim::Command typed = *scenario::parse_command(command->line);
+      if (edit(at.events, typed)) (void)run.act(typed);
     } else if (run.next_instant() == at.at) {
       run.step_event();
     }

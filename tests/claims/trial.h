@@ -61,6 +61,8 @@ bool elects(const sim::Cluster& now);
 // Makes the node send to the others. For each node that it sends to, says whether that node
 // receives anything. A node that may neither lead nor campaign only answers.
 std::map<NodeId, bool> receivers(const sim::Cluster& now, NodeId sender);
+// Gives two new nodes a link with these settings. True if a message ever crosses it.
+bool carries(const sim::LinkView& link);
 // True if its receiver gets the message, false if it is dropped, nullopt if it still waits.
 std::optional<bool> arrives(const sim::Cluster& now, std::uint64_t message);
 
@@ -87,6 +89,9 @@ Kept crash_keeps(const sim::Cluster& now, NodeId node, sim::Lose lose = sim::Los
 // `left_out` has the events of commands. A command that has become impossible is left out, too.
 session::Session replay_without(const session::Recording& recording,
                                 const std::set<Event>& left_out);
+// The same, but `edit` may change each command, and returns false to leave it out.
+using Edit = std::function<bool(Event, sim::Command&)>;
+session::Session replay_edited(const session::Recording& recording, const Edit& edit);
 bool violates(const session::Session& run, check::Property property);
 
 }  // namespace trial

@@ -13,6 +13,7 @@
 #include "app/teaching/story/draft.h"
 #include "tests/claims/story/rare_runs.h"
 #include "tests/claims/story/reading.h"
+#include "tests/claims/untidy.h"
 #include "tests/source_tree.h"
 
 namespace claims {
@@ -231,11 +232,23 @@ TEST(StoryClaims, HoldAfterTheFirstFiveMinutes) {
   EXPECT_GE(retried, 4U);
 }
 
+TEST(StoryClaims, HoldInUntidyRuns) {
+  StoryBook book = story_book();
+  for (const std::uint64_t seed : seeds_to_play(2 * untidy_plots().size())) {
+    const UntidyRun run = untidy_run(seed);
+    keep_scenario(run, seed);
+    const std::string found = false_claims(book, run);
+    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+  }
+  book.print_reach();
+}
+
 TEST(StoryClaims, HoldInRunsAsUsersMakeThem) {
   StoryBook book = story_book();
   const std::vector<std::uint64_t> seeds = seeds_to_play(40);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = story_run_of_seed(seed);
+    keep_scenario(run, seed);
     const std::string found = false_claims(book, run);
     EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
   }

@@ -123,12 +123,14 @@ void add_leader_claims(StoryBook& book) {
                       r.node(said.node(1)).state == sim::NodeState::kPaused;
              });
   for (const char* key :
-       {"{1} leads term {2}", "{1} leads term {2}.", "In the end, {1} leads term {2}",
-        "{1} still acts as leader of term {2}."}) {
+       {"{1} leads term {2}", "{1} leads term {2}.", "In the end, {1} leads term {2}"}) {
     book.claim(key, [](const Said& said, Reading& r) {
       return leads_term(r, said.node(1), said.number(2));
     });
   }
+  book.claim("{1} still acts as leader of term {2}.", [](const Said& said, Reading& r) {
+    return leads_term(r, said.node(1), said.number(2)) && r.node(said.node(1)).runs();
+  });
   book.claim("Both {1} and {2} lead term {3}.", [](const Said& said, Reading& r) {
     return said.node(1) != said.node(2) && leads_term(r, said.node(1), said.number(3)) &&
            leads_term(r, said.node(2), said.number(3));
@@ -137,13 +139,13 @@ void add_leader_claims(StoryBook& book) {
              [](const Said& said, Reading& r) {
                return leads_term(r, said.node(1), said.number(3)) &&
                       r.node(r.run->leader(r.now())).term == said.number(2) &&
-                      !has_heard_of(r, said.node(1), said.number(2));
+                      r.node(said.node(1)).runs() && !has_heard_of(r, said.node(1), said.number(2));
              });
   book.claim("{1} has not heard of the new term, so it still acts as leader.",
              [](const Said& said, Reading& r) {
                const std::uint64_t term = r.node(r.run->leader(r.now())).term;
                return r.node(said.node(1)).leads() && r.node(said.node(1)).term < term &&
-                      !has_heard_of(r, said.node(1), term);
+                      r.node(said.node(1)).runs() && !has_heard_of(r, said.node(1), term);
              });
 }
 
@@ -213,12 +215,11 @@ void add_no_winner_claims(StoryBook& book) {
   using enum raft::Role;
   book.claim("{1} cannot win, and keeps its term", [](const Said& said, Reading& r) {
     return runs_as(r, r.names(said.node(1)), kPreCandidate) &&
-           !r.reaches_majority(said.node(1), r.now());
+           !r.run->can_win(said.node(1), r.now());
   });
   book.claim("{1} cannot win, but its term rises to {2}", [](const Said& said, Reading& r) {
     return runs_as(r, r.names(said.node(1)), kCandidate) &&
-           r.node(said.node(1)).term == said.number(2) &&
-           !r.reaches_majority(said.node(1), r.now());
+           r.node(said.node(1)).term == said.number(2) && !r.run->can_win(said.node(1), r.now());
   });
   book.claim("It reaches only {1} of {2} voters, counting itself.",
              [](const Said& said, Reading& r) {
@@ -234,15 +235,8 @@ void add_no_winner_claims(StoryBook& book) {
   book.claim("It gets no vote from {1}.", [](const Said& said, Reading& r) {
     return refuse(r, said.nodes(1), r.memory->node, raft::Reason::kLogOlder);
   });
-  book.claim("The votes of term {1} are split", [](const Said& said, Reading& r) {
-    std::set<NodeId> candidates;
-    for (const Fact& fact : r.run->facts()) {
-      if (fact.kind != FactKind::kRole || fact.term.value != said.number(1)) continue;
-      if (fact.role == kCandidate) candidates.insert(fact.node);
-      if (fact.role == kLeader && fact.event <= r.now()) return false;
-    }
-    return candidates.size() > 1;
-  });
+  book.claim("The votes of term {1} are split",
+             [](const Said& said, Reading& r) { return is_split(r, said.number(1)); });
   book.claim("{1} gets no vote from {2}, because a node has only one vote in each term.",
              [](const Said& said, Reading& r) {
                return refuse(r, said.nodes(2), said.node(1), raft::Reason::kAlreadyVoted);

@@ -4,11 +4,10 @@
 
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/scenario/parser.h"
-#include "kv/command.h"
 
 namespace claims {
 
-KnownRun::KnownRun(const session::Recording& recording) : Record(recording) {
+KnownRun::KnownRun(const session::Recording& recording) : TriedRun(recording) {
   for (const session::RecordedCommand& one : commands()) {
     given_.push_back({one.at.events + 1, one.line,
                       std::get<sim::Command>(scenario::parse_statement(one.line)->what),
@@ -67,11 +66,6 @@ void KnownRun::follow_links(const Given& given) {
   cuts_[given.event] = std::move(now);
 }
 
-bool KnownRun::can_talk(NodeId one, NodeId other, Event at) const {
-  const std::vector<NodeId> up = running(at);
-  return lists(up, one) && lists(up, other) && !is_cut(one, other, at) && !is_cut(other, one, at);
-}
-
 std::vector<NodeId> KnownRun::leaders(Event at) const {
   std::vector<NodeId> all = nodes(at);
   std::erase_if(all, [&](NodeId id) { return !node(id, at).leads(); });
@@ -98,18 +92,6 @@ Entries KnownRun::tries(EntryName name, Event by) const {
   Entries all = labelled(labels_.at(name), by);
   std::erase_if(all, [&](EntryName other) { return request_in(other) != request; });
   return all;
-}
-
-const sim::RequestView* KnownRun::request_in(EntryName name) const {
-  const raft::EntryPtr found = entry(name);
-  if (found == nullptr || found->type != raft::EntryType::kNormal) return nullptr;
-  const Result<kv::Command> command = kv::decode(found->data);
-  std::uint64_t sequence = 0;
-  for (const sim::RequestView& request : requests()) {
-    if (command && request.client == command->client && ++sequence == command->sequence)
-      return &request;
-  }
-  return nullptr;
 }
 
 std::size_t KnownRun::logs(const Entries& entries, Event at) const {
@@ -147,7 +129,7 @@ sim::Outcome KnownRun::outcome(const sim::RequestView& request, Event at) const 
 }
 
 bool KnownRun::may_retry(const sim::RequestView& request, Event at) const {
-  return ending(request) > at && request.request.via == raft::kNoNode;
+  return ending(request) > at && trial::retry(cluster(at), request.id).has_value();
 }
 
 }  // namespace claims

@@ -7,13 +7,13 @@
 #include <utility>
 #include <vector>
 
-#include "tests/claims/record.h"
+#include "tests/claims/tried_run.h"
 
 namespace claims {
 
 using Entries = std::vector<EntryName>;
 
-class KnownRun : public Record {
+class KnownRun : public TriedRun {
  public:
   struct Given {
     Event event = 0;
@@ -27,8 +27,6 @@ class KnownRun : public Record {
   const std::vector<Given>& given() const { return given_; }
   bool is_cut(NodeId from, NodeId to, Event at) const { return cuts(at).contains({{from}, {to}}); }
   bool has_cut(Event at) const { return !cuts(at).empty(); }
-  // True if both nodes run, and no link between them is cut.
-  bool can_talk(NodeId one, NodeId other, Event at) const;
   std::vector<NodeId> leaders(Event at) const;
   std::vector<NodeId> running(Event at) const;
 
@@ -36,8 +34,6 @@ class KnownRun : public Record {
   Entries labelled(const std::string& label, Event by) const;
   // Returns the entries that have carried the same request by then, oldest first.
   Entries tries(EntryName entry, Event by) const;
-  // Returns null unless a client has sent the entry.
-  const sim::RequestView* request_in(EntryName entry) const;
   // These count the nodes that hold one of the entries.
   std::size_t logs(const Entries& entries, Event at) const;
   std::size_t disks(const Entries& entries, Event at) const;

@@ -25,7 +25,7 @@ void add_headline_claims(Book<Glimpse>& book) {
   });
   for (const char* key : {"{1}, no majority", "{1} has no majority, term"}) {
     book.claim(key, [](const Said& said, Glimpse& g) {
-      return g.run->node(said.node(1), g.now).leads() && !reaches_majority(g, said.node(1));
+      return g.run->node(said.node(1), g.now).leads() && !g.run->can_commit(said.node(1), g.now);
     });
   }
 }
@@ -79,7 +79,8 @@ bool will_lose(const Said& said, Glimpse& g) {
   });
   // Only a violation can still save them.
   return names(said, 1, g, doomed) &&
-         (is_broken(g, g.run->end()) || !g.run->any_committed(doomed, g.run->end()));
+         (is_broken(g, g.run->end()) ||
+          (!g.run->any_committed(doomed, g.run->end()) && g.run->is_lost(doomed.at(0), g.now)));
 }
 
 const Fact* last_crash(const Glimpse& g) {

@@ -10,6 +10,7 @@
 #include "raft/rng.h"
 #include "tests/claims/story/picture_claims.h"
 #include "tests/claims/story/rare_runs.h"
+#include "tests/claims/untidy.h"
 
 namespace claims {
 namespace {
@@ -65,6 +66,31 @@ void check_headline(Book<Glimpse>& book, const sim::ClusterView& view, const Gli
     book.refute("false: also claims " + scene::leader_names(view, view.leader));
 }
 
+void check_pictures(Book<Glimpse>& book, const Run& run, std::uint64_t seed) {
+  const KnownRun known(run.recording);
+  session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
+  explain::GoneEntries gone;
+  std::string found;
+  for (const Event now : five_moments(known, seed)) {
+    while (session.position().events < now) session.step_event();
+    const sim::ClusterView& view = session.view();
+    gone.update(session.facts(), view, session.milestones());
+    check_headline(book, view, {&known, now, {}});
+    for (const sim::NodeView& node : view.nodes)
+      book.check(explain::row_note(view, node, gone.list()), {&known, now, node.id});
+    for (const std::string& claim : book.take_false_claims())
+      found += "event " + std::to_string(now) + ": " + claim + "\n";
+  }
+  EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+}
+
+TEST(PictureClaims, HoldInUntidyRuns) {
+  Book<Glimpse> book = picture_book();
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size()))
+    check_pictures(book, untidy_run(seed), seed);
+  book.print_reach();
+}
+
 TEST(PictureClaims, EachTemplateHasAClaim) {
   const std::set<std::string> templates =
       templates_in({"app/pictures/scene/leadership.cc", "app/explaining/explain/row_note.cc"});
@@ -76,24 +102,7 @@ TEST(PictureClaims, HoldInRunsAsUsersMakeThem) {
   Book<Glimpse> book = picture_book();
   std::vector<std::uint64_t> seeds = seeds_to_play(40);
   if (seeds.back() < kCompactedTry) seeds.push_back(kCompactedTry);
-  for (const std::uint64_t seed : seeds) {
-    const claims::Run run = story_run_of_seed(seed);
-    const KnownRun known(run.recording);
-    session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
-    explain::GoneEntries gone;
-    std::string found;
-    for (const Event now : five_moments(known, seed)) {
-      while (session.position().events < now) session.step_event();
-      const sim::ClusterView& view = session.view();
-      gone.update(session.facts(), view, session.milestones());
-      check_headline(book, view, {&known, now, {}});
-      for (const sim::NodeView& node : view.nodes)
-        book.check(explain::row_note(view, node, gone.list()), {&known, now, node.id});
-      for (const std::string& claim : book.take_false_claims())
-        found += "event " + std::to_string(now) + ": " + claim + "\n";
-    }
-    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
-  }
+  for (const std::uint64_t seed : seeds) check_pictures(book, story_run_of_seed(seed), seed);
   const std::uint64_t reach = book.print_reach();
   EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 1U);
 }

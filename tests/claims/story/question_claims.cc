@@ -97,7 +97,7 @@ void add_candidate_claims(StoryBook& book) {
                      : "The timer of {1} runs out. What happens?",
                [trial](const Said& said, Reading& r) {
                  r.memory->node = said.node(1);
-                 return !r.reaches_majority(said.node(1), r.from.events) &&
+                 return !r.run->can_win(said.node(1), r.from.events) &&
                         r.fact([&](const Fact& fact) {
                           return fact.kind == FactKind::kRole && fact.node == said.node(1) &&
                                  fact.core.reason == raft::Reason::kElectionTimeout &&

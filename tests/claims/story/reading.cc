@@ -49,10 +49,16 @@ const sim::RequestView& Reading::request() const {
   return *memory->request;
 }
 
-bool shows(const std::string& shown, const std::string& text) {
-  constexpr std::string_view kEllipsis = "…";
-  return shown == text || (shown.ends_with(kEllipsis) &&
-                           text.starts_with(shown.substr(0, shown.size() - kEllipsis.size())));
+bool is_split(const Reading& reading, std::uint64_t term) {
+  std::vector<Event> starts;
+  for (const Fact& fact : reading.run->facts()) {
+    if (fact.kind != FactKind::kRole || fact.term.value != term || fact.event > reading.now())
+      continue;
+    if (fact.role == raft::Role::kLeader) return false;
+    if (fact.role == raft::Role::kCandidate) starts.push_back(fact.event);
+  }
+  return starts.size() > 1 &&
+         std::ranges::any_of(starts, [&](Event at) { return reading.run->can_elect(at); });
 }
 
 bool wins(const Reading& reading, NodeId node, std::uint64_t term) {

@@ -72,8 +72,8 @@ void add_log_claims(StoryBook& book);
 void add_standing_claims(StoryBook& book);
 void add_question_claims(StoryBook& book);
 
-// True if `shown` is the text, or its beginning and an ellipsis.
-bool shows(const std::string& shown, const std::string& text);
+// True if several nodes have stood in the term and none has won, although one alone could win.
+bool is_split(const Reading& reading, std::uint64_t term);
 // True if the node has become leader of the term during the step.
 bool wins(const Reading& reading, NodeId node, std::uint64_t term);
 

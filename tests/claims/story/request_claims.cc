@@ -163,8 +163,9 @@ bool is_confirmed(const Reading& r, const RequestView& read) {
 bool reads_locally(const Reading& r, const RequestView& read) {
   return read.request.read == sim::ReadMode::kLocal ||
          std::ranges::any_of(r.run->given(), [&](const KnownRun::Given& given) {
-           return given.event < read.return_event &&
-                  given.line.starts_with("mistake local-read on");
+           const auto* set = std::get_if<sim::SetMistake>(&given.command);
+           return given.event < read.return_event && set != nullptr && set->on &&
+                  set->mistake == raft::Mistake::kLocalRead;
          });
 }
 
@@ -283,7 +284,8 @@ void add_answer_claims(StoryBook& book) {
        {"The leader needs a majority before it answers, and it cannot reach one.",
         "The leader does not know that it has lost its majority, so it takes the request."}) {
     book.claim(key, [](const Said&, Reading& r) {
-      return !r.reaches_majority(r.memory->node, r.from.events);
+      return !r.reaches_majority(r.memory->node, r.from.events) &&
+             !r.run->can_commit(r.memory->node, r.from.events);
     });
   }
   book.claim("The leader can reach a majority, which confirms that it still leads.",

@@ -11,12 +11,6 @@ bool no_running_leader(const Reading& r) {
   return r.leader() == raft::kNoNode || !r.node(r.leader()).runs();
 }
 
-bool can_elect(const Reading& r) {
-  return std::ranges::any_of(r.run->running(r.now()), [&](NodeId id) {
-    return votes_in(r.node(id).members, id) && r.reaches_majority(id, r.now());
-  });
-}
-
 bool has_leaders_log(const Reading& r, NodeId id) {
   return r.node(id).last_entry() == r.node(r.leader()).last_entry();
 }
@@ -30,10 +24,10 @@ void add_majority_claims(StoryBook& book) {
     book.claim(
         has ? "It has a majority, so it can still commit."
             : "It has no majority, so it cannot commit new entries.",
-        [has](const Said&, Reading& r) { return r.reaches_majority(r.leader(), r.now()) == has; });
+        [has](const Said&, Reading& r) { return r.run->can_commit(r.leader(), r.now()) == has; });
     book.claim(has ? "A majority can talk, so it can elect a leader."
                    : "No majority can talk, so no node can win an election.",
-               [has](const Said&, Reading& r) { return can_elect(r) == has; });
+               [has](const Said&, Reading& r) { return r.run->can_elect(r.now()) == has; });
   }
   book.claim("{1} reaches {2} of the {3} old voters, and {4} of the {5} new ones.",
              [](const Said& said, Reading& r) {
@@ -78,7 +72,7 @@ void add_majority_claims(StoryBook& book) {
   for (const char* key : {"The cluster has no leader", "In the end, the cluster has no leader"})
     book.claim(key, [](const Said&, Reading& r) { return no_running_leader(r); });
   book.claim("In the end, {1} leads without a majority", [](const Said& said, Reading& r) {
-    return r.leader() == said.node(1) && !r.reaches_majority(r.leader(), r.now());
+    return r.leader() == said.node(1) && !r.run->can_commit(r.leader(), r.now());
   });
   book.claim("{1} is in term {2}, but the leader {3} is only in term {4}.",
              [](const Said& said, Reading& r) {
@@ -116,24 +110,36 @@ void add_straggler_claims(StoryBook& book) {
       });
 }
 
+template <class... Kinds>
+bool has_command(const Said& /*said*/, Reading& r) {
+  return (r.gives<Kinds>([](const Kinds&) { return true; }) || ...);
+}
+
+// In a run with a violation, a reader takes the title and the moral for its cause.
+bool is_about_a_lost_disk(const Said& /*said*/, Reading& r) {
+  if (!r.run->violations().empty()) return r.run->violation_needs_a_lost_disk();
+  return std::ranges::any_of(r.run->facts(), [](const Fact& fact) {
+    return std::holds_alternative<sim::DiskLost>(fact.detail);
+  });
+}
+
 void add_theme_claims(StoryBook& book) {
   // The title's claim is that the run has such a command or fact. The subtitle only asks.
-  const auto has_command = [&](std::string_view key, std::vector<std::string> words) {
-    book.claim(key, [words](const Said&, Reading& r) {
-      return r.tells([&](const KnownRun::Given& given) {
-        return std::ranges::any_of(words, [&](const std::string& word) {
-          return given.line.find(word) != std::string::npos;
-        });
-      });
+  for (const char* key : {"a leader that is cut off", "a network partition"})
+    book.claim(key, has_command<sim::Partition, sim::Cut, sim::LinksOnly>);
+  book.claim("a paused node", has_command<sim::Pause>);
+  book.claim("a change of members", has_command<sim::Change>);
+  book.claim("a leadership transfer", has_command<sim::Transfer>);
+  book.claim("a local read", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
+      return one.request.read == sim::ReadMode::kLocal;
     });
-  };
-  has_command("a leader that is cut off", {"partition", "cut", "links only"});
-  has_command("a network partition", {"partition", "cut", "links only"});
-  has_command("a paused node", {"pause"});
-  has_command("a local read", {"read=local"});
-  has_command("log replication", {"put", "append"});
-  has_command("a change of members", {"change"});
-  has_command("a leadership transfer", {"transfer"});
+  });
+  book.claim("log replication", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
+      return !sim::is_read(one.request.operation);
+    });
+  });
   const auto has_fact = [&](std::string_view key,
                             const std::function<bool(const Reading&, const Fact&)>& fits) {
     book.claim(key, [fits](const Said&, Reading& r) {
@@ -147,7 +153,7 @@ void add_theme_claims(StoryBook& book) {
                       r.run->node(fact.node, fact.event - 1).leads() == leader;
              });
   }
-  has_command("a lost disk", {"lose=disk"});
+  book.claim("a lost disk", is_about_a_lost_disk);
   has_fact("joint consensus", [](const Reading&, const Fact& fact) {
     return fact.kind == FactKind::kConfig && !fact.config.outgoing.empty();
   });
@@ -166,26 +172,16 @@ void add_theme_claims(StoryBook& book) {
            r.run->running(fact.event).size() + 1 < r.run->nodes(fact.event).size();
   });
   has_fact("a lost majority", [](const Reading& r, const Fact& fact) {
-    const auto can_win = [&](NodeId id) {
-      return votes_in(r.run->node(id, fact.event).members, id) &&
-             r.reaches_majority(id, fact.event);
-    };
-    return fact.kind == FactKind::kCrash &&
-           std::ranges::none_of(r.run->running(fact.event), can_win);
+    const NodeId leader = r.run->leader(fact.event);
+    return fact.kind == FactKind::kCrash && !r.run->can_elect(fact.event) &&
+           (leader == raft::kNoNode || !r.run->can_commit(leader, fact.event));
   });
   has_fact("the election restriction", [](const Reading&, const Fact& fact) {
     return fact.kind == FactKind::kVote && fact.core.reason == raft::Reason::kLogOlder;
   });
-  // Across a cut, two candidates share the votes without any refusal.
   has_fact("a split vote", [](const Reading& r, const Fact& fact) {
-    if (fact.kind == FactKind::kVote) return fact.core.reason == raft::Reason::kAlreadyVoted;
-    const auto in_term = [&](raft::Role role) {
-      return std::ranges::count_if(r.run->facts(), [&](const Fact& one) {
-        return one.kind == FactKind::kRole && one.role == role && one.term == fact.term;
-      });
-    };
-    return fact.kind == FactKind::kRole && in_term(raft::Role::kCandidate) > 1 &&
-           in_term(raft::Role::kLeader) == 0;
+    return fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate &&
+           is_split(r, fact.term.value);
   });
   book.claim("a repeated write", [](const Said&, Reading& r) {
     return std::ranges::any_of(r.run->requests(), [&](const sim::RequestView& one) {
@@ -246,11 +242,7 @@ void add_moral_claims(StoryBook& book) {
         "While members change, both majorities must agree",
         "A node that returns can depose a healthy leader"})
     book.claim(key, [](const Said&, Reading& r) { return r.run->violations().empty(); });
-  book.claim("Raft relies on the disks of its nodes", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->facts(), [](const Fact& fact) {
-      return std::holds_alternative<sim::DiskLost>(fact.detail);
-    });
-  });
+  book.claim("Raft relies on the disks of its nodes", is_about_a_lost_disk);
   book.states_nothing(
       {"A vote or an acknowledgement is a promise. A node that forgets it can break Raft's "
        "guarantees.",

@@ -207,6 +207,16 @@ bool had_mistake(const Reading& r, const std::string& words) {
   });
 }
 
+// A reader takes a mistake that a title or a moral names for the cause of the run's violation.
+bool is_to_blame(const Said& said, Reading& r) {
+  for (std::size_t number = 0; number < raft::kMistakes; ++number) {
+    const auto mistake = static_cast<raft::Mistake>(number);
+    if (raft::mistake_rule(mistake) == said.text(1) || raft::mistake_name(mistake) == said.text(1))
+      return r.run->violation_needs(mistake);
+  }
+  return false;
+}
+
 void add_violation_claims(StoryBook& book) {
   book.claim("“{1}” is violated", [](const Said& said, Reading& r) {
     const bool truth = violates(r, said.text(1));
@@ -271,14 +281,9 @@ void add_violation_claims(StoryBook& book) {
              [=](const Said&, Reading& r) { return r.is_marked(is_clean(r)); });
   book.claim("Despite the mistake, this run has violated no property.",
              [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
-  book.claim("The mistake: {1}.",
-             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
-  book.claim("With this mistake, {1}.",
-             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
-  book.claim("What happens if {1}?",
-             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
-  book.claim("the mistake {1}",
-             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
+  for (const char* key :
+       {"The mistake: {1}.", "With this mistake, {1}.", "What happens if {1}?", "the mistake {1}"})
+    book.claim(key, is_to_blame);
   // The last one is only read from older files.
   book.states_nothing({"What goes wrong next?",
                        "Raft keeps its promises only if all its rules and assumptions hold.",

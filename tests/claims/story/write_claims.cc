@@ -40,6 +40,8 @@ bool is_lost(const Reading& r, const Entries& entries) {
   return !entries.empty() && r.run->logs(entries, r.now()) == 0 &&
          !r.run->any_committed(entries, r.run->end()) &&
          std::none_of(entries.begin(), entries.end(), is_retried) &&
+         std::ranges::all_of(entries,
+                             [&](EntryName one) { return r.run->is_lost(one, r.now()); }) &&
          r.run->first(r.now() + 1, r.run->end(), brings_back) == nullptr;
 }
 
@@ -218,7 +220,7 @@ void add_commit_claims(StoryBook& book) {
       [](const Said& said, Reading& r) {
         return r.leader() == said.node(1) &&
                r.reaches(r.leader(), said.number(2), said.number(3)) &&
-               r.reaches_majority(r.leader(), r.now());
+               r.run->can_commit(r.leader(), r.now());
       });
   book.claim("A majority has moved on to term {1}, and ignores the old leader.",
              [](const Said& said, Reading& r) {

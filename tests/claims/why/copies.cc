@@ -34,7 +34,11 @@ const raft::Progress& progress(const Reading& r, NodeId leader, NodeId id) {
 
 void add_holding(WhyBook& book) {
   book.claim("{1} has entry {2} on its disk", [](const Said& s, Reading& r) {
-    return has_stored(s, r) && r.node(r.it).first <= s.entry(2).index;
+    return has_stored(s, r) && r.node(r.it).first <= s.entry(2).index &&
+           r.survives([&](const sim::Cluster& now) {
+             const trial::Kept kept = trial::crash_keeps(now, r.it);
+             return !kept.starts || kept.last >= s.entry(2).index;
+           });
   });
   book.claim("{1} has entry {2} in its snapshot", [](const Said& s, Reading& r) {
     return has(s, r) && r.node(r.it).first > s.entry(2).index;

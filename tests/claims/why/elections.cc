@@ -8,6 +8,15 @@ namespace {
 
 bool is_eligible(const Reading& r, NodeId id) { return r.may_lead(id) && r.reaches_majority(id); }
 
+// Votes that are already on their way may still elect a node, but no new election does.
+bool wins_no_new_election(const Reading& r, NodeId id) {
+  return r.survives([&](const sim::Cluster&) { return !r.record.can_win(id, r.now); });
+}
+
+bool nobody_wins(const Reading& r) {
+  return !r.any_node([&](NodeId id) { return !wins_no_new_election(r, id); });
+}
+
 // A condition is about the node that was asked about, or else about the best placed one.
 bool of_subject(const Reading& r, const std::function<bool(NodeId)>& is) {
   return r.question.node != raft::kNoNode ? is(r.question.node) : r.any_node(is);
@@ -129,22 +138,31 @@ bool has_voted_for(const Reading& r, NodeId voter, NodeId candidate) {
 }
 
 void add_vacancy(WhyBook& book) {
-  book.claim("a leader needs {1} votes, and only {2} of the {3} voters can vote",
-             [](const Said& s, Reading& r) {
-               return s.number(1) == s.number(3) / 2 + 1 && r.any_node([&](NodeId id) {
-                 return falls_short(
-                     r.node(id).members, [&](NodeId voter) { return r.runs(voter); }, s.number(2),
-                     s.number(1));
-               });
-             });
+  book.claim("a leader needs {1} votes, and only {2} of the {3} voters can vote", [](const Said& s,
+                                                                                     Reading& r) {
+    return s.number(1) == s.number(3) / 2 + 1 && nobody_wins(r) && r.any_node([&](NodeId id) {
+      return falls_short(
+          r.node(id).members, [&](NodeId voter) { return r.runs(voter); }, s.number(2),
+          s.number(1));
+    });
+  });
   book.claim("no node that runs may start an election", [](const Said&, Reading& r) {
     return !r.any_node([&](NodeId id) { return r.may_lead(id); });
   });
   book.claim("no node that may lead can reach a majority", [](const Said&, Reading& r) {
-    return !r.any_node([&](NodeId id) { return is_eligible(r, id); });
+    return !r.any_node([&](NodeId id) { return is_eligible(r, id); }) && nobody_wins(r);
   });
   book.claim("the election of {1} cannot succeed, and {2}", [](const Said& s, Reading& r) {
-    return !r.any_node([&](NodeId id) {
+    const auto none_succeeds = [&](const sim::Cluster& now) {
+      Trial copy(now);
+      copy.stop_election_timers();
+      return !copy.play_until(
+          [&](const Fact& fact) {
+            return fact.role == raft::Role::kLeader && lists(s.nodes(1), fact.node);
+          },
+          sim::ticks(30));
+    };
+    return r.survives(none_succeeds) && !r.any_node([&](NodeId id) {
       return r.is_candidate(id) != lists(s.nodes(1), id) ||
              (r.is_candidate(id) && is_eligible(r, id) && !r.is_hopeless(id));
     });

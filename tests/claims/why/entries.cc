@@ -24,7 +24,8 @@ bool ever_commits(const Reading& r, EntryName entry) {
   const std::optional<Commit> commit = r.record.commit(entry, r.record.end());
   Reading later = r;
   later.now = r.record.end();
-  return commit && (commit->event <= r.now || !later.has_broken_rules());
+  if (commit && (commit->event <= r.now || !later.has_broken_rules())) return true;
+  return !r.survives([&](const sim::Cluster&) { return r.record.is_lost(entry, r.now); });
 }
 
 bool leader_knows_majority(const Reading& r, NodeId leader) {

@@ -91,7 +91,7 @@ void add_states(WhyBook& book) {
              [](const Said& s, Reading& r) { return r.node(s.node(1)).commit == 0; });
   book.claim("{1} has {2} = {3} from entry {4}", [](const Said& s, Reading& r) {
     const kv::Rows& rows = *r.view.node(s.node(1))->rows;
-    return row_index(r) == s.number(4) && rows.find(s.text(2))->second.value == s.text(3);
+    return row_index(r) == s.number(4) && shows(s.text(3), rows.find(s.text(2))->second.value);
   });
   book.claim("{1} has no value for {2}", [](const Said&, Reading& r) { return row_index(r) == 0; });
   book.claim("its keys are {1}", [](const Said& s, Reading& r) {

@@ -156,7 +156,7 @@ const sim::LinkView& Reading::link(NodeId from, NodeId to) const {
 }
 
 bool Reading::is_open(NodeId from, NodeId to) const {
-  return from == to || (!link(from, to).cut && !link(from, to).held);
+  return from == to || trial::carries(link(from, to));
 }
 
 bool Reading::counts(NodeId leader, NodeId id, std::uint64_t index) const {

@@ -12,6 +12,7 @@
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 #include "tests/claims/book.h"
+#include "tests/claims/tried_run.h"
 
 namespace claims {
 
@@ -47,7 +48,7 @@ struct Source {
 inline const Source kBuiltInCore;
 
 struct Reading {
-  const Record& record;
+  const TriedRun& record;
   const sim::ClusterView& view;
   why::Question question;
   Event now = view.position.events;
@@ -83,7 +84,13 @@ struct Reading {
   const Fact* at(sim::Instant tick, const std::function<bool(const Fact&)>& fits) const;
   const sim::MessageView* in_flight(std::uint64_t id) const;
   const sim::LinkView& link(NodeId from, NodeId to) const;
+  // True if messages cross the link in a trial.
   bool is_open(NodeId from, NodeId to) const;
+  // Returns true if the trial agrees. A copy of an own core costs processes, and a trace does not
+  // know all that the run knows, so their answers are compared only with the record.
+  bool survives(const std::function<bool(const sim::Cluster&)>& attempt) const {
+    return source != &kBuiltInCore || attempt(record.cluster(now));
+  }
   // True if the leader has an acknowledgement for this index, or has stored it itself.
   bool counts(NodeId leader, NodeId id, std::uint64_t index) const;
   bool has_acknowledgement(NodeId leader, NodeId id, std::uint64_t index) const;

@@ -39,6 +39,11 @@ bool serves_read(const Said& s, Reading& r) {
   return works_on_it(s, r) && (sim::is_read(operation) || operation == sim::Operation::kReadIndex);
 }
 
+bool retries_at(const Reading& r, std::optional<sim::Instant> tick) {
+  return r.survives(
+      [&](const sim::Cluster& now) { return trial::retry(now, r.question.request) == tick; });
+}
+
 void add_request_conditions(WhyBook& book) {
   // A late message of an earlier attempt may arrive too, so only a "yes" can be refuted by them.
   const auto reached = [&book](std::string_view key, FactKind kind, std::string_view type) {
@@ -131,15 +136,25 @@ void add_waiting(WhyBook& book) {
   });
   book.claim("there is no leader: {1}",
              [](const Said&, Reading& r) { return r.leader() == raft::kNoNode; });
-  book.claim("{1} sends this request only once",
-             [](const Said&, Reading& r) { return request(r).request.via != raft::kNoNode; });
+  book.claim("{1} sends this request only once", [](const Said&, Reading& r) {
+    return request(r).request.via != raft::kNoNode && retries_at(r, std::nullopt);
+  });
   book.claim("{1} sends this request only once, so it will get no answer",
              [](const Said&, Reading& r) {
-               return request(r).request.via != raft::kNoNode &&
+               return request(r).request.via != raft::kNoNode && retries_at(r, std::nullopt) &&
                       !r.record.requests().at(r.question.request - 1).returned;
              });
   book.claim("{1}'s time-out for this attempt is at tick {2}", [](const Said& s, Reading& r) {
-    return s.tick(2) >= r.view.position.at &&
+    // After its last attempt, the client gives up at that tick.
+    const auto gives_up = [&](const sim::Cluster& now) {
+      Trial copy(now);
+      copy.give(sim::Cut{{}, {{}, request(r).client}});
+      const std::optional<Fact> end = copy.play_until([&](const Fact& fact) {
+        return fact.kind == FactKind::kRequest && fact.message == r.question.request;
+      });
+      return end && end->at == s.tick(2);
+    };
+    return s.tick(2) >= r.view.position.at && (retries_at(r, s.tick(2)) || r.survives(gives_up)) &&
            traffic(r, FactKind::kSend, "request")->at + r.view.config.client_timeout == s.tick(2);
   });
 }

@@ -16,6 +16,7 @@
 #include "raft/rng.h"
 #include "tests/claims/runs.h"
 #include "tests/claims/traces.h"
+#include "tests/claims/untidy.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
 
@@ -206,7 +207,7 @@ struct Counts {
 class Examiner {
  public:
   void examine(const Run& run, std::uint64_t seed) {
-    const Record record(run.recording);
+    const TriedRun record(run.recording);
     Result<session::Session> session = session::Session::replay(run.recording);
     ASSERT_TRUE(session);
     raft::Rng rng(seed);
@@ -238,7 +239,7 @@ class Examiner {
   }
 
   void examine_trace(const Run& run, std::uint64_t seed, Detail detail) {
-    const Record record(run.recording);
+    const TriedRun record(run.recording);
     const Trace written = trace_of(record, detail);
     if (written.facts.empty()) return;
     Result<session::Session> session = session::Session::replay(run.recording);
@@ -352,7 +353,7 @@ class Examiner {
     }
   }
 
-  void follow_way_on(session::Session& session, const Record& record, why::Answer answer) {
+  void follow_way_on(session::Session& session, const TriedRun& record, why::Answer answer) {
     const bool never = std::exchange(answer.never, false);
     const why::WayOn way = why::find_way_on(session, answer);
     if (way.can_happen != true) {
@@ -390,11 +391,6 @@ class Examiner {
   const Source* source_ = &kBuiltInCore;  // of the moment that is being examined
 };
 
-void keep(const claims::Run& run, std::uint64_t seed) {
-  if (const char* folder = std::getenv("RAFTARIUM_RUNS"))
-    std::ofstream(std::string(folder) + "/" + std::to_string(seed) + ".scenario") << run.scenario;
-}
-
 TEST(WhyClaims, EveryTemplateHasOne) {
   const std::set<std::string> templates = templates_in({"app/explaining/why"});
   EXPECT_EQ(whole_book().unclaimed(templates), "");
@@ -417,13 +413,23 @@ TEST(WhyClaims, HoldInRunsAsUsersMakeThem) {
   const std::vector<std::uint64_t> seeds = seeds_to_play(kUsualRuns);
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
-    keep(run, seed);
+    keep_scenario(run, seed);
     examiner.examine(run, seed);
   }
   const std::uint64_t reach = examiner.print_counts(users_book());
   // The sanitizers play one run, and so does whoever repeats a failure.
   if (seeds.size() < kUsualRuns) return;
   EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 90U : 60U);
+}
+
+TEST(WhyClaims, HoldInUntidyRuns) {
+  Examiner examiner;
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
+    const UntidyRun run = untidy_run(seed);
+    keep_scenario(run, seed);
+    examiner.examine(run, seed);
+  }
+  examiner.print_counts(users_book());
 }
 
 // A trace reports no members at the boot, and no fault of a disk.
@@ -440,7 +446,7 @@ TEST(WhyClaims, HoldInTraces) {
                  {26, 235, 395, 781, 801, 882, 906, 980, 1062, 1156, 1193, 1694, 1808, 1842, 1892});
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = run_of_seed(seed);
-    keep(run, seed);
+    keep_scenario(run, seed);
     if (fits_a_trace(run)) examiner.examine_trace(run, seed, kDetails[seed % kDetails.size()]);
   }
   EXPECT_GE(examiner.print_counts(built_in_book()),
@@ -458,7 +464,7 @@ TEST(WhyClaims, HoldWithOwnCoresAndInTheirTraces) {
     const std::string change = kPlantedChanges[seed % kPlantedChanges.size()];
     SCOPED_TRACE(change);
     const claims::Run run = run_of_seed(seed, planted_core(change));
-    keep(run, seed);
+    keep_scenario(run, seed);
     examiner.examine(run, seed);
     if (fits_a_trace(run)) examiner.examine_trace(run, seed, kDetails[seed / 2 % 2]);
   }
