@@ -117,7 +117,7 @@ bool commits(const sim::Cluster& now, NodeId leader, sim::Duration patience) {
   while (copy.cluster().position().at < end && copy.node(leader).role == sim::RoleName::kLeader) {
     // A leader drops writes while it hands over.
     if (copy.node(leader).last == last) give_trial_write(copy, leader);
-    if (copy.play_until(is_new_commit, sim::ticks(5))) return true;
+    if (copy.play_until(is_new_commit, std::min(patience, sim::ticks(5)))) return true;
   }
   return false;
 }

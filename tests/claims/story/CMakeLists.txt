@@ -4,6 +4,7 @@ raftarium_test_library(story_claims
   election_claims.cc
   known_run.cc
   log_claims.cc
+  outlook_claims.cc
   picture_claims.cc
   question_claims.cc
   rare_runs.cc

@@ -30,6 +30,7 @@ StoryBook story_book() {
   add_election_claims(book);
   add_log_claims(book);
   add_standing_claims(book);
+  add_outlook_claims(book);
   add_question_claims(book);
   return book;
 }
@@ -188,6 +189,7 @@ TEST(StoryClaims, EachTemplateHasAClaim) {
   // A draft quotes only some templates of these files. One without a claim fails when it is met.
   EXPECT_EQ(
       book.outdated(templates_in({"app/teaching/story", "app/explaining/explain/plain_words.cc",
+                                  "app/explaining/explain/obstacle_words.cc",
                                   "app/explaining/explain/rule_behind.cc", "app/explaining/why",
                                   "app/simulation/fact_words/narrate.cc"})),
       "");

@@ -304,7 +304,11 @@ void add_contest_claims(StoryBook& book) {
 void add_who_leads_claims(StoryBook& book) {
   book.claim("Who leads next?",
              [](const Said&, Reading& r) { return r.run->leaders(r.now()).size() <= 1; });
-  book.states_nothing({"Who acts as leader a little later?",
+  book.claim("Who acts as leader a little later?", [](const Said&, Reading& r) {
+    return std::ranges::all_of(r.run->leaders(r.now()),
+                               [&](NodeId id) { return r.node(id).runs(); });
+  });
+  book.states_nothing({"Who believes that it leads a little later?",
                        "An election needs only a majority, not all nodes.",
                        "The others do not wait for the old leader: a majority can elect a new one.",
                        "Raft allows two leaders at once, as long as their terms differ.",

@@ -34,6 +34,12 @@ std::size_t Reading::reach(NodeId id, Event at) const {
                             [&](NodeId voter) { return run->can_talk(id, voter, at); }));
 }
 
+std::size_t Reading::listeners(NodeId id) const {
+  return static_cast<std::size_t>(std::ranges::count_if(node(id).members.voters, [&](NodeId voter) {
+    return node(voter).runs() && run->gets_through(id, voter, now());
+  }));
+}
+
 bool Reading::reaches_majority(NodeId id, Event at) const {
   return is_majority(run->node(id, at).members,
                      [&](NodeId voter) { return run->can_talk(id, voter, at); });
@@ -41,7 +47,8 @@ bool Reading::reaches_majority(NodeId id, Event at) const {
 
 bool Reading::reaches(NodeId id, std::uint64_t count, std::uint64_t of) const {
   const raft::ConfState& members = node(id).members;
-  return members.outgoing.empty() && members.voters.size() == of && reach(id, now()) == count;
+  return members.outgoing.empty() && members.voters.size() == of && reach(id, now()) == count &&
+         listeners(id) == count;
 }
 
 const sim::RequestView& Reading::request() const {

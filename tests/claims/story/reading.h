@@ -15,7 +15,8 @@ namespace claims {
 struct Memory {
   Event now = 0;  // the end of the step, unless a question asks about its start
   NodeId node{};
-  Entries it{};  // one entry, or all entries of a write
+  NodeId writer{};  // the leader that has the request, which may be an old one
+  Entries it{};     // one entry, or all entries of a write
   const sim::RequestView* request = nullptr;
   const Fact* vote = nullptr;
   std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to
@@ -37,10 +38,14 @@ struct Reading {
     return id;
   }
   NodeId leader() const { return run->leader(now()); }
+  NodeId writer() const { return memory->writer == raft::kNoNode ? leader() : memory->writer; }
+  // Counts the node's voters that get its messages.
+  std::size_t listeners(NodeId id) const;
   // Counts the node's voters that it can talk to.
   std::size_t reach(NodeId id, Event at) const;
   bool reaches_majority(NodeId id, Event at) const;
-  // True if the node reaches just `count` voters, and has `of`.
+  // True if the node reaches just `count` voters, and has `of`. That must also hold for a reader
+  // who thinks only of the way there.
   bool reaches(NodeId id, std::uint64_t count, std::uint64_t of) const;
   const sim::RequestView& request() const;
   const NodeState& node(NodeId id) const { return run->node(id, now()); }
@@ -70,6 +75,7 @@ void add_write_claims(StoryBook& book);
 void add_election_claims(StoryBook& book);
 void add_log_claims(StoryBook& book);
 void add_standing_claims(StoryBook& book);
+void add_outlook_claims(StoryBook& book);
 void add_question_claims(StoryBook& book);
 
 // True if several nodes have stood in the term and none has won, although one alone could win.

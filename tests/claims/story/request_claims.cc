@@ -213,7 +213,7 @@ void add_read_claims(StoryBook& book) {
   }
   book.claim("{1} may answer only when a majority confirms that it still leads.",
              [](const Said& said, Reading& r) {
-               r.memory->node = said.node(1);
+               r.memory->writer = r.memory->node = said.node(1);
                return r.node(said.node(1)).leads() && sim::is_read(r.request().request.operation) &&
                       r.request().request.read != sim::ReadMode::kLocal;
              });
@@ -263,7 +263,7 @@ void add_answer_claims(StoryBook& book) {
         std::pair("“{1}” reaches {2}. What does the client get?", false)}) {
     book.claim(key, [local = is_local](const Said& said, Reading& r) {
       r.memory->request = nullptr;
-      r.memory->node = said.node(2);
+      r.memory->writer = r.memory->node = said.node(2);
       return recall(r, [&](const RequestView& one) {
         const bool there = one.answered == said.node(2) || asked_node(r, one) == said.node(2);
         return is_named(one, said, 1) && there &&

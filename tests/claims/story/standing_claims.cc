@@ -20,15 +20,6 @@ void add_majority_claims(StoryBook& book) {
                                                                               Reading& r) {
     return r.leader() == said.node(1) && r.reaches(r.leader(), said.number(2), said.number(3));
   });
-  for (const bool has : {true, false}) {
-    book.claim(
-        has ? "It has a majority, so it can still commit."
-            : "It has no majority, so it cannot commit new entries.",
-        [has](const Said&, Reading& r) { return r.run->can_commit(r.leader(), r.now()) == has; });
-    book.claim(has ? "A majority can talk, so it can elect a leader."
-                   : "No majority can talk, so no node can win an election.",
-               [has](const Said&, Reading& r) { return r.run->can_elect(r.now()) == has; });
-  }
   book.claim("{1} reaches {2} of the {3} old voters, and {4} of the {5} new ones.",
              [](const Said& said, Reading& r) {
                const auto reaches = [&](const std::vector<NodeId>& voters, std::size_t place) {
@@ -98,8 +89,7 @@ void add_straggler_claims(StoryBook& book) {
   const auto stopped = [](const Reading& r, NodeId id) { return !r.node(id).runs(); };
   each("{1} is not running.", 1, stopped);
   each("{1} are not running.", 1, stopped);
-  each("{1} cannot reach {2}.", 2,
-       [](const Reading& r, NodeId id) { return !r.run->can_talk(r.leader(), id, r.now()); });
+
   each("Its newest entry has not reached {1} yet.", 1,
        [](const Reading& r, NodeId id) { return !has_leaders_log(r, id); });
   book.claim(

@@ -127,21 +127,19 @@ bool changes_link(const Said& said, Reading& r) {
   });
 }
 
-// True if the step has a `heal`, and a command since the one before it has cut or held a link.
-bool heals(const Reading& r) {
-  return r.tells([&](const KnownRun::Given& heal) {
-    bool harmed = false;
-    for (const KnownRun::Given& earlier : r.run->given()) {
-      if (earlier.event >= heal.event) break;
-      const auto is = [&]<class... Kinds>(const Kinds&...) {
-        return (std::holds_alternative<Kinds>(earlier.command) || ...);
-      };
-      if (is(sim::Heal{})) harmed = false;
-      if (is(sim::Cut{}, sim::Partition{}, sim::LinksOnly{}, sim::Hold{})) harmed = true;
-    }
-    return harmed && std::holds_alternative<sim::Heal>(heal.command);
+// True if such a command of the step takes this state from a link.
+template <class Kind>
+bool frees(const Reading& r, bool sim::LinkView::*state) {
+  const auto count = [&](Event at) {
+    return std::ranges::count(r.run->cluster(at).view().links, true, state);
+  };
+  return r.tells([&](const KnownRun::Given& given) {
+    return std::holds_alternative<Kind>(given.command) &&
+           count(given.event) < count(given.event - 1);
   });
 }
+
+bool heals(const Reading& r) { return frees<sim::Heal>(r, &sim::LinkView::cut); }
 
 void add_link_claims(StoryBook& book) {
   const auto any = [](const auto&) { return true; };
@@ -153,7 +151,9 @@ void add_link_claims(StoryBook& book) {
              [](const Said&, Reading& r) { return heals(r) && !r.run->has_cut(r.now()); });
   book.claim("The network heals.", [](const Said&, Reading& r) { return heals(r); });
   book.claim("A link is restored",
-             [any](const Said&, Reading& r) { return r.gives<sim::Mend>(any); });
+             [](const Said&, Reading& r) { return frees<sim::Mend>(r, &sim::LinkView::cut); });
+  book.claim("Held messages go on",
+             [](const Said&, Reading& r) { return frees<sim::Heal>(r, &sim::LinkView::held); });
   book.claim("The link {1} is cut", changes_link<sim::Cut>);
   book.claim("The link {1} is restored", changes_link<sim::Mend>);
   book.claim("The network cuts off {1}",

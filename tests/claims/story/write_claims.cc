@@ -204,7 +204,7 @@ void add_commit_claims(StoryBook& book) {
              });
   book.claim("{1} has appended it as entry {2}, but has not committed it.",
              [](const Said& said, Reading& r) {
-               r.memory->node = said.node(1);
+               r.memory->writer = r.memory->node = said.node(1);
                return has_entry(r, said.number(2), [&](EntryName one) {
                  return r.run->holds(said.node(1), one, r.now()) && !r.run->commit(one, r.now());
                });
@@ -284,7 +284,7 @@ void add_fate_claims(StoryBook& book) {
 void add_why_claims(StoryBook& book) {
   book.claim("Why has {1} not committed {2}?", [](const Said& said, Reading& r) {
     r.memory->now = r.from.events;
-    r.memory->node = said.node(1);
+    r.memory->writer = r.memory->node = said.node(1);
     const Entries& it = bring_up(said, 2, r);
     return !is_committed(r) && r.run->holds(said.node(1), it.at(0), r.now());
   });

@@ -110,6 +110,9 @@ void add_standing(WhyBook& book) {
   };
   book.claim("{1} reaches only {2} of the {3} voters that it needs, itself included",
              reaches_only(true));
+  book.claim(
+      "{1} can exchange messages with only {2} of the {3} voters that it needs, itself included",
+      reaches_only(true));
   book.claim("{1} reaches only {2} of the {3} voters that it needs", reaches_only(false));
   book.claim("{1} reaches at most {2} of the {3} voters that it needs",
              [](const Said& s, Reading& r) {
@@ -302,7 +305,7 @@ void add_last_leader(WhyBook& book) {
     });
     return heard != nullptr && heard->at == s.tick(3);
   });
-  book.claim("{1} can send, but hears nothing: all links to it are cut or held", [](const Said& s,
+  book.claim("{1} can send, but hears nothing: no link to it delivers messages", [](const Said& s,
                                                                                     Reading& r) {
     const auto is_reached = [&](NodeId id) { return id != s.node(1) && r.is_open(s.node(1), id); };
     return (r.deposed == raft::kNoNode ? r.any_node(is_reached) : is_reached(r.deposed)) &&

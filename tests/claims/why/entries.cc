@@ -304,7 +304,7 @@ void add_lagging(WhyBook& book) {
   });
   book.claim("no log is newer than that of {1}",
              [](const Said& s, Reading& r) { return r.is_best(s.node(1)); });
-  book.claim("all links to {1} are cut or held",
+  book.claim("no link to {1} delivers messages",
              [](const Said& s, Reading& r) { return is_deaf(r, s.node(1)); });
   book.claim("the leader {1}", [](const Said& s, Reading& r) { return r.leader() == s.node(1); });
 }

@@ -78,6 +78,10 @@ void add_losses(WhyBook& book) {
   book.claim("the link from {1} to {2} is cut", [](const Said& s, Reading& r) {
     return r.link(s.node(1), s.node(2)).cut && link_matters(r, s.node(1), s.node(2));
   });
+  book.claim("the link from {1} to {2} loses every message", [](const Said& s, Reading& r) {
+    return !trial::carries({{}, {}, false, false, r.link(s.node(1), s.node(2)).quality}) &&
+           link_matters(r, s.node(1), s.node(2));
+  });
   book.claim("the link from {1} to {2} is held", [](const Said& s, Reading& r) {
     return r.link(s.node(1), s.node(2)).held && link_matters(r, s.node(1), s.node(2));
   });

@@ -185,6 +185,20 @@ void add_arrivals(WhyBook& book) {
 }  // namespace
 
 void add_unreported_claims(WhyBook& book) {
+  book.claim("{1} is not known to run", [](const Said&, Reading& r) { return r.source->is_trace; });
+  book.claim("{1}: its last line is at tick {2}", [](const Said& s, Reading& r) {
+    const auto& lines = r.source->lines;
+    const auto last = std::find_if(
+        lines.rbegin(), lines.rend(),
+        [&](const check::TraceRecord* line) { return line->node == s.clause(1).node(1); });
+    return last != lines.rend() && (*last)->at == s.tick(2);
+  });
+  book.claim("{1} has led term {2}, but {3}", [](const Said& s, Reading& r) {
+    return nullptr != r.last([&](const Fact& fact) {
+      return fact.node == s.node(1) && fact.role == raft::Role::kLeader &&
+             fact.term.value == s.number(2);
+    });
+  });
   add_values(book);
   add_arrivals(book);
 }

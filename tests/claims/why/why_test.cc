@@ -394,7 +394,10 @@ class Examiner {
 TEST(WhyClaims, EveryTemplateHasOne) {
   const std::set<std::string> templates = templates_in({"app/explaining/why"});
   EXPECT_EQ(whole_book().unclaimed(templates), "");
-  EXPECT_EQ(whole_book().outdated(templates), "");
+  // Answers quote only some obstacles. One without a claim fails when it is met.
+  EXPECT_EQ(whole_book().outdated(
+                templates_in({"app/explaining/why", "app/explaining/explain/obstacle_words.cc"})),
+            "");
 }
 
 TEST(WhyClaims, HoldInTheRunsThatOnceFailed) {
