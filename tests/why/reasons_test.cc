@@ -204,7 +204,7 @@ TEST(WhyRequests, AWayToAStaleReadSaysSo) {
 }
 
 TEST(WhyBehind, ANodeThatHearsNothingNeedsMoreThanALeader) {
-  EXPECT_TRUE(ask("one_way_cuts", "behind n3").first.ends_with("all links to n3 are cut or held."));
+  EXPECT_TRUE(ask("one_way_cuts", "behind n3").first.ends_with("no link to n3 delivers messages."));
 }
 
 }  // namespace

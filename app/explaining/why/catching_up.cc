@@ -156,7 +156,7 @@ Phrase why_lacking(const Moment& moment, const NodeView& node, EntryId entry, An
       !informed.config.voters.empty() && !raft::is_member(informed.config, node.id))
     return phrase("{1}, so it gets no entries", *no_voter(moment, informed, node.id));
   if (analysis::is_deaf(moment.view, node))
-    return phrase("all links to {1} are cut or held", node.id);
+    return phrase("no link to {1} delivers messages", node.id);
   if (moment.view.leader != raft::kNoNode)
     return phrase("no leader has the entry and could send it");
   Answer inner = no_leader(moment);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/explaining/why/logs.h"
+#include "app/simulation/scenario/print.h"
 #include "app/support/words/lists.h"
 
 namespace why {
@@ -60,9 +61,9 @@ std::vector<Repair> repairs_for(const sim::ClusterView& view, bool for_client) {
     cut = cut || link.cut;
     poor = poor || link.quality.loss.numerator != 0 || link.quality.delay.high > sim::kHealthyDelay;
     if (!link.held) continue;
-    repairs.push_back(
-        {{sim::Release{link.from, link.to}},
-         phrase("release the messages from {1} to {2}", link.from.node, link.to.node)});
+    repairs.push_back({{sim::Release{link.from, link.to}},
+                       phrase("release the messages from {1} to {2}", scenario::print(link.from),
+                              scenario::print(link.to))});
   }
   const bool many = repairs.size() > kMostReleases;
   if (many) repairs.clear();

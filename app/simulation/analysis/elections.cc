@@ -157,7 +157,13 @@ std::optional<Tie> tie_in(const ClusterView& view, raft::Term term) {
       return voter != nullptr && voter->term == term && voter->vote == node.id;
     });
     tie.votes.emplace_back(node.id, possible.voters.is_majority() ? given.outgoing : given.voters);
-    tie.split = tie.split || !is_cut_off(view, node);
+    // Over a held link, only the messages that the user delivers get through.
+    const Tally asked = tally(view, node, [&](NodeId id) {
+      const NodeView* voter = view.node(id);
+      const bool has_chosen = voter != nullptr && voter->term == term && voter->vote != id;
+      return can_talk(view, node.id, id) || has_chosen || lists(node.votes.rejected, id);
+    });
+    tie.split = tie.split || (asked.is_majority() && !is_cut_off(view, node));
   }
   if (tie.votes.size() < 2) return std::nullopt;
   return tie;

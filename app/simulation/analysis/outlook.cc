@@ -33,6 +33,26 @@ Outlook outlook_of_majority(const ClusterView& view, const NodeView& node,
   return least == nullptr ? Outlook{} : Outlook{least->flow(), *least};
 }
 
+// A node that has lost confirmed entries halts when a heartbeat tells it to commit them.
+Obstacle at_storage(const ClusterView& view, const NodeView& node) {
+  const auto asks_too_much = [&](const sim::MessageView& one) {
+    return one.to.node == node.id && one.message != nullptr &&
+           one.message->type == raft::MessageType::kHeartbeat && one.message->commit > node.last;
+  };
+  const auto counts_too_much = [&](const NodeView& leader) {
+    return leader.term >= node.term &&
+           std::any_of(leader.progress.begin(), leader.progress.end(), [&](const auto& peer) {
+             return peer.node == node.id && peer.progress.match > node.last;
+           });
+  };
+  const bool has_forgotten =
+      !node.unknown.disk &&
+      (std::any_of(view.messages.begin(), view.messages.end(), asks_too_much) ||
+       std::any_of(view.nodes.begin(), view.nodes.end(), counts_too_much));
+  return worse(at_disk(view, node),
+               has_forgotten ? Obstacle{Obstacle::Kind::kAiling, node.id} : Obstacle{});
+}
+
 // Mistakes and the user's own code void every promise.
 bool may_break_rules(const ClusterView& view) {
   return view.config.program != nullptr ||
@@ -82,7 +102,7 @@ Outlook outlook_of_candidate(const ClusterView& view, const NodeView& node, Node
   const auto in_way = [&](const NodeView& voter) {
     if (voter.id == without) return Obstacle{Obstacle::Kind::kDown, without};
     return worse(between(view, node.id, voter.id),
-                 worse(at_disk(view, node), at_disk(view, voter)));
+                 worse(at_storage(view, node), at_storage(view, voter)));
   };
   const Outlook outlook = outlook_of_majority(view, node, in_way);
   if (outlook.obstacle.kind >= Obstacle::Kind::kHeld && may_win_late(view, node))
@@ -99,7 +119,7 @@ Outlook outlook_of_candidate(const ClusterView& view, const NodeView& node, Node
 
 Outlook outlook_of_commit(const ClusterView& view, const NodeView& leader) {
   const Outlook outlook = outlook_of_majority(view, leader, [&](const NodeView& voter) {
-    const Obstacle obstacle = worse(between(view, leader.id, voter.id), at_disk(view, voter));
+    const Obstacle obstacle = worse(between(view, leader.id, voter.id), at_storage(view, voter));
     const bool is_ahead = voter.term > leader.term && !leader.unknown.term;
     return is_ahead ? worse(obstacle, {Obstacle::Kind::kNewerTerm, voter.id}) : obstacle;
   });

@@ -263,7 +263,7 @@ void ask_about_a_candidate(Asker& asker) {
   std::vector<Choice> choices = {
       {phrase("It becomes leader"),
        phrase("A majority counts all voters, also those that a node cannot reach."), leads},
-      {phrase("Only its term rises"),
+      {phrase("It loses, but its term rises"),
        trial ? phrase("With pre-vote, a node raises its term only if a majority would vote for it.")
              : phrase("A candidate raises its term first, before it knows whether it can win."),
        "not " + leads + " and " + rises},

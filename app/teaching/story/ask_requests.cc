@@ -49,7 +49,7 @@ void ask_about_a_client(Asker& asker) {
       success_choice(*request, !done),
       {phrase("A refusal"),
        done ? phrase("A leader does not refuse a request just because some nodes are away.")
-            : phrase("The leader does not know that it has lost its majority, so it takes the "
+            : phrase("The leader does not know that no majority will answer, so it takes the "
                      "request."),
        "not " + result + "ok and not " + result + "pending"},
       {phrase("No answer yet"),

@@ -106,7 +106,7 @@ void add_candidate_claims(StoryBook& book) {
                });
   }
   option(book, "It becomes leader", [](auto&, auto& after) { return after.leads(); });
-  option(book, "Only its term rises",
+  option(book, "It loses, but its term rises",
          [](auto& before, auto& after) { return !after.leads() && after.term > before.term; });
   option(book, "Its term stays the same",
          [](auto& before, auto& after) { return after.term == before.term; });

@@ -282,7 +282,7 @@ void add_answer_claims(StoryBook& book) {
   // A short step is no reason that a learner could see.
   for (const char* key :
        {"The leader needs a majority before it answers, and it cannot reach one.",
-        "The leader does not know that it has lost its majority, so it takes the request."}) {
+        "The leader does not know that no majority will answer, so it takes the request."}) {
     book.claim(key, [](const Said&, Reading& r) {
       return !r.reaches_majority(r.memory->node, r.from.events) &&
              !r.run->can_commit(r.memory->node, r.from.events);
