@@ -10,6 +10,8 @@
 namespace claims {
 namespace {
 
+constexpr std::uint64_t kStoppedTimer = 100000;  // ticks
+
 std::vector<NodeId> trial_nodes(const sim::Cluster& cluster) {
   std::vector<NodeId> all;
   for (const sim::NodeView& node : cluster.nodes_view().nodes) all.push_back(node.id);
@@ -76,7 +78,7 @@ void Trial::step() {
   if (const sim::Due due = copy_.due(); timers_stopped_ && due.phase == sim::Phase::kTick) {
     const sim::NodeView& one = node({due.subject});
     const bool runs_out = one.timer && one.timer->elapsed + 1 >= one.timer->limit;
-    if (runs_out && one.role != sim::RoleName::kLeader) give(sim::SetTimer{one.id, 100000});
+    if (runs_out && one.role != sim::RoleName::kLeader) give(sim::SetTimer{one.id, kStoppedTimer});
   }
   copy_.step();
 }
@@ -126,6 +128,10 @@ bool can_win(const sim::Cluster& now, NodeId node) {
   Trial copy(now);
   if (copy.node(node).state != sim::NodeState::kUp) return false;
   copy.stop_election_timers();
+  // Stopping a timer renews a lease, so do that at once.
+  for (const NodeId id : trial_nodes(now)) {
+    if (copy.node(id).role != sim::RoleName::kLeader) copy.give(sim::SetTimer{id, kStoppedTimer});
+  }
   // The long wait outlasts a lease or a slow link. The short ones try their luck against loss.
   const std::uint64_t lease = std::min<std::uint64_t>(copy.node(node).options.election_tick, 100);
   for (int round = 0; round < 20; ++round) {

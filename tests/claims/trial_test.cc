@@ -3,9 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
-#include <iostream>
-
 #include "tests/claims/untidy.h"
 
 namespace claims {
@@ -88,18 +85,20 @@ TEST(ClaimsTrial, AReplayShowsWhichCommandAViolationNeeds) {
   EXPECT_FALSE(violates_without(3));
 }
 
-// RAFTARIUM_PRINT prints the scenarios.
 TEST(UntidyRuns, HaveEachPlotAndSlipAndPlayFromTheirText) {
   std::set<std::string_view> met;
   std::set<std::uint64_t> sizes;
-  for (const std::uint64_t seed : seeds_to_play(54)) {
+  std::uint64_t hash = 0;
+  for (std::uint64_t seed = 1; seed <= 81; ++seed) {
     const UntidyRun run = untidy_run(seed);
-    if (std::getenv("RAFTARIUM_PRINT") != nullptr) std::cout << run.scenario << "\n";
+    for (const char letter : run.scenario) hash = 31 * hash + static_cast<unsigned char>(letter);
     EXPECT_EQ(run_of_text(run.scenario).recording.main.end, run.recording.main.end) << run.scenario;
     met.insert(run.plots.begin(), run.plots.end());
     met.insert(run.slips.begin(), run.slips.end());
     sizes.insert(run.recording.config.nodes);
   }
+  // All compilers must agree on this. It changes with the sketches.
+  EXPECT_EQ(hash, 1U);
   EXPECT_EQ(met.size(), untidy_plots().size() + untidy_slips().size());
   EXPECT_EQ(sizes, (std::set<std::uint64_t>{3, 4, 5, 6, 7}));
 }

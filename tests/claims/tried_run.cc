@@ -1,6 +1,8 @@
 #include "tests/claims/tried_run.h"
 
+#include <algorithm>
 #include <stdexcept>
+#include <tuple>
 
 namespace claims {
 namespace {
@@ -9,6 +11,14 @@ template <class Key, class Try>
 bool tried_once(std::map<Key, bool>& known, Key key, Try attempt, const sim::Cluster& cluster) {
   if (!known.contains(key)) known.emplace(key, attempt(cluster, key));
   return known.at(key);
+}
+
+trial::Edit switching_off(raft::Mistake mistake) {
+  return [mistake](Event, sim::Command& command) {
+    auto* set = std::get_if<sim::SetMistake>(&command);
+    if (set != nullptr && set->mistake == mistake) set->on = false;
+    return true;
+  };
 }
 
 }  // namespace
@@ -73,10 +83,27 @@ bool TriedRun::is_cured_by(const trial::Edit& edit) const {
 }
 
 bool TriedRun::violation_needs(raft::Mistake mistake) const {
-  return is_cured_by([mistake](Event, sim::Command& command) {
-    const auto* set = std::get_if<sim::SetMistake>(&command);
-    return set == nullptr || set->mistake != mistake;
-  });
+  return is_cured_by(switching_off(mistake));
+}
+
+bool TriedRun::differs_without(raft::Mistake mistake, Event by) const {
+  std::unique_ptr<TriedRun>& other = corrected_[mistake];
+  if (!other)
+    other = std::make_unique<TriedRun>(
+        trial::replay_edited(recording_, switching_off(mistake)).recording());
+  const auto gist = [](const Fact& fact) {
+    return std::tie(fact.kind, fact.event, fact.at, fact.node, fact.term, fact.vote, fact.commit,
+                    fact.last, fact.core.kind, fact.core.reason, fact.core.index);
+  };
+  const auto [mine, theirs] = std::ranges::mismatch(facts(), other->facts(), {}, gist, gist);
+  if ((mine != facts().end() && mine->event <= by) ||
+      (theirs != other->facts().end() && theirs->event <= by) || other->end() < by)
+    return true;
+  const auto memory = [](const sim::NodeView& one) {
+    return std::tie(one.timer, *one.rows, one.progress);
+  };
+  return !std::ranges::equal(cluster(by).nodes_view().nodes, other->cluster(by).nodes_view().nodes,
+                             {}, memory, memory);
 }
 
 bool TriedRun::violation_needs_a_lost_disk() const {

@@ -1,8 +1,8 @@
 // A run's record, with the trials of trial.h at any of its events. Each trial is made only once.
 #pragma once
 
-#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -32,6 +32,8 @@ class TriedRun : public Record {
   // Each is true if the first violation goes away in a replay without that fault.
   bool violation_needs(raft::Mistake mistake) const;
   bool violation_needs_a_lost_disk() const;
+  // True if the run up to there takes another course with the mistake switched off.
+  bool differs_without(raft::Mistake mistake, Event by) const;
 
  private:
   struct Moment {
@@ -47,6 +49,7 @@ class TriedRun : public Record {
   session::Recording recording_;
   mutable std::optional<session::Session> session_;
   mutable std::map<Event, Moment> moments_;
+  mutable std::map<raft::Mistake, std::unique_ptr<TriedRun>> corrected_;
 };
 
 }  // namespace claims

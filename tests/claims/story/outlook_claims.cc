@@ -89,14 +89,17 @@ void add_hindrance_claims(StoryBook& book) {
   link("the link from {1} to {2} is slow", [](const sim::LinkView& one) {
     return one.quality.delay.high > sim::LinkQuality{}.delay.high && trial::carries(one);
   });
-  const auto node = [&](std::string_view key, bool (*is)(const sim::NodeView&)) {
-    book.claim(key, [is](const Said& said, Reading& r) {
-      return is(*r.run->cluster(r.now()).nodes_view().node(said.node(1)));
-    });
-  };
-  node("{1}'s disk is full", [](const sim::NodeView& one) { return one.disk_full; });
-  node("{1} or its disk may fail",
-       [](const sim::NodeView& one) { return !one.disk_faults.empty() || one.trap || one.damage; });
+  book.claim("{1}'s disk is full", [](const Said& said, Reading& r) {
+    return r.run->cluster(r.now()).nodes_view().node(said.node(1))->disk_full;
+  });
+  book.claim("{1} or its disk may fail", [](const Said& said, Reading& r) {
+    const sim::NodeView& one = *r.run->cluster(r.now()).nodes_view().node(said.node(1));
+    return !one.disk_faults.empty() || one.trap || one.damage ||
+           r.run->last(0, r.now(), [&](const Fact& fact) {
+             return fact.node == one.id &&
+                    (fact.disk_lied || std::holds_alternative<sim::DiskLost>(fact.detail));
+           });
+  });
   book.claim("{1}'s disk is stalled", [](const Said& said, Reading& r) {
     Trial copy(r.run->cluster(r.now()));
     const NodeId id = said.node(1);

@@ -5,9 +5,16 @@
 namespace claims {
 namespace {
 
+// A hold loses nothing, so the header need not warn of it.
 bool reaches_majority(const Glimpse& g, NodeId leader) {
+  std::vector<NodeId> side = g.run->running(g.now);
+  for (sim::LinkView link : g.run->cluster(g.now).view().links) {
+    link.held = false;
+    if (link.from.node == leader && !trial::carries(link)) std::erase(side, link.to.node);
+    if (link.to.node == leader && !trial::carries(link)) std::erase(side, link.from.node);
+  }
   return is_majority(g.run->node(leader, g.now).members,
-                     [&](NodeId id) { return g.run->can_talk(leader, id, g.now); });
+                     [&](NodeId id) { return lists(side, id); });
 }
 
 void add_headline_claims(Book<Glimpse>& book) {

@@ -212,7 +212,8 @@ bool is_to_blame(const Said& said, Reading& r) {
   for (std::size_t number = 0; number < raft::kMistakes; ++number) {
     const auto mistake = static_cast<raft::Mistake>(number);
     if (raft::mistake_rule(mistake) == said.text(1) || raft::mistake_name(mistake) == said.text(1))
-      return r.run->violation_needs(mistake);
+      return r.run->violations().empty() ? r.run->differs_without(mistake, r.run->end())
+                                         : r.run->violation_needs(mistake);
   }
   return false;
 }
@@ -281,9 +282,10 @@ void add_violation_claims(StoryBook& book) {
              [=](const Said&, Reading& r) { return r.is_marked(is_clean(r)); });
   book.claim("Despite the mistake, this run has violated no property.",
              [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
-  for (const char* key :
-       {"The mistake: {1}.", "With this mistake, {1}.", "What happens if {1}?", "the mistake {1}"})
+  for (const char* key : {"The mistake: {1}.", "What happens if {1}?", "the mistake {1}"})
     book.claim(key, is_to_blame);
+  book.claim("With this mistake, {1}.",
+             [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
   // The last one is only read from older files.
   book.states_nothing({"What goes wrong next?",
                        "Raft keeps its promises only if all its rules and assumptions hold.",
@@ -297,12 +299,11 @@ void add_step_claims(StoryBook& book) {
   book.states_nothing({"{1} and {2}", "The story skips a part of the run."});
   // A sentence without a template must be the report of a violation.
   book.claim("{1}.", [](const Said& said, Reading& r) {
-    return !said.clause(1).key().empty() || r.tells([&](const KnownRun::Given& given) {
-      return shows(said.text(1), given.line);
-    }) || std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
-      return r.has(one.event) && (one.text.english() == said.text(1) ||
-                                  one.text.english().starts_with(said.text(1) + "; cause: "));
-    });
+    return !said.clause(1).key().empty() ||
+           r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); }) ||
+           std::ranges::any_of(r.run->violations(), [&](const check::Violation& one) {
+             return r.has(one.event) && one.text.english() == said.text(1);
+           });
   });
   // This joins two sentences, or a node and what it does.
   book.claim("{1} {2}", [](const Said& said, Reading& r) {
