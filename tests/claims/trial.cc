@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "app/simulation/cluster/other_seed.h"
 #include "app/simulation/cluster/watchers.h"
 #include "app/simulation/scenario/parser.h"
 
@@ -268,16 +269,32 @@ session::Session replay_without(const session::Recording& recording,
                        [&](Event event, sim::Command&) { return !left_out.contains(event); });
 }
 
-session::Session replay_edited(const session::Recording& recording, const Edit& edit) {
+session::Session replay_edited(const session::Recording& recording, const Edit& edit,
+                               const Variation& variation) {
   session::Session old = *session::Session::replay(recording, session::AtEvent{0});
   session::Session run = *session::Session::start(recording.config, recording.disk_images);
   old.keep_no_facts();
   run.keep_no_facts();
+  std::optional<sim::OtherSeed> other;
+  const auto before_event = [&](sim::Instant at) {
+    if (other) return other->redraw_timeouts();
+    // A session cannot record this change, so such a run cannot be replayed.
+    if (variation.seed && at >= variation.seed_from)
+      other.emplace(const_cast<sim::Cluster&>(run.cluster()), *variation.seed);
+  };
+  const auto play_to = [&](sim::Instant end) {
+    while (run.next_instant().value_or(end) < end) {
+      before_event(*run.next_instant());
+      run.step_event();
+    }
+    run.run_until(end);
+  };
   // The old run sets the pace, so that a command keeps its place among the events of its instant.
   for (const sim::Position tip = old.tip(); old.position().events < tip.events;) {
     old.step_event();
     const sim::Position at = old.position();
-    run.run_until(at.at);
+    play_to(at.at);
+    before_event(at.at);
     if (const session::RecordedCommand* command = old.command_at(at.events)) {
       sim::Command typed = *scenario::parse_command(command->line);
       if (edit(at.events, typed)) (void)run.act(typed);
@@ -285,7 +302,7 @@ session::Session replay_edited(const session::Recording& recording, const Edit& 
       run.step_event();
     }
   }
-  run.run_until(old.tip().at);
+  play_to(std::max(old.tip().at, variation.end));
   run.check_linearizability();
   return run;
 }

@@ -91,7 +91,13 @@ session::Session replay_without(const session::Recording& recording,
                                 const std::set<Event>& left_out);
 // The same, but `edit` may change each command, and returns false to leave it out.
 using Edit = std::function<bool(Event, sim::Command&)>;
-session::Session replay_edited(const session::Recording& recording, const Edit& edit);
+struct Variation {
+  sim::Instant end{};                   // the replay lasts at least until then
+  std::optional<std::uint64_t> seed{};  // from `seed_from` on, chance draws from this seed
+  sim::Instant seed_from{};
+};
+session::Session replay_edited(const session::Recording& recording, const Edit& edit,
+                               const Variation& variation = {});
 bool violates(const session::Session& run, check::Property property);
 
 }  // namespace trial

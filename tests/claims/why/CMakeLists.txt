@@ -1,7 +1,9 @@
 raftarium_test(why_claims_tests
+  causes_test.cc
   why_test.cc
   LIBS why why_claims claims)
 raftarium_test_library(why_claims
+  causes.cc
   copies.cc
   derived.cc
   elections.cc

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "app/simulation/checks/linearizability.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/claims/why/reading.h"
 
 namespace claims {
@@ -126,21 +127,40 @@ void add_way_claims(WhyBook& book) {
   add_results(book);
   book.quotation("this run violated {1} at tick {2}: {3}", [](const Said& s, Reading& r) {
     const auto& all = r.source->is_trace ? r.source->violations : r.record.violations();
+    const bool lists_faults = s.clause(3).key() == "{1}; earlier, and perhaps unrelated: {2}";
+    const std::string report = lists_faults ? s.clause(3).text(1) : s.text(3);
     const Event now = r.source->is_trace ? r.source->lines.size() : r.now;
     return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
       return one.event <= now && check::property_name(one.property) == s.text(1) &&
-             one.at == s.tick(2) && one.text.english() == s.text(3);
+             one.at == s.tick(2) && one.text.english() == report;
     });
   });
   book.claim("the mistake {1} was switched on at tick {2}", [](const Said& s, Reading& r) {
     return std::any_of(r.record.commands().begin(), r.record.commands().end(),
                        [&](const session::RecordedCommand& one) {
-                         return one.at.events < r.now && one.at.at == s.tick(2) &&
-                                one.line.starts_with("mistake " + s.text(1) + " on");
+                         const sim::Command command = *scenario::parse_command(one.line);
+                         const auto* set = std::get_if<sim::SetMistake>(&command);
+                         // To name a mistake is to suggest that it has done something.
+                         return one.at.events < r.now && one.at.at == s.tick(2) && set != nullptr &&
+                                set->on && raft::mistake_name(set->mistake) == s.text(1) &&
+                                r.survives([&](const sim::Cluster&) {
+                                  return r.record.differs_without(set->mistake, r.now);
+                                });
                        });
   });
+  book.claim("the checks have found no violation up to tick {1}", [](const Said& s, Reading& r) {
+    const auto& all = r.source->is_trace ? r.source->violations : r.record.violations();
+    const Event now = r.source->is_trace ? r.source->lines.size() : r.now;
+    return s.tick(1) <= r.view.position.at &&
+           std::none_of(all.begin(), all.end(), [&](const auto& one) { return one.event <= now; });
+  });
+  // The histories of these runs are short enough to be checked.
+  for (const char* key : {"not all properties could be checked",
+                          "a trace cannot be played again, so no experiment can find the cause"})
+    book.claim(key, [](const Said&, Reading& r) { return r.source->is_trace; });
   book.states_nothing(
-      {"violation of {1}", "besides, {1}", "{1} if you {2}", "{1}, and then {2}",
+      {"Why is a property violated?", "violation of {1}", "besides, {1}", "{1} if you {2}",
+       "{1}, and then {2}",
        "A recording starts no program. To search for such a run, give the command of your core.",
        "A trace cannot go on, so there is no search for such a run.",
        "The search stopped, because your core failed at {1}: {2}",

@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "app/checking/experiment/same_course.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/way_on.h"
 #include "app/simulation/scenario/print.h"
@@ -17,6 +18,7 @@
 #include "tests/claims/runs.h"
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"
+#include "tests/claims/why/causes.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
 
@@ -50,7 +52,7 @@ WhyBook whole_book() { return users_book(built_in_book()); }
 std::vector<why::Question> questions_at(const Record& record, const sim::ClusterView& view,
                                         raft::Rng& rng) {
   const auto any_node = [&] { return &view.nodes[rng.below(view.nodes.size())]; };
-  std::vector<why::Question> questions = {{Asks::kNoLeader}};
+  std::vector<why::Question> questions = {{Asks::kNoLeader}, {Asks::kViolated}};
   for (const sim::NodeView& node : view.nodes) {
     questions.push_back({Asks::kNotLeader, node.id});
     questions.push_back({Asks::kBehind, node.id});
@@ -124,9 +126,8 @@ std::string omission(const why::Answer& answer, const Reading& r) {
                : "";
   }
   for (const check::Violation& violation : r.record.violations()) {
-    // Linearizability is checked only on request.
     const bool known =
-        violation.event <= r.now && violation.property < check::Property::kLinearizability;
+        violation.event <= r.now && violation.property <= check::Property::kLinearizability;
     if (known && !text.starts_with("This run violated")) return "the violation does not come first";
   }
   const bool has_led =
@@ -216,9 +217,11 @@ class Examiner {
       ASSERT_TRUE(session->open_branch(0, session::AtEvent{event}));
       const Source own{.own_core = true, .differences = session::differences_of(*session)};
       source_ = session::program_of(*session) ? &own : &kBuiltInCore;
+      // The front ends pass this on. The claims do not see it.
+      const auto acting = experiment::acting_mistakes(run.recording, session->position());
       std::vector<why::Answer> missing;
       for (const why::Question& question : questions_at(record, session->view(), rng)) {
-        const Result<why::Answer> answer = why::answer(*session, question);
+        const Result<why::Answer> answer = why::answer(*session, question, acting);
         ASSERT_TRUE(answer) << answer.error().message;
         read(*answer, {record, session->view(), answer->question, event, source_});
         report(seed, event, question);
@@ -392,7 +395,10 @@ class Examiner {
 };
 
 TEST(WhyClaims, EveryTemplateHasOne) {
-  const std::set<std::string> templates = templates_in({"app/explaining/why"});
+  std::set<std::string> templates = templates_in({"app/explaining/why"});
+  const CauseBook causes = cause_book();
+  EXPECT_EQ(causes.outdated(templates), "");
+  std::erase_if(templates, [&](const std::string& key) { return causes.unclaimed({key}).empty(); });
   EXPECT_EQ(whole_book().unclaimed(templates), "");
   // Answers quote only some obstacles. One without a claim fails when it is met.
   EXPECT_EQ(whole_book().outdated(
