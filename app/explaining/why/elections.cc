@@ -160,6 +160,11 @@ void count_votes(const Moment& moment, const NodeView& node, Answer& answer) {
 std::optional<Phrase> split_words(const Moment& moment) {
   const auto tie = analysis::tie_in(moment.view, moment.view.term);
   if (!tie || !tie->split) return std::nullopt;
+  // In a trace without votes, the followers' share is not known.
+  const auto hides_vote = [](const NodeView& node) -> bool { return node.unknown.vote; };
+  if (std::any_of(moment.view.nodes.begin(), moment.view.nodes.end(), hides_vote) &&
+      moment.latest([](const Fact& fact) { return fact.kind == FactKind::kVote; }) == nullptr)
+    return std::nullopt;
   Phrase list;
   for (const auto& [candidate, votes] : tie->votes) {
     const Phrase share = phrase("{1} for {2}", votes.have, candidate);

@@ -148,6 +148,8 @@ std::optional<Tie> tie_in(const ClusterView& view, raft::Term term) {
     if (leads(node) || (node.unknown.disk && node.state == sim::NodeState::kDown))
       return std::nullopt;
     if (node.vote != node.id) continue;
+    // It cannot store its vote, so it has asked nobody.
+    if (has_full_disk(node)) return std::nullopt;
     const Tally possible = tally(view, node, [&](NodeId id) {
       return view.node(id) != nullptr && may_vote_for(view, *view.node(id), node);
     });
