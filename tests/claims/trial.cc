@@ -79,7 +79,11 @@ void Trial::step() {
   if (const sim::Due due = copy_.due(); timers_stopped_ && due.phase == sim::Phase::kTick) {
     const sim::NodeView& one = node({due.subject});
     const bool runs_out = one.timer && one.timer->elapsed + 1 >= one.timer->limit;
-    if (runs_out && one.role != sim::RoleName::kLeader) give(sim::SetTimer{one.id, kStoppedTimer});
+    if (runs_out && one.role != sim::RoleName::kLeader) {
+      give(sim::SetTimer{{due.subject}, kStoppedTimer});
+      // Otherwise the new timer would renew its leader's lease.
+      give(sim::ForgetLeader{{due.subject}});
+    }
   }
   copy_.step();
 }
@@ -129,10 +133,6 @@ bool can_win(const sim::Cluster& now, NodeId node) {
   Trial copy(now);
   if (copy.node(node).state != sim::NodeState::kUp) return false;
   copy.stop_election_timers();
-  // Stopping a timer renews a lease, so do that at once.
-  for (const NodeId id : trial_nodes(now)) {
-    if (copy.node(id).role != sim::RoleName::kLeader) copy.give(sim::SetTimer{id, kStoppedTimer});
-  }
   // The long wait outlasts a lease or a slow link. The short ones try their luck against loss.
   const std::uint64_t lease = std::min<std::uint64_t>(copy.node(node).options.election_tick, 100);
   for (int round = 0; round < 20; ++round) {

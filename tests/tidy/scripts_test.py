@@ -363,7 +363,7 @@ class Layout(unittest.TestCase):
 class Mutants(unittest.TestCase):
     def test_every_bug_fits_the_sources(self):
         mutants = load("checks/mutants.py")
-        bugs = list(mutants.mutants())
+        bugs = [*mutants.mutants(), *mutants.mutants(mutants.CLAIMS_LIST)]
         self.assertGreaterEqual(len(bugs), 45)
         for name, _, file, old, _, _ in bugs:
             with self.subTest(name):

@@ -8,6 +8,7 @@
 #include <iostream>
 #include <set>
 
+#include "app/simulation/scenario/parser.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/story/document.h"
 #include "app/teaching/story/draft.h"
@@ -204,6 +205,22 @@ TEST(StoryClaims, HoldInRunsThatOnceWereToldWrongly) {
   }
 }
 
+// The client c1 goes on with the numbers of the earlier run, whose entries are still in the logs.
+TEST(StoryClaims, HoldForAWriteAfterABootFromDiskImages) {
+  const session::Session earlier = *session::Session::replay(
+      run_of_text("nodes 3\ncampaign n1\ntick 5\nput x 1\ntick 8\n").recording);
+  session::DiskImages images;
+  for (std::uint64_t id = 1; id <= 3; ++id) images.push_back(*earlier.cluster().database({id}));
+  session::Session run = *session::Session::start(earlier.cluster().config(), images);
+  for (const char* line : {"campaign n1", "tick 5", "put y 2", "tick 8"})
+    ASSERT_TRUE(run.execute(*scenario::parse_statement(line)));
+  const Record record(run.recording());
+  EXPECT_EQ(record.entries_of(record.requests().at(0)), (Entries{{4, 2}}));
+  EXPECT_NE(story::draft(run.recording(), {})->find("as entry 4"), std::string::npos);
+  StoryBook book = story_book();
+  EXPECT_EQ(false_claims(book, {"", run.recording()}), "");
+}
+
 // Plays the README's first five minutes. Each click waits for a while that depends on the seed.
 Run first_five_minutes(std::uint64_t seed) {
   std::string text = "seed " + std::to_string(seed) + "\nuntil leader any\ntick 4\n";
@@ -236,7 +253,12 @@ TEST(StoryClaims, HoldAfterTheFirstFiveMinutes) {
 
 TEST(StoryClaims, HoldInUntidyRuns) {
   StoryBook book = story_book();
-  for (const std::uint64_t seed : seeds_to_play(2 * untidy_plots().size())) {
+  std::vector<std::uint64_t> seeds = seeds_to_play(2 * untidy_plots().size());
+  // Each of these has a case that the first seeds lack.
+  for (const std::uint64_t rare : {78U, 84U, 217U, 339U}) {
+    if (seeds.size() > 1 && seeds.back() < rare) seeds.push_back(rare);
+  }
+  for (const std::uint64_t seed : seeds) {
     const UntidyRun run = untidy_run(seed);
     keep_scenario(run, seed);
     const std::string found = false_claims(book, run);

@@ -90,6 +90,12 @@ void add_enough_claims(CauseBook& book) {
   book.claim(
       "{1} of the {2} commands before it are enough for it",
       [](const Said& s, const Causes& c) { return are_enough(c, s.number(1), s.number(2)); });
+  book.claim("without the others, it happens at tick {1}", [](const Said& s, const Causes& c) {
+    return std::ranges::any_of(trial::replay_without(c.short_run, {}).violations(),
+                               [&](const check::Violation& one) {
+                                 return one.property == c.violation.property && one.at == s.tick(1);
+                               });
+  });
   book.quotation("among them is the mistake {1}: {2}", [](const Said& s, const Causes& c) {
     return !comes_again(c, [&](Event, sim::Command& command) {
       const auto* set = std::get_if<sim::SetMistake>(&command);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/scenario/parser.h"
 #include "kv/command.h"
 
 namespace claims {
@@ -127,9 +128,12 @@ EntryName Reading::meant(EntryName name) const {
 bool Reading::has_broken_rules() const {
   if (source != &kBuiltInCore) return true;
   const auto breaks = [this](const session::RecordedCommand& command) {
-    const std::string& line = command.line;
-    return command.at.events < now &&
-           (line.starts_with("mistake") || line.ends_with("lose=disk") || line.ends_with(" lie"));
+    if (command.at.events >= now) return false;
+    const sim::Command typed = *scenario::parse_command(command.line);
+    if (const auto* crash = std::get_if<sim::Crash>(&typed)) return crash->lose == sim::Lose::kDisk;
+    if (const auto* fault = std::get_if<sim::DiskFault>(&typed))
+      return fault->kind == sim::DiskFaultKind::kLie;
+    return std::holds_alternative<sim::SetMistake>(typed);
   };
   const auto is_past = [this](const check::Violation& violation) {
     return violation.event <= now && violation.property != check::Property::kLiveness;
