@@ -43,6 +43,21 @@ void campaign_in_trial(Trial& copy, NodeId node) {
   }
 }
 
+bool wins_trial_after(sim::Duration wait, const sim::Cluster& now, NodeId node) {
+  Trial copy(now);
+  if (copy.node(node).state != sim::NodeState::kUp) return false;
+  copy.stop_election_timers();
+  const auto wins = [&](const Fact& fact) { return is_trial_win(fact) && fact.node == node; };
+  if (copy.play_until(wins, wait)) return true;
+  // The long wait outlasts a lease or a slow link. The short ones try their luck against loss.
+  const std::uint64_t lease = std::min<std::uint64_t>(copy.node(node).options.election_tick, 100);
+  for (int round = 0; round < 20; ++round) {
+    campaign_in_trial(copy, node);
+    if (copy.play_until(wins, sim::ticks(round == 1 ? 50 + lease : 5))) return true;
+  }
+  return false;
+}
+
 // Writes to each leader until the cluster has had the time to agree.
 void settle_trial(Trial& copy) {
   for (int round = 0; round < 3; ++round) {
@@ -79,11 +94,7 @@ void Trial::step() {
   if (const sim::Due due = copy_.due(); timers_stopped_ && due.phase == sim::Phase::kTick) {
     const sim::NodeView& one = node({due.subject});
     const bool runs_out = one.timer && one.timer->elapsed + 1 >= one.timer->limit;
-    if (runs_out && one.role != sim::RoleName::kLeader) {
-      give(sim::SetTimer{{due.subject}, kStoppedTimer});
-      // Otherwise the new timer would renew its leader's lease.
-      give(sim::ForgetLeader{{due.subject}});
-    }
+    if (runs_out && one.role != sim::RoleName::kLeader) give(sim::SetTimer{one.id, kStoppedTimer});
   }
   copy_.step();
 }
@@ -130,18 +141,8 @@ bool commits(const sim::Cluster& now, NodeId leader, sim::Duration patience) {
 }
 
 bool can_win(const sim::Cluster& now, NodeId node) {
-  Trial copy(now);
-  if (copy.node(node).state != sim::NodeState::kUp) return false;
-  copy.stop_election_timers();
-  // The long wait outlasts a lease or a slow link. The short ones try their luck against loss.
-  const std::uint64_t lease = std::min<std::uint64_t>(copy.node(node).options.election_tick, 100);
-  for (int round = 0; round < 20; ++round) {
-    campaign_in_trial(copy, node);
-    if (copy.play_until([&](const Fact& fact) { return is_trial_win(fact) && fact.node == node; },
-                        sim::ticks(round == 1 ? 50 + lease : 5)))
-      return true;
-  }
-  return false;
+  // A candidate ignores the entries that are still in flight, and the other nodes may not.
+  return wins_trial_after(sim::ticks(3), now, node) || wins_trial_after({}, now, node);
 }
 
 bool elects(const sim::Cluster& now) {

@@ -33,6 +33,10 @@ TEST(ClaimsTrial, ALaggardCannotWin) {
   EXPECT_FALSE(trial::can_win(now, {3}));
 }
 
+TEST(ClaimsTrial, ACandidateMayWaitForAnEntryInFlight) {
+  EXPECT_TRUE(trial::can_win(tried_after("put x 1\nuntil last n1 = 2\ncrash n1"), {2}));
+}
+
 TEST(ClaimsTrial, EachDirectionHasItsOwnAnswer) {
   const sim::Cluster now = tried_after("hold n1->n2");
   EXPECT_EQ(trial::receivers(now, {1}), (std::map<NodeId, bool>{{{2}, false}, {{3}, true}}));

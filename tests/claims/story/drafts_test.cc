@@ -174,7 +174,8 @@ std::string false_claims(StoryBook& book, const Run& run) {
     collect("step " + std::to_string(i + 1) + ", to event " + std::to_string(end.events));
   }
   check_climax(book, known, *draft);
-  check_markdown(book, *draft);
+  // The lesson of a boot from disk images needs their folder beside it.
+  if (run.recording.disk_images.empty()) check_markdown(book, *draft);
   collect("the draft");
   return found;
 }

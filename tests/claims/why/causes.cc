@@ -16,12 +16,17 @@ constexpr std::uint64_t kCauseSeeds = 4;
 
 bool keeps_each(Event /*event*/, sim::Command& /*command*/) { return true; }
 
-// Replays the short run. True if the same nodes violate the same property.
+// Replays the short run. True if the same nodes violate the same property. If a request that had
+// succeeded is now refused, the violation is about something else.
 bool comes_again(const Causes& c, const trial::Edit& edit, std::uint64_t round = 0,
                  sim::Instant from = {}) {
   trial::Variation variation{.end = c.violation.at + kCauseLeeway, .seed_from = from};
   if (round > 0) variation.seed = c.run.config.seed + round;
   const session::Session run = trial::replay_edited(c.short_run, edit, variation);
+  for (const sim::RequestView& one : run.cluster().view().requests) {
+    if (one.outcome == sim::Outcome::kRefused && std::ranges::count(c.succeeded, one.request) > 0)
+      return false;
+  }
   return std::ranges::any_of(run.violations(), [&](const check::Violation& one) {
     return one.property == c.violation.property && one.nodes == c.violation.nodes;
   });

@@ -26,6 +26,9 @@ bool check_causes(CauseBook& book, const Run& run, std::uint64_t seed,
   Causes causes{run.recording, violation, most_events != UINT64_MAX};
   for (const why::Cause& one : needs.commands)
     causes.listed.push_back({one.at, one.text.english()});
+  for (const sim::RequestView& one : session.view().requests) {
+    if (one.outcome == sim::Outcome::kOk) causes.succeeded.push_back(one.request);
+  }
   if (search->shortest_run() != nullptr)
     causes.short_run = run_of_text(*why::scenario_of(*search->shortest_run(), "")).recording;
   book.check(needs.summary, causes);
@@ -37,7 +40,9 @@ bool check_causes(CauseBook& book, const Run& run, std::uint64_t seed,
 
 TEST(CauseClaims, HoldInUntidyRuns) {
   CauseBook book = cause_book();
-  const std::vector<std::uint64_t> seeds = seeds_to_play(2 * untidy_plots().size());
+  std::vector<std::uint64_t> seeds = seeds_to_play(2 * untidy_plots().size());
+  // With another seed, this run violates a second property first.
+  if (seeds.size() > 1 && seeds.back() < 831) seeds.push_back(831);
   std::size_t violated = 0;
   for (const std::uint64_t seed : seeds) {
     const UntidyRun run = untidy_run(seed);
