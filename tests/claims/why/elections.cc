@@ -173,19 +173,26 @@ void add_vacancy(WhyBook& book) {
   book.claim("no election is running, and {1}", [](const Said&, Reading& r) {
     return !r.any_node([&](NodeId id) { return r.is_candidate(id); });
   });
-  book.claim("the votes of term {1} are split ({2}), and a leader needs {3}",
-             [](const Said& s, Reading& r) {
-               r.that_term = s.number(1);
-               // No candidate may still win with the votes that are open.
-               return !r.any_node([&](NodeId id) {
-                 const auto may_vote = [&](NodeId voter) {
-                   return has_voted_for(r, voter, id) ||
-                          (r.runs(voter) && (r.node(voter).term < r.that_term ||
-                                             r.node(voter).vote == raft::kNoNode));
-                 };
-                 return has_voted_for(r, id, id) && is_majority(r.node(id).members, may_vote);
-               });
-             });
+  book.claim("the votes of term {1} are split ({2}), and a leader needs {3}", [](const Said& s,
+                                                                                 Reading& r) {
+    r.that_term = s.number(1);
+    const auto stays_vacant = [&](const sim::Cluster& now) {
+      Trial copy(now);
+      copy.stop_election_timers();
+      return !copy.play_until([&](const Fact& fact) {
+        return fact.role == raft::Role::kLeader && fact.term.value == r.that_term;
+      });
+    };
+    // No candidate may still win with the votes that are open.
+    return r.survives(stays_vacant) && !r.any_node([&](NodeId id) {
+      const auto may_vote = [&](NodeId voter) {
+        return has_voted_for(r, voter, id) ||
+               (r.runs(voter) && r.is_open(id, voter) && r.is_open(voter, id) &&
+                (r.node(voter).term < r.that_term || r.node(voter).vote == raft::kNoNode));
+      };
+      return has_voted_for(r, id, id) && is_majority(r.node(id).members, may_vote);
+    });
+  });
   book.claim("{1} for {2}", [](const Said& s, Reading& r) {
     const std::vector<NodeId> all = r.record.nodes(r.now);
     return s.number(1) ==
