@@ -149,7 +149,8 @@ std::optional<Tie> tie_in(const ClusterView& view, raft::Term term) {
       return std::nullopt;
     if (node.vote != node.id) continue;
     // It cannot store its vote, so it has asked nobody.
-    if (has_full_disk(node)) return std::nullopt;
+    const bool stalls = node.pending_epochs > 0 && at_disk(view, node).flow() == Flow::kStalled;
+    if (stalls || has_full_disk(node)) return std::nullopt;
     const Tally possible = tally(view, node, [&](NodeId id) {
       return view.node(id) != nullptr && may_vote_for(view, *view.node(id), node);
     });

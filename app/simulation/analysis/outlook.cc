@@ -80,6 +80,25 @@ bool may_be_deposed(const ClusterView& view, const NodeView& leader) {
          std::any_of(view.messages.begin(), view.messages.end(), brings_newer_term);
 }
 
+// True if a change of members may take effect before the next commit, which then needs another
+// majority. `flow` is that among the present members.
+bool may_change_members(const ClusterView& view, const NodeView& leader, Flow flow) {
+  const auto acknowledges = [&](const sim::MessageView& one) {
+    return one.to.node == leader.id && one.message != nullptr &&
+           one.message->type == raft::MessageType::kAppendReply &&
+           course_of(view, one) == Course::kArrives;
+  };
+  const bool may_commit = flow == Flow::kFree || leader.pending_epochs > 0 ||
+                          std::any_of(view.messages.begin(), view.messages.end(), acknowledges);
+  for (raft::Index i = may_commit ? leader.last : leader.commit;
+       leader.log != nullptr && i > leader.applied && i >= leader.first && i <= leader.last;
+       --i.value) {
+    const raft::EntryPtr entry = leader.log->entry(i);
+    if (entry != nullptr && entry->type != raft::EntryType::kNormal) return true;
+  }
+  return false;
+}
+
 // True if votes that were asked for before a fault may still make the candidate win.
 bool may_win_late(const ClusterView& view, const NodeView& candidate) {
   const auto may_count = [&](NodeId id) {
@@ -123,7 +142,11 @@ Outlook outlook_of_commit(const ClusterView& view, const NodeView& leader) {
     const bool is_ahead = voter.term > leader.term && !leader.unknown.term;
     return is_ahead ? worse(obstacle, {Obstacle::Kind::kNewerTerm, voter.id}) : obstacle;
   });
-  if (outlook.flow == Flow::kFree && (may_break_rules(view) || may_be_deposed(view, leader)))
+  if (may_change_members(view, leader, outlook.flow)) return {Flow::kUncertain};
+  // A leader that was removed takes no writes.
+  const bool is_removed = !raft::is_member(leader.config, leader.id);
+  if (outlook.flow == Flow::kFree &&
+      (is_removed || may_break_rules(view) || may_be_deposed(view, leader)))
     return {Flow::kUncertain};
   return outlook;
 }

@@ -20,6 +20,11 @@ std::optional<Tie> tie_of(const Moment& now, const Chronicle& chronicle, raft::N
     if (fact.kind == sim::FactKind::kRole && fact.role == raft::Role::kLeader && fact.term == term)
       return std::nullopt;
   }
+  // The picture does not show the vote of a node that has stopped.
+  for (const sim::NodeView& node : now.view.nodes) {
+    if (node.term == term && node.vote != raft::kNoNode && !analysis::is_up(node))
+      return std::nullopt;
+  }
   return analysis::tie_in(now.view, term);
 }
 

@@ -196,6 +196,9 @@ Point no_winner_point(const Passage& passage, const Headline& candidacy) {
   const bool trial = fact.role == raft::Role::kPreCandidate;
   const auto tie =
       trial || now.majority == 0 ? std::nullopt : tie_of(now, passage.played.chronicle, node.id);
+  // If nobody can win, a second candidate would only repeat the first.
+  if (tie && now.election.flow == analysis::Flow::kBlocked && passage.has_had(News::kNoWinner))
+    return tie_point(passage, *tie);
   // Candidates that are cut off from each other are rivals only if the teacher has set them up.
   if (tie && (tie->split || fact.core.reason == raft::Reason::kAskedToCampaign))
     return tie_point(passage, *tie);

@@ -270,7 +270,10 @@ TEST(StoryClaims, HoldInUntidyRuns) {
 
 TEST(StoryClaims, HoldInRunsAsUsersMakeThem) {
   StoryBook book = story_book();
-  const std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  std::vector<std::uint64_t> seeds = seeds_to_play(40);
+  // In these, a rival of the candidate has a stalled disk or is down, or the members are changing.
+  if (seeds.size() > 1 && seeds.back() < 257)
+    seeds.insert(seeds.end(), {257, 382, 815, 1229, 1782});
   for (const std::uint64_t seed : seeds) {
     const claims::Run run = story_run_of_seed(seed);
     keep_scenario(run, seed);

@@ -84,10 +84,15 @@ bool will_lose(const Said& said, Glimpse& g) {
     const std::vector<Commit> all = g.run->commits(index, g.now);
     return all.empty() ? 0 : all.back().name.term;
   });
-  // Only a violation can still save them.
+  // Only a violation can still save them, and the trial could provoke one.
+  const bool may_violate = std::ranges::any_of(g.run->given(), [&](const KnownRun::Given& given) {
+    const auto* crash = std::get_if<sim::Crash>(&given.command);
+    return given.event <= g.now && (std::holds_alternative<sim::SetMistake>(given.command) ||
+                                    (crash != nullptr && crash->lose == sim::Lose::kDisk));
+  });
   return names(said, 1, g, doomed) &&
-         (is_broken(g, g.run->end()) ||
-          (!g.run->any_committed(doomed, g.run->end()) && g.run->is_lost(doomed.at(0), g.now)));
+         (is_broken(g, g.run->end()) || (!g.run->any_committed(doomed, g.run->end()) &&
+                                         (may_violate || g.run->is_lost(doomed.at(0), g.now))));
 }
 
 const Fact* last_crash(const Glimpse& g) {
