@@ -113,6 +113,18 @@ TEST(FreePlay, EachPartitionOfNineNodesFits) {
   }
 }
 
+TEST(FreePlay, AMessageKeepsItsNameWhenItsSenderCrashes) {
+  const Played run(std::string(kLed) + "put x 1\nuntil last n1 = 2\ntick 0.2\ncrash n1\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("n1: entry 2"));
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("is lost")));
+}
+
+TEST(FreePlay, AMessageIsLostAndNotItsEntry) {
+  const Played run(std::string(kLed) + "tick 2\ncut n1->n2\nput x 1\nuntil last n1 = 2\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("message is lost"));
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("2 is lost")));
+}
+
 TEST(FreePlay, ALongCommandIsLeftOutWhole) {
   const Played run(std::string(kLed) + "put a-long-key " + std::string(300, 'v') +
                    "\ntick 3\nput x 1\ntick 3\n");

@@ -6,6 +6,7 @@
 #include "app/pictures/class_picture/tokens.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
+#include "raft/quorum.h"
 
 namespace class_picture {
 namespace {
@@ -146,6 +147,8 @@ std::string messages_words(const Content& content) {
       append(text, tr("From {1} to {2}: {3}.", from, to, word));
     } else if (message->passage == Passage::kArrived) {
       append(text, tr("{1} has heard from {2}: “{3}”.", to, from, word));
+    } else if (message->passage == Passage::kHeld) {
+      append(text, tr("Held on its way from {1} to {2}: “{3}”.", from, to, word));
     } else {
       append(text, tr("On its way from {1} to {2}: “{3}”.", from, to, word));
     }
@@ -168,7 +171,8 @@ std::vector<std::string> description_of(const Content& content, Form form) {
   }
   for (const Count& count : content.counts) {
     lines.push_back(tr("{1}: {2} of {3}.", count.what.capitalised().text(), count.have, count.of));
-    if (count.shows_majority) append(lines.back(), tr("A majority is {1}.", count.of / 2 + 1));
+    if (count.shows_majority)
+      append(lines.back(), tr("A majority is {1}.", raft::majority_of(count.of)));
   }
   std::erase(lines, "");
   return lines;

@@ -3,6 +3,7 @@
 
 #include "app/pictures/class_picture/signs.h"
 #include "app/support/words/tr.h"
+#include "raft/quorum.h"
 
 namespace class_picture {
 namespace {
@@ -28,7 +29,8 @@ void draw_seats(const Brush& brush, Point left, float r, const Count& count) {
     draw_tick(brush, at, 0.48F * r, c.on_ink);
   }
   if (!count.shows_majority) return;
-  const float from = left.x + 2, to = left.x + seats_width({.of = count.of / 2 + 1}, r) - 2;
+  const auto needed = static_cast<std::size_t>(raft::majority_of(count.of));
+  const float from = left.x + 2, to = left.x + seats_width({.of = needed}, r) - 2;
   const float top = left.y + r + 6, low = top + 7;
   brush.line({{from, top}, {from, low}, {to, low}, {to, top}}, {c.second_ink, 2.5F});
   const std::string word = tr("majority");

@@ -15,13 +15,11 @@ using enum MessageKind;
 
 constexpr float kDotSize = 22, kWayWidth = 4, kArrow = 14, kPauseBars = 34;
 
+// It never names what the message has carried, because the sender still has that.
 std::string lost_word(const Message& message) {
-  if (message.kind == kEntries && message.first < message.last)
-    return tr("entries {1}–{2} are lost", message.first, message.last);
-  if (message.kind == kEntries) return tr("entry {1} is lost", message.last);
-  if (message.kind == kSnapshot) return tr("snapshot is lost");
-  const bool answers = message.kind >= kYes;
-  return answers ? tr("answer is lost") : tr("request is lost");
+  const MessageKind kind = message.kind;
+  const bool answers = kind == kYes || kind == kNo || kind == kUntold || kind == kHas;
+  return answers ? tr("answer is lost") : tr("message is lost");
 }
 
 }  // namespace
@@ -64,9 +62,9 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
     width_ = height_ = kDotSize;
     return;
   }
-  // "n1: entry 3 is lost" would read as if n1 had lost its entry.
-  if (!sender.empty()) word_ = tr("a message from {1} is lost", sender);
   const bool lost = message_.passage == Passage::kLost;
+  if (!sender.empty())
+    word_ = lost ? tr("a message from {1} is lost", sender) : tr("{1}: {2}", sender, word_);
   if (lost) height_ = std::min(height_, 42.0F);
   width_ = ruler.width(word_, text_size()) + 30;
   if (lost) return;
