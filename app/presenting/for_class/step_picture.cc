@@ -45,6 +45,25 @@ class_picture::Highlight entry_of_step(const Stage& stage, const sim::Fact& fact
   return refuses ? refused_entry(stage, fact) : class_picture::Highlight{};
 }
 
+bool quotes_clause(const words::Phrase& text, const words::Phrase& clause) {
+  return text == clause ||
+         std::any_of(text.arguments().begin(), text.arguments().end(),
+                     [&](const words::Phrase& part) { return quotes_clause(part, clause); });
+}
+
+// An answer has a line for each node, but its text repeats only those that matter most.
+std::vector<const why::NodeLine*> lines_in_text(const why::Answer& answer) {
+  std::vector<const why::NodeLine*> lines;
+  const auto add_lines_of = [&](const words::Phrase& text) {
+    for (const why::NodeLine& line : answer.nodes) {
+      if (quotes_clause(text, line.text)) lines.push_back(&line);
+    }
+  };
+  add_lines_of(answer.reason);
+  for (const words::Phrase& text : answer.more) add_lines_of(text);
+  return lines;
+}
+
 }  // namespace
 
 MarkedMessage message_of_step(const Stage& stage) {
@@ -57,8 +76,15 @@ MarkedMessage message_of_step(const Stage& stage) {
 }
 
 MarkedMessage message_of_answer(const Stage& stage, const why::Answer& answer) {
-  for (auto cause = answer.events.rbegin(); cause != answer.events.rend(); ++cause) {
-    const sim::Fact* fact = analysis::find_fact(stage.facts(), cause->fact);
+  const std::vector<const why::NodeLine*> lines = lines_in_text(answer);
+  std::vector<std::uint64_t> facts;
+  for (const why::NodeLine* line : lines) {
+    if (line->cause) facts.push_back(line->cause->fact);
+  }
+  for (auto cause = answer.events.rbegin(); lines.empty() && cause != answer.events.rend(); ++cause)
+    facts.push_back(cause->fact);
+  for (const std::uint64_t id : facts) {
+    const sim::Fact* fact = analysis::find_fact(stage.facts(), id);
     if (fact != nullptr && is_between_nodes(*fact))
       return {fact->message, fact->from.node, fact->to.node};
   }
