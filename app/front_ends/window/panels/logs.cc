@@ -49,7 +49,7 @@ void explain_heads(Surface& s, const scene::LogsLayout& g) {
 std::string safety_of(const scene::CellView& cell) {
   switch (cell.state) {
     case scene::CellState::kUnsynced:
-      return tr("Appended; a crash would lose it until the disk has synced");
+      return tr("Appended; a crash may lose it until the disk has synced");
     case scene::CellState::kHeld:
       return tr("Appended; the trace does not show whether it is on disk");
     case scene::CellState::kDurable:

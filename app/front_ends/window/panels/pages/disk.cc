@@ -1,12 +1,14 @@
 // The page "Disk": what a node has not synced yet, what a crash would leave, and the rows of its
 // database.
 #include <algorithm>
+#include <optional>
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/quick_offers.h"
+#include "app/simulation/analysis/crash.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
 
@@ -134,64 +136,88 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
       page.type().small);
 }
 
-struct SyncedState {
-  raft::Term term;
-  raft::NodeId vote;
-  raft::Index applied;
-};
+// The page asks in every frame. A moment belongs to one cluster, so windows can share the answer.
+std::optional<analysis::AfterCrash> crash_forecast(const PanelContext& c, raft::NodeId node) {
+  static struct {
+    sim::Cluster::Moment at;
+    raft::NodeId node;
+    std::optional<analysis::AfterCrash> after;
+  } latest;
+  const sim::Cluster& cluster = c.run.session()->cluster();
+  if (latest.at != cluster.moment() || latest.node != node)
+    latest = {cluster.moment(), node, analysis::after_crash(cluster, c.run.facts(), node)};
+  return latest.after;
+}
 
-// What the disk held after its last sync.
-SyncedState synced_state(const PanelContext& c, const sim::NodeView& node) {
-  constexpr std::size_t kMostSearched = 5000;
-  const std::deque<sim::Fact>& facts = c.run.facts();
-  const auto end =
-      facts.rbegin() + static_cast<std::ptrdiff_t>(std::min(facts.size(), kMostSearched));
-  const auto sync = std::find_if(facts.rbegin(), end, [&](const sim::Fact& fact) {
-    return fact.kind == sim::FactKind::kDurable && fact.node == node.id;
-  });
-  if (sync != end) return {sync->durable_term, sync->durable_vote, sync->durable_applied};
-  // No sync was found. If the kept facts reach back to the cluster's start (one fact per node) and
-  // no entry is durable, the disk is still empty.
-  const bool since_boot = facts.empty() || facts.front().id <= c.view.config.nodes + 1;
-  if (since_boot && node.durable.value == 0) return {};
-  return {node.term, node.vote, node.applied};
+void draw_crash_line(Column& page, const std::string& word, const std::string& text,
+                     bool danger = false) {
+  const Type& type = page.type();
+  const scene::Style style = bold(danger ? type.error : colored(type.small, type.body.color));
+  const Piece above = piece::label(tr("after a crash"), type.small);
+  // Draw the label on its own, so that its baseline matches the text's first line.
+  const Piece label = piece::as_wide_as(above, piece::label(word, style));
+  const scene::Box top = page.picture(0);
+  Column(page.surface(), {top.x, top.y}, top.w).line({label});
+  page.between({piece::blank(label)}, [&](Column& beside) { beside.text(text, type.small); });
+}
+
+void draw_crash_keeps(Column& page, const sim::NodeView& node, const analysis::AfterCrash& after) {
+  const std::string vote = scene::node_label(after.vote);
+  draw_crash_line(page, tr("keeps"),
+                  after.last >= after.first
+                      ? tr("term {1}, vote {2}, entries {3} to {4}", after.term.value, vote,
+                           after.first.value, after.last.value)
+                      : tr("term {1}, vote {2}", after.term.value, vote));
+  draw_crash_line(page, "",
+                  after.applied.value == 0
+                      ? tr("and no keys")
+                      : tr("and the keys as entry {1} left them", after.applied.value));
+  if (after.applied < node.applied)
+    draw_crash_line(page, "", tr("Later ones come back when a leader sends its commit index."));
+  if (after.survives < after.last)
+    draw_crash_line(
+        page, "",
+        tr("From index {1} on, the disk still has its older entries.", after.survives.value + 1));
+  if (after.survives > node.durable)
+    draw_crash_line(page, "",
+                    tr("Entries after {1} do not count as stored here yet.", node.durable.value));
+}
+
+void draw_crash_loses(Column& page, const sim::NodeView& node, const analysis::AfterCrash& after) {
+  const std::uint64_t first = after.survives.value + 1, last = node.last.value;
+  if (first > last) return;
+  if (after.survives < node.durable)
+    return draw_crash_line(page, tr("loses"),
+                           tr("its log from entry {1} on, which the disk has not stored", first),
+                           true);
+  draw_crash_line(
+      page, tr("may lose"),
+      first == last ? tr("entry {1}, which does not count as stored here yet", first)
+                    : tr("entries {1} to {2}, which do not count as stored here yet", first, last),
+      true);
 }
 
 void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& node) {
+  constexpr std::uint64_t kMostBytesPerFrame = 1 << 18;
   const Type& type = page.type();
   page.heading(tr("A crash now"), "fig. 2");
   if (c.run.covers().hides(lesson::Coverable::kForecast)) return draw_covered_note(page);
+  if (c.state.playing && node.disk_bytes > kMostBytesPerFrame)
+    return page.text(tr("The database is large. Pause to see what a crash keeps."), type.small);
+  const std::optional<analysis::AfterCrash> after = crash_forecast(c, node.id);
+  if (!after)
+    return page.text(
+        tr("With your own core, this is not known while the disk writes or has a fault."),
+        type.small);
+  if (after->damaged) return page.text(tr("It would find its database damaged."), type.error);
   page.line({entries_in_log(node) == 0
                  ? piece::text(tr("Its log is empty."), type.small)
-                 : drawing::log_after_crash(node, c.view.node(c.view.leader))});
+                 : drawing::log_after_crash(node, c.view.node(c.view.leader), after->survives,
+                                            after->applied)});
   page.gap(Gap::kSmall);
-  const auto say = [&](const std::string& word, const std::string& text, bool danger = false) {
-    const scene::Style style = bold(danger ? type.error : colored(type.small, type.body.color));
-    const Piece above = piece::label(tr("after a crash"), type.small);
-    // Draw the label on its own, so that its baseline matches the text's first line.
-    const Piece label = piece::as_wide_as(above, piece::label(word, style));
-    const scene::Box top = page.picture(0);
-    Column(page.surface(), {top.x, top.y}, top.w).line({label});
-    page.between({piece::blank(label)}, [&](Column& beside) { beside.text(text, type.small); });
-  };
-  const auto [term, vote, applied] = synced_state(c, node);
-  const raft::Index kept = std::min(node.durable, node.last);
-  say(tr("keeps"), kept >= node.first && kept.value > 0
-                       ? tr("term {1}, vote {2}, entries {3} to {4}", term.value,
-                            scene::node_label(vote), node.first.value, kept.value)
-                       : tr("term {1}, vote {2}", term.value, scene::node_label(vote)));
-  say("", tr("and the keys as entry {1} left them", applied.value));
-  if (applied < node.applied)
-    say("", tr("Later ones come back when a leader sends its commit index."));
-  if (node.durable < node.last) {
-    const raft::Index lost = raft::next_index(node.durable);
-    say(tr("may lose"),
-        lost == node.last ? tr("entry {1}, which does not count as stored here yet", lost.value)
-                          : tr("entries {1} to {2}, which do not count as stored here yet",
-                               lost.value, node.last.value),
-        true);
-  }
-  say(tr("rebuilds"), tr("role, leader, timer, commit index"));
+  draw_crash_keeps(page, node, *after);
+  draw_crash_loses(page, node, *after);
+  draw_crash_line(page, tr("rebuilds"), tr("role, leader, timer, commit index"));
 }
 
 // `name` is the table's name in the database.

@@ -70,8 +70,9 @@ Piece pending_epochs(const sim::NodeView& node) {
   });
 }
 
-Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader) {
-  return piece::strip(70, [&node, leader](Surface& s, const scene::Box& box) {
+Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader, raft::Index survives,
+                      raft::Index applied) {
+  return piece::strip(70, [&node, leader, survives, applied](Surface& s, const scene::Box& box) {
     constexpr float kStep = 36, kWide = 32;
     const scene::Style side{.size = 13, .color = s.t().ink2};
     const scene::Style head{.size = 13,
@@ -88,9 +89,9 @@ Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader) {
       scene::CellView cell = scene::cell_view(node, i, leader);
       scene::draw_cell(s.pen(), {x, box.y + 21, kWide, 20}, cell, 13);
       // After a restart, a node's commit index is the last index that it applied durably.
-      if (cell.state == scene::CellState::kCommitted && i > node.applied.value)
+      if (cell.state != scene::CellState::kConflict && i > applied.value)
         cell.state = scene::CellState::kDurable;
-      if (i > node.durable.value) {
+      if (i > survives.value) {
         draw_lost_cell(s, x + kWide / 2, box.y + 59);
       } else {
         scene::draw_cell(s.pen(), {x, box.y + 49, kWide, 20}, cell, 13);

@@ -65,7 +65,8 @@ Piece torn_pieces(const sim::NodeView& node);
 // One bar for each epoch (the writes between two syncs) that is not durable yet, oldest first.
 Piece pending_epochs(const sim::NodeView& node);
 // The last entries as they are, and as a crash would leave them. REQUIRES: the log has entries.
-Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader);
+Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader, raft::Index survives,
+                      raft::Index applied);
 // A dashed outline around rows that a crash could lose.
 void draw_at_risk(Surface& s, const scene::Box& rows);
 
