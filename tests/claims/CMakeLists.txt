@@ -10,3 +10,6 @@ raftarium_test(claims_tests
 add_subdirectory(why)
 add_subdirectory(story)
 add_subdirectory(for_class)
+if(TARGET ui)
+  add_subdirectory(labels)
+endif()

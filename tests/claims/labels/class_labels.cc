@@ -1,0 +1,259 @@
+#include <algorithm>
+#include <string>
+
+#include "app/pictures/class_picture/description.h"
+#include "app/presenting/for_class/free_play.h"
+#include "app/presenting/for_class/step_picture.h"
+#include "tests/claims/labels/labels.h"
+
+namespace claims {
+namespace {
+
+// Tests the message as it arrives or is dropped. A copy that the network made was never sent.
+bool token_is(const Glance& g, const std::function<bool(const Fact&)>& fits) {
+  const auto is_about_it = [&g](const Fact& fact) {
+    return fact.message == g.about.message && !fact.message_type.empty();
+  };
+  const Fact* known = g.record.last(0, g.now, is_about_it);
+  if (known != nullptr) return fits(*known);
+  const std::optional<Fact> end = Trial(g.cluster).play_until(is_about_it);
+  return end && fits(*end);
+}
+
+bool token_has_type(const Glance& g, std::string_view type) {
+  return token_is(g, [type](const Fact& fact) { return fact.message_type == type; });
+}
+
+bool token_says(const Glance& g, const std::function<bool(const raft::Message&)>& fits) {
+  return token_is(g, [&](const Fact& fact) { return fact.content && fits(*fact.content); });
+}
+
+bool token_carries(const Glance& g, std::uint64_t first, std::uint64_t last) {
+  return token_says(g, [=](const raft::Message& m) {
+    return !m.entries.empty() && m.entries.front()->index.value == first &&
+           m.entries.back()->index.value == last;
+  });
+}
+
+bool token_is_from(const Glance& g, NodeId sender) {
+  return token_is(g, [sender](const Fact& fact) { return fact.from.node == sender; });
+}
+
+bool token_is_lost(const Glance& g) {
+  return g.message_fact(FactKind::kDrop, g.now) != nullptr ||
+         trial::arrives(g.cluster, g.about.message) == false;
+}
+
+void add_token_labels(LabelBook& book) {
+  book.claim("token", "message is lost", [](const Said&, Glance& g) { return token_is_lost(g); });
+  book.claim("token", "answer is lost", [](const Said&, Glance& g) {
+    return token_is_lost(g) &&
+           token_says(g, [](const raft::Message& m) { return raft::is_reply(m.type); });
+  });
+  book.claim("token", "a message from @ is lost", [](const Said& s, Glance& g) {
+    return token_is_lost(g) && token_is_from(g, s.node(1));
+  });
+  book.claim("token", "@: *", [&book](const Said& s, Glance& g) {
+    return token_is_from(g, s.node(1)) && book.check("token", s.text(2), g);
+  });
+  book.claim("token", "held", [](const Said&, Glance& g) {
+    return !trial::arrives(g.cluster, g.about.message).has_value();
+  });
+  book.claim("token", "vote?", [](const Said&, Glance& g) { return token_has_type(g, "vote"); });
+  book.claim("token", "pre-vote?",
+             [](const Said&, Glance& g) { return token_has_type(g, "pre-vote"); });
+  book.claim("token", "take over",
+             [](const Said&, Glance& g) { return token_has_type(g, "timeout-now"); });
+  book.claim("token", "heartbeat",
+             [](const Said&, Glance& g) { return token_has_type(g, "heartbeat"); });
+  book.claim("token", "yes", [](const Said&, Glance& g) {
+    return token_says(g,
+                      [](const raft::Message& m) { return raft::is_reply(m.type) && !m.reject; });
+  });
+  book.claim("token", "no", [](const Said&, Glance& g) {
+    return token_says(g, [](const raft::Message& m) { return m.reject; });
+  });
+  book.claim("token", "commit #", [](const Said& s, Glance& g) {
+    return token_says(g, [&](const raft::Message& m) { return m.commit.value == s.number(1); });
+  });
+  book.claim("token", "has #", [](const Said& s, Glance& g) {
+    return token_says(
+        g, [&](const raft::Message& m) { return !m.reject && m.index.value == s.number(1); });
+  });
+  book.claim("token", "entry #",
+             [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(1)); });
+  book.claim("token", "entries #–#",
+             [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(2)); });
+  book.claim("token", "snapshot",
+             [](const Said&, Glance& g) { return token_has_type(g, "snapshot"); });
+  book.claim("token", "snapshot 1–#", [](const Said& s, Glance& g) {
+    return token_has_type(g, "snapshot") && s.number(1) <= g.highest_commit();
+  });
+}
+
+// The following sentences are about this node.
+const NodeState& spoken_node(const Said& s, Glance& g) {
+  g.about.node = s.node(1);
+  return g.own();
+}
+
+bool are_spoken_entries(LabelBook& book, Glance& g, EntryName first, std::uint64_t last,
+                        const std::string& state) {
+  for (g.about.entry = first; g.about.entry.index <= last; ++g.about.entry.index) {
+    if (!g.record.holds(g.about.node, g.about.entry, g.now)) return false;
+    book.check("spoken entry", state, g);
+  }
+  return true;
+}
+
+void add_spoken_nodes(LabelBook& book) {
+  book.claim("spoken", "@ is down.", [](const Said& s, Glance& g) {
+    return spoken_node(s, g).state == sim::NodeState::kDown;
+  });
+  book.claim("spoken", "@ has halted.", [](const Said& s, Glance& g) {
+    return spoken_node(s, g).state == sim::NodeState::kHalted;
+  });
+  book.claim("spoken", "@ leads term #.", [](const Said& s, Glance& g) {
+    return spoken_node(s, g).leads() && g.own().term == s.number(2);
+  });
+  book.claim("spoken", "@ is a candidate for term #.", [](const Said& s, Glance& g) {
+    return spoken_node(s, g).role == sim::RoleName::kCandidate && g.own().term == s.number(2);
+  });
+  book.claim("spoken", "@ asks for pre-votes in term #.", [](const Said& s, Glance& g) {
+    return spoken_node(s, g).role == sim::RoleName::kPreCandidate && g.own().term == s.number(2);
+  });
+  book.claim("spoken", "@ is in term #.",
+             [](const Said& s, Glance& g) { return spoken_node(s, g).term == s.number(2); });
+  book.claim("spoken", "Commit index #, applied #.", [](const Said& s, Glance& g) {
+    return g.own().commit == s.number(1) && g.own().applied == s.number(2);
+  });
+  book.claim("spoken", "Its log is empty.",
+             [](const Said&, Glance& g) { return g.own().last == 0; });
+  book.claim("spoken", "A snapshot stands for the entries 1 to #.",
+             [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
+  book.claim("spoken", "Entries # to # of term #: *.", [&book](const Said& s, Glance& g) {
+    return are_spoken_entries(book, g, {s.number(1), s.number(3)}, s.number(2), s.text(4));
+  });
+  book.claim("spoken", "Entry # of term #: *.", [&book](const Said& s, Glance& g) {
+    return are_spoken_entries(book, g, {s.number(1), s.number(2)}, s.number(1), s.text(3));
+  });
+  book.claim("spoken", "Entry # of term #, *: *.", [&book](const Said& s, Glance& g) {
+    return are_spoken_entries(book, g, {s.number(1), s.number(2)}, s.number(1), s.text(4));
+  });
+  book.claim("spoken entry", "committed", [](const Said&, Glance& g) {
+    return g.record.commit(g.about.entry, g.now).has_value();
+  });
+  book.claim("spoken entry", "stored", [](const Said&, Glance& g) {
+    return g.kept(g.about.node).last >= g.about.entry.index;
+  });
+  book.claim("spoken entry", "not on disk",
+             [](const Said&, Glance& g) { return g.own().durable < g.about.entry.index; });
+  book.claim("spoken entry", "will be lost", [](const Said&, Glance& g) {
+    return g.is_broken() || g.loses(g.about.node).contains(g.about.entry.index);
+  });
+}
+
+bool link_is_cut(const Glance& g, NodeId one, NodeId other) {
+  const std::vector<sim::LinkView> links = g.cluster.view().links;
+  return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+    return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
+  });
+}
+
+bool nothing_leaves_part(const Said& s, Glance& g) {
+  const std::vector<NodeId>& part = g.about.island = s.nodes(1);
+  Trial copy(g.cluster);
+  copy.give(sim::Campaign{part.front()});
+  return !copy.play_until(
+      [&](const Fact& fact) {
+        return fact.kind == FactKind::kReceive && fact.content &&
+               lists(part, fact.from.node) != lists(part, fact.to.node);
+      },
+      sim::ticks(2));
+}
+
+bool has_spoken_ends(const Glance& g, NodeId from, NodeId to) {
+  return token_is(g,
+                  [=](const Fact& fact) { return fact.from.node == from && fact.to.node == to; });
+}
+
+void add_spoken_network(LabelBook& book) {
+  book.claim("spoken", "One part: *.", nothing_leaves_part);
+  book.claim("spoken", "It has a majority.",
+             [](const Said&, Glance& g) { return g.can_act_undelayed(g.about.island); });
+  book.claim("spoken", "It has no majority.",
+             [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
+  book.claim("spoken", "A link between @ and @ is cut.",
+             [](const Said& s, Glance& g) { return link_is_cut(g, s.node(1), s.node(2)); });
+  book.claim("spoken", "From @ to @: *.", [&book](const Said& s, Glance& g) {
+    return has_spoken_ends(g, s.node(1), s.node(2)) && book.check("token", s.text(3), g);
+  });
+  book.claim("spoken", "Held on its way from @ to @: “*”.", [&book](const Said& s, Glance& g) {
+    return has_spoken_ends(g, s.node(1), s.node(2)) && book.check("token", "held", g);
+  });
+  book.claim("spoken", "On its way from @ to @: “*”.", [&book](const Said& s, Glance& g) {
+    return has_spoken_ends(g, s.node(1), s.node(2)) &&
+           g.message_fact(FactKind::kReceive, g.now) == nullptr &&
+           g.message_fact(FactKind::kDrop, g.now) == nullptr && book.check("token", s.text(3), g);
+  });
+  // tests/claims/for_class checks the marks and counts. Timers have no claim.
+  book.states_nothing("spoken", {"It is marked: *.", "*: # of #.", "A majority is #.",
+                                 "The network is cut into # parts.", "Its timer is at # percent."});
+}
+
+void read_tokens(LabelBook& book, Glance& g, const scene::DisplayList& list,
+                 const class_picture::Marks& marks) {
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind != scene::ShapeKind::kText || shape.style.face == scene::Face::kMono) continue;
+    const class_picture::Mark* token =
+        class_picture::mark_at(marks, class_picture::MarkKind::kMessage,
+                               {shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3});
+    if (token == nullptr || token->round) continue;
+    g.about = {.message = token->number};
+    book.check("token", std::string(list.text_of(shape)), g);
+  }
+}
+
+// The sentences name no message, so each message is described alone.
+void read_spoken(LabelBook& book, Glance& g, class_picture::Content content) {
+  constexpr std::size_t kMostMessages = 6;
+  const std::vector<class_picture::Message> messages = std::exchange(content.messages, {});
+  content.warning = {};
+  content.clients.clear();
+  for (const std::string& line : description_of(content, class_picture::Form::kFreePlay))
+    book.check_sentences("spoken", line, g);
+  content.counts.clear();
+  std::size_t read = 0;
+  for (const class_picture::Message& message : messages) {
+    if (message.kind == class_picture::MessageKind::kDot || ++read > kMostMessages) continue;
+    content.messages = {message};
+    g.about = {.message = message.id};
+    book.check("spoken", description_of(content, class_picture::Form::kRing).back(), g);
+  }
+}
+
+}  // namespace
+
+void add_class_labels(LabelBook& book) {
+  add_token_labels(book);
+  add_spoken_nodes(book);
+  add_spoken_network(book);
+}
+
+void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stage) {
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  const scene::Pen pen{list, scene::light_theme()};
+  const scene::Box box{0, 0, 1920, 1080};
+  presenting::FreePlay play;
+  play.show(stage, {});
+  read_tokens(book, g, list, play.draw(pen, class_picture::slide_frame(box)));
+  read_spoken(book, g, play.content());
+  list.clear();
+  read_tokens(
+      book, g, list,
+      presenting::draw_step_picture(
+          pen, box, presenting::step_content(stage, {}, presenting::message_of_step(stage))));
+}
+
+}  // namespace claims

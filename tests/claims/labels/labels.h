@@ -1,0 +1,37 @@
+// For each part of the screen, one function adds its claims, and one reads its labels at a moment.
+#pragma once
+
+#include "tests/claims/labels/label_book.h"
+
+namespace presenting {
+class Stage;
+}
+namespace ui {
+class Harness;
+}
+
+namespace claims {
+
+// The class picture as it is drawn, and as it is read aloud.
+void add_class_labels(LabelBook& book);
+void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+
+// The notes beside the logs, the tooltips of entries, and a page's sentences about an entry.
+void add_log_labels(LabelBook& book);
+void read_log_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+
+// The ring with its islands, the tape, and a page's sentences about the cluster.
+void add_stage_labels(LabelBook& book);
+void read_stage_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+void read_tape_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+
+// Step's account of the latest event, and the link that the stage marks for an answer.
+void add_step_labels(LabelBook& book);
+void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
+                      const presenting::Stage& stage);
+
+// The header, the panes, the tooltips and the text for screen readers, from the window's frames.
+void add_window_labels(LabelBook& book);
+void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window);
+
+}  // namespace claims
