@@ -5,6 +5,7 @@
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/presenting/caption.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
@@ -38,7 +39,7 @@ std::string summary_of(const sim::ClusterView& view) {
   const std::string leader =
       view.leader == raft::kNoNode ? "no leader" : "leader " + scene::leader_words(view).english();
   return "term " + std::to_string(view.term.value) + " · " + leader + " · commit " +
-         std::to_string(view.commit.value);
+         std::to_string(analysis::committed_index(view).value);
 }
 
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at) {

@@ -6,6 +6,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/checks/history.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/session/disk_images.h"
@@ -30,7 +31,7 @@ void print_summary(session::Session& session) {
   text +=
       view.leader == raft::kNoNode ? "no leader" : "leader n" + std::to_string(view.leader.value);
   text += ", term " + std::to_string(view.led_term().value) + ", commit " +
-          std::to_string(view.commit.value);
+          std::to_string(analysis::committed_index(view).value);
   print_line("");
   print_line(text);
 }

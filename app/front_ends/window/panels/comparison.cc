@@ -9,6 +9,7 @@
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/entries.h"
 
 namespace ui {
 namespace {
@@ -29,8 +30,9 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   s.list().rect({box.x + 16, box.y + 11, 24, 24}, 5, {.stroke = t.ink, .width = 1.5f * t.line});
   s.list().text(box.x + 28, box.y + 28, side.letter,
                 {.size = 14, .color = t.ink, .weight = 600, .anchor = scene::Anchor::kMiddle});
-  const std::string facts = tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
-                               scene::node_label(side.view.leader), side.view.commit.value);
+  const std::string facts =
+      tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
+         scene::node_label(side.view.leader), analysis::committed_index(side.view).value);
   const scene::Style small{.size = 13, .color = t.ink2, .anchor = scene::Anchor::kEnd};
   const float w = s.list().width(facts, small);
   const bool fits = box.w - w > 170;

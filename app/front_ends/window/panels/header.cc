@@ -6,6 +6,7 @@
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/analysis/entries.h"
 
 namespace ui {
 namespace {
@@ -37,15 +38,15 @@ std::vector<Headline> status_of(const PanelContext& c) {
   // Leaders of older terms that have not yet heard of the new one.
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty()) facts.push_back({tr("also claims"), also});
+  const std::uint64_t commit = analysis::committed_index(c.view).value;
   const bool commit_told =
-      std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
-                  [](const sim::NodeView& node) { return !node.unknown.commit; });
+      commit > 0 || std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
+                                [](const sim::NodeView& node) { return !node.unknown.commit; });
   const bool covered =
       std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                   [](const sim::NodeView& node) { return node.unknown.commit.is_covered(); });
-  facts.push_back(
-      {tr("commit"), scene::figure_text(c.view.commit.value, covered ? sim::Untold::covered()
-                                                                     : sim::Untold(!commit_told))});
+  facts.push_back({tr("commit"), scene::figure_text(commit, covered ? sim::Untold::covered()
+                                                                    : sim::Untold(!commit_told))});
   return facts;
 }
 
