@@ -35,6 +35,9 @@ std::string of_node(const sim::NodeView& node) {
               scene::figure_text(node.commit.value, node.unknown.commit));
   const std::string term = std::to_string(node.term.value), last = std::to_string(node.last.value),
                     commit = std::to_string(node.commit.value);
+  if (node.state == sim::NodeState::kPaused)
+    return tr("{1} is paused in term {2}: log up to {3}, committed up to {4}.", name, term, last,
+              commit);
   if (node.role == sim::RoleName::kLeader)
     return tr("{1} leads term {2}: log up to {3}, committed up to {4}.", name, term, last, commit);
   if (node.leader != raft::kNoNode)

@@ -4,9 +4,9 @@
 
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/tokens.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
-#include "raft/quorum.h"
 
 namespace class_picture {
 namespace {
@@ -172,7 +172,7 @@ std::vector<std::string> description_of(const Content& content, Form form) {
   for (const Count& count : content.counts) {
     lines.push_back(tr("{1}: {2} of {3}.", count.what.capitalised().text(), count.have, count.of));
     if (count.shows_majority)
-      append(lines.back(), tr("A majority is {1}.", raft::majority_of(count.of)));
+      append(lines.back(), tr("A majority is {1}.", analysis::majority_of(count.of)));
   }
   std::erase(lines, "");
   return lines;

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/support/words/tr.h"
-#include "raft/quorum.h"
 
 namespace class_picture {
 namespace {
@@ -29,7 +29,7 @@ void draw_seats(const Brush& brush, Point left, float r, const Count& count) {
     draw_tick(brush, at, 0.48F * r, c.on_ink);
   }
   if (!count.shows_majority) return;
-  const auto needed = static_cast<std::size_t>(raft::majority_of(count.of));
+  const std::size_t needed = analysis::majority_of(count.of);
   const float from = left.x + 2, to = left.x + seats_width({.of = needed}, r) - 2;
   const float top = left.y + r + 6, low = top + 7;
   brush.line({{from, top}, {from, low}, {to, low}, {to, top}}, {c.second_ink, 2.5F});

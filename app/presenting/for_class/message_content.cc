@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace presenting {
 namespace {
@@ -96,14 +97,15 @@ bool is_pointed(const Subject& subject, raft::NodeId from, raft::NodeId to) {
   return std::count(links.begin(), links.end(), std::pair(from, to)) > 0;
 }
 
-void set_place(const sim::MessageView& flying, sim::Instant now, const Subject& subject,
-               Message& out) {
+void set_place(const sim::MessageView& flying, analysis::Course course, sim::Instant now,
+               const Subject& subject, Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
   out.share = flying.due ? scene::message_share(flying, now) : kWhereHeld;
   if (flying.due && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
-  if (flying.fate == sim::Fate::kLostOnWay) out.share = std::min(out.share, 0.5F);
-  if (!flying.due && (subject.is_free_play() || subject.held)) out.passage = Passage::kHeld;
+  if (course == analysis::Course::kLostOnWay) out.share = std::min(out.share, 0.5F);
+  if (course == analysis::Course::kHeld && (subject.is_free_play() || subject.held))
+    out.passage = Passage::kHeld;
   if (!flying.due || subject.ticks_per_second <= 0) return;
   const double ticks = static_cast<double>((*flying.due - flying.sent).millis) / 1000;
   if (ticks / subject.ticks_per_second < kWordSeconds) out.kind = MessageKind::kDot;
@@ -112,7 +114,8 @@ void set_place(const sim::MessageView& flying, sim::Instant now, const Subject& 
 
 void add_flying(const sim::ClusterView& view, const Subject& subject, std::vector<Message>& all) {
   for (const sim::MessageView& flying : view.messages) {
-    if (flying.unwritten || view.node(flying.from.node) == nullptr ||
+    const analysis::Course course = analysis::course_of(view, flying);
+    if (course == analysis::Course::kUnsent || view.node(flying.from.node) == nullptr ||
         view.node(flying.to.node) == nullptr)
       continue;
     const bool pointed = is_pointed(subject, flying.from.node, flying.to.node);
@@ -132,7 +135,7 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
       if (!beats) continue;
       message.kind = MessageKind::kDot;
     }
-    set_place(flying, view.position.at, subject, message);
+    set_place(flying, course, view.position.at, subject, message);
     all.push_back(std::move(message));
     if (all.size() == kMostMessages) return;
   }

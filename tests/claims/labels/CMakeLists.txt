@@ -1,5 +1,6 @@
 raftarium_test(label_claims_tests
   class_labels.cc
+  examples_test.cc
   glance.cc
   label_book.cc
   labels_test.cc

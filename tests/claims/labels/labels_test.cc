@@ -51,6 +51,13 @@ std::string false_labels(LabelBook& book, const Run& run, const Record& record,
   return found;
 }
 
+sim::Position position_of_event(const Record& record, Event event) {
+  sim::Position position;
+  position.events = event;
+  position.at = record.time_of(event);
+  return position;
+}
+
 // Some moments of the plots, and some at which a role, a log or a commit index has just changed.
 LabelMoments label_moments(const UntidyRun& run, const Record& record, std::uint64_t seed) {
   raft::Rng rng(seed, 0);
@@ -70,10 +77,29 @@ LabelMoments label_moments(const UntidyRun& run, const Record& record, std::uint
     if (events.empty()) continue;
     Event event = events[rng.below(events.size())];
     if (rng.chance(1, 2)) event = std::min(record.end(), event - 1 + rng.below(8));
-    moments[event].events = event;
-    moments[event].at = record.time_of(event);
+    moments[event] = position_of_event(record, event);
   }
   return moments;
+}
+
+// Untidy runs seldom get here. Every event after the election is read.
+TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
+  LabelBook book;
+  add_all_labels(book);
+  const std::string start =
+      "nodes 3\nset election-tick 100\nnetwork perfect\ncampaign n1\nuntil converged\ntick 1\n";
+  const Event started = Record(run_of_text(start).recording).end();
+  for (const char* rest : {"set sync-latency 0.6\nput x 1\nuntil commit n1 = 2\ncrash n1\ntick 1\n",
+                           "partition {n1}\nput x 1 via n1\nput y 1 via n1\ncampaign n2\ntick "
+                           "4\nset n1 sync-latency 1\nheal\ntick 5\n",
+                           "change +n4\ntick 4\n"}) {
+    const claims::Run run = run_of_text(start + rest);
+    const Record record(run.recording);
+    LabelMoments moments;
+    for (Event event = started; event < record.end(); ++event)
+      moments[event] = position_of_event(record, event);
+    EXPECT_EQ(false_labels(book, run, record, moments), "") << run.scenario;
+  }
 }
 
 TEST(LabelClaims, HoldInUntidyRuns) {

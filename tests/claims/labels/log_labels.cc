@@ -121,11 +121,11 @@ void add_tooltip_labels(LabelBook& book) {
   book.claim("tooltip", "Committed and applied to its key-value store", [](const Said&, Glance& g) {
     return g.record.commit(g.about.entry, g.now) && g.own().applied >= g.about.entry.index;
   });
-  book.claim("tooltip", "This log contradicts a committed entry, so this entry will be removed",
+  book.claim("tooltip", "This log contradicts a committed entry, so this entry will be overwritten",
              [](const Said&, Glance& g) {
                return g.is_broken() || g.loses(g.about.node).contains(g.about.entry.index);
              });
-  book.claim("tooltip", "This log contradicts the leader's, so this entry may be removed",
+  book.claim("tooltip", "This log contradicts the leader's, so this entry may be overwritten",
              [](const Said&, Glance& g) { return leader_lacks(g, g.about.entry.index); });
   book.states_nothing(
       "tooltip", {"", "Click to see each of them", "Entries # to #, for which there is no room"});

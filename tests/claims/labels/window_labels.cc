@@ -131,6 +131,11 @@ void add_pane_labels(LabelBook& book) {
   book.claim("pane", "entry # is of an older term: not counted", [](const Said& s, Glance& g) {
     return g.own_entry(s.number(1)).term < g.own().term && g.own().commit < s.number(1);
   });
+  book.claim("pane", "commit # was known before it led", [](const Said& s, Glance& g) {
+    const auto elected =
+        g.record.since(g.about.node, g.now, [](const NodeState& node) { return node.leads(); });
+    return elected && g.record.node(g.about.node, *elected).commit == s.number(1);
+  });
   book.claim("pane", "commit # was reached earlier, and stays",
              [](const Said& s, Glance& g) { return g.own().commit == s.number(1); });
   book.claim("pane", "joint: a majority of the old voters, too",

@@ -59,8 +59,9 @@ std::string safety_of(const scene::CellView& cell) {
     case scene::CellState::kApplied:
       return tr("Committed and applied to its key-value store");
     case scene::CellState::kConflict:
-      return cell.doomed ? tr("Another entry is committed here: this one will be overwritten")
-                         : tr("The leader holds another entry here: this one may be overwritten");
+      return cell.doomed
+                 ? tr("This log contradicts a committed entry, so this entry will be overwritten")
+                 : tr("This log contradicts the leader's, so this entry may be overwritten");
     case scene::CellState::kMissing:
     case scene::CellState::kCompacted:
       break;

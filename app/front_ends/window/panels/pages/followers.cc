@@ -5,6 +5,8 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/majority.h"
 
 namespace ui {
 namespace {
@@ -62,7 +64,7 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
     const std::string follower = scene::node_label(row.node);
     page.surface().tip(
         "inspector.progress." + follower, *box++,
-        {tr("Match {1}: what {2} knows that {3} holds", row.progress.match.value,
+        {tr("Match {1}: what {3} has acknowledged to {2}", row.progress.match.value,
             scene::node_label(node.id), follower),
          tr("Match is certain, next is a guess. Answered: ticks since its last answer"), "§5.3"});
   }
@@ -101,8 +103,15 @@ std::string commit_rule(const sim::NodeView& leader, const std::vector<VoterInde
                                        tr_later("commit = fifth largest of what {1} hold")};
   const raft::Index index = held[middle].index;
   if (!leader.config.outgoing.empty()) return tr("joint: a majority of the old voters, too");
-  if (index > leader.commit) return tr("entry {1} is of an older term: not counted", index.value);
-  if (index < leader.commit) return tr("commit {1} was known before it led", leader.commit.value);
+  const bool older = analysis::term_in_log(leader, std::max(index, leader.commit)) < leader.term;
+  if (index > leader.commit) {
+    return older ? tr("entry {1} is of an older term: not counted", index.value)
+                 : tr("a majority holds entry {1}, but it is not committed", index.value);
+  }
+  if (index < leader.commit) {
+    return older ? tr("commit {1} was known before it led", leader.commit.value)
+                 : tr("commit {1} was reached earlier, and stays", leader.commit.value);
+  }
   if (held.size() == 1) return tr("commit = what it holds itself");
   return tr(kOrdinals[std::min(middle, std::size(kOrdinals) - 1)], held.size());
 }
@@ -116,7 +125,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   if (node.unknown.commit.is_covered() || node.unknown.majority ||
       held.size() != node.config.voters.size())
     return draw_covered_note(page);
-  const std::size_t middle = held.size() / 2;
+  const std::size_t middle = analysis::majority_of(held.size()) - 1;
   const bool counted = held[middle].index == node.commit || !node.config.outgoing.empty();
   Pieces voters;
   for (const VoterIndex& voter : held) {
