@@ -4,6 +4,7 @@ raftarium_library(explain
   causes.cc
   checks.cc
   compare.cc
+  crash_forecast.cc
   entry_words.cc
   event_log.cc
   first_start.cc

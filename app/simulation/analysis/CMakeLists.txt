@@ -1,6 +1,7 @@
 raftarium_library(analysis
   changes.cc
   clients.cc
+  crash.cc
   derived.cc
   elections.cc
   entries.cc

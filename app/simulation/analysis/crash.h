@@ -1,29 +1,27 @@
-// What a node's disk would hold if the node lost power now.
+// What a crash leaves of a node. explain/crash_forecast.h tries the crash.
 #pragma once
 
 #include <deque>
-#include <optional>
 
-#include "app/simulation/cluster/cluster.h"
+#include "app/simulation/cluster/view.h"
 
 namespace analysis {
 
 struct AfterCrash {
-  bool damaged = false;  // the database could not be read in full; the other fields are then unset
+  bool damaged = false;  // the database cannot be read in full; the other fields are then unset
   raft::Term term{};
   raft::NodeId vote{};
   raft::Index first{1}, last{};  // the range of the log
   raft::Index applied{};         // the keys are as this entry has left them
-  // The entries that the node has now survive up to here. Later ones on the disk are older entries,
-  // which the node has replaced only in its memory.
+  // The node's entries survive up to here. Later ones on the disk are older entries, which the node
+  // has replaced only in its memory.
   raft::Index survives{};
 };
 
-// Crashes the node in a copy of the cluster, so the result is exactly that of `crash`. The cost
-// grows with the database. A copy shares an own core's process, and must not end it. So with an own
-// core, the result is not known (nullopt) while the disk writes or is faulty.
-// `facts` are the run's latest. REQUIRES: the node is up or paused.
-std::optional<AfterCrash> after_crash(const sim::Cluster& cluster,
-                                      const std::deque<sim::Fact>& facts, raft::NodeId id);
+// Compares a running node with what its disk holds once it is down.
+AfterCrash after_crash(const sim::NodeView& running, const sim::NodeView& down);
+
+// True if the disk is known to hold all that was written to it. `facts` are the run's latest.
+bool is_disk_at_rest(const sim::NodeView& node, const std::deque<sim::Fact>& facts);
 
 }  // namespace analysis

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/explaining/explain/crash_forecast.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/quick_offers.h"
-#include "app/simulation/analysis/crash.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
 
@@ -137,7 +137,7 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
 }
 
 // The page asks in every frame. A moment belongs to one cluster, so windows can share the answer.
-std::optional<analysis::AfterCrash> crash_forecast(const PanelContext& c, raft::NodeId node) {
+std::optional<analysis::AfterCrash> remembered_crash(const PanelContext& c, raft::NodeId node) {
   static struct {
     sim::Cluster::Moment at;
     raft::NodeId node;
@@ -145,7 +145,7 @@ std::optional<analysis::AfterCrash> crash_forecast(const PanelContext& c, raft::
   } latest;
   const sim::Cluster& cluster = c.run.session()->cluster();
   if (latest.at != cluster.moment() || latest.node != node)
-    latest = {cluster.moment(), node, analysis::after_crash(cluster, c.run.facts(), node)};
+    latest = {cluster.moment(), node, explain::crash_forecast(cluster, c.run.facts(), node)};
   return latest.after;
 }
 
@@ -204,7 +204,7 @@ void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& no
   if (c.run.covers().hides(lesson::Coverable::kForecast)) return draw_covered_note(page);
   if (c.state.playing && node.disk_bytes > kMostBytesPerFrame)
     return page.text(tr("The database is large. Pause to see what a crash keeps."), type.small);
-  const std::optional<analysis::AfterCrash> after = crash_forecast(c, node.id);
+  const std::optional<analysis::AfterCrash> after = remembered_crash(c, node.id);
   if (!after)
     return page.text(
         tr("With your own core, this is not known while the disk writes or has a fault."),
