@@ -244,7 +244,7 @@ TEST(SimpleLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
        {"|no-op|", "|x=1|", "|x=mine|", "|x=new|", "|committed: stays for ever|",
         "|on this disk, not known to be committed|"})
     EXPECT_NE(cut.find(words), std::string::npos) << words << " in " << cut;
-  EXPECT_EQ(cut.find("a crash takes it"), std::string::npos);
+  EXPECT_EQ(cut.find("a crash may take it"), std::string::npos);
   EXPECT_EQ(cut.find("replaced by"), std::string::npos);
 
   session = session_after(std::string(kCut) + std::string(kHealed));

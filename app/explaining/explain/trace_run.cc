@@ -89,6 +89,8 @@ struct TraceRun::State {
   std::vector<check::Difference> differences;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<Checkpoint> checkpoints;
+  // The highest commit index so far, by the number of lines after which it has risen.
+  std::map<std::size_t, raft::Index> commits{{0, {}}};
   bool reports_crashes = false;                   // a tester or a simulator has written the trace
   bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
   std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
@@ -313,6 +315,8 @@ void TraceRun::State::apply(std::size_t place) {
     node.last_line = place + 1;
     if (is_alarm(node, record)) node.last_alarm = place + 1;
     node.take(record);
+    if (node.commit && *node.commit > commits.rbegin()->second.value)
+      commits[place + 1] = {*node.commit};
     if (node.commit && !node.log.empty()) {
       committed.learn(node.log, {node.log.first()}, {std::min(*node.commit, node.log.last())});
     }
@@ -378,6 +382,10 @@ void TraceRun::State::build_view() {
                                                  : before->term < made.term);
     if (newer) out.leader = id;
   }
+  // `committed` remembers a commit only if the trace reports its entry.
+  if (const raft::Index highest = std::prev(commits.upper_bound(done))->second;
+      highest > committed.last())
+    out.commit = highest;
   if (const auto later = cuts.lower_bound(done); later != cuts.begin()) {
     for (const auto& [from, to] : *std::prev(later)->second) {
       if (from == to || !nodes.contains(from) || !nodes.contains(to)) continue;

@@ -5,7 +5,9 @@
 #include <cmath>
 
 #include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 
@@ -164,12 +166,23 @@ void draw_islands(const RingContext& c) {
 
 namespace {
 
-std::string ruler_words(const sim::ClusterView& view, const Island& island, bool majority) {
+using analysis::IslandVerdict;
+
+std::string island_title(IslandVerdict verdict, NodeId centre) {
+  if (verdict == IslandVerdict::kNotKnown) return tr("A majority?");
+  if (verdict == IslandVerdict::kNotForCentre) return tr("No majority for {1}", node_label(centre));
+  return tr(verdict == IslandVerdict::kMajority ? "Majority" : "No majority");
+}
+
+std::string ruler_words(const sim::ClusterView& view, const Island& island, IslandVerdict verdict) {
   const sim::NodeView* leader = analysis::leader_among(view, island.nodes);
-  if (leader == nullptr) return tr(majority ? "nobody leads yet" : "nobody can be elected");
+  if (leader == nullptr)
+    return tr(verdict == IslandVerdict::kNoMajority ? "nobody can be elected" : "nobody leads yet");
   const std::string name = node_label(leader->id);
-  return majority ? tr("{1} leads term {2}", name, term_text(leader->term))
-                  : tr("{1} still leads term {2}", name, term_text(leader->term));
+  if (leader->unknown.running) return tr("{1}: {2}", name, role_label(*leader));
+  return verdict == IslandVerdict::kMajority
+             ? tr("{1} leads term {2}", name, term_text(leader->term))
+             : tr("{1} still leads term {2}", name, term_text(leader->term));
 }
 
 // Draws the voters that count for this island, then a dividing line, then the other voters.
@@ -211,7 +224,8 @@ void draw_island_words(const RingContext& c) {
     if (strength.tally.outgoing.of > 0)
       count = tr("{1} and {2}", count,
                  tr("{1} out of {2}", strength.tally.outgoing.have, strength.tally.outgoing.of));
-    const std::string title = tr(strength.tally.is_majority() ? "Majority" : "No majority");
+    const IslandVerdict verdict = analysis::verdict_of(c.view, island.nodes, strength);
+    const std::string title = island_title(verdict, strength.centre);
     Point at = island.words;
     if (covers_majority(c.view)) {
       // The lesson asks which island has a majority, so do not show the answer.
@@ -228,7 +242,7 @@ void draw_island_words(const RingContext& c) {
       // With little room, only the island with a majority says so.
       const float room = c.input.stage.w / static_cast<float>(c.layout.islands.size());
       if (c.list.width(words, style) + 8 > room)
-        words = strength.tally.is_majority() ? title : count;
+        words = verdict == IslandVerdict::kNoMajority ? count : title;
       const float half = c.list.width(words, style) / 2 + 4;
       const Box& stage = c.input.stage;
       at.x = std::max(std::min(at.x, stage.right() - half), stage.x + half);
@@ -240,8 +254,7 @@ void draw_island_words(const RingContext& c) {
     const float room = island.anchor == Anchor::kEnd ? at.x - c.input.stage.x - 12
                                                      : c.input.stage.right() - at.x - 12;
     const Style line{.size = 14, .color = c.t.ink2, .anchor = island.anchor};
-    c.list.text_within(at.x, at.y + 26, ruler_words(c.view, island, strength.tally.is_majority()),
-                       room, line);
+    c.list.text_within(at.x, at.y + 26, ruler_words(c.view, island, verdict), room, line);
     float y = at.y + 26;
     if (!strength.tally.is_majority() && analysis::leader_among(c.view, island.nodes) != nullptr)
       c.list.text(at.x, y += 20, tr("and can commit nothing"), line);

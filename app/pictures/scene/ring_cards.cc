@@ -5,6 +5,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/majority.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
@@ -138,7 +139,7 @@ void draw_simple_card(const RingContext& c, const sim::NodeView& node) {
   const float room = left ? x - c.input.stage.x - 8 : c.input.stage.right() - x - 8;
   const Anchor anchor = left ? Anchor::kEnd : Anchor::kStart;
   std::string title = role_label(node) + change_label(c, node.id), second;
-  const bool leads = node.role == RoleName::kLeader && node.state == NodeState::kUp;
+  const bool leads = node.role == RoleName::kLeader && analysis::is_known_to_run(node);
   if (leads) {
     const bool termless = node.unknown.term && !node.unknown.term.is_covered();
     title = termless ? tr("leader, term unknown") : tr("leader of term {1}", node.term.value);

@@ -156,7 +156,8 @@ std::vector<SimplePiece> pieces_of(const sim::NodeView& node, const sim::NodeVie
     }
     while (other - same > 1) {
       const std::uint64_t mid = same + (other - same) / 2;
-      (term_at(node, mid) == cell.term ? same : other) = mid;
+      const CellView next = cell_view(node, mid, leader);
+      (next.term == cell.term && next.doomed == cell.doomed ? same : other) = mid;
     }
     if (out.size() + 1 >= most && same < end) {
       cell = {end <= node.commit.value ? CellState::kCommitted : CellState::kDurable, {}};

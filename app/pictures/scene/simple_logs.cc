@@ -262,6 +262,11 @@ void SimpleDrawing::block(const sim::NodeView& node, const SimpleColumn& column,
       const float x = box.w * static_cast<float>(one.first - column.first) / length,
                   w = box.w * static_cast<float>(one.last - one.first + 1) / length;
       piece(one, {box.x + x, box.y, w, box.h});
+      if (!input.foretells || !one.cell.doomed) continue;
+      contradicted = true;
+      const float mid = box.y + box.h / 2;
+      list.line({box.x + x + std::min(22.0F, w / 4), mid},
+                {box.x + x + w - std::min(8.0F, w / 4), mid}, pen.stroked(t.danger, 2));
     }
     return;
   }
@@ -444,7 +449,7 @@ void SimpleDrawing::legend() {
     return [this, mid, safety](float x) { ground({x, mid - 8, 26, 16}, {}, safety); };
   };
   const Mark all[] = {
-      {marks.contains(Safety::kLost), tr("not on this disk yet: a crash takes it"),
+      {marks.contains(Safety::kLost), tr("not on this disk yet: a crash may take it"),
        tr("not on its disk"), sample(Safety::kLost)},
       {marks.contains(Safety::kHeld),
        covered ? tr("in its log; whether it is committed is covered")

@@ -4,7 +4,9 @@
 #include <set>
 
 #include "app/pictures/scene/islands.h"
+#include "app/pictures/scene/node_glyph.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
@@ -42,6 +44,8 @@ void set_word(const sim::ClusterView& view, const sim::NodeView& node, Node& out
     out.word = phrase("halted");
   } else if (out.health == Health::kPaused) {
     out.word = phrase("paused");
+  } else if (node.unknown.running && out.steps_forward()) {
+    out.word = scene::role_words(node);
   } else if (node.disk_full) {
     out.word = phrase("disk full");
   } else if (out.learner) {
@@ -117,6 +121,13 @@ void add_network(const Stage& stage, Content& content) {
   const sim::ClusterView& view = stage.view();
   for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
     const analysis::Strength strength = analysis::strength_of(view, nodes);
+    // One figure and one word cannot tell the other cases.
+    const analysis::IslandVerdict verdict = analysis::verdict_of(view, nodes, strength);
+    if (verdict != analysis::IslandVerdict::kMajority &&
+        verdict != analysis::IslandVerdict::kNoMajority) {
+      content.islands.push_back({std::move(nodes)});
+      continue;
+    }
     class_picture::Island island{std::move(nodes), strength.tally.voters.have,
                                  strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
     // With two lists of voters, this verdict is what a question asks for.

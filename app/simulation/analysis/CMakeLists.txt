@@ -8,6 +8,7 @@ raftarium_library(analysis
   entry_history.cc
   entry_lives.cc
   facts.cc
+  island_verdict.cc
   majority.cc
   messages.cc
   moment.cc

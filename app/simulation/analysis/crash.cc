@@ -15,12 +15,4 @@ AfterCrash after_crash(const sim::NodeView& running, const sim::NodeView& down) 
   return {false, down.term, down.vote, down.first, down.last, down.applied, survives};
 }
 
-bool is_disk_at_rest(const sim::NodeView& node, const std::deque<sim::Fact>& facts) {
-  const auto newest = std::find_if(facts.rbegin(), facts.rend(),
-                                   [&node](const sim::Fact& fact) { return fact.node == node.id; });
-  return !node.unknown.disk && node.pending_epochs == 0 &&
-         node.disk_fault == sim::DiskFaultKind::kOk &&
-         (newest == facts.rend() || !newest->disk_lied);
-}
-
 }  // namespace analysis

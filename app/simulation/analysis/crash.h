@@ -1,8 +1,6 @@
 // What a crash leaves of a node. explain/crash_forecast.h tries the crash.
 #pragma once
 
-#include <deque>
-
 #include "app/simulation/cluster/view.h"
 
 namespace analysis {
@@ -20,8 +18,5 @@ struct AfterCrash {
 
 // Compares a running node with what its disk holds once it is down.
 AfterCrash after_crash(const sim::NodeView& running, const sim::NodeView& down);
-
-// True if the disk is known to hold all that was written to it. `facts` are the run's latest.
-bool is_disk_at_rest(const sim::NodeView& node, const std::deque<sim::Fact>& facts);
 
 }  // namespace analysis

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <string>
 
+#include "app/explaining/explain/crash_forecast.h"
 #include "app/explaining/why/answer.h"
 #include "app/presenting/for_class/step_picture.h"
 #include "app/simulation/session/run_scenario.h"
@@ -37,9 +38,8 @@ std::string example_pane(ui::Harness& window, const std::string& pane) {
   return text;
 }
 
-std::string pane_after(const std::string& pane, const std::string& rest,
-                       const std::string& core = "") {
-  ui::Harness window(example_run(rest, core));
+std::string pane_after(const std::string& pane, const std::string& rest) {
+  ui::Harness window(example_run(rest));
   return example_pane(window, pane);
 }
 
@@ -61,12 +61,28 @@ TEST(LabelExamples, ACrashShowsRot) {
               HasSubstr("find its database damaged"));
 }
 
-TEST(LabelExamples, WithAnOwnCoreOnlyADiskAtRestIsKnown) {
-  const std::string core = planted_core("none");
-  EXPECT_THAT(pane_after("disk", "put x 1\ntick 9\n", core), HasSubstr("as entry 2 left them"));
-  for (const char* rest :
-       {"put x 1\nuntil last n2 = 2\n", "disk n2 lie\nput x 1\ntick 9\ndisk n2 ok\n"})
-    EXPECT_THAT(pane_after("disk", rest, core), HasSubstr("is not known")) << rest;
+TEST(LabelExamples, WhatACrashKeepsOfAnOwnCoreIsNotKnown) {
+  const session::Session run = example_run("", planted_core("none"));
+  EXPECT_FALSE(explain::crash_forecast(run.cluster(), {2}));
+}
+
+TEST(LabelExamples, AnIslandSaysWhoLacksTheMajority) {
+  const std::string cuts = "partition {n1 n2 n3 n4}\ncut *->n1\n";
+  EXPECT_THAT(pane_after("stage", cuts), HasSubstr("No majority for n1"));
+  EXPECT_THAT(pane_after("stage", cuts + "crash n2\n"), testing::Not(HasSubstr("for n1")));
+}
+
+TEST(LabelExamples, ASilentLeaderOfATraceIsNotShownAsALiveOne) {
+  const std::string path = std::filesystem::path(testing::TempDir()) / "silent_leader.jsonl";
+  std::ofstream(path) << R"({"tick":1,"node":1,"kind":"role","term":1,"role":"leader"}
+{"tick":2,"node":3,"kind":"role","term":1,"role":"follower"}
+{"tick":30,"node":2,"kind":"role","term":2,"role":"candidate"}
+)";
+  ui::Harness window(ui::started());
+  ASSERT_TRUE(window.app().open_file(path));
+  ASSERT_TRUE(window.app().playback().run().go_to(session::AtEnd{}));
+  EXPECT_THAT(example_pane(window, "header"), HasSubstr("silent leader n1"));
+  EXPECT_THAT(example_pane(window, "stage"), HasSubstr("silent leader"));
 }
 
 TEST(LabelExamples, TheHeadersCommitStays) {

@@ -23,18 +23,29 @@ bool any_on_island(const Glance& g, const std::function<bool(NodeId)>& is) {
   return std::any_of(g.about.island.begin(), g.about.island.end(), is);
 }
 
-// Cuts inside the island can make the count smaller than the number of its running voters.
+// Returns the nodes that get this node's messages and can answer, once no link is held.
+std::vector<NodeId> tried_partners(const Glance& g, NodeId centre) {
+  std::vector<sim::LinkView> links = g.cluster.view().links;
+  for (sim::LinkView& link : links) link.held = false;
+  return g.nodes_that([&](NodeId id) {
+    return g.node(centre).runs() && g.node(id).runs() &&
+           std::all_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+             return std::minmax(link.from.node, link.to.node) != std::minmax(centre, id) ||
+                    trial::carries(link);
+           });
+  });
+}
+
+// The count is that of a leader on the island, or else that of one of its nodes.
 bool counts_island(const Said& s, Glance& g) {
-  const auto fits = [&](NodeId id) {
-    const std::vector<NodeId>& voters = g.node(id).members.voters;
-    const auto runs_here = [&](NodeId one) {
-      return lists(voters, one) && lists(g.about.island, one) && g.node(one).runs();
-    };
-    return voters.size() == s.number(2) && s.number(1) <= g.nodes_that(runs_here).size();
-  };
-  return !g.nodes_that(fits).empty() &&
-         (2 * s.number(1) > s.number(2) ? g.can_act_undelayed(g.about.island)
-                                        : !g.can_act(g.about.island));
+  const auto rules = [&g](NodeId id) { return g.node(id).runs() && g.node(id).leads(); };
+  return any_on_island(g, [&](NodeId centre) {
+    const std::vector<NodeId>& voters = g.node(centre).members.voters;
+    std::vector<NodeId> partners = tried_partners(g, centre);
+    std::erase_if(partners, [&](NodeId id) { return !lists(voters, id); });
+    return rules(centre) == any_on_island(g, rules) && partners.size() == s.number(1) &&
+           (partners.empty() || voters.size() == s.number(2));
+  });
 }
 
 bool counts_voters_of_leader(const Said& s, Glance& g) {
@@ -64,9 +75,12 @@ void add_ring_labels(LabelBook& book) {
              [](const Said&, Glance& g) { return g.can_act_undelayed(g.about.island); });
   book.claim("island", "No majority",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
+  book.claim("island", "No majority for @", [](const Said& s, Glance& g) {
+    return !g.can_act({s.node(1)}) && g.can_act_undelayed(g.about.island);
+  });
   book.claim("island", "# out of #", counts_island);
-  book.claim("island", "*ajority, # out of #", [&book](const Said& s, Glance& g) {
-    return book.check("island", s.text(1) + "ajority", g) &&
+  book.claim("island", "*, # out of #", [&book](const Said& s, Glance& g) {
+    return book.check("island", s.text(1), g) &&
            book.check("island", s.text(2) + " out of " + s.text(3), g);
   });
   book.claim("island", "nobody can be elected",

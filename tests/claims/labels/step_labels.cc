@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <string>
 
 #include "app/explaining/step/account.h"
@@ -68,7 +69,10 @@ void read_marked_links(LabelBook& book, Glance& g, session::Session& session,
        {why::Question{why::Asks::kNotCommitted, {}, {{g.highest_commit() + 1}, {}}},
         why::Question{why::Asks::kNoLeader}, why::Question{why::Asks::kBehind, node},
         why::Question{why::Asks::kNotLeader, node},
-        why::Question{why::Asks::kNotAnswered, {}, {}, g.cluster.request_count()}}) {
+        why::Question{why::Asks::kNotAnswered,
+                      {},
+                      {},
+                      std::max<std::uint64_t>(1, g.cluster.request_count())}}) {
     const Result<why::Answer> answer = why::answer(session, question);
     if (!answer) continue;
     const presenting::MarkedMessage marked = presenting::message_of_answer(stage, *answer);

@@ -214,7 +214,6 @@ void add_window_labels(LabelBook& book) {
 void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
   ui::UiState& state = window.state();
   state.pane_open = true;
-  state.lower_page = ui::Page::kDisk;
   state.inspector_folded = false;
   g.about = {g.record.leader(g.now)};
   state.selected = g.leaders().empty() ? scene::Target{} : scene::Target::of_node(g.about.node);
@@ -228,6 +227,7 @@ void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
     g.about = {id};
     book.check("reader", spoken.at(place++).get<std::string>(), g);
     state.inspector_folded = true;
+    state.lower_page = ui::Page::kDisk;
     state.selected = scene::Target::of_node(id);
     point_at_entry(g, logs);
     read_pane(book, g, texts_of_pane(window.drawn(), "###disk"));

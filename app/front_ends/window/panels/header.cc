@@ -5,6 +5,7 @@
 #include "app/front_ends/window/panels/menu_bar.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
 
@@ -35,6 +36,7 @@ std::vector<Headline> status_of(const PanelContext& c) {
       {tr("term"), scene::figure_text(c.view.term.value, termless), !termless},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(), false,
        c.view.leader == raft::kNoNode && c.asking->why_not().empty()}};
+  if (leader != nullptr && leader->unknown.running) facts.back().label = scene::role_label(*leader);
   // Leaders of older terms that have not yet heard of the new one.
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty()) facts.push_back({tr("also claims"), also});

@@ -145,7 +145,7 @@ std::optional<analysis::AfterCrash> remembered_crash(const PanelContext& c, raft
   } latest;
   const sim::Cluster& cluster = c.run.session()->cluster();
   if (latest.at != cluster.moment() || latest.node != node)
-    latest = {cluster.moment(), node, explain::crash_forecast(cluster, c.run.facts(), node)};
+    latest = {cluster.moment(), node, explain::crash_forecast(cluster, node)};
   return latest.after;
 }
 
@@ -205,10 +205,7 @@ void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& no
   if (c.state.playing && node.disk_bytes > kMostBytesPerFrame)
     return page.text(tr("The database is large. Pause to see what a crash keeps."), type.small);
   const std::optional<analysis::AfterCrash> after = remembered_crash(c, node.id);
-  if (!after)
-    return page.text(
-        tr("With your own core, this is not known while the disk writes or has a fault."),
-        type.small);
+  if (!after) return page.text(tr("This is not known"), type.small);
   if (after->damaged) return page.text(tr("It would find its database damaged."), type.error);
   page.line({entries_in_log(node) == 0
                  ? piece::text(tr("Its log is empty."), type.small)
