@@ -228,18 +228,4 @@ void add_class_claims(Book<ClassMoment>& book) {
   book.states_nothing({"store: {1}", "match {1}, next {2}"});
 }
 
-bool is_true(const class_picture::Island& island, const ClassMoment& moment) {
-  const auto runs_here = [&](NodeId id) {
-    return lists(island.nodes, id) && moment.record->node(id, moment.now).runs();
-  };
-  const auto fits = [&](const NodeState& node) {
-    const std::vector<NodeId>& voters = node.members.voters;
-    const auto running =
-        static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), runs_here));
-    return (island.voters == 0 || (island.voters == voters.size() && island.running == running)) &&
-           island.majority == is_majority(node.members, runs_here);
-  };
-  return any_node(moment, fits);
-}
-
 }  // namespace claims

@@ -16,7 +16,5 @@ struct ClassMoment {
 };
 
 void add_class_claims(Book<ClassMoment>& book);
-// True if "3 of 5" is right for the island.
-bool is_true(const class_picture::Island& island, const ClassMoment& moment);
 
 }  // namespace claims

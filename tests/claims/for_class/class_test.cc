@@ -5,6 +5,7 @@
 #include "app/presenting/for_class/free_play.h"
 #include "tests/claims/for_class/class_claims.h"
 #include "tests/claims/runs.h"
+#include "tests/claims/untidy.h"
 
 namespace claims {
 namespace {
@@ -19,10 +20,6 @@ std::string false_claims(Book<ClassMoment>& book, const class_picture::Content& 
                          ClassMoment moment) {
   if (!content.highlights.empty()) moment.highlighted = content.highlights.front().first;
   book.check(content.warning, moment);
-  for (const class_picture::Island& island : content.islands) {
-    if (content.islands.size() > 1 && !is_true(island, moment))
-      book.refute("false: the size of an island");
-  }
   for (const class_picture::Count& count : content.counts) {
     moment.count = &count;
     book.check(count.what, moment);
@@ -73,29 +70,36 @@ TEST(ClassClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(class_book().outdated(templates), "");
 }
 
+void expect_true_pictures(Book<ClassMoment>& book, const Run& run, std::uint64_t seed) {
+  const Record record(run.recording);
+  session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
+  std::vector<presenting::Cue> cues;
+  std::string found;
+  for (const Event now : moments_of(record)) {
+    while (session.position().events < now) session.step_event();
+    presenting::Stage stage;
+    stage.show(session);
+    presenting::FreePlay play;
+    play.show(stage, {});
+    found += false_claims(book, play.content(), {&record, now});
+    cues.push_back({.at = session.position(), .focus = focus_for(seed, session.view())});
+  }
+  const presenting::ClassScene scene = *presenting::ClassScene::of(session, cues);
+  for (std::size_t cue = 0; cue < scene.size(); ++cue)
+    found += false_claims(book, scene.content(cue), {&record, cues[cue].at.events});
+  EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+}
+
+TEST(ClassClaims, HoldInUntidyRuns) {
+  Book<ClassMoment> book = class_book();
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size()))
+    expect_true_pictures(book, untidy_run(seed), seed);
+}
+
 TEST(ClassClaims, HoldInRunsAsUsersMakeThem) {
   Book<ClassMoment> book = class_book();
   const std::vector<std::uint64_t> seeds = seeds_to_play(40);
-  for (const std::uint64_t seed : seeds) {
-    const claims::Run run = run_of_seed(seed);
-    const Record record(run.recording);
-    session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
-    std::vector<presenting::Cue> cues;
-    std::string found;
-    for (const Event now : moments_of(record)) {
-      while (session.position().events < now) session.step_event();
-      presenting::Stage stage;
-      stage.show(session);
-      presenting::FreePlay play;
-      play.show(stage, {});
-      found += false_claims(book, play.content(), {&record, now});
-      cues.push_back({.at = session.position(), .focus = focus_for(seed, session.view())});
-    }
-    const presenting::ClassScene scene = *presenting::ClassScene::of(session, cues);
-    for (std::size_t cue = 0; cue < scene.size(); ++cue)
-      found += false_claims(book, scene.content(cue), {&record, cues[cue].at.events});
-    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
-  }
+  for (const std::uint64_t seed : seeds) expect_true_pictures(book, run_of_seed(seed), seed);
   const std::uint64_t reach = book.print_reach();
   EXPECT_GE(reach, seeds.size() >= kRunsOfNight ? 75U : 1U);
 }

@@ -249,6 +249,12 @@ void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stag
   play.show(stage, {});
   read_tokens(book, g, list, play.draw(pen, class_picture::slide_frame(box)));
   read_spoken(book, g, play.content());
+  for (const class_picture::Island& island : play.content().islands) {
+    g.about = {.island = island.nodes};
+    if (island.voters > 0)
+      book.check("island",
+                 std::to_string(island.running) + " out of " + std::to_string(island.voters), g);
+  }
   list.clear();
   read_tokens(
       book, g, list,
