@@ -12,7 +12,9 @@ AfterCrash after_crash(const sim::NodeView& running, const sim::NodeView& down) 
   while (survives >= std::max(running.first, down.first) &&
          term_in_log(down, survives) != term_in_log(running, survives))
     survives = raft::previous_index(survives);
-  return {false, down.term, down.vote, down.first, down.last, down.applied, survives};
+  // A restart applies the entries up to the stored commit index, without a leader.
+  const raft::Index applied = std::max(down.applied, std::min(down.commit, down.last));
+  return {false, down.term, down.vote, down.first, down.last, applied, survives};
 }
 
 }  // namespace analysis

@@ -56,6 +56,10 @@ TEST(LabelExamples, ACrashKeepsNothingThatADiskHasLiedAbout) {
   }
 }
 
+TEST(LabelExamples, NothingIsDurableOnALostDisk) {
+  EXPECT_THAT(pane_after("disk", "crash n2 lose=disk\n"), HasSubstr("durable to 0"));
+}
+
 TEST(LabelExamples, ACrashShowsRot) {
   EXPECT_THAT(pane_after("disk", "put x 1\ntick 9\ndisk n2 rot log 2\n"),
               HasSubstr("find its database damaged"));

@@ -92,6 +92,7 @@ TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
   for (const char* rest : {"set sync-latency 0.6\nput x 1\nuntil commit n1 = 2\ncrash n1\ntick 1\n",
                            "partition {n1}\nput x 1 via n1\nput y 1 via n1\ncampaign n2\ntick "
                            "4\nset n1 sync-latency 1\nheal\ntick 5\n",
+                           "crash n3\nput x 1\ntick 2\ncompact\ntick 2\nrestart n3\ntick 5\n",
                            "change +n4\ntick 4\n"}) {
     const claims::Run run = run_of_text(start + rest);
     const Record record(run.recording);

@@ -76,7 +76,7 @@ void add_ring_labels(LabelBook& book) {
   book.claim("island", "No majority",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
   book.claim("island", "No majority for @", [](const Said& s, Glance& g) {
-    return !g.can_act({s.node(1)}) && g.can_act_undelayed(g.about.island);
+    return lists(g.about.island, s.node(1)) && !g.can_act({s.node(1)});
   });
   book.claim("island", "# out of #", counts_island);
   book.claim("island", "*, # out of #", [&book](const Said& s, Glance& g) {

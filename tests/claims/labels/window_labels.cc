@@ -60,13 +60,6 @@ bool crash_loses_from(const Glance& g, std::uint64_t first) {
   return (first <= g.own().first || survives(first - 1)) && !survives(first);
 }
 
-bool crash_damages(const Said& /*s*/, Glance& g) {
-  Trial copy(g.cluster);
-  copy.give(sim::Crash{g.about.node});
-  copy.give(sim::Restart{g.about.node});
-  return copy.node(g.about.node).damage || copy.node(g.about.node).state != sim::NodeState::kUp;
-}
-
 void add_crash_labels(LabelBook& book) {
   book.claim("crash", "term #, vote @", [](const Said& s, Glance& g) {
     return crash_keeps_vote(s, g) && g.kept(g.about.node).last < g.kept(g.about.node).first;
@@ -95,10 +88,7 @@ void add_crash_labels(LabelBook& book) {
              [](const Said& s, Glance& g) {
                return crash_loses_from(g, s.number(1)) && g.own().last == s.number(2);
              });
-  book.claim("crash", "its log from entry # on, which the disk has not stored",
-             [](const Said& s, Glance& g) { return crash_loses_from(g, s.number(1)); });
-  book.states_nothing("crash", {"keeps", "may lose", "loses"});
-  book.claim("pane", "It would find its database damaged.", crash_damages);
+  book.states_nothing("crash", {"keeps", "may lose"});
 }
 
 // The leader has got an acknowledgement of the entry from so many voters, counting its own disk.

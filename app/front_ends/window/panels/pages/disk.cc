@@ -374,7 +374,7 @@ void draw_disk(PanelContext& c, Column& page) {
   draw_figures(c, page,
                {{tr("used"), bytes_text(node->disk_bytes)},
                 {tr("transactions"), std::to_string(node->transactions)},
-                {tr("durable to"), index_text(node->durable)},
+                {tr("durable to"), index_text(std::min(node->durable, node->last))},
                 {tr("faults"), faults.empty() ? tr("none") : std::to_string(faults.size())}});
   const scene::Color danger = page.theme().danger;
   for (const std::string& fault : faults)
