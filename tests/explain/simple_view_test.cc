@@ -257,6 +257,27 @@ TEST(SimpleLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
   EXPECT_NE(whole.find("replaced by the new leader's"), std::string::npos) << whole;
 }
 
+TEST(SimpleLogs, StrikeFoldedEntriesThatCannotStay) {
+  std::string scenario = "campaign n1\nuntil converged\npartition {n1}\n";
+  for (int write = 1; write <= 40; ++write) scenario += "put x 1 via n1\n";
+  session::Session session = session_after(scenario + "campaign n2\ntick 8\n");
+  scene::SimpleLogsInput input;
+  input.panel = {0, 0, 900, 312};
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  const scene::SimpleLogsLayout layout = scene::layout_simple_logs(session.view(), input);
+  scene::build_simple_logs(session.view(), input, layout, scene::dark_theme(), list);
+  const auto block = std::find_if(layout.columns.begin(), layout.columns.end(),
+                                  [](const auto& one) { return one.folded && one.last > 2; });
+  ASSERT_NE(block, layout.columns.end());
+  EXPECT_TRUE(
+      std::any_of(list.shapes().begin(), list.shapes().end(), [&](const scene::Shape& shape) {
+        return shape.kind == scene::ShapeKind::kPath &&
+               shape.paint.stroke == scene::dark_theme().danger &&
+               list.points(shape)->x > block->x && list.points(shape)->x < block->x + block->w;
+      }));
+}
+
 TEST(SimpleLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
   session::Session session = session_after("until leader any\nput a 1\nput b 2\ntick 5\n");
   sim::ClusterView view = session.view();

@@ -174,7 +174,13 @@ EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView
   const std::string name = scene::entry_label(*entry);
   const raft::Term committed = analysis::committed_term(view, {index});
   const std::uint64_t disks = analysis::holders_of(view, {{index}, entry->term}).stored.size();
-  if (committed == entry->term)
+  // After a violation, the newest leader's commits can end before an entry that others have
+  // committed.
+  const auto has_committed_it = [&](const sim::NodeView& one) {
+    return one.commit.value >= index && analysis::term_in_log(one, {index}) == entry->term;
+  };
+  if (committed == entry->term ||
+      (committed.value == 0 && std::any_of(view.nodes.begin(), view.nodes.end(), has_committed_it)))
     return {tr("{1} is committed.", name),
             tr("It is on {1} of {2} disks.", disks, view.nodes.size())};
   return {tr("{1} is on {2} of {3} disks.", name, disks, view.nodes.size()),

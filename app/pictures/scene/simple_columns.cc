@@ -6,6 +6,7 @@
 
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/logs.h"
+#include "app/simulation/analysis/entries.h"
 
 namespace scene {
 namespace {
@@ -138,8 +139,10 @@ bool agree_on(const sim::ClusterView& view, const SimpleColumn& column) {
   return longest != nullptr &&
          std::all_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
            const std::uint64_t end = std::min(node.last.value, column.last);
-           return node.log == nullptr || end < column.first || end < node.first.value ||
-                  end < longest->first.value || term_at(node, end) == term_at(*longest, end);
+           if (node.log == nullptr || end < column.first) return true;
+           const raft::Term own = analysis::term_at(view, node, {end}),
+                            other = analysis::term_at(view, *longest, {end});
+           return own == other || own.value == 0 || other.value == 0;
          });
 }
 

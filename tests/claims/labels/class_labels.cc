@@ -84,10 +84,12 @@ void add_token_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(1)); });
   book.claim("token", "entries #–#",
              [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(2)); });
-  book.claim("token", "snapshot",
-             [](const Said&, Glance& g) { return token_has_type(g, "snapshot"); });
   book.claim("token", "snapshot 1–#", [](const Said& s, Glance& g) {
-    return token_has_type(g, "snapshot") && s.number(1) <= g.highest_commit();
+    return token_is(g,
+                    [](const Fact& fact) {
+                      return fact.chunks > 0 || fact.message_type == "snapshot";
+                    }) &&
+           s.number(1) <= g.highest_commit();
   });
 }
 
@@ -179,8 +181,9 @@ bool has_spoken_ends(const Glance& g, NodeId from, NodeId to) {
 
 void add_spoken_network(LabelBook& book) {
   book.claim("spoken", "One part: *.", nothing_leaves_part);
-  book.claim("spoken", "It has a majority.",
-             [](const Said&, Glance& g) { return g.can_act_undelayed(g.about.island); });
+  book.claim("spoken", "It has a majority.", [](const Said&, Glance& g) {
+    return g.is_broken() || g.can_act_undelayed(g.about.island);
+  });
   book.claim("spoken", "It has no majority.",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
   book.claim("spoken", "A link between @ and @ is cut.",

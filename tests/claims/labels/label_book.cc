@@ -53,7 +53,7 @@ bool LabelBook::check(const std::string& place, const std::string& label, Glance
       all.begin(), all.end(), [&](const auto& one) { return fits_pattern(one.first, label, v); });
   const auto fails = [&](const std::string& how) {
     const NodeId node = glance.about.node;
-    refute(how + " in " + place + ": \"" + label + "\"" +
+    refute(how + ": in " + place + ": \"" + label + "\"" +
            (node == raft::kNoNode ? "" : ", beside " + words::names({node})));
   };
   if (found == all.end()) fails("no claim");

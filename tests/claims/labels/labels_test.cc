@@ -82,6 +82,13 @@ LabelMoments label_moments(const UntidyRun& run, const Record& record, std::uint
   return moments;
 }
 
+void expect_true_labels(LabelBook& book, std::uint64_t seed) {
+  const UntidyRun run = untidy_run(seed);
+  const Record record(run.recording);
+  const std::string found = false_labels(book, run, record, label_moments(run, record, seed));
+  EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+}
+
 // Untidy runs seldom get here. Every event after the election is read.
 TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
   LabelBook book;
@@ -103,16 +110,19 @@ TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
   }
 }
 
+// 30: a disk is lost. 58: a restart applies entries. 209: a violation overrules a commit. 218: a
+// snapshot flies. 461: snapshots hide a difference.
+TEST(LabelClaims, HoldInSeedsThatFoundFaults) {
+  LabelBook book;
+  add_all_labels(book);
+  for (const std::uint64_t seed : {30U, 58U, 209U, 218U, 461U}) expect_true_labels(book, seed);
+}
+
 TEST(LabelClaims, HoldInUntidyRuns) {
   LabelBook book;
   add_all_labels(book);
   const std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
-  for (const std::uint64_t seed : seeds) {
-    const UntidyRun run = untidy_run(seed);
-    const Record record(run.recording);
-    const std::string found = false_labels(book, run, record, label_moments(run, record, seed));
-    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
-  }
+  for (const std::uint64_t seed : seeds) expect_true_labels(book, seed);
   const std::uint64_t reach = book.print_reach();
   EXPECT_GE(reach, seeds.size() >= untidy_plots().size() ? 80U : 1U);
 }

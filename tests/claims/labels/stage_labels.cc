@@ -71,8 +71,9 @@ bool keeps_on_disk(const Said& s, Glance& g) {
 }
 
 void add_ring_labels(LabelBook& book) {
-  book.claim("island", "Majority",
-             [](const Said&, Glance& g) { return g.can_act_undelayed(g.about.island); });
+  book.claim("island", "Majority", [](const Said&, Glance& g) {
+    return g.is_broken() || g.can_act_undelayed(g.about.island);
+  });
   book.claim("island", "No majority",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
   book.claim("island", "No majority for @", [](const Said& s, Glance& g) {

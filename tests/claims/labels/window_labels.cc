@@ -60,12 +60,19 @@ bool crash_loses_from(const Glance& g, std::uint64_t first) {
   return (first <= g.own().first || survives(first - 1)) && !survives(first);
 }
 
+// The node stays down, because a restart may apply a compaction.
+std::uint64_t first_after_crash(const Glance& g) {
+  Trial copy(g.cluster);
+  copy.give(sim::Crash{g.about.node});
+  return copy.node(g.about.node).first.value;
+}
+
 void add_crash_labels(LabelBook& book) {
   book.claim("crash", "term #, vote @", [](const Said& s, Glance& g) {
     return crash_keeps_vote(s, g) && g.kept(g.about.node).last < g.kept(g.about.node).first;
   });
   book.claim("crash", "term #, vote @, entries # to #", [](const Said& s, Glance& g) {
-    return crash_keeps_vote(s, g) && g.kept(g.about.node).first == s.number(3) &&
+    return crash_keeps_vote(s, g) && first_after_crash(g) == s.number(3) &&
            g.kept(g.about.node).last == s.number(4);
   });
   book.claim("crash", "and no keys",
