@@ -90,6 +90,14 @@ bool has_rival(const sim::ClusterView& view, raft::Index index, raft::Term term)
          });
 }
 
+// The entries after a replaced one go with it.
+bool has_rival_up_to(const sim::ClusterView& view, const sim::NodeView& node, raft::Index index) {
+  for (; index >= node.first && index > node.commit; --index.value) {
+    if (has_rival(view, index, node.log->entry(index)->term)) return true;
+  }
+  return false;
+}
+
 std::string of_log(const Drawn& picture, const sim::ClusterView& view, const sim::NodeView& node) {
   std::uint64_t shown = 0;
   for (const Mark& mark : picture.marks) {
@@ -105,7 +113,7 @@ std::string of_log(const Drawn& picture, const sim::ClusterView& view, const sim
     shown += part.last - part.first + 1;
     for (raft::Index index{part.first}; index.value <= part.last; ++index.value) {
       if (!is_true_of(node, part, index) ||
-          (part.state == EntryState::kDoomed && !has_rival(view, index, part.term)))
+          (part.state == EntryState::kDoomed && !has_rival_up_to(view, node, index)))
         return "a wrong entry " + std::to_string(index.value);
     }
   }

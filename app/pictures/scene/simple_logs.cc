@@ -233,11 +233,7 @@ void SimpleDrawing::piece(const SimplePiece& piece, Box box) {
   const std::string number = term.value == 0 ? "…" : std::to_string(term.value);
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
-  if (piece.cell.state != CellState::kConflict) return;
-  // Strike the piece out only if the entry that it conflicts with is committed. Without a leader,
-  // cell_view() reports only conflicts with committed entries.
-  const sim::NodeView* leader = view.node(view.leader);
-  if (leader != nullptr && leader->commit.value < piece.last) return;
+  if (!input.foretells || !piece.cell.doomed) return;
   contradicted = true;
   list.line({box.x + 18, mid}, {box.right() - 6, mid}, pen.stroked(t.danger, 2));
 }
@@ -262,11 +258,6 @@ void SimpleDrawing::block(const sim::NodeView& node, const SimpleColumn& column,
       const float x = box.w * static_cast<float>(one.first - column.first) / length,
                   w = box.w * static_cast<float>(one.last - one.first + 1) / length;
       piece(one, {box.x + x, box.y, w, box.h});
-      if (!input.foretells || !one.cell.doomed) continue;
-      contradicted = true;
-      const float mid = box.y + box.h / 2;
-      list.line({box.x + x + std::min(22.0F, w / 4), mid},
-                {box.x + x + w - std::min(8.0F, w / 4), mid}, pen.stroked(t.danger, 2));
     }
     return;
   }
