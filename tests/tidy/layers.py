@@ -2,6 +2,7 @@
 
 import re
 
+import one_answer
 from sources import Problem, code_only, files, read
 
 # The folders of `app` by group. A folder is known by its last name.
@@ -167,6 +168,7 @@ def check_include(path, name):
 def check(root):
     problems = []
     for path in files(root, ".h", ".cc", below=("raft", "kv", "os", "storage", "app", "tests")):
+        problems += one_answer.problems_in(path, read(root, path))
         folder = folder_of(path)
         if path.startswith("app/") and folder not in MAY_SEE:
             problems.append(Problem(path, 1, f"folder {folder} has no place in the picture of layers"))

@@ -227,6 +227,24 @@ class Layers(TreeTest):
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)
 
+    def test_the_analysis_has_no_words_and_no_judge_uses_it(self):
+        for path, name in [("app/simulation/analysis/a.cc", "app/support/words/phrase.h"),
+                           ("app/simulation/analysis/a.cc", "app/pictures/scene/ring.h"),
+                           ("app/simulation/checks/a.cc", "app/simulation/analysis/reach.h"),
+                           ("tests/claims/a.cc", "app/simulation/analysis/reach.h")]:
+            with self.subTest(path=path, name=name):
+                self.assert_bad(layers, path, f'#include "{name}"\n', f"{path}:1", "must not")
+
+    def test_a_second_answer_or_a_decision_by_text(self):
+        path = "app/teaching/story/a.cc"
+        for code, advice in [('one.fact.text.find("read=local")', "typed"), ('fact.text == "heal"', "typed"),
+                             ('line.starts_with("mistake ")', "typed"), ('node.reason.starts_with("its disk")', "typed"),
+                             ("voters.size() / 2 + 1", "majority.h"), ("out.here > out.of / 2", "majority.h"),
+                             ("!one->cut && !one->held", "reach.h"), ("node.committed->at(index)", "entries.h"),
+                             ("sent.at + view.config.client_timeout", "clients.h")]:
+            with self.subTest(code=code):
+                self.assert_bad(layers, path, f"return {code};\n", f"{path}:1", advice)
+
     def test_only_the_presenter_fills_the_input_of_a_scene(self):
         self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::RingInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
         self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
