@@ -99,7 +99,7 @@ TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document split =
       drafted(run_of("nodes 3\ncampaign n1\ncampaign n2\ncampaign n3\ntick 30\n"));
   EXPECT_EQ(split.title(), "Raft: a split vote");
-  EXPECT_EQ(split.title_of(0), "The votes of term 1 are split");
+  EXPECT_EQ(split.title_of(1), "The votes of term 1 are split");
   EXPECT_EQ(answer_of(asked(tie, "How many leaders does term 1 get?")).text, "No leader");
   const Document twice = drafted(run_of_file("vote-twice.scenario"), 3);
   EXPECT_EQ(twice.title_of(2), "Both n1 and n3 lead term 1");
