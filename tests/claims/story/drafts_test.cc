@@ -143,13 +143,12 @@ void check_markdown(StoryBook& book, const story::Draft& draft) {
   if (read != checked) book.refute("the lesson reads\n" + read + "instead of\n" + checked);
 }
 
-// Returns the false claims of the run's draft, with all the questions that it offers.
-std::string false_claims(StoryBook& book, const Run& run) {
+std::string false_claims(StoryBook& book, const Run& run, const KnownRun& known,
+                         std::size_t questions) {
   const Result<story::Draft> draft =
-      story::draft_with_steps(run.recording, {.questions = kAllQuestions});
+      story::draft_with_steps(run.recording, {.questions = questions});
   if (!draft) return draft.error().message;
   if (std::getenv("RAFTARIUM_PRINT") != nullptr) std::cout << draft->markdown;
-  const KnownRun known(run.recording);
   const std::vector<story::DraftStep>& steps = draft->steps;
   std::string found;
   const auto collect = [&](const std::string& where) {
@@ -173,11 +172,18 @@ std::string false_claims(StoryBook& book, const Run& run) {
     }
     collect("step " + std::to_string(i + 1) + ", to event " + std::to_string(end.events));
   }
-  check_climax(book, known, *draft);
+  if (questions > 0) check_climax(book, known, *draft);
   // The lesson of a boot from disk images needs their folder beside it.
   if (run.recording.disk_images.empty()) check_markdown(book, *draft);
   collect("the draft");
   return found;
+}
+
+// A draft leaves out the forecasts that would answer its questions, so check one without any, too.
+std::string false_claims(StoryBook& book, const Run& run) {
+  const KnownRun known(run.recording);
+  const std::string found = false_claims(book, run, known, kAllQuestions);
+  return found + false_claims(book, run, known, 0);
 }
 
 TEST(StoryClaims, EachTemplateHasAClaim) {
