@@ -91,6 +91,31 @@ TEST(DraftTruth, MarksAddStepsAndACaptionStaysAtItsMoment) {
   EXPECT_EQ(titles, titles_of(drafted(run_of_file("retried-write.scenario"))));
 }
 
+TEST(DraftTruth, ASearchThatIsStoppedBlamesNothingAndSaysSo) {
+  const session::Recording run = run_of_file("vote-twice.scenario").recording();
+  for (const bool goes_on : {true, false}) {
+    const std::string text =
+        *draft(run, {.progress = [goes_on](std::uint64_t) { return goes_on; }});
+    EXPECT_EQ(text.find("Raft: the mistake") != std::string::npos, goes_on) << text;
+    EXPECT_EQ(text.find("stopped early") == std::string::npos, goes_on) << text;
+  }
+}
+
+TEST(DraftTruth, ACutThatAPartitionReplacesDoesNotStand) {
+  const Document story =
+      drafted(run_of("campaign n2\ntick 8\ncut n3->n4\npartition {n2}\ntick 4\n"));
+  EXPECT_NE(story.text().find("is cut. A later command restores it."), std::string::npos)
+      << story.text();
+}
+
+TEST(DraftTruth, ASlowDiskIsNotStalled) {
+  const Document story =
+      drafted(run_of("set election-tick 30\nset sync-latency 3\ncampaign n1\ntick 20\ncrash "
+                     "n5\ntick 5\nput x 1\ntick 20\n"));
+  EXPECT_NE(story.text().find("disk is slow"), std::string::npos) << story.text();
+  EXPECT_EQ(titles_of(story).back(), "A majority does not wait for the rest");
+}
+
 TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
   // Neither candidate could win alone, so the rival is not the reason.

@@ -190,6 +190,15 @@ TEST_F(StoryAsking, AnUnfinishedQuestionWaitsAtItsStep) {
   EXPECT_EQ(story().form(), nullptr);
 }
 
+TEST_F(StoryAsking, UndoBringsBackTheWordsOfACancelledOffer) {
+  const std::size_t step = reword_an_offer();
+  ASSERT_EQ(offer_at(step), "Zebra?Yak");
+  press({"story.drop_words"});
+  EXPECT_FALSE(would_save("Zebra?"));
+  story().undo();
+  EXPECT_EQ(offer_at(step), "Zebra?Yak");
+}
+
 TEST_F(StoryAsking, ARewordedOfferWaitsAtItsStepUntilItIsAddedOrCancelled) {
   const std::size_t step = reword_an_offer();
   EXPECT_TRUE(would_save("Q: Zebra?") && story().file().is_unsaved());

@@ -94,7 +94,8 @@ App::App(session::Session& session)
       audience_(state_, playback_, look_, guide_, lecture_, classroom_),
       learning_(state_, guide_, puzzling_),
       setting_up_(session, state_, playback_, files_, learning_.memory()),
-      story_(session, state_, playback_, files_, guide_),
+      story_(session, state_, playback_, files_, guide_,
+             [this](const Waiting& waiting) { return wait(waiting); }),
       exporting_(session, state_, story_),
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {

@@ -13,6 +13,13 @@ namespace {
 // A timer with fewer ticks left may fire before a request has been committed.
 constexpr std::uint64_t kTicksOfCommit = 4;
 
+bool is_slow_disk(const ClusterView& view, const Obstacle& obstacle) {
+  if (obstacle.kind != Obstacle::Kind::kDiskStalled) return false;
+  const NodeView& node = *view.node(obstacle.node);
+  const sim::Duration timeout = sim::ticks(sim::NodeOptions().election_tick);
+  return node.options.sync_latency < timeout && node.disk_busy_until < view.position.at + timeout;
+}
+
 // `in_way` returns what keeps a voter from counting for the node.
 Outlook outlook_of_majority(const ClusterView& view, const NodeView& node,
                             const std::function<Obstacle(const NodeView&)>& in_way) {
@@ -30,7 +37,7 @@ Outlook outlook_of_majority(const ClusterView& view, const NodeView& node,
     };
     if (tally(view, node, counts).is_majority()) least = &one.second;
   }
-  return least == nullptr ? Outlook{} : Outlook{least->flow(), *least};
+  return least == nullptr ? Outlook{} : Outlook{least->flow(), *least, is_slow_disk(view, *least)};
 }
 
 // A node that has lost confirmed entries halts when a heartbeat tells it to commit them.

@@ -10,6 +10,7 @@ struct Outlook {
   // The least obstacle that a majority cannot avoid. There is none if the flow is free, or if only
   // timing makes it uncertain.
   Obstacle obstacle{};
+  bool is_brief = false;  // the obstacle is a disk that needs less than the usual election timeout
 };
 
 // Whether this leader can commit an entry that it gets now.

@@ -15,7 +15,14 @@ bool may_be_blamed(const sim::Command& command) {
   return experiment::mistake_of(command).has_value() || experiment::loses_disk(command);
 }
 
-Blame blame_by_experiment(const Played& played) {
+// Returns false if the search has stopped early.
+bool finish_search(experiment::Search& search, const session::Progress& progress) {
+  search.go_on([&] { return !progress || progress(search.finding().permille); });
+  search.stop();
+  return search.finding().state != experiment::SearchState::kStoppedEarly;
+}
+
+Blame blame_by_experiment(const Played& played, const session::Progress& progress) {
   constexpr std::uint64_t kMostEvents = 3'000'000;  // after a few seconds, nothing is blamed
   const sim::Position end = played.chronicle.end();
   const std::span<const Headline> all = played.chronicle.headlines({{}, end});
@@ -25,12 +32,16 @@ Blame blame_by_experiment(const Played& played) {
   if (std::none_of(all.begin(), all.end(), is_suspect)) return {};
   const session::Recording recording = played.session.recording();
   const Headline* violation = played.chronicle.first_violation();
-  if (violation == nullptr)
-    return {experiment::acting_mistakes(recording, end).value_or(raft::MistakeSet{})};
+  if (violation == nullptr) {
+    const auto acting = experiment::search_for_acting_mistakes(recording, end);
+    if (acting == nullptr) return {};
+    if (!finish_search(*acting, progress)) return {.stopped_early = true};
+    return {experiment::acting_mistakes(acting->finding()).value_or(raft::MistakeSet{})};
+  }
   experiment::Search search(
       recording, end, experiment::same_violation(violation->property, violation->at.events),
       {.may_go = may_be_blamed, .other_seeds = 1, .most_events = kMostEvents});
-  search.go_on();
+  if (!finish_search(search, progress)) return {.stopped_early = true};
   Blame blame;
   for (const experiment::Step& step : search.finding().blamed()) {
     if (const auto mistake = experiment::mistake_of(step.command))
@@ -42,8 +53,8 @@ Blame blame_by_experiment(const Played& played) {
 
 }  // namespace
 
-const Blame& blame_of(Played& played) {
-  if (!played.blame) played.blame = blame_by_experiment(played);
+const Blame& blame_of(Played& played, const session::Progress& progress) {
+  if (!played.blame) played.blame = blame_by_experiment(played, progress);
   return *played.blame;
 }
 

@@ -13,6 +13,7 @@
 #include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/blame.h"
 #include "app/teaching/story/cutting.h"
 #include "app/teaching/story/picking.h"
 #include "app/teaching/story/questions.h"
@@ -393,6 +394,7 @@ Result<Draft> draft_with_steps(const session::Recording& recording, const DraftO
   // A lesson plays with the built-in core. If that changes the run, the marks have no place in it.
   const bool same = played.session.position() == line.end();
   drafter.plan(same ? line.marks() : std::vector<session::Mark>{});
+  blame_of(played, options.progress);
   RAFT_TRY_ASSIGN(Theme theme, theme_of(played));
   if (!lesson::trimmed(recording.title).empty())
     theme.title = words::Phrase::as_is(recording.title);

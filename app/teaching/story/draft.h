@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/simulation/session/recording.h"
+#include "app/simulation/session/session.h"
 #include "app/teaching/story/questions.h"
 
 namespace story {
@@ -17,6 +18,8 @@ struct DraftOptions {
   std::size_t questions = 0;  // fewer if the run offers no more
   std::string file{};         // the lesson's path, which names the folder of its databases
   sim::Position after{};      // if set, the first step ends here
+  // Of the search for a mistake to blame. If it stops that, the last step says so.
+  session::Progress progress{};
 };
 
 struct DraftStep {

@@ -22,6 +22,14 @@ analysis::Repair repair_by(const Passage& passage, const Headline& command) {
   return analysis::Repair::kNothing;
 }
 
+// `partition` and `links only` replace all earlier cuts, which their own words do not say.
+bool is_undone_by_cut(const Passage& passage, const Headline& command) {
+  const auto* cut = command.as<sim::Cut>();
+  if (cut == nullptr || &command == passage.all(News::kCut).back()) return false;
+  const sim::LinkView* link = analysis::link_of(passage.after.view, cut->from, cut->to);
+  return link != nullptr && !link->cut && passage.all(News::kHeal).empty();
+}
+
 bool has_cut_link(const Moment& moment) {
   return std::any_of(moment.view.links.begin(), moment.view.links.end(),
                      [](const sim::LinkView& link) { return link.cut; });
@@ -91,7 +99,10 @@ Phrase machine_deed(const Passage& passage, const Headline& command) {
     return {};
   const auto network =
       explain::network_told(passage.played.session.milestones(), command.at, fact.event);
-  return network ? as_sentence(network->what) : Phrase();
+  if (!network) return {};
+  const Phrase deed = as_sentence(network->what);
+  return is_undone_by_cut(passage, command) ? then(deed, phrase("A later command restores it."))
+                                            : deed;
 }
 
 Phrase reunion_words(const Passage& passage) {

@@ -21,6 +21,7 @@ struct PlayedStatement {
 struct Blame {
   raft::MistakeSet mistakes{};
   bool lost_disk = false;
+  bool stopped_early = false;  // then nothing is blamed
 };
 
 struct Played {

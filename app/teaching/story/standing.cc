@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/explaining/explain/obstacle_words.h"
+#include "app/teaching/story/blame.h"
 #include "app/teaching/story/point.h"
 #include "app/teaching/story/wording.h"
 #include "raft/quorum.h"
@@ -64,6 +65,11 @@ Phrase one_way_words(const Moment& now, const sim::NodeView& node) {
                 node.id, reach.have + unheard, reach.of, reach.have);
 }
 
+Phrase delay_words(const analysis::Outlook& outlook) {
+  return outlook.is_brief ? phrase("{1}'s disk is slow", outlook.obstacle.node)
+                          : explain::obstacle_words(outlook.obstacle);
+}
+
 Phrase commit_outlook_words(const Moment& now, const sim::NodeView& leader) {
   if (Phrase hindrance = hindrance_words(now, leader); !hindrance.empty()) return hindrance;
   const analysis::Flow flow = now.commits.at(leader.id).flow;
@@ -80,12 +86,37 @@ Phrase election_outlook_words(const analysis::Outlook& outlook) {
     case analysis::Flow::kUncertain:
       break;
     case analysis::Flow::kStalled:
-      return phrase("An election has to wait, because {1}.",
-                    explain::obstacle_words(outlook.obstacle));
+      return phrase("An election has to wait, because {1}.", delay_words(outlook));
     case analysis::Flow::kBlocked:
       return phrase("No node reaches a majority, so none can win an election.");
   }
   return {};
+}
+
+bool is_stuck(const Moment& now, const sim::NodeView& leader) {
+  const analysis::Outlook& outlook = now.commits.at(leader.id);
+  return outlook.flow >= analysis::Flow::kStalled && !outlook.is_brief;
+}
+
+Point moral_or_standing(const Passage& passage, const Theme& theme) {
+  const Moment& now = passage.after;
+  if (const Headline* violation = passage.played.chronicle.first_violation())
+    return violation_moral(passage, *violation);
+  const sim::NodeView* leader = running_leader(now);
+  if (leader == nullptr || is_stuck(now, *leader)) {
+    Point point = standing_point(passage);
+    point.title = phrase("In the end, the cluster has no leader");
+    if (leader == nullptr) return point;
+    point.title = analysis::is_cut_off(now.view, *leader)
+                      ? phrase("In the end, {1} leads without a majority", leader->id)
+                      : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
+    return point;
+  }
+  if (!theme.answer.empty()) return {theme.answer, theme.because, {}, plain_focus()};
+  return {phrase("In the end, {1} leads term {2}", leader->id, leader->term),
+          phrase("Despite the mistake, this run has violated no property."),
+          {},
+          plain_focus()};
 }
 
 }  // namespace
@@ -105,7 +136,7 @@ Phrase short_reach_words(const Moment& now, const sim::NodeView& node) {
 
 Phrase hindrance_words(const Moment& now, const sim::NodeView& leader) {
   const analysis::Outlook& outlook = now.commits.at(leader.id);
-  const Phrase obstacle = explain::obstacle_words(outlook.obstacle);
+  const Phrase obstacle = delay_words(outlook);
   if (obstacle.empty() || outlook.obstacle.kind >= analysis::Obstacle::Kind::kCut) return {};
   if (outlook.flow == analysis::Flow::kUncertain)
     return phrase("A commit may be late or fail, because {1}.", obstacle);
@@ -171,24 +202,10 @@ Point quiet_point(const Passage& passage) {
 }
 
 Point ending_point(const Passage& passage, const Theme& theme) {
-  const Moment& now = passage.after;
-  if (const Headline* violation = passage.played.chronicle.first_violation())
-    return violation_moral(passage, *violation);
-  const sim::NodeView* leader = running_leader(now);
-  if (leader == nullptr || now.commits.at(leader->id).flow >= analysis::Flow::kStalled) {
-    Point point = standing_point(passage);
-    point.title = phrase("In the end, the cluster has no leader");
-    if (leader == nullptr) return point;
-    point.title = analysis::is_cut_off(now.view, *leader)
-                      ? phrase("In the end, {1} leads without a majority", leader->id)
-                      : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
-    return point;
-  }
-  if (!theme.answer.empty()) return {theme.answer, theme.because, {}, plain_focus()};
-  return {phrase("In the end, {1} leads term {2}", leader->id, leader->term),
-          phrase("Despite the mistake, this run has violated no property."),
-          {},
-          plain_focus()};
+  Point point = moral_or_standing(passage, theme);
+  if (blame_of(passage.played).stopped_early)
+    point.text = then(point.text, phrase("The search for a cause stopped early."));
+  return point;
 }
 
 }  // namespace story

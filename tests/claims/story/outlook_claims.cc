@@ -100,12 +100,14 @@ void add_hindrance_claims(StoryBook& book) {
                     (fact.disk_lied || std::holds_alternative<sim::DiskLost>(fact.detail));
            });
   });
-  book.claim("{1}'s disk is stalled", [](const Said& said, Reading& r) {
+  const auto lags = [](const Said& said, Reading& r) {
     Trial copy(r.run->cluster(r.now()));
     const NodeId id = said.node(1);
     copy.play(sim::ticks(2));
     return copy.node(id).pending_epochs > 0 || copy.node(id).options.sync_latency > sim::ticks(1);
-  });
+  };
+  book.claim("{1}'s disk is stalled", lags);
+  book.claim("{1}'s disk is slow", lags);
   book.claim("{1} is in a newer term", [](const Said& said, Reading& r) {
     return r.node(said.node(1)).term > r.node(r.writer()).term;
   });

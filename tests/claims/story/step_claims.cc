@@ -155,6 +155,14 @@ void add_link_claims(StoryBook& book) {
   book.claim("Held messages go on",
              [](const Said&, Reading& r) { return frees<sim::Heal>(r, &sim::LinkView::held); });
   book.claim("The link {1} is cut", changes_link<sim::Cut>);
+  book.claim("A later command restores it.", [](const Said&, Reading& r) {
+    const std::vector<sim::LinkView> links = r.run->cluster(r.now()).view().links;
+    return r.gives<sim::Cut>([&](const sim::Cut& cut) {
+      return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+        return link.from == cut.from && link.to == cut.to && !link.cut;
+      });
+    });
+  });
   book.claim("The link {1} is restored", changes_link<sim::Mend>);
   book.claim("The network cuts off {1}",
              [](const Said& said, Reading& r) { return is_island(r, said.nodes(1)); });
@@ -287,7 +295,7 @@ void add_violation_claims(StoryBook& book) {
   book.claim("With this mistake, {1}.",
              [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
   // The last one is only read from older files.
-  book.states_nothing({"What goes wrong next?",
+  book.states_nothing({"What goes wrong next?", "The search for a cause stopped early.",
                        "Raft keeps its promises only if all its rules and assumptions hold.",
                        "A local read is fast, but may be stale. A safe read first asks a majority.",
                        "“{1}”: {2}"});

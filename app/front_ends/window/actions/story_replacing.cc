@@ -14,7 +14,7 @@ void Storytelling::draft_again() {
 Status Storytelling::draft_run() {
   if (playback_.run().session() == nullptr)
     return Error{Code::kInvalidArgument, words::tr("A trace cannot become a story")};
-  RAFT_TRY_ASSIGN(std::unique_ptr<story::Document> drafted, draft_of(session_));
+  RAFT_TRY_ASSIGN(std::unique_ptr<story::Document> drafted, draft_of(session_, wait_));
   // Each holds a whole run.
   constexpr std::size_t kMostEarlier = 5;
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());
@@ -50,11 +50,18 @@ bool Storytelling::can_redo_draft() const {
   return !later_.empty() && later_.back().follows == document_->text();
 }
 
-bool Storytelling::can_undo() const { return document_->can_undo() || !earlier_.empty(); }
+bool Storytelling::can_undo() const {
+  return dropped_ || document_->can_undo() || !earlier_.empty();
+}
 bool Storytelling::can_redo() const { return document_->can_redo() || can_redo_draft(); }
 
 void Storytelling::undo() {
   commit();
+  if (const auto dropped = std::exchange(dropped_, std::nullopt)) {
+    offers_.words_for(*document_, dropped->step, dropped->offered) = dropped->words;
+    choose(dropped->step);
+    return file_.keep();
+  }
   if (!document_->can_undo() && !earlier_.empty()) return exchange_story(earlier_, later_);
   edit(&story::Document::undo);
 }

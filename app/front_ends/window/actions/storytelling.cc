@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include <chrono>
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
@@ -27,22 +28,32 @@ std::string why_no_story_of(const session::Session& session) {
             scene::grouped(kMostEvents));
 }
 
-Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session) {
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
+                                                  const Wait& wait) {
   if (std::string why = why_no_story_of(session); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
   session::Recording recording = session.recording();
-  RAFT_TRY_ASSIGN(std::string text, story::draft(recording, {}));
+  auto next_frame = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+  const auto progress = [&](std::uint64_t permille) {
+    if (!wait || std::chrono::steady_clock::now() < next_frame) return true;
+    const bool goes_on =
+        wait({tr("Searching for a cause"), tr("Press Esc to cancel"), "", permille});
+    next_frame = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
+    return goes_on;
+  };
+  RAFT_TRY_ASSIGN(std::string text, story::draft(recording, {.progress = progress}));
   return std::make_unique<story::Document>(std::move(text), "lesson.md",
                                            std::move(recording.disk_images));
 }
 
 Storytelling::Storytelling(session::Session& session, UiState& state, Playback& playback,
-                           Files& files, Guide& guide)
+                           Files& files, Guide& guide, Wait wait)
     : session_(session),
       state_(state),
       playback_(playback),
       files_(files),
       guide_(guide),
+      wait_(std::move(wait)),
       file_(state, files.leaving(), *this) {}
 
 bool Storytelling::run_has_changed() const {
@@ -106,6 +117,7 @@ void Storytelling::take(std::unique_ptr<story::Document> document,
 }
 
 void Storytelling::refresh() {
+  dropped_.reset();
   view_.show(document_->played());
   if (std::exchange(only_words_, false)) {
     if (document_->played() == nullptr) return;
@@ -175,7 +187,10 @@ void Storytelling::add_question() {
 }
 
 void Storytelling::drop_question() {
-  if (forms_.erase(step_) == 0 && opened) offers_.forget(step_, proposals_[*opened]);
+  if (forms_.erase(step_) == 0 && opened) {
+    dropped_ = {step_, {}, proposals_[*opened], reworded()};
+    offers_.forget(step_, proposals_[*opened]);
+  }
   file_.keep();
 }
 

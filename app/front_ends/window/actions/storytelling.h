@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/story_file.h"
 #include "app/front_ends/window/state/question_form.h"
 #include "app/front_ends/window/state/reworded_offers.h"
@@ -26,14 +27,15 @@ struct UiState;
 
 // Returns why the session's run cannot become a story, or an empty string.
 std::string why_no_story_of(const session::Session& session);
-// `name` is the title if the run has none.
-Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session);
+// `wait` is shown while the search for a cause takes long, and can stop it.
+Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
+                                                  const Wait& wait = {});
 
 class Storytelling {
  public:
   // The references must outlive this object.
   Storytelling(session::Session& session, UiState& state, Playback& playback, Files& files,
-               Guide& guide);
+               Guide& guide, Wait wait);
 
   // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
   void enter();
@@ -150,6 +152,7 @@ class Storytelling {
   Playback& playback_;
   Files& files_;
   Guide& guide_;
+  Wait wait_;
   std::unique_ptr<story::Document> document_;
   StoryView view_;
   StoryFile file_;
@@ -161,6 +164,9 @@ class Storytelling {
   std::vector<story::Task> tasks_;
   std::map<std::size_t, QuestionForm> forms_;  // by step
   RewordedOffers offers_;
+  // The words that drop_question() has taken from an offer. undo() brings them back, until the next
+  // edit.
+  std::optional<RewordedOffers::Offer> dropped_;
   std::optional<sim::Position> trim_start_;
   struct Origin {
     std::uint64_t run = 0, work = 0;
