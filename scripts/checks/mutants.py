@@ -51,7 +51,7 @@ def play(program, tests):
     return failed[1] if failed else "an assertion"
 
 
-def try_one(name, file, old, new, tests):
+def try_one(name: str, file: str, old: str, new: str, tests: str) -> str:
     source = (ROOT / file).read_text()
     if source.count(old) != 1:
         return f"does not fit: {file} has its line {source.count(old)} times"

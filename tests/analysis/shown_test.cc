@@ -83,6 +83,15 @@ TEST(Analysis, EachEntryThatWillBeLostIsStruck) {
     EXPECT_EQ(scene::cell_view(view.nodes[0], index, &view.nodes[1]).doomed, index > 1) << index;
 }
 
+TEST(Analysis, NoNoteCountsTheDisksWhileOneLies) {
+  const std::string write = "partition {n1 n2}\nput x 1 via n1\ntick 4\n";
+  auto run = led_by_n1(write);
+  EXPECT_EQ(explain::row_note(run.view(), run.view().nodes[0], {}).english(),
+            "x=1 is on 2 of 5 disks");
+  run = led_by_n1("disk n2 lie\n" + write);
+  EXPECT_TRUE(explain::row_note(run.view(), run.view().nodes[0], {}).empty());
+}
+
 TEST(Analysis, ARepairIsNamedByWhatItDid) {
   auto run = led_by_n1("heal\nhold *->n3\ntick 1\nheal\ncut n1 n2\ncut n1 n3\nmend n1 n2\nheal\n");
   auto opened = session::Session::replay(run.recording());

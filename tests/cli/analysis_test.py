@@ -45,6 +45,18 @@ class Analysis(CliCase):
         text = self.draft(self.write("b.scenario", "disk-images disks\n" + start + "put y 2\ntick 8\nexpect last n1 = 4\n"))
         self.assertIn("appends it as entry 4", text)
 
+    def test_disks_counts_a_snapshot_that_a_node_has_booted_from(self):
+        first = "nodes 3\ncampaign n1\nuntil leader n1 and converged\nput x 1\ntick 3\nput y 1\ntick 3\ncompact\ntick 4\n"
+        self.printed("run", self.write("a.scenario", first), "--disk", "files", self.path("disks"))
+        self.printed("run", self.write("b.scenario", "disk-images disks\nexpect disks 2:1 = 3\n"))
+
+    def test_an_early_acknowledgement_needs_its_write(self):
+        run = self.write("a.scenario", "tick 753\npartition {n1 n2} {n3 n4 n5}\ncampaign n3\ntick 18\ndisk n4 lie\nput z 1 via n3\ntick 4\n")
+        self.assertIn("put z 1 via n3", self.printed("why", run, "violated", "--out", self.path("short.scenario")))
+        self.printed("run", self.path("short.scenario"))
+        with open(self.path("short.scenario"), encoding="utf-8") as short:
+            self.assertIn("expect violation durable-before-ack", short.read())
+
     def test_a_hopeless_candidate_gets_its_reason(self):
         self.assertIn("n3 could not win now, because its log is older", self.printed("why", scenario("only_the_laggard_campaigns"), "no leader"))
 

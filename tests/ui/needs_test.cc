@@ -33,7 +33,7 @@ TEST(WindowNeeds, TheChecksShowThemAndAClickGoesToOne) {
   ASSERT_TRUE(h.click("needs.command:0"));
   h.settle();
   EXPECT_NE(h.session().command_at(h.session().position().events), nullptr);
-  EXPECT_FALSE(h.has("needs.command:0"));
+  EXPECT_TRUE(h.has("needs.command:1"));
   ASSERT_TRUE(h.click("answer.back"));
   h.settle();
   EXPECT_TRUE(h.has("needs.command:0"));

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include <map>
 #include "app/checking/experiment/replay.h"
 #include "app/simulation/session/history_known.h"
 #include "kv/command.h"
@@ -26,6 +27,9 @@ class EntryMentions {
  public:
   void on_fact(const sim::Fact& fact) {
     if (fact.kind == sim::FactKind::kCommit) all_.push_back({fact.id, fact.node, fact.core.index});
+    const raft::Message* sent = fact.kind == sim::FactKind::kSend ? fact.content.get() : nullptr;
+    if (sent != nullptr && sent->type == raft::MessageType::kAppendReply && !sent->reject)
+      all_.push_back({fact.id, fact.node, sent->index});
     if (fact.kind != sim::FactKind::kAppend && fact.kind != sim::FactKind::kApply) return;
     for (const raft::EntryPtr& entry : fact.entries)
       all_.push_back({fact.id, fact.node, entry->index, entry});
@@ -51,7 +55,7 @@ class EntryMentions {
     std::uint64_t fact = 0;
     sim::NodeId node{};
     raft::Index index{};
-    raft::EntryPtr entry{};  // a commit has only the index
+    raft::EntryPtr entry{};  // a commit or an acknowledgement has only the index
   };
   std::vector<Mention> all_;
 };
@@ -60,7 +64,8 @@ class EntryMentions {
 struct ViolationValues {
   std::vector<sim::NodeId> nodes;
   bool ordered = false;
-  std::set<NamedWrite> earlier, later;  // in the two facts that contradict each other
+  std::optional<raft::MessageType> promise;  // the message that has left before the disk was ready
+  std::set<NamedWrite> earlier, later;       // in the two facts that contradict each other
   // The wrong answer. A workload draws its requests anew in each replay, so its answers are alike.
   std::optional<std::uint64_t> request;
   std::optional<std::string> output;
@@ -73,9 +78,9 @@ struct ViolationValues {
                return before.contains(write);
              });
     };
-    return nodes == other.nodes && ordered == other.ordered && request == other.request &&
-           output == other.output && rows == other.rows && recurs(earlier, other.earlier) &&
-           recurs(later, other.later);
+    return nodes == other.nodes && ordered == other.ordered && promise == other.promise &&
+           request == other.request && output == other.output && rows == other.rows &&
+           recurs(earlier, other.earlier) && recurs(later, other.later);
   }
 };
 
@@ -85,12 +90,16 @@ class SameViolation : public Outcome {
 
   void begin(const Replay&) override {
     mentions_ = {};
+    promises_.clear();
     judged_ = 0;
     answered_ = false;
   }
 
   void on_fact(const sim::Fact& fact) override {
     mentions_.on_fact(fact);
+    if (property_ == Property::kDurableBeforeAck && fact.kind == sim::FactKind::kSend &&
+        fact.content != nullptr)
+      promises_[fact.id] = fact.content->type;
     answered_ = answered_ || std::holds_alternative<sim::Ending>(fact.detail);
   }
 
@@ -140,6 +149,7 @@ class SameViolation : public Outcome {
     if (property_ != Property::kLiveness || violation.nodes.size() == 1)
       values.nodes = violation.nodes;
     values.ordered = violation.ordered;
+    if (promises_.contains(violation.later.id)) values.promise = promises_.at(violation.later.id);
     values.earlier = mentions_.writes_in(violation.earlier.id);
     values.later = mentions_.writes_in(violation.later.id);
     if (property_ != Property::kLinearizability) return values;
@@ -160,6 +170,7 @@ class SameViolation : public Outcome {
   std::set<Property> violated_;
   // Of the current replay.
   EntryMentions mentions_;
+  std::map<std::uint64_t, raft::MessageType> promises_;  // by the fact that sends each
   std::size_t judged_ = 0;
   bool answered_ = false;
 };

@@ -103,9 +103,11 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
   }
   if (leader != nullptr && is_behind(node, *leader))
     return phrase("{1} behind", leader->last.value - node.last.value);
-  const bool told = std::none_of(
-      view.nodes.begin(), view.nodes.end(),
-      [](const sim::NodeView& one) { return one.unknown.durable || one.unknown.disk; });
+  const bool told =
+      std::none_of(view.nodes.begin(), view.nodes.end(), [](const sim::NodeView& one) {
+        return one.unknown.durable || one.unknown.disk ||
+               one.disk_fault == sim::DiskFaultKind::kLie;
+      });
   const bool open = told && node.role == sim::RoleName::kLeader && node.commit < node.last;
   const raft::EntryPtr newest = open ? node.log->entry(node.last) : nullptr;
   if (newest == nullptr) return {};

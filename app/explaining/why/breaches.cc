@@ -7,7 +7,7 @@
 #include "app/checking/experiment/script.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/moment.h"
-#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/commands.h"
 #include "app/simulation/session/own_program.h"
 
 namespace why {
@@ -17,7 +17,8 @@ constexpr std::size_t kMostMistakes = 3;
 
 // A node notices rot and misdirected writes, so those keep the guarantees.
 bool voids_guarantees(const session::RecordedCommand& recorded) {
-  const auto command = scenario::parse_command(recorded.line);
+  const auto command =
+      scenario::parse_if<sim::Crash, sim::DiskFault, sim::SetMistake>(recorded.line);
   if (!command) return false;
   if (const auto* fault = std::get_if<sim::DiskFault>(&*command))
     return fault->kind == sim::DiskFaultKind::kLie;
@@ -64,7 +65,7 @@ void add_breaches(const session::Session& session, const std::optional<raft::Mis
   if (first != nullptr) add_violation(*first, {first->at, first->event}, answer);
   std::set<raft::Mistake> named;
   for (const session::RecordedCommand& command : session.commands()) {
-    const auto parsed = scenario::parse_command(command.line);
+    const auto parsed = scenario::parse_if<sim::SetMistake>(command.line);
     const auto mistake = parsed ? experiment::mistake_of(*parsed) : std::nullopt;
     if (!mistake || (acting && !acting->has(*mistake))) continue;
     if (named.size() == kMostMistakes || !named.insert(*mistake).second) continue;

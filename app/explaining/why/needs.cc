@@ -84,7 +84,7 @@ void add_blame(const Finding& finding, std::vector<Phrase>& remarks) {
 Phrase timing_words(const Finding& finding) {
   if (!finding.depends_on_timing())
     return phrase("it also happened with each of {1} other seeds", finding.seeds);
-  return phrase("it also depends on timing: it happened with {1} of {2} other seeds",
+  return phrase("it also depends on timing: these commands led to it with {1} of {2} other seeds",
                 finding.seeds_with_outcome, finding.seeds);
 }
 

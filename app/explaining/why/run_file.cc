@@ -47,7 +47,7 @@ Result<std::string> scenario_of(session::Session& session, const std::string& im
   session.check_linearizability();
   std::set<check::Property> violated;
   for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected) violated.insert(violation.property);
+    if (!violation.expected || violation.ordered) violated.insert(violation.property);
   }
   for (const check::Property property : violated) session.expect_violation({property});
   RAFT_TRY_ASSIGN(std::string text, session::scenario_text(session.recording(), images_folder));

@@ -149,6 +149,16 @@ void search_until_interrupted(experiment::Search& search, Interrupt& interrupt) 
   interrupt.forget();
 }
 
+std::optional<raft::MistakeSet> test_mistakes(const session::Session& session) {
+  const auto search =
+      experiment::search_for_acting_mistakes(session.recording(), session.position());
+  if (search == nullptr) return std::nullopt;
+  StatusLine status;
+  const auto progress = status.percent("testing the mistakes");
+  search->go_on([&] { return progress(search->finding().permille); });
+  return experiment::acting_mistakes(search->finding());
+}
+
 Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& session,
                                  const std::string& out) {
   session.check_linearizability();
@@ -223,7 +233,7 @@ Result<Exit> why_command(const Arguments& arguments) {
   if (program && !program->may_run() && !core.empty())
     RAFT_TRY(or_usage_error(program->allow(core), "--core: "));
   if (question.asks == why::Asks::kViolated) return ask_about_violation(arguments, session, out);
-  const auto acting = experiment::acting_mistakes(session.recording(), session.position());
+  const auto acting = test_mistakes(session);
   RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(session, question, acting)));
   StatusLine status;
   const why::WayOn way = why::find_way_on(session, answer, status.percent("searching for a run"));

@@ -6,6 +6,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -118,7 +119,7 @@ void draw_row_name(const Pen& pen, Point at, const sim::NodeView& node, bool sma
   pen.list.text(
       x + 28, y + 5.5f, words::short_name(node.id),
       {.size = std::min(small ? 15.0f : 16.0f, height + 2), .color = pen.t.ink, .weight = 600});
-  if (node.role == sim::RoleName::kLeader && !down)
+  if (analysis::leads(node))
     (in_vain ? draw_hollow_crown : draw_crown)(pen, x + (small ? 60 : 67), y + 4, 15, pen.t.ink);
 }
 

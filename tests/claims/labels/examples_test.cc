@@ -60,6 +60,12 @@ TEST(LabelExamples, NothingIsDurableOnALostDisk) {
   EXPECT_THAT(pane_after("disk", "crash n2 lose=disk\n"), HasSubstr("durable to 0"));
 }
 
+TEST(LabelExamples, ALyingDiskOnlyConfirms) {
+  const std::string pane = pane_after("disk", "disk n2 lie\nput x 1\ntick 9\n");
+  EXPECT_THAT(pane, HasSubstr("confirmed to 2"));
+  EXPECT_EQ(pane.find("all durable"), std::string::npos);
+}
+
 TEST(LabelExamples, ACrashShowsRot) {
   EXPECT_THAT(pane_after("disk", "put x 1\ntick 9\ndisk n2 rot log 2\n"),
               HasSubstr("find its database damaged"));

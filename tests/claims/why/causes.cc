@@ -121,7 +121,7 @@ void add_chance_claims(CauseBook& book) {
   book.claim("it also happened with each of {1} other seeds", [](const Said& s, const Causes& c) {
     return seeds_with_it(c, s.number(1)) == s.number(1);
   });
-  book.claim("it also depends on timing: it happened with {1} of {2} other seeds",
+  book.claim("it also depends on timing: these commands led to it with {1} of {2} other seeds",
              [](const Said& s, const Causes& c) {
                return s.number(1) < s.number(2) && seeds_with_it(c, s.number(2)) == s.number(1);
              });

@@ -48,7 +48,7 @@ std::string Asking::why_not() const {
 Status Asking::ask(const why::Question& question) {
   if (std::string reason = why_not(); !reason.empty())
     return Error{Code::kUnavailable, std::move(reason)};
-  const std::optional<raft::MistakeSet>& acting = experiments_.acting_mistakes();
+  const std::optional<raft::MistakeSet> acting = experiments_.acting_mistakes();
   RAFT_TRY_ASSIGN(why::Answer answer, answer_in(playback_.run(), question, acting));
   playback_.stand();
   state_.playing = state_.welcome_open = false;

@@ -27,7 +27,7 @@ void Experimenting::forget_other_past() {
   needs_search_.reset();
   mistakes_search_.reset();
   found_.reset();
-  acting_.emplace();
+  acting_.reset();
 }
 
 void Experimenting::find_needs(const check::Violation& violation) {
@@ -61,15 +61,27 @@ const experiment::Finding* Experimenting::needs_of(const check::Violation& viola
   return needs_search_ ? &needs_search_->finding() : found_.get();
 }
 
+const check::Violation* Experimenting::searched() const {
+  return needs_of(violation_) != nullptr ? &violation_ : nullptr;
+}
+
+std::optional<raft::MistakeSet> Experimenting::acting_mistakes() const {
+  if (past_ != shown_past() || session_.position().events > tested_events_) return std::nullopt;
+  return acting_;
+}
+
 void Experimenting::work() {
   forget_other_past();
   if (!busy()) return;
   slice_began_ = std::chrono::steady_clock::now();
   const std::function<bool()> more = frame_share();
   if (needs_search_ && needs_search_->go_on(more)) keep_finding();
-  if (!mistakes_search_ && std::exchange(tests_mistakes_, false))
+  if (!mistakes_search_ && std::exchange(tests_mistakes_, false)) {
     mistakes_search_ =
         experiment::search_for_acting_mistakes(session_.recording(), session_.position());
+    acting_.reset();
+    tested_events_ = session_.position().events;
+  }
   if (!mistakes_search_ || !mistakes_search_->go_on(more)) return;
   acting_ = experiment::acting_mistakes(mistakes_search_->finding());
   mistakes_search_.reset();

@@ -31,11 +31,13 @@ class Experimenting {
   void cancel();
   // Returns what the search has found so far. Null unless there has been one for this violation.
   const experiment::Finding* needs_of(const check::Violation& violation) const;
+  // Returns the violation of the latest search on this branch, also after a jump back. May be null.
+  const check::Violation* searched() const;
 
   // Brings acting_mistakes() up to the session's position, over the next frames.
   void test_mistakes() { tests_mistakes_ = true; }
-  // It is empty until the first result, and nullopt if the run is too long to be tested.
-  const std::optional<raft::MistakeSet>& acting_mistakes() const { return acting_; }
+  // Nullopt unless the run has been tested up to its position.
+  std::optional<raft::MistakeSet> acting_mistakes() const;
 
   // Call it once per frame, before the frame begins.
   void work();
@@ -62,7 +64,8 @@ class Experimenting {
   std::unique_ptr<experiment::Finding> found_;  // once needs_search_ has ended
   std::chrono::steady_clock::time_point slice_began_;
   bool tests_mistakes_ = false;
-  std::optional<raft::MistakeSet> acting_ = raft::MistakeSet{};
+  std::optional<raft::MistakeSet> acting_;
+  std::uint64_t tested_events_ = 0;  // how far the latest test of mistakes reaches
 };
 
 }  // namespace ui

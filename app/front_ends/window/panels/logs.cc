@@ -46,13 +46,14 @@ void explain_heads(Surface& s, const scene::LogsLayout& g) {
 }
 
 // How safe an entry is, as far as this node knows.
-std::string safety_of(const scene::CellView& cell) {
+std::string safety_of(const sim::NodeView& node, const scene::CellView& cell) {
   switch (cell.state) {
     case scene::CellState::kUnsynced:
       return tr("Appended; a crash may lose it until the disk has synced");
     case scene::CellState::kHeld:
       return tr("Appended; the trace does not show whether it is on disk");
     case scene::CellState::kDurable:
+      if (node.disk_fault == sim::DiskFaultKind::kLie) return tr("Confirmed by a disk that lies");
       return tr("On its disk, not known to be committed");
     case scene::CellState::kCommitted:
       return tr("Committed as this node knows it: it never changes");
@@ -114,7 +115,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   const bool gives_away = cell.state == scene::CellState::kConflict &&
                           c.run.covers().hides(lesson::Coverable::kForecast);
   tip.more = gives_away || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
-                                                             : safety_of(cell);
+                                                             : safety_of(*node, cell);
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
               scene::node_label(node->id)),

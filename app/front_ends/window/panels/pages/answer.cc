@@ -189,8 +189,11 @@ void draw_open_question(PanelContext& c, Column& page) {
     page.text(why::sentence(clause).text(), type.body);
   draw_ways_on(c, page, open);
   if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
-    if (const check::Violation* violation = why::violation_in_question(*c.run.session()))
-      draw_needs(c, page, *violation);
+    // The list stays while the user visits its commands.
+    const check::Violation* violation = c.asking->experiments().searched();
+    if (violation == nullptr || violation->event <= c.view.position.events)
+      violation = why::violation_in_question(*c.run.session());
+    if (violation != nullptr) draw_needs(c, page, *violation);
   }
   draw_conditions(page, answer);
   draw_standings(c, page, answer);

@@ -174,7 +174,10 @@ void draw_violation(PanelContext& c, Column& page, const check::Violation& viola
   const words::Phrase report =
       can_find_needs(c) ? violation.text : check::text_with_earlier_faults(violation);
   page.paragraph(report.text(), colored(type.body, page.theme().danger));
-  if (violation.expected) page.paragraph(tr("The scenario expects this."), type.faint);
+  if (violation.expected)
+    page.paragraph(tr(violation.ordered ? "This is expected with such a fault."
+                                        : "The scenario expects this."),
+                   type.faint);
   draw_needs(c, page, violation);
   draw_violation_causes(c, page, violation);
 }

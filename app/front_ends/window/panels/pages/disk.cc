@@ -120,8 +120,10 @@ void draw_power_loss(Column& page, const sim::NodeView& node) {
 
 void draw_unsynced(Column& page, const sim::NodeView& node) {
   const bool all_durable = node.pending_epochs == 0;
+  const std::string idle =
+      tr(node.disk_fault == sim::DiskFaultKind::kLie ? "the disk lies" : "all durable");
   page.heading(tr("On its way to the disk"),
-               all_durable ? tr("all durable")
+               all_durable ? idle
                            : count_text(node.pending_epochs, tr_later("{1} epoch not durable"),
                                         tr_later("{1} epochs not durable")));
   if (all_durable) return;
@@ -374,7 +376,8 @@ void draw_disk(PanelContext& c, Column& page) {
   draw_figures(c, page,
                {{tr("used"), bytes_text(node->disk_bytes)},
                 {tr("transactions"), std::to_string(node->transactions)},
-                {tr("durable to"), index_text(std::min(node->durable, node->last))},
+                {tr(node->disk_fault == sim::DiskFaultKind::kLie ? "confirmed to" : "durable to"),
+                 index_text(std::min(node->durable, node->last))},
                 {tr("faults"), faults.empty() ? tr("none") : std::to_string(faults.size())}});
   const scene::Color danger = page.theme().danger;
   for (const std::string& fault : faults)

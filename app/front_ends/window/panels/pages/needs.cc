@@ -51,7 +51,13 @@ void draw_needs(PanelContext& c, Column& page, const check::Violation& violation
   if (!can_find_needs(c)) return;
   page.rule();
   page.heading(tr("What it needs"), tr("found by replays"));
+  const bool lies_ahead = violation.event > c.view.position.events;
+  if (lies_ahead)
+    page.text(tr("These commands are for the later violation at tick {1}.",
+                 sim::short_text({violation.at.millis})),
+              page.type().soft);
   const auto offer = [&](const std::string& label) {
+    if (lies_ahead) return;
     page.flow({piece::button("needs.find", {.label = label}, c.sends(FindNeeds{}))});
   };
   const experiment::Finding* finding = c.asking->experiments().needs_of(violation);
