@@ -54,9 +54,11 @@ void check_headline(Book<Glimpse>& book, const sim::ClusterView& view, const Gli
                                     : leader.english() == words::names({view.leader}) &&
                                           simply_leads(glimpse, view.leader);
   if (leader.key().empty() && !plain) book.refute("false: leader " + leader.english());
+  // What is committed stays so, whichever nodes run.
   std::uint64_t commit = 0;
-  for (const NodeId id : run.running(glimpse.now))
+  for (const NodeId id : run.nodes(glimpse.now))
     commit = std::max(commit, run.node(id, glimpse.now).commit);
+  while (!run.commits(commit + 1, glimpse.now).empty()) ++commit;
   const std::string summary = "term " + std::to_string(highest_term(glimpse)) + " · " +
                               (others.empty() ? "no leader" : "leader " + leader.english()) +
                               " · commit " + std::to_string(commit);
