@@ -7,6 +7,7 @@
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/timers.h"
+#include "app/simulation/session/session.h"
 #include "tests/claims/untidy.h"
 
 namespace analysis {

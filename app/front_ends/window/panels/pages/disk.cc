@@ -10,6 +10,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/session/session.h"
 #include "kv/command.h"
 
 namespace ui {
