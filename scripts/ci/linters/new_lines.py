@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "8a244a020653cc67d6dfd4e0901d9c66d91fc6a8"
+BASE = "bddeb452dc1ed3b8c66ea8d94872a02516428942"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
