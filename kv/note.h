@@ -34,12 +34,13 @@ enum class NoteKind : std::uint8_t {
   kDoesNotCompact,    // why: the kind of the refusal
   kDoesNotChange,     // it refuses a membership change; why: as above
   // The user's own program.
-  kPrinted,       // why: its lines
-  kRefuses,       // why: the error that it answered
-  kNotRepeated,   // why: the call that it answered differently; the node restarts
-  kDiffers,       // difference: how it deviates from Raft's rules
-  kAppliesAgain,  // entry: it asks again to apply entries up to here; they are skipped
-  kHasNoCall,     // the protocol has no call for the command
+  kPrinted,        // why: its lines
+  kRefuses,        // why: the error that it answered
+  kNotRepeated,    // why: the call that it answered differently; the node restarts
+  kDiffers,        // difference: how it deviates from Raft's rules
+  kAppliesAgain,   // entry: it asks again to apply entries up to here; they are skipped
+  kHasNoCall,      // the protocol has no call for the command
+  kAppliesAtOnce,  // so it ignores `apply-latency`
 };
 
 // A point where a user's own core deviates from Raft's rules (kv/difference.h).

@@ -240,7 +240,7 @@ Result<Round> Server::persist_ready() {
   }
   verified_.reset();
   answer_reads();
-  to_apply_.insert(to_apply_.end(), ready.committed_entries.begin(), ready.committed_entries.end());
+  if (!ready.committed_entries.empty()) take_committed(ready.committed_entries, round);
   const bool writes = ready.must_sync || ready.snapshot != nullptr;
   // Most rounds only send heartbeats or their replies. They wait for nothing, so they end here.
   if (!unwritten_log_ && outstanding_.empty() && owed.empty() &&
@@ -392,6 +392,37 @@ std::vector<raft::Message> Server::asks_behind(std::uint64_t round) const {
 }
 
 std::vector<SyncedMessage> Server::take_synced_messages() { return std::exchange(synced_, {}); }
+
+void Server::take_committed(const std::vector<raft::EntryPtr>& entries, Round& round) {
+  // Even if the option is off by now, no entry may overtake those that wait.
+  if (!options_.defers_apply && deferred_.empty()) {
+    to_apply_.insert(to_apply_.end(), entries.begin(), entries.end());
+    return;
+  }
+  round.deferred = entries.back()->index;
+  does(Rule::kDefersApply, entries.front()->index.value, round.deferred.value);
+  deferred_.insert(deferred_.end(), entries.begin(), entries.end());
+}
+
+void Server::release_deferred(raft::Index last) {
+  for (; !deferred_.empty() && deferred_.front()->index <= last; deferred_.pop_front())
+    to_apply_.push_back(deferred_.front());
+}
+
+std::vector<std::pair<Ticket, raft::Index>> Server::awaiting_apply() const {
+  std::vector<std::pair<Ticket, raft::Index>> waiting;
+  const raft::Index commit = held_commit();
+  if (commit <= applied_) return waiting;
+  for (const Pending& pending : pending_) {
+    if (pending.index > commit) continue;
+    const Result<raft::Term> term = node_->term_at(pending.index);
+    if (term && *term == pending.term) waiting.emplace_back(pending.ticket, pending.index);
+  }
+  for (const auto& [ticket, read] : reads_) {
+    if (read.index && *read.index > applied_) waiting.emplace_back(ticket, *read.index);
+  }
+  return waiting;
+}
 
 Result<std::optional<Applied>> Server::apply_committed() {
   if (unwritten_apply_) return write_apply();

@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kv/command.h"
@@ -75,6 +76,8 @@ struct ServerOptions {
   std::uint64_t log_gc_bytes = 0;
   std::uint64_t session_limit = 1000;  // the most sessions to keep; 0: no limit
   SnapshotLimits snapshot;
+  // Committed entries wait until the owner calls Server::release_deferred().
+  bool defers_apply = false;
   bool operator==(const ServerOptions&) const = default;
 };
 
@@ -88,6 +91,7 @@ struct Round {
   std::uint64_t chunk = 0;              // the snapshot chunk that it wrote to the disk; 0: none
   std::uint64_t chunks = 0;             // the number of chunks in that snapshot
   std::vector<raft::Message> messages;  // may be sent at once
+  raft::Index deferred{};  // the last committed entry that began to wait in this round; 0: none
 };
 
 // A message that may be sent, because the writes that it waited for are durable.
@@ -168,6 +172,7 @@ class ServerState {
   std::map<Ticket, Read> reads_;
   std::vector<Answer> answers_;
   std::vector<raft::EntryPtr> to_apply_;
+  std::list<raft::EntryPtr> deferred_;  // they follow `to_apply_`
   std::list<Outstanding> outstanding_;
   std::vector<SyncedMessage> synced_;
   std::uint64_t next_round_ = 1;
@@ -241,6 +246,10 @@ class Server : private ServerState {
   // Applies what the last Ready handed out, in one transaction. nullopt: there was nothing. Errors
   // as above.
   Result<std::optional<Applied>> apply_committed();
+  // Lets apply_committed() take the deferred entries up to `last` (ServerOptions::defers_apply).
+  void release_deferred(raft::Index last);
+  // Returns the requests that only wait until a committed entry is applied, each with that entry.
+  std::vector<std::pair<Ticket, raft::Index>> awaiting_apply() const;
   // Does a bounded piece of compaction or cleanup, in one transaction. Returns true if it wrote.
   // Errors as above.
   Result<bool> maintain();
@@ -318,6 +327,7 @@ class Server : private ServerState {
   void ask_for_index(Ticket ticket, Read read, std::optional<raft::ReadMode> mode);
   void take_read_states(const std::vector<raft::ReadState>& states);
   void answer_reads();
+  void take_committed(const std::vector<raft::EntryPtr>& entries, Round& round);
   void apply_change(const raft::Entry& entry, ApplyWrite& write);
   void remember(Ticket ticket, const Command& command);
   bool is_settled(const Pending& pending, raft::Index index, raft::Term term) const;
@@ -340,6 +350,7 @@ class Server : private ServerState {
                      const raft::Context& said);
   bool verify_staged(const raft::Snapshot& snapshot);
   Status take_over_installed(const SnapshotWrite& write);
+  void drop_deferred(raft::Index covered);
   // Log GC (kv/log_gc.cc).
   void collect_log();
   // True if every entry in (after, through] only asks for a compaction.

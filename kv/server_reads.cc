@@ -43,8 +43,10 @@ void Server::answer_reads() {
     Answer answer;
     answer.ticket = at->first;
     if (read.index) {
-      if (read.command &&
-          !asks(Rule::kReadIndexApplied, applied_ >= *read.index, read.index->value)) {
+      // Mistake read-before-apply: the rows may still lack writes that are committed.
+      const bool may_read =
+          applied_ >= *read.index || node_->mistakes().has(raft::Mistake::kReadBeforeApply);
+      if (read.command && !asks(Rule::kReadIndexApplied, may_read, read.index->value)) {
         ++at;
         continue;
       }

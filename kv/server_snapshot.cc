@@ -278,7 +278,17 @@ Status Server::take_over_installed(const SnapshotWrite& write) {
   }
   sender_.stop(*store_);
   answer_covered(write.index, write.term);
+  drop_deferred(write.index);
   return ok();
+}
+
+// The snapshot has the effect of the entries that it covers, so they must not be applied after it.
+void Server::drop_deferred(raft::Index covered) {
+  if (deferred_.empty() || deferred_.front()->index > covered) return;
+  const raft::Index last = std::min(deferred_.back()->index, covered);
+  does(Rule::kSnapshotOvertakes, deferred_.front()->index.value, last.value);
+  while (!deferred_.empty() && deferred_.front()->index <= covered) deferred_.pop_front();
+  answer_reads();
 }
 
 // Answers the waiting proposals that a snapshot through this entry has settled.

@@ -28,9 +28,11 @@ enum class Rule : std::uint8_t {
   kDiskFull,
   kDiskFails,
   kWriteDurable,
-  kApplies,           // the first and the last index
-  kRepeatedRequest,   // the entry's index, and the client
-  kProposalReplaced,  // the index and the term of the proposal
+  kDefersApply,        // the first and the last index
+  kSnapshotOvertakes,  // the first and the last index that waited
+  kApplies,            // the first and the last index
+  kRepeatedRequest,    // the entry's index, and the client
+  kProposalReplaced,   // the index and the term of the proposal
   // --- Compaction
   kCompactionAtFollower,
   kCompactedAlready,  // the last index to drop

@@ -48,6 +48,7 @@ constexpr std::array<Row, kMistakes> kRows = {{
     {"snapshot-unchecked", "a snapshot is made without looking at the checksums of its rows"},
     {"sync-error-ignored", "a write whose sync failed counts as durable"},
     {"ask-before-sync", "a candidate asks for votes before its term and its log are on its disk"},
+    {"read-before-apply", "a read is answered before its read index is applied"},
 }};
 
 const Row& row(Mistake mistake) { return kRows[static_cast<std::uint8_t>(mistake)]; }

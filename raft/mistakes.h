@@ -50,8 +50,9 @@ enum class Mistake : std::uint8_t {
   kSnapshotUnchecked,
   kSyncErrorIgnored,
   kAskBeforeSync,
+  kReadBeforeApply,
 };
-inline constexpr std::uint64_t kMistakes = 37;
+inline constexpr std::uint64_t kMistakes = 38;
 
 // Returns the name in scenarios and JSON, such as "vote-twice".
 std::string_view mistake_name(Mistake mistake);

@@ -180,6 +180,7 @@ void Raft::status(NodeStatus& out) const {
   }
   out.is_learner = is_learner(members_, config_.id);
   out.halted = halted_;
+  out.heartbeat_elapsed = role_ == Role::kLeader ? heartbeat_elapsed_ : 0;
 }
 
 }  // namespace raft

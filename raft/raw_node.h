@@ -93,7 +93,8 @@ struct NodeStatus {
   ConfState config;
   std::vector<std::pair<NodeId, Progress>> progress;  // ascending by node, the leader included
   bool is_learner = false;
-  const char* halted = nullptr;  // why the core has halted; null if it runs
+  const char* halted = nullptr;         // why the core has halted; null if it runs
+  std::uint64_t heartbeat_elapsed = 0;  // leaders only: ticks since the last heartbeat
 };
 
 class RawNode {

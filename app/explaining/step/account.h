@@ -51,7 +51,7 @@ struct Link {
 };
 
 struct Input {
-  enum class Kind : std::uint8_t { kMessage, kRequest, kTimer, kWrite, kCommand, kLine };
+  enum class Kind : std::uint8_t { kMessage, kRequest, kTimer, kWrite, kCommand, kLine, kApply };
   Kind kind = Kind::kCommand;
   words::Phrase title = {};
   std::vector<Field> fields = {};  // those of a Raft message have the paper's names
@@ -77,9 +77,10 @@ struct When {
   enum class Kind : std::uint8_t {
     kNotNeeded,
     kAt,
-    kExpected,  // after the end of the recorded run, if the user does nothing
-    kNever,     // the node stopped first
-    kNotSoon,   // not within the events that were looked at
+    kExpected,   // after the end of the recorded run, if the user does nothing
+    kNever,      // the node stopped first
+    kNotSoon,    // not within the events that were looked at
+    kOvertaken,  // a snapshot took the place of the entries before they were applied
   };
   Kind kind = Kind::kNotNeeded;
   sim::Position at = {};

@@ -24,6 +24,7 @@ enum StopPlace : std::uint8_t {
   kCommitHeldStop,
   kMessageLostStop,
   kNodeStopsStop,
+  kApplyStop,
 };
 // Appends the hit, unless the last event has it already.
 void add_hit(const Hit& hit, std::vector<Hit>& hits);

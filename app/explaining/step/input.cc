@@ -90,6 +90,12 @@ Input write_input(const sim::NodeView& node, const sim::Due& due) {
             Value::of(node.pending_epochs - std::min<std::uint64_t>(node.pending_epochs, 1))}}};
 }
 
+Input apply_input(const sim::NodeView& node) {
+  return {Input::Kind::kApply,
+          phrase("the turn of {1}'s state machine", node.id),
+          {{"commitIndex", Value::of(node.commit)}, {"lastApplied", Value::of(node.applied)}}};
+}
+
 Input client_input(const sim::Due& due) {
   const std::string client = scene::endpoint_name({raft::kNoNode, due.subject});
   if (due.request == 0) return {Input::Kind::kTimer, phrase("the end of {1}'s pause", client)};
@@ -120,7 +126,8 @@ Phrase Value::shown() const {
 }
 
 std::string_view kind_name(Input::Kind kind) {
-  constexpr std::string_view kNames[] = {"message", "request", "timer", "write", "command", "line"};
+  constexpr std::string_view kNames[] = {"message", "request", "timer", "write",
+                                         "command", "line",    "apply"};
   return kNames[static_cast<std::size_t>(kind)];
 }
 
@@ -181,6 +188,7 @@ Input input_of(const sim::Cluster& before, const sim::ClusterView& view,
   if (due.phase == sim::Phase::kDelivery) return message_input(*message_in(view, due.subject));
   if (due.phase == sim::Phase::kClient) return client_input(due);
   const sim::NodeView& node = *view.node({due.subject});
+  if (due.phase == sim::Phase::kApply) return apply_input(node);
   return due.phase == sim::Phase::kTick ? timer_input(node) : write_input(node, due);
 }
 

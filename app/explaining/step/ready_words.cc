@@ -54,6 +54,8 @@ void add_time(std::vector<Phrase>& times, const Phrase& what, const When& when) 
       return times.push_back(phrase("{1} at tick {2}, if nothing interferes", what, tick));
     case When::Kind::kNever:
       return times.push_back(phrase("not {1} when the node stops at tick {2}", what, tick));
+    case When::Kind::kOvertaken:
+      return times.push_back(phrase("replaced by a snapshot at tick {1}", tick));
     case When::Kind::kNotSoon:
       return times.push_back(phrase("not {1} for now", what));
     case When::Kind::kNotNeeded:

@@ -146,6 +146,8 @@ constexpr auto kRules = [] {
     {OF_SERVER(kDiskFull), kIfYes, tr_later("Is the disk full? Then wait, and try again."), waits(8)},
     {OF_SERVER(kDiskFails), kIfYes, tr_later("Has the disk failed? Then halt."), kHalt},
     {OF_SERVER(kWriteDurable), kDeed, tr_later("The write is durable, so send what waited for it."), acts(2), kGoesOn, kFigure2},
+    {OF_SERVER(kDefersApply), kDeed, tr_later("Queue the committed entries for the state machine."), acts(0), kGoesOn, "§5.3"},
+    {OF_SERVER(kSnapshotOvertakes), kDeed, tr_later("The snapshot covers the queued entries, so do not apply them."), acts(0), kGoesOn, "§7"},
     {OF_SERVER(kApplies), kDeed, tr_later("Apply the committed entries."), acts(0), kGoesOn, kFigure2},
     {OF_SERVER(kRepeatedRequest), kDeed, tr_later("The request was applied before, so skip it."), acts(2), kGoesOn, "§8"},
     {OF_SERVER(kProposalReplaced), kAlways, tr_later("Did a waiting request have no effect? Then refuse it."), kGoesOn},
@@ -234,6 +236,7 @@ AnyRule rule_broken_by(raft::Mistake mistake) {
     case Mistake::kPageLimitSkips:         return Rule::kSkipsCommitted;
     case Mistake::kTermLostOnRestart:
     case Mistake::kRotTruncates:           return kv::Rule::kStarts;
+    case Mistake::kReadBeforeApply:        return kv::Rule::kReadIndexApplied;
     case Mistake::kLocalRead:              return kv::Rule::kReadsLocally;
     case Mistake::kTermAndVoteInTwoWrites: return kv::Rule::kWrites;
     case Mistake::kSyncErrorIgnored:       return kv::Rule::kDiskFails;

@@ -387,6 +387,8 @@ Values values_of(const kv::RuleCheck& check) {
       return {phrase("The read index is {1}. The log is applied up to {2}.", first,
                      check.server.applied()),
               compared({phrase("read index"), first}, last_applied(check.server.applied()))};
+    case kDefersApply:
+    case kSnapshotOvertakes:
     case kApplies:
       if (first == second) return {phrase("That is entry {1}.", first)};
       return {phrase("These are entries {1} to {2}.", first, second)};

@@ -58,6 +58,8 @@ constexpr std::array<StopKind, kStopKinds> kKinds = {{
      [](const Fact& fact) { return fact.kind == FactKind::kDrop && !analysis::is_heartbeat_type(fact.message_type); }},
     {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),
      [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
+    {"apply", tr_later("entries are applied"), tr_later("{1} applies"),
+     [](const Fact& fact) { return fact.kind == FactKind::kApply; }},
     {"violation", tr_later("a property is violated"), tr_later("a property is violated"),
      [](const Fact&) { return false; }},
     {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"),
@@ -73,7 +75,7 @@ raft::NodeId node_of(const Fact& fact) {
 
 static_assert(kKinds[kAppendRefusedStop].name == "append-refused" &&
               kKinds[kRefusalSentStop].name == "refusal-sent" &&
-              kKinds[kNodeStopsStop].name == "node-stops");
+              kKinds[kNodeStopsStop].name == "node-stops" && kKinds[kApplyStop].name == "apply");
 
 }  // namespace
 

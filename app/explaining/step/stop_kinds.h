@@ -19,9 +19,9 @@ struct StopKind {
   const char* mark;       // in English, with the node as {1}: "{1} refuses"
   bool (*matches)(const sim::Fact& fact);
 };
-inline constexpr std::size_t kStopKinds = 14;
+inline constexpr std::size_t kStopKinds = 15;
 // No single fact shows these two, so their `matches` is always false.
-inline constexpr std::size_t kViolationStop = 12, kDifferenceStop = 13;
+inline constexpr std::size_t kViolationStop = 13, kDifferenceStop = 14;
 std::span<const StopKind, kStopKinds> stop_kinds();
 
 struct Stops {

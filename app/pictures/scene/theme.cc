@@ -46,7 +46,8 @@ const Theme& dark_theme() {
                                .on_status = kNight,
                                .floor = {0x14, 0x1A, 0x23, 204},
                                .terms = kDarkTerms,
-                               .on_terms = kOnDark};
+                               .on_terms = kOnDark,
+                               .term_lines = kDarkTerms};
   return theme;
 }
 
@@ -71,7 +72,8 @@ const Theme& light_theme() {
                                .on_status = kWhite,
                                .floor = {0xFF, 0xFF, 0xFF, 204},
                                .terms = kLightTerms,
-                               .on_terms = kOnLight};
+                               .on_terms = kOnLight,
+                               .term_lines = kLightTerms};
   return theme;
 }
 
@@ -98,7 +100,8 @@ const Theme& projector_theme() {
                                .on_status = kWhite,
                                .floor = {0xF2, 0xF4, 0xF7, 204},
                                .terms = kLightTerms,
-                               .on_terms = kOnLight};
+                               .on_terms = kOnLight,
+                               .term_lines = kLightTerms};
   return theme;
 }
 

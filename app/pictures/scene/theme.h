@@ -23,10 +23,15 @@ struct Theme {
   Color floor;  // the ellipse under the ring
   std::array<Color, 8> terms;
   std::array<Color, 8> on_terms;
+  std::array<Color, 8> term_lines{};  // for thin lines and for text, where `terms` is too pale
+  Color crown{}, crown_edge{};
 
   // Terms cycle through eight colours (see term_mark.h). Term 0 is grey and drawn hollow.
   Color term(raft::Term t) const { return t.value == 0 ? control : terms[(t.value - 1) % 8]; }
   Color on_term(raft::Term t) const { return t.value == 0 ? ink : on_terms[(t.value - 1) % 8]; }
+  Color term_line(raft::Term t) const {
+    return t.value == 0 ? control : term_lines[(t.value - 1) % 8];
+  }
 };
 
 const Theme& dark_theme();

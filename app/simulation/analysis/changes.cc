@@ -16,6 +16,7 @@ bool is_refusing(const kv::Note& note) {
     case kv::NoteKind::kDoesNotChange:
     case kv::NoteKind::kDoesNotInstall:
     case kv::NoteKind::kRefuses:
+    case kv::NoteKind::kAppliesAtOnce:
     case kv::NoteKind::kHasNoCall:
       return true;
     default:

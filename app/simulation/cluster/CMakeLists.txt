@@ -2,6 +2,7 @@ raftarium_library(sim
   PRECOMPILED app/simulation/cluster/cluster_state.h
   boot.cc
   cluster.cc
+  cluster_applying.cc
   cluster_clients.cc
   cluster_commands.cc
   cluster_digest.cc

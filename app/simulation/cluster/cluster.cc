@@ -41,6 +41,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
   config.options.resize(kMaxNodes);
   auto state = std::make_unique<State>();
   state->config = std::move(config);
+  state->owes_apply_remark = ignores_apply_latency(state->config);
   state->network_rng = raft::Rng(state->config.seed, static_cast<std::uint64_t>(Stream::kNetwork));
   if (!state->config.disk_directory.empty()) {
     RAFT_TRY_ASSIGN(state->folder, storage::FolderLock::hold(state->config.disk_directory));
@@ -89,6 +90,10 @@ Result<std::vector<storage::TableRows>> Cluster::small_tables(NodeId node,
     copy.put_file(storage::NodeStore::kFileName, bytes);
   }
   return storage::small_tables(std::move(copy), most_rows);
+}
+
+const storage::SimDisk& Cluster::disk(NodeId node) const {
+  return std::as_const(*state_).node(node).disk;
 }
 
 raft::RawNode Cluster::core(NodeId node, const raft::Storage& storage) const {
@@ -216,6 +221,8 @@ bool Cluster::State::is_void(const QueueItem& item) const {
   switch (item.phase) {
     case Phase::kSync:
       return node({item.subject}).sync_stamp != item.stamp;
+    case Phase::kApply:
+      return node({item.subject}).apply_stamp != item.stamp;
     case Phase::kDelivery: {
       const auto found = messages.find(item.subject);
       return found == messages.end() || found->second.held || found->second.waiting ||
@@ -245,6 +252,9 @@ void Cluster::State::handle(const QueueItem& item) {
         return sync_done(slot);
       }
       sync_done(node({item.subject}));
+      return;
+    case Phase::kApply:
+      apply_batch(node({item.subject}));
       return;
     case Phase::kDelivery:
       arrive(item.subject);

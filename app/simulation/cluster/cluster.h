@@ -16,8 +16,9 @@
 #include "raft/result.h"
 
 namespace storage {
+class SimDisk;
 struct TableRows;
-}
+}  // namespace storage
 
 namespace sim {
 
@@ -97,6 +98,8 @@ class Cluster {
   Result<std::string> database(NodeId node) const;
   // Returns storage::small_tables() of that database. REQUIRES: the node exists.
   Result<std::vector<storage::TableRows>> small_tables(NodeId node, std::size_t most_rows) const;
+  // The node's simulated disk, valid until the next event. REQUIRES: the node exists.
+  const storage::SimDisk& disk(NodeId node) const;
 
   // Returns a copy of the node's core, without its server. The copy uses `storage` only for
   // snapshots, and `storage` must outlive it. REQUIRES: the node runs the built-in core.

@@ -118,6 +118,7 @@ class Executor {
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = state_.node(command.node);
     slot.paused = true;
+    ++slot.apply_stamp;
     ++slot.tick_stamp;
     state_.tell_node(FactKind::kPause, slot);
     return ok();
@@ -131,6 +132,7 @@ class Executor {
     slot.paused = false;
     state_.tell_node(FactKind::kResume, slot);
     state_.schedule_tick(slot);
+    state_.schedule_apply(slot);
     const auto waiting = std::exchange(slot.waiting, {});
     for (std::size_t i = 0; i < waiting.size() && state_.runs(slot); ++i) {
       const Waiting& item = waiting[i];
@@ -359,13 +361,17 @@ class Executor {
     if (command.node != raft::kNoNode) RAFT_TRY(check_exists(command.node));
     const std::uint64_t last = state_.nodes.back()->id.value;
     const bool wire = state_.config.wire;
-    if (state_.config.program && is_core_option(command.key)) return has_no_call(command.node);
+    if (state_.config.program && is_core_option(command.key)) {
+      return has_no_call(command.node, command.key == "apply-latency" ? kv::NoteKind::kAppliesAtOnce
+                                                                      : kv::NoteKind::kHasNoCall);
+    }
     RAFT_TRY(set_option(state_.config, command.node, command.key, command.value, last));
     if (state_.config.wire != wire) {
       for (auto& [id, message] : state_.messages) state_.put_on_wire(message);
     }
     for (auto& slot : state_.nodes) {
       slot->disk.set_power_safe_overwrite(state_.options_of(slot->id).power_safe_overwrite);
+      state_.schedule_apply(*slot);
     }
     reconfigure();
     return ok();
@@ -395,11 +401,11 @@ class Executor {
 
   // Reports that the user's own core does not support this command. Nothing changes. If the command
   // names no node, the first node that is not down reports it.
-  Status has_no_call(NodeId id) {
+  Status has_no_call(NodeId id, kv::NoteKind remark = kv::NoteKind::kHasNoCall) {
     for (const auto& slot : state_.nodes) {
       // A fact carries its node's state, and a node that is down has none.
       if (!slot->server || (id != raft::kNoNode && slot->id != id)) continue;
-      note(*slot, {.kind = kv::NoteKind::kHasNoCall});
+      note(*slot, {.kind = remark});
       break;
     }
     return ok();

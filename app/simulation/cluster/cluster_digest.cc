@@ -200,6 +200,10 @@ void process_part(DigestBuilder& out, const NodeSlot& slot) {
   out.number(slot.tick_base.millis);
   out.number(slot.tick_count);
   out.number(slot.waiting.size());
+  for (const WaitingBatch& batch : slot.batches) {
+    out.number(batch.last.value);
+    out.number(batch.since.millis);
+  }
   for (const raft::Mistake mistake : slot.mistakes.list()) out.text(raft::mistake_name(mistake));
 }
 

@@ -122,6 +122,7 @@ kv::Server::Options Cluster::State::server_options(const NodeSlot& slot) const {
   server.session_limit = options.session_limit;
   server.snapshot = {options.snapshot_chunk, options.snapshot_window, options.snapshot_streams,
                      options.snapshot_rate};
+  server.defers_apply = apply_latency_of(slot.id).millis > 0;
   return {core_config(slot), server, watchers != nullptr ? &watchers->of(slot.id) : nullptr};
 }
 
@@ -224,6 +225,8 @@ void Cluster::State::schedule_tick(NodeSlot& slot) {
 
 void Cluster::State::tick(NodeSlot& slot) {
   slot.last_fact = 0;
+  if (std::exchange(owes_apply_remark, false))
+    tell_note(slot, {.kind = kv::NoteKind::kAppliesAtOnce}, 0);
   slot.server->tick();
   drain(slot);
   if (runs(slot)) maintain(slot);
@@ -344,6 +347,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       send(flight_of(slot.id, std::move(message), cause_at(slot)));
     }
     show_asks(slot, round->number);
+    track_batches(slot, *round);
 
     epochs = slot.disk.pending_epochs();
     Result<std::optional<kv::Applied>> applied = server.apply_committed();
@@ -499,6 +503,8 @@ void Cluster::State::halt(NodeSlot& slot, const std::string& reason, bool by_cor
   slot.halted = reason.empty() ? "it cannot go on" : reason;
   forget_asks(slot.id);
   ++slot.tick_stamp;
+  slot.batches.clear();
+  ++slot.apply_stamp;
   // The user's program sees the disk only when it starts, and never sees a disk error.
   tell_node(FactKind::kHalt, slot, slot.halted,
             by_core && config.program ? slot.damage_at_start : fault_behind_halt(slot, by_core));
@@ -541,6 +547,8 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.last_fact = 0;
   ++slot.tick_stamp;
   ++slot.sync_stamp;
+  slot.batches.clear();
+  ++slot.apply_stamp;
   const auto waiting = std::exchange(slot.waiting, {});
   for (const Waiting& item : waiting) {
     if (messages.contains(item.message)) lose(take(item.message), Loss::kReceiverCrashed);

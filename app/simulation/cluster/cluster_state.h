@@ -122,6 +122,13 @@ struct PendingSync {
   std::uint64_t chunks = 0;             // the number of chunks in that snapshot
 };
 
+// The committed entries of one Ready, while they wait for `apply-latency`.
+struct WaitingBatch {
+  raft::Index last;
+  Instant since;
+  std::uint64_t cause = 0;
+};
+
 // A message or a finished write that a paused node handles when it resumes.
 struct Waiting {
   std::uint64_t message = 0;  // the message's id; 0 if this item is `write`
@@ -182,6 +189,9 @@ struct NodeData {
   // indexes ascend, so the first pair has the minimum over all pending writes.
   std::deque<std::pair<std::uint64_t, raft::Index>> kept_by_syncs;
   Instant last_sync_due;
+  std::list<WaitingBatch> batches;  // oldest first; only the first one is in the queue
+  Instant apply_due;
+  std::uint64_t apply_stamp = 0;
   raft::Index durable;           // entries up to here are on the disk
   std::vector<Waiting> waiting;  // what arrived during a pause, in order
   struct ReplyTo {
@@ -301,6 +311,7 @@ struct ClusterData {
   Digest finished;  // the sum of the digests of the requests that have an outcome
   // The members found in real database files at boot. Nodes without a database start with them.
   std::optional<raft::ConfState> stored_members;
+  bool owes_apply_remark = false;  // the first tick says that an own core ignores apply-latency
   std::uint64_t next_fact = 1;
   std::uint64_t cause = 0;  // the fact that caused the current work
 };
@@ -418,6 +429,14 @@ struct Cluster::State : ClusterData {
   bool runs(const NodeSlot& node) const {
     return node.server && node.halted.empty() && !node.paused;
   }
+
+  // --- Applying (cluster_applying.cc)
+  Duration apply_latency_of(NodeId id) const;
+  // Adds the batch that the round has deferred, and drops those that its snapshot covers.
+  void track_batches(NodeSlot& node, const kv::Round& round);
+  // Cancels the node's apply event, and schedules it again if the node runs and a batch waits.
+  void schedule_apply(NodeSlot& node);
+  void apply_batch(NodeSlot& node);
 
   // --- Network
   Link& link(Endpoint from, Endpoint to);

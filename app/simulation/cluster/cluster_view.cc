@@ -67,6 +67,7 @@ void view_running(const NodeSlot& slot, NodeView& view) {
     view.votes_arrived = 1 + static_cast<std::uint64_t>(others);
   }
   view.transferee = status.transferee;
+  view.heartbeat_elapsed = status.heartbeat_elapsed;
   view.rows = &server.rows();
   view.sessions = server.sessions().size();
   if (view.config != status.config) view.config = status.config;
@@ -148,6 +149,14 @@ NodeState state_of(const NodeSlot& slot) {
 void view_syncs(const NodeSlot& slot, NodeView& node) {
   node.pending_epochs = slot.disk.pending_epochs();
   node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
+  node.disk_lies = slot.disk.faults().lie || slot.disk.has_lied();
+}
+
+void view_applying(const NodeSlot& slot, NodeView& node) {
+  if (slot.batches.empty()) return node.applying.reset();
+  const WaitingBatch& last = slot.batches.back();
+  node.applying = {slot.batches.front().last, slot.apply_due, last.last,
+                   std::max(slot.apply_due, last.since + node.options.apply_latency)};
 }
 
 // Fills in what only commands, crashes, transactions and the user's program change.
@@ -191,12 +200,14 @@ void view_process(const NodeSlot& slot, NodeView& node) {
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.durable = stored_through(slot);
   node.role_since = slot.role_since;
+  view_applying(slot, node);
   view_syncs(slot, node);
   if (slot.server) {
     if (node.reason.empty()) view_ailment(slot, node);
     view_running(slot, node);
   } else {
     view_disk_only(slot, node);
+    node.durable = node.last;  // also if the disk is lost or unreadable
   }
   if (node.state != NodeState::kHalted) return;
   if (const storage::NodeStore* store = store_of_unstarted(slot)) view_unstarted(*store, node);
@@ -378,6 +389,7 @@ const ClusterView& Cluster::nodes_view() const {
     const auto rank = [&node] { return std::tuple(node.state, node.role, node.term, node.commit); };
     const auto before = rank();
     if (thorough || !has_only_computed(slot, node)) view_machine(slot, state.options_of(id), node);
+    if (thorough) node.options.apply_latency = state.apply_latency_of(id);
     view_process(slot, node);
     node.committed = &state.committed;
     highest_may_differ = highest_may_differ || rank() != before;
@@ -415,6 +427,11 @@ ClusterView Cluster::view() const {
     view.snapshots.push_back({ends.first, ends.second, count});
   }
   view.requests = state_->requests;
+  for (const auto& slot : state_->nodes) {
+    if (!slot->server || !slot->halted.empty()) continue;
+    for (const auto& [ticket, index] : slot->server->awaiting_apply())
+      view.awaited_applies.push_back({slot->tickets.at(ticket).request, slot->id, index});
+  }
   return view;
 }
 

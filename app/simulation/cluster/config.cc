@@ -84,10 +84,15 @@ bool set_client_timeout(ClusterConfig& config, std::string_view text) {
   return true;
 }
 
-bool set_sync_latency(NodeOptions& options, std::string_view text) {
-  const auto value = parse_duration(text);
-  if (value) options.sync_latency = *value;
-  return value.has_value();
+template <Duration NodeOptions::*Field>
+constexpr Option latency_option(std::string_view key) {
+  const auto set = [](NodeOptions& options, std::string_view text) {
+    const auto value = parse_duration(text);
+    if (value) options.*Field = *value;
+    return value.has_value();
+  };
+  return {key, "a number of ticks with at most three decimals", set,
+          [](const NodeOptions& options) { return short_text(options.*Field); }};
 }
 
 bool set_tick_phase(NodeOptions& options, std::string_view text) {
@@ -136,8 +141,8 @@ constexpr std::array kOptions = {
                                            "a number of transfers, 0 for no limit"),
     number_option<&O::snapshot_rate, 0>("snapshot-rate",
                                         "a number of bytes a tick, 0 for no limit"),
-    Option{"sync-latency", "a number of ticks with at most three decimals", set_sync_latency,
-           [](const O& o) { return short_text(o.sync_latency); }},
+    latency_option<&O::sync_latency>("sync-latency"),
+    core_only(latency_option<&O::apply_latency>("apply-latency")),
     Option{"tick-phase", "random or aligned", set_tick_phase,
            [](const O& o) { return std::string(o.aligned_ticks ? "aligned" : "random"); }},
     switch_option<&O::power_safe_overwrite>("power-safe-overwrite"),
@@ -158,6 +163,18 @@ Error bad_value(std::string_view key, std::string_view value, std::string_view e
 }
 
 }  // namespace
+
+ClusterConfig with_visible_applying(ClusterConfig config) {
+  for (NodeOptions& options : config.options)
+    options.apply_latency = config.program ? Duration{} : kVisibleApplyLatency;
+  return config;
+}
+
+bool ignores_apply_latency(const ClusterConfig& config) {
+  return config.program &&
+         std::any_of(config.options.begin(), config.options.end(),
+                     [](const NodeOptions& options) { return options.apply_latency.millis > 0; });
+}
 
 bool is_core_option(std::string_view key) {
   return std::any_of(kOptions.begin(), kOptions.end(),

@@ -49,6 +49,7 @@ struct NodeOptions {
   std::uint64_t snapshot_streams = 2;    // transfers at a time; 0: no limit
   std::uint64_t snapshot_rate = 0;       // bytes per tick; 0: no limit
   Duration sync_latency{100};
+  Duration apply_latency{};    // how long committed entries wait before they are applied
   bool aligned_ticks = false;  // `set tick-phase aligned`
   bool power_safe_overwrite = false;
   bool operator==(const NodeOptions&) const = default;
@@ -74,6 +75,14 @@ struct ClusterConfig {
   std::vector<Boot> boots;
   bool operator==(const ClusterConfig&) const = default;
 };
+
+// The apply-latency of a new run that somebody watches. It shows that commit and apply are two
+// steps.
+inline constexpr Duration kVisibleApplyLatency{500};
+// Gives it to all nodes, unless they run an own core.
+ClusterConfig with_visible_applying(ClusterConfig config);
+// True if the nodes run an own core, which applies at once, although apply-latency is set.
+bool ignores_apply_latency(const ClusterConfig& config);
 
 // Sets the option `key` for `node`, or for all nodes if `node` is 0. Cluster-wide options require
 // node 0. `last_node` is the highest existing node id; pass 0 to use config.nodes. Errors name the

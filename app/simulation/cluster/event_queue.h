@@ -11,7 +11,7 @@
 namespace sim {
 
 // The order of items that are due at the same instant. Ticks are ordered by node id.
-enum class Phase : std::uint8_t { kSync, kDelivery, kClient, kTick };
+enum class Phase : std::uint8_t { kSync, kApply, kDelivery, kClient, kTick };
 
 struct QueueItem {
   Instant at;

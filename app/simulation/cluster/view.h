@@ -145,6 +145,17 @@ struct NodeView {
   std::uint64_t staged_of = 0;      // the number of chunks in that snapshot; 0 if there is none
   raft::ConfState config;
   Instant role_since;
+  Instant next_tick{};                  // when its clock ticks next; 0 if that is not known
+  std::uint64_t heartbeat_elapsed = 0;  // leaders only: ticks since the last heartbeat
+  // The committed entries that wait for `apply-latency`. A paused node waits beyond these times.
+  struct Applying {
+    raft::Index next;  // the next batch ends with this entry
+    Instant due;       // when that batch is applied
+    raft::Index last;  // the last entry that waits
+    Instant last_due;
+    bool operator==(const Applying&) const = default;
+  };
+  std::optional<Applying> applying;  // nullopt if none wait
   // Disk.
   std::uint64_t disk_bytes = 0;      // the size of its files
   std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
@@ -161,6 +172,9 @@ struct NodeView {
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
   bool disk_full = false;                         // the disk has a size limit, and has reached it
   bool waits_for_room = false;                    // a write has found the disk full
+  // True if `durable` is only what the disk has confirmed. After `disk ok`, that lasts until a sync
+  // has stored what the disk lied about.
+  bool disk_lies = false;
   // Only for the check of liveness: the set of nodes whose link to this node is not cut or held,
   // loses nothing, and has a delay of at most kHealthyDelay. Others ask analysis/reach.h.
   std::uint16_t hears = 0;
@@ -202,6 +216,10 @@ struct MessageView {
 // A client gives up a request at this timeout.
 inline constexpr std::uint64_t kMaxTimeouts = 10;
 
+// How far a request's latest attempt has come. Of several copies, the furthest counts.
+// kForgotten: the node has crashed since it arrived.
+enum class Passage : std::uint8_t { kSent, kRequestLost, kArrived, kForgotten, kAnswerLost };
+
 struct RequestView {
   std::uint64_t id = 0;
   std::uint64_t client = 0;
@@ -223,6 +241,10 @@ struct RequestView {
   std::uint64_t timeouts = 0;  // how often the client has waited in vain
   Instant timer{};             // while it is pending: when the client's timer fires
   bool backing_off = false;    // that timer is a pause after a refusal, and no timeout
+  NodeId next{};               // while it is pending: whom the client asks when its timer fires
+  std::uint64_t attempts = 0;  // how often the client has sent it
+  Passage passage = Passage::kSent;
+  kv::ErrorKind turned_away{};  // while it is backing off: why `asked` has refused
 };
 
 // All requests of a run, r1 first. Copies share memory.
@@ -249,6 +271,15 @@ struct ClusterView {
   };
   std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
   Requests requests;
+  std::vector<std::uint64_t> last_requests{};  // the id of each client's latest request, by client
+  std::vector<std::uint64_t> open_requests;    // the ids of the pending requests, oldest first
+  // A request that `node` answers as soon as it has applied this committed entry.
+  struct AwaitedApply {
+    std::uint64_t request = 0;
+    NodeId node;
+    raft::Index index;
+  };
+  std::vector<AwaitedApply> awaited_applies;
   NodeId leader;       // the up or paused leader with the highest term; 0: none
   raft::Term term;     // the highest term of any node
   raft::Index commit;  // the highest commit index of any node that is up

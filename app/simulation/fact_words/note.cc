@@ -106,6 +106,8 @@ Phrase note_words(const kv::Note& note) {
                     note.entry);
     case NoteKind::kDiffers:
       return {};  // see difference.h
+    case NoteKind::kAppliesAtOnce:
+      return phrase("ignores apply-latency: an own core applies committed entries at once");
     case NoteKind::kHasNoCall:
       return phrase(
           "cannot be asked for that: the protocol of one's own program has no call for it");

@@ -58,6 +58,9 @@ struct Statement {
 
   What what;
   Place place;
+  // A line such as `crash leader`, whose meaning depends on the cluster. If it is not empty, `what`
+  // is only an example of its kind, and resolve() in parser.h gives the statements that run.
+  std::string unresolved{};
 };
 
 }  // namespace scenario

@@ -54,7 +54,8 @@ recording::Header make_header(const Recording& recording) {
   }
   for (std::uint64_t node = 1; node <= recording.config.nodes; ++node) {
     for (const sim::OptionValue& option : sim::option_values(recording.config, {node})) {
-      add(node, option);
+      // Likewise for `apply-latency`.
+      if (option.key != "apply-latency" || option.value != "0") add(node, option);
     }
   }
   // For nodes that may be added later, store only the options that differ from the default.

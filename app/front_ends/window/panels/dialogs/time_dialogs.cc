@@ -47,8 +47,8 @@ void draw_stops(PanelContext& c, DialogBox& box) {
   const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
   if (c.state.shown.has(Show::kStep)) {
     box.grid(2, 2, Cell::kText, [&](Column& half, std::size_t i) {
-      constexpr std::size_t kHalf = step::kStopKinds / 2;
-      for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf; ++kind)
+      constexpr std::size_t kHalf = (step::kStopKinds + 1) / 2;
+      for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf && kind < step::kStopKinds; ++kind)
         draw_stop_kind(c, half, "dialog.stop:", kind);
     });
   }
