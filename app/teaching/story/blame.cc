@@ -53,7 +53,7 @@ Blame blame_by_experiment(const Played& played, const session::Progress& progres
 
 }  // namespace
 
-const Blame& blame_of(Played& played, const session::Progress& progress) {
+Blame blame_of(Played& played, const session::Progress& progress) {
   if (!played.blame) played.blame = blame_by_experiment(played, progress);
   return *played.blame;
 }

@@ -8,6 +8,6 @@ namespace story {
 // If the run has a violation, the result has what the first one needs. Otherwise it has the
 // mistakes that change the run at all. The session stays where it is. Only the first call
 // searches, and its `progress` can stop that.
-const Blame& blame_of(Played& played, const session::Progress& progress = {});
+Blame blame_of(Played& played, const session::Progress& progress = {});
 
 }  // namespace story

@@ -46,7 +46,7 @@ enum class Matter : std::uint8_t {
 using Themes = std::map<Matter, Theme>;
 
 void add_blamed(Played& played, Themes& themes) {
-  const Blame& blame = blame_of(played);
+  const Blame blame = blame_of(played);
   for (const raft::Mistake mistake : blame.mistakes.list()) {
     themes.insert({Matter::kMistake,
                    {phrase("the mistake {1}", raft::mistake_name(mistake)),

@@ -48,7 +48,7 @@ Point violation_moral(const Passage& passage, const Headline& violation) {
     return moral(
         phrase("A local read asks no other node"),
         phrase("A local read is fast, but may be stale. A safe read first asks a majority."));
-  if (const Blame& blame = blame_of(passage.played); blame.lost_disk && blame.mistakes.empty())
+  if (const Blame blame = blame_of(passage.played); blame.lost_disk && blame.mistakes.empty())
     return moral(disk_moral().first, disk_moral().second);
   if (violation.property == kVoteOnce || violation.property == kElectionSafety)
     return moral(phrase("One leader in a term needs one vote in a term"),
