@@ -44,6 +44,14 @@ kv::ReadWay way_of(ReadMode mode) {
   return kv::ReadWay::kUsual;
 }
 
+NodeId turn_after(const Cluster::State& state, NodeId turn, NodeId skipped) {
+  do {
+    const std::size_t at = state.has_node(turn) ? state.place(turn) + 1 : 0;
+    turn = state.nodes[at % state.nodes.size()]->id;
+  } while (turn == skipped && state.nodes.size() > 1);
+  return turn;
+}
+
 }  // namespace
 
 std::string_view error_name(kv::ErrorKind kind) {
@@ -168,15 +176,14 @@ void Cluster::State::start_client_timer(Client& client, Duration wait) {
   RequestView& record = edit_request(client.open->request);
   record.timer = now + wait;
   record.backing_off = client.open->backing_off;
+  record.attempts = client.open->attempt;
+  record.next = record.backing_off ? client.turn : turn_after(*this, client.turn, record.asked);
 }
 
 // Chooses the next node to ask, and skips the node that timed out.
 void Cluster::State::advance_turn(Client& client) {
   if (client.silent_until <= now) client.silent = raft::kNoNode;
-  do {
-    const std::size_t at = has_node(client.turn) ? place(client.turn) + 1 : 0;
-    client.turn = nodes[at % nodes.size()]->id;
-  } while (client.turn == client.silent && nodes.size() > 1);
+  client.turn = turn_after(*this, client.turn, client.silent);
 }
 
 void Cluster::State::client_timer(Client& client) {

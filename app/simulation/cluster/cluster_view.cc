@@ -403,6 +403,17 @@ ClusterView Cluster::view() const {
   view.config = state_->config;
   view.network_preset = state_->preset;
   view.partition = state_->partition;
+  for (std::size_t i = 0; i < view.nodes.size(); ++i) {
+    const NodeSlot& slot = *state_->nodes[i];
+    if (view.nodes[i].state != NodeState::kUp) continue;
+    view.nodes[i].next_tick =
+        slot.tick_base +
+        Duration{slot.tick_count * 1000 * slot.clock.denominator / slot.clock.numerator};
+  }
+  for (const auto& [id, client] : state_->clients) {
+    if (client.open) view.open_requests.push_back(client.open->request);
+  }
+  std::sort(view.open_requests.begin(), view.open_requests.end());
   view.messages.reserve(state_->messages.size());
   view.links.reserve(state_->nodes.size() * state_->nodes.size());
   for (const auto& [id, message] : state_->messages) {
