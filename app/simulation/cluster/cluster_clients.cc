@@ -113,6 +113,7 @@ Status Cluster::State::call(const Request& request) {
   record.called = now;
   record.call_event = events;
   requests.push_back(record);
+  client.last_request = record.id;
   client.open.emplace();
   client.open->request = record.id;
   if (const auto stored = stored_sequences.find(id); stored != stored_sequences.end()) {
@@ -165,6 +166,7 @@ void Cluster::State::ask(Client& client, NodeId silent) {
   flight.bytes = 16 + request.key.size() + request.value.size();
   flight.cause = cause;
   flight.traffic = std::move(traffic);
+  edit_request(open.request).passage = Passage::kSent;
   send(std::move(flight));
   start_client_timer(client, config.client_timeout);
 }
@@ -206,6 +208,13 @@ void Cluster::State::client_timer(Client& client) {
   ask(client, silent);
 }
 
+void Cluster::State::note_passage(std::uint64_t id, std::uint64_t attempt, Passage passage) {
+  const RequestView& record = request(id);
+  if (record.outcome != Outcome::kPending || clients.at(record.client).open->attempt != attempt)
+    return;
+  if (passage > record.passage || passage == Passage::kArrived) edit_request(id).passage = passage;
+}
+
 // Passes a request that has arrived to the node's server.
 void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   // Drop a late copy of an attempt that this node refused. The client may have seen the refusal,
@@ -221,6 +230,7 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
       raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
     return lose(message, Loss::kCopyOfOpen);
   }
+  note_passage(attempt.first, attempt.second, Passage::kArrived);
   const kv::Ticket ticket = slot.next_ticket++;
   slot.tickets[ticket] = {message.from, message.traffic->request, message.traffic->attempt};
   const ClientTraffic& asked = *message.traffic;
@@ -306,6 +316,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   client.known_leader = raft::kNoNode;
   advance_turn(client);
   open.backing_off = true;
+  record.turned_away = answer.error;
   start_client_timer(client, ticks(1));
 }
 

@@ -283,6 +283,9 @@ void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
 }
 
 void Cluster::State::lose(const InFlight& message, Loss why) {
+  if (const auto& traffic = message.traffic)
+    note_passage(traffic->request, traffic->attempt,
+                 message.to.client != 0 ? Passage::kAnswerLost : Passage::kRequestLost);
   tell_message(FactKind::kDrop, message, why);
 }
 

@@ -540,6 +540,8 @@ void Cluster::State::stop(NodeSlot& slot) {
       slot.over.emplace(open.request, open.attempt);
     }
   }
+  for (const auto& [ticket, open] : slot.tickets)
+    note_passage(open.request, open.attempt, Passage::kForgotten);
   slot.tickets.clear();
   slot.open_tries.clear();
   slot.last_answers = {};

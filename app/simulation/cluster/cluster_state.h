@@ -269,6 +269,7 @@ struct OpenRequest {
 struct Client {
   std::uint64_t id = 0;
   std::uint64_t last_sequence = 0;
+  std::uint64_t last_request = 0;
   NodeId turn{1};
   NodeId known_leader;
   // The node at which an attempt timed out. The client avoids this node, even if a reply names it
@@ -474,6 +475,8 @@ struct Cluster::State : ClusterData {
   // REQUIRES for the next two functions: the request exists.
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
+  // Records how far an attempt has come, if it is the latest one of an open request.
+  void note_passage(std::uint64_t id, std::uint64_t attempt, Passage passage);
   Status call(const Request& request);
   // Returns an error if `mode` is kLease and any node has check-quorum off.
   Status check_read_mode(ReadMode mode) const;

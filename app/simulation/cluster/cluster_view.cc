@@ -434,6 +434,9 @@ ClusterView Cluster::view() const {
       view.links.push_back({ends.first, ends.second, link.cut, link.held, link.quality});
     }
   }
+  for (const auto& [id, client] : state_->clients) {
+    if (client.last_request != 0) view.last_requests.push_back(client.last_request);
+  }
   for (const auto& [ends, count] : state_->snapshots_begun) {
     view.snapshots.push_back({ends.first, ends.second, count});
   }

@@ -201,7 +201,11 @@ sim::ClusterView Covers::seen(const sim::ClusterView& view) const {
     if (gives_away) node.committed = nullptr;
   }
   for (sim::MessageView& message : out.messages) cover(message);
-  if (hides(Coverable::kClients)) out.requests = {};
+  if (hides(Coverable::kClients)) {
+    out.requests = {};
+    out.open_requests.clear();
+    out.last_requests.clear();
+  }
   return out;
 }
 
