@@ -17,8 +17,11 @@ raftarium_library(presenting
   for_class/step_picture.cc
   for_class/subject.cc
   for_class/violation_content.cc
+  headliner.cc
+  idle_skip.cc
   lecture.cc
   movement.cc
+  nearby_commands.cc
   offers.cc
   pictures.cc
   proof.cc

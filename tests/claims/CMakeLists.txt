@@ -10,6 +10,7 @@ raftarium_test(claims_tests
 add_subdirectory(why)
 add_subdirectory(story)
 add_subdirectory(for_class)
+add_subdirectory(headlines)
 if(TARGET ui)
   add_subdirectory(labels)
 endif()

@@ -1,10 +1,11 @@
 raftarium_test(explain_tests
   answers_test.cc
   forecast_test.cc
+  headliner_test.cc
   pace_test.cc
   printed_log_test.cc
   simple_view_test.cc
   trace_unknown_test.cc
   truth_test.cc
   wire_fields_test.cc
-  LIBS explain raft_wire protobuf::libprotobuf)
+  LIBS explain presenting raft_wire protobuf::libprotobuf)

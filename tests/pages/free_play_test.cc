@@ -6,16 +6,19 @@
 namespace pages {
 namespace {
 
-TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneWithinThreeSeconds) {
+TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   Reader reader;
   EXPECT_TRUE(reader.is("first"));
   EXPECT_TRUE(reader.shows("words", "n2 leads. Switch it off."));
   EXPECT_EQ(reader.live->kept(), "");
   reader.act("run crash n2");
   EXPECT_TRUE(reader.is("cluster"));
-  EXPECT_TRUE(reader.shows("words", "n2 is down. Nobody leads."));
-  reader.wait(3);
-  EXPECT_TRUE(reader.shows("words", "n2 fell silent, and a majority elected"));
+  EXPECT_TRUE(reader.shows("words", "Nobody leads"));
+  reader.wait(1.5);
+  EXPECT_TRUE(reader.shows("note", "Skipping idle time"));
+  EXPECT_TRUE(reader.shows("words", "times out in"));
+  reader.wait(4);
+  EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 
 TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
@@ -27,16 +30,20 @@ TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
   EXPECT_EQ(reader.view().position, start);
   EXPECT_FALSE(reader.frame.moving);
   reader.act("run crash n2");
-  reader.wait(3);
-  EXPECT_TRUE(reader.shows("words", "a majority elected"));
+  reader.wait(6);
+  EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 
-TEST(FreePlay, ALeaderThatHandedOverAndCrashedLaterDidNotFallSilent) {
+TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   Reader reader;
-  reader.act("run transfer n4;tick 10;crash n2;tick");
-  EXPECT_EQ(reader.view().leader, raft::NodeId{4});
-  reader.wait(1);
-  EXPECT_FALSE(reader.shows("words", "fell silent"));
+  reader.act("run put x 1;until converged;crash n2;until leader any and converged;put x 2");
+  reader.act("skip");
+  reader.wait(8);
+  EXPECT_TRUE(reader.shows("words", "The write x=2 waits: c1 asked n2, which is down"));
+  EXPECT_TRUE(reader.shows("note", "Skip idle time"));
+  reader.act("skip");
+  reader.wait(8);
+  EXPECT_EQ(reader.view().requests.back().outcome, sim::Outcome::kOk);
 }
 
 TEST(FreePlay, TimeStopsWhileASheetIsOpenAndTheSheetOffersWhatIsPossible) {

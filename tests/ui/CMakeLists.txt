@@ -20,6 +20,7 @@ raftarium_test(ui_test
   every_size.cc
   export_test.cc
   search_test.cc
+  headline_test.cc
   history_test.cc
   hostile_test.cc
   keyboard_test.cc

@@ -28,7 +28,7 @@ session::Session stale() {
                  "get x via n5 read=local as c2", "until result r3 = ok 1 within 10"});
 }
 
-bool is_broken(Harness& h) { return h.draws("Linearizability is broken; the run goes on"); }
+bool is_broken(Harness& h) { return h.draws("Linearizability is violated"); }
 
 TEST(AnswersPage, AStaleReadIsToldWithoutBeingAskedFor) {
   Harness h(stale());

@@ -383,21 +383,6 @@ TEST(Window, ABandOnTheTapeEndsWhereItsLeaderStepsDown) {
   EXPECT_GT(tape.input.bands[1].from, down->at.at);
 }
 
-TEST(FirstWords, PromiseALeaderOnlyIfOneCanBeElected) {
-  session::Session run = started();
-  for (int crashed = 0; crashed < 3; ++crashed) {
-    explain::play_first_election(run);
-    if (crashed == 0) {
-      EXPECT_EQ(explain::first_words(run).more, "The others will choose a new leader.");
-    }
-    ASSERT_TRUE(run.act(sim::Crash{run.view().leader}));
-  }
-  EXPECT_EQ(explain::first_words(run).more, "Without a majority, nobody can be elected.");
-  run = with_leader(1, 2);
-  EXPECT_EQ(explain::first_words(run).more,
-            "The others have no majority, so they cannot choose a new leader.");
-}
-
 TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
   const auto folder = files::ScratchFolder::make("raftarium-test-");
   ASSERT_TRUE(folder);

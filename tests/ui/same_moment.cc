@@ -107,6 +107,7 @@ Contents pictures_of(Harness& h) {
   UiState& state = h.state();
   state.notice.clear();
   state.stepped.reset();
+  state.headliner = {};
   h.app().playback().readings().changes.forget();
   h.app().playback().readings().motion = {};
   h.app().playback().readings().stage.rest_timers();

@@ -119,16 +119,17 @@ TEST(Welcome, SlidesAndExercisesAreBesideTheLectures) {
   EXPECT_TRUE(h.has("welcome.play"));
 }
 
-TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsWithinThreeSeconds) {
+TEST(Welcome, AClickOnTheLeaderCrashesItAndTheNextLeadsAfterASkip) {
   Welcomed h;
   const raft::NodeId first = h.view().leader;
   ASSERT_TRUE(h.click("welcome.leader"));
   h.frame(2);
   EXPECT_EQ(h.view().node(first)->state, sim::NodeState::kDown);
-  EXPECT_TRUE(h.has("menu:File") && h.state().hurried);
-  EXPECT_TRUE(h.frames_until(60 * 3, [&] { return h.view().leader.value != 0; }));
+  EXPECT_TRUE(h.has("menu:File"));
+  EXPECT_TRUE(h.frames_until(60 * 2, [&] { return h.state().skipping; }));
+  EXPECT_TRUE(h.frames_until(60 * 6, [&] { return h.view().leader.value != 0; }));
   h.frame(2);
-  EXPECT_FALSE(h.state().hurried);
+  EXPECT_FALSE(h.state().skipping);
   EXPECT_FALSE(h.app().files().unsaved());
 }
 

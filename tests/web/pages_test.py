@@ -222,10 +222,10 @@ class InChromium(Visit):
         self.user.get("""(window.shown = [], new MutationObserver(() => shown.push(document.getElementById('words').innerText))
             .observe(document.getElementById('words'), {subtree: true, childList: true, characterData: true}), true)""")
         self.use("Crash n2")
-        self.user.wait("shown.some((text) => text.includes('n2 is down. Nobody leads.'))", seconds=20)
+        self.user.wait("shown.some((text) => text.includes('Nobody leads'))", seconds=20)
         # Time runs before the tap, and its moment decides who wins.
         leader = self.user.wait("raftarium.state().nodes.find((node) => node.role === 'leader' && node.id !== 2)")
-        self.sees("#words", f"n2 fell silent, and a majority elected n{leader['id']}.")
+        self.sees("#words", f"n{leader['id']} leads, and n2 is down")
         self.show("start-next-leader")
         self.use(f"n{leader['id']}, leads, term {leader['term']}")
         self.assertEqual(self.user.get("document.activeElement.id"), "sheet-name")

@@ -7,6 +7,7 @@ raftarium_library(explain
   crash_forecast.cc
   entry_words.cc
   event_log.cc
+  failure.cc
   first_start.cc
   forecast.cc
   gone_entries.cc
@@ -17,11 +18,14 @@ raftarium_library(explain
   pace.cc
   plain_words.cc
   printed_log.cc
+  request_situation.cc
   row_note.cc
   rule_behind.cc
   run_figures.cc
   run_words.cc
   sentences.cc
+  situation.cc
+  timer_words.cc
   trace_links.cc
   trace_node.cc
   trace_run.cc

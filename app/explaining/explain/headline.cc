@@ -16,14 +16,6 @@ using sim::Operation;
 using words::phrase;
 using words::Phrase;
 
-Phrase whole_or(const std::string& text, const Phrase& instead) {
-  constexpr std::size_t kMostColumns = 14, kMostBytes = 3 * kMostColumns;
-  if (text.empty()) return Phrase::as_is("“”");
-  if (text.size() > kMostBytes) return instead;
-  std::string shown = scene::printable(text);
-  return characters::columns_of(shown) <= kMostColumns ? Phrase::as_is(std::move(shown)) : instead;
-}
-
 Phrase key_in_headline(const std::string& key) { return whole_or(key, phrase("a long key")); }
 Phrase value_in_headline(const std::string& value) {
   return whole_or(value, phrase("a long value"));
@@ -130,6 +122,14 @@ Phrase message_headline(const sim::Fact& fact) {
 }
 
 }  // namespace
+
+Phrase whole_or(const std::string& text, const Phrase& instead) {
+  constexpr std::size_t kMostColumns = 14, kMostBytes = 3 * kMostColumns;
+  if (text.empty()) return Phrase::as_is("“”");
+  if (text.size() > kMostBytes) return instead;
+  std::string shown = scene::printable(text);
+  return characters::columns_of(shown) <= kMostColumns ? Phrase::as_is(std::move(shown)) : instead;
+}
 
 words::Narration headline_words(const sim::Fact& fact, const sim::Requests& requests) {
   // A trace tells of requests only in its own words.

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include "app/simulation/analysis/messages.h"
-#include "app/simulation/analysis/reach.h"
 
 namespace explain {
 namespace {
@@ -137,27 +135,6 @@ sim::Position Pace::at(double second) const {
   sim::Position at = before.at;
   at.at.millis += static_cast<std::uint64_t>(share * span);
   return at;
-}
-
-double least_speed(const sim::ClusterView& view) {
-  constexpr double kWaiting = 14, kVoting = 1.2;
-  // With held links or somebody's own program, an election may never end.
-  const auto held = [](const sim::LinkView& link) { return link.held; };
-  if (view.config.program != nullptr || std::any_of(view.links.begin(), view.links.end(), held))
-    return 0;
-  for (const std::vector<raft::NodeId>& island : analysis::islands_of(view)) {
-    if (analysis::leader_among(view, island) != nullptr ||
-        !analysis::strength_of(view, island).tally.is_majority())
-      continue;
-    const bool voting =
-        std::any_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
-          return analysis::is_vote_type(message.type) &&
-                 std::count(island.begin(), island.end(), message.from.node) > 0 &&
-                 std::count(island.begin(), island.end(), message.to.node) > 0;
-        });
-    return voting ? kVoting : kWaiting;
-  }
-  return 0;
 }
 
 }  // namespace explain

@@ -49,8 +49,4 @@ class Pace {
   std::vector<Key> keys_;
 };
 
-// Returns the slowest speed for free play, in ticks per second, so that nobody has to wait for the
-// next leader. It is 0 unless a majority lacks a leader.
-double least_speed(const sim::ClusterView& view);
-
 }  // namespace explain

@@ -24,9 +24,20 @@ void Script::on_begin(const scenario::Statement& statement, const sim::Position&
   if (ScriptLine* const line = line_of(statement)) line->from = at;
 }
 
-void Script::on_done(const scenario::Statement& statement, const sim::Position& at, bool /*done*/) {
+void Script::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
   if (ScriptLine* const line = line_of(statement)) line->to = at;
   end_ = at;
+  if (!done) failed_ = statement;
+}
+
+void Script::explain_failure(session::Session& session, const std::string& error) {
+  if (failed_) failure_ = explain::failure_of(*failed_, session.view(), error);
+}
+
+explain::Failure Script::failure(const session::Session& session) const {
+  const bool has_left =
+      failed_ && session.active_branch() != 0 && session.shared_with(0).events < failure_.event;
+  return has_left ? explain::Failure{} : failure_;
 }
 
 std::vector<ScriptLine> Script::lines(const session::Session& session) const {

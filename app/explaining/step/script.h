@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/explaining/explain/failure.h"
 #include "app/simulation/session/session.h"
 
 namespace step {
@@ -31,11 +32,18 @@ class Script final : public session::Listener {
   // position. If that branch has left the scenario, the lines after the fork have no positions.
   std::vector<ScriptLine> lines(const session::Session& session) const;
 
+  // Puts the line that has failed, if there is one, into words. The session is where it stopped.
+  void explain_failure(session::Session& session, const std::string& error);
+  // Returns that failure, unless the active branch has left the scenario before it.
+  explain::Failure failure(const session::Session& session) const;
+
  private:
   ScriptLine* line_of(const scenario::Statement& statement);
 
   std::vector<ScriptLine> lines_;
   sim::Position end_;
+  std::optional<scenario::Statement> failed_;
+  explain::Failure failure_;
 };
 
 // Returns the place of the line that has run this event. After the last event of all lines, that is

@@ -5,7 +5,6 @@
 #include <string_view>
 
 #include "app/classroom/wall/wall.h"
-#include "app/explaining/explain/pace.h"
 #include "app/export/svg.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/presenting/quick_offers.h"
@@ -139,8 +138,9 @@ bool Talk::pass(host::Host& host, double seconds) {
   lecture_.pass(seconds);
   double speed = 0;
   if (state_.playing) {
-    speed = std::max(kFreeTicksPerSecond, explain::least_speed(session().view()));
-    session().tick(flow_.due(seconds, speed));
+    if (host.game() != nullptr || !skip_.pass(session(), seconds, kFreeTicksPerSecond))
+      session().tick(flow_.due(seconds, kFreeTicksPerSecond));
+    speed = std::max(kFreeTicksPerSecond, skip_.ticks_per_second());
   }
   const bool played = host.play(session(), venue_->runs(), seconds);
   if (played && host.game() != nullptr) speed = host.game()->ticks_per_second();

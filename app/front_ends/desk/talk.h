@@ -10,6 +10,7 @@
 #include "app/classroom/host/host.h"
 #include "app/classroom/room/wire.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/presenting/idle_skip.h"
 #include "app/presenting/lecture.h"
 
 namespace desk {
@@ -63,6 +64,7 @@ class Talk {
   State state_;
   bool begun_ = false;
   presenting::Flow flow_;
+  presenting::IdleSkip skip_;
   presenting::Sight sight_;
   std::array<Wall, 2> walls_ = {Wall{{0, 0, 1280, 720}}, Wall{{0, 0, 1024, 768}}};
   std::uint64_t jumps_ = 0;  // Lecture::jumps() at the last picture

@@ -9,6 +9,7 @@
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/pictures/scene/cutting.h"
+#include "app/presenting/caption.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
@@ -83,6 +84,7 @@ Status FreePlay::replace(session::Session session) {
   chosen_ = raft::kNoNode;
   tapped_.reset();
   logs_ = false;
+  headliner_ = {};
   canvas_.arrive();
   return ok();
 }
@@ -165,6 +167,8 @@ Status FreePlay::act(std::string_view line) {
     logs_ = word == "logs";
   } else if (word == "play") {
     playing_ = !playing_;
+  } else if (word == "skip") {
+    skips_idle_ = !skips_idle_;
   } else if (word == "remark") {
     remark_ = line;
   } else {
@@ -174,12 +178,32 @@ Status FreePlay::act(std::string_view line) {
 }
 
 void FreePlay::pass(double seconds) {
-  // Small steps let the speed change as soon as an election begins.
-  constexpr double kTicksPerSecond = 0.8, kStep = 0.02;
-  for (; seconds > 0; seconds -= kStep) {
-    const double speed = std::max(kTicksPerSecond, explain::least_speed(session_.view()));
-    session_.tick(flow_.due(std::min(seconds, kStep), speed));
+  constexpr double kTicksPerSecond = 0.8;
+  if (!skips_idle_ || !skip_.pass(session_, seconds, kTicksPerSecond))
+    session_.tick(flow_.due(seconds, kTicksPerSecond));
+}
+
+void FreePlay::follow_headline(double seconds) {
+  explain::Failure failure;
+  for (const check::Violation& violation : violations_so_far(session_)) {
+    if (failure.brief.empty() && !violation.expected) failure = explain::failure_of(violation);
   }
+  const scene::Told event = presenting::caption_of(session_);
+  headliner_.follow({.view = session_.view(),
+                     .session = &session_,
+                     .event = event,
+                     .failure = failure,
+                     .runs = runs(),
+                     .seconds = seconds});
+}
+
+std::string FreePlay::note_html() {
+  if (!remark_.empty()) return text_in("span", "remark", remark_);
+  if (skip_.is_on())
+    return escaped(tr("Skipping idle time")) + button({"skip", "", tr("Turn off"), "skip"});
+  if (!skips_idle_ && skip_.timer(session_).by > session_.position().at + sim::ticks(2))
+    return button({"skip", "", tr("Skip idle time"), "skip"});
+  return canvas_.note();
 }
 
 std::string FreePlay::words_html() {
@@ -194,25 +218,25 @@ std::string FreePlay::words_html() {
                ? headline(tr("No entry here."), tr("Tap a node in the cluster to write a value."))
                : headline(said.what, said.more);
   }
-  const explain::FirstWords words = explain::first_words(session_);
   if (first_ && view.leader != raft::kNoNode) {
     const std::string leader = node_label(view.leader);
-    return headline(words.what, tr("Or draw a line to cut the network.")) +
+    return headline(tr("{1} leads. Switch it off.", leader),
+                    tr("Or draw a line to cut the network.")) +
            button({"run crash " + leader, "crash", tr("Crash {1}", leader), "primary"});
   }
   const bool cut =
       std::any_of(view.links.begin(), view.links.end(), [](const auto& link) { return link.cut; });
-  if (cut)
-    return text_in("h2", "", explain::cluster_sentence(view)) +
-           button({"run heal", "ring", tr("Restore all links"), "plain"});
-  return headline(
-      explain::cluster_sentence(view),
-      (words.explains ? words.more + " " : "") +
-          (view.leader == raft::kNoNode && words.explains
-               ? ""
-               : tr(words.explains
-                        ? "Tap a node to act on it."
-                        : "Tap a node to act on it, or draw a line to cut the network.")));
+  const explain::HeadlineTopic topic = headliner_.headline().topic;
+  const std::string first = text_in("h2", topic == explain::HeadlineTopic::kFailure ? "broken" : "",
+                                    headliner_.first_line());
+  // A countdown would replace the button under the finger.
+  if (cut) return first + button({"run heal", "ring", tr("Restore all links"), "plain"});
+  std::string second;
+  for (const std::string& sentence : headliner_.sentences()) second += sentence + " ";
+  if (topic == explain::HeadlineTopic::kCalm)
+    second = tr("Tap a node to act on it, or draw a line to cut the network.");
+  if (topic == explain::HeadlineTopic::kFault) second += tr("Tap a node to act on it.");
+  return first + text_in("p", "", second);
 }
 
 // The strip of time: who has led, and where nodes crashed or links were cut.
@@ -242,7 +266,9 @@ std::string FreePlay::tape_html(const Room& room) {
 Frame FreePlay::frame(double seconds, const Room& room) {
   // With reduced motion, a new run waits for the user.
   if (!std::exchange(drawn_, true) && first_ && room.calm) playing_ = false;
+  if (!runs() || !skips_idle_) skip_ = {};
   if (runs()) pass(seconds);
+  follow_headline(seconds);
   if (session_.view().node(chosen_) == nullptr) chosen_ = raft::kNoNode;
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
   if (const sim::NodeView* newest = explain::newest_log(session_.view());
@@ -257,8 +283,8 @@ Frame FreePlay::frame(double seconds, const Room& room) {
                 static_cast<double>(std::max({now, session_.tip().at.millis, std::uint64_t{1}}));
   const sim::NodeView* chosen = view.node(chosen_);
   frame.parts = {{"words", words_html()},
-                 {"said", first_ ? "" : escaped(explain::cluster_sentence(view))},
-                 {"note", remark_.empty() ? canvas_.note() : text_in("span", "remark", remark_)},
+                 {"said", first_ ? "" : escaped(headliner_.first_line())},
+                 {"note", note_html()},
                  {"standing", logs_    ? escaped(explain::cluster_sentence(view))
                               : runs() ? ""
                                        : escaped(tr("time is stopped"))},

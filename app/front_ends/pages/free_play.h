@@ -7,6 +7,8 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/pages/live.h"
+#include "app/presenting/headliner.h"
+#include "app/presenting/idle_skip.h"
 #include "app/teaching/progress/memory.h"
 
 namespace pages {
@@ -22,6 +24,7 @@ namespace pages {
 //   seek POSITION      goes to a position such as tick:12
 //   execute LINE       runs one statement
 //   remark TEXT        shows the text over the picture
+//   skip               turns the skipping of idle time off or on
 //   cluster, logs, play, back, next, new
 class FreePlay final : public Live {
  public:
@@ -46,7 +49,9 @@ class FreePlay final : public Live {
   void tap(scene::Point point);
   bool runs() const { return playing_ && chosen_ == raft::kNoNode; }
   void pass(double seconds);
+  void follow_headline(double seconds);
   std::string words_html();
+  std::string note_html();
   std::string tape_html(const Room& room);
 
   session::Session session_;
@@ -57,6 +62,9 @@ class FreePlay final : public Live {
   bool playing_ = true, logs_ = false;
   bool drawn_ = false;  // this run has had a frame
   presenting::Flow flow_;
+  bool skips_idle_ = true;
+  presenting::IdleSkip skip_;
+  presenting::Headliner headliner_;
   raft::NodeId chosen_;
   struct Entry {
     raft::NodeId node;

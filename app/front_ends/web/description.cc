@@ -149,6 +149,10 @@ std::string description(ui::App& app) {
   const scene::Told told = run.told();
   std::string now = tr("Tick {1}.", sim::screen_text(view.position.at));
   now += sentence(told.what) + sentence(told.why);
+  if (const explain::Headline& headline = app.state().headliner.headline();
+      headline.topic != explain::HeadlineTopic::kEvent && !app.state().shown.has(ui::Show::kStep) &&
+      !ui::has_audience(app.state()))
+    now += sentence(headline.first);
   for (const std::string& text : {app.state().console.error, app.state().notice})
     if (!text.empty()) now += " " + text;
 

@@ -64,6 +64,7 @@ raftarium_library(ui
   panels/splitters.cc
   panels/stage.cc
   panels/stage_head.cc
+  panels/stage_headline.cc
   panels/simple_logs.cc
   panels/tape_marks.cc
   panels/transport.cc

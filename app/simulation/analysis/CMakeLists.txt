@@ -14,6 +14,7 @@ raftarium_library(analysis
   moment.cc
   outlook.cc
   reach.cc
+  situation.cc
   timers.cc
 )
 target_link_libraries(analysis PUBLIC sim)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include "app/simulation/analysis/derived.h"
 #include "app/simulation/analysis/elections.h"
+#include "app/simulation/analysis/situation.h"
 
 namespace analysis {
 namespace {
@@ -146,10 +147,8 @@ const raft::Progress* progress_of(const NodeView& leader, NodeId node) {
 }
 
 bool counts_copy(const Moment& moment, const NodeView& leader, NodeId node, raft::Index index) {
-  if (node == leader.id)
-    return leader.durable >= index || leader.mistakes.has(raft::Mistake::kLeaderCountsUnsynced);
-  const raft::Progress* progress = progress_of(leader, node);
-  if (progress != nullptr) return progress->match >= index;
+  if (node == leader.id || progress_of(leader, node) != nullptr)
+    return knows_of_copy(leader, node, index);
   return !moment.is_built_in() && leader.progress.empty() &&
          acknowledgement_of(moment, leader, node, index) != nullptr;
 }

@@ -60,14 +60,6 @@ Obstacle at_storage(const ClusterView& view, const NodeView& node) {
                has_forgotten ? Obstacle{Obstacle::Kind::kAiling, node.id} : Obstacle{});
 }
 
-// Mistakes and the user's own code void every promise.
-bool may_break_rules(const ClusterView& view) {
-  return view.config.program != nullptr ||
-         std::any_of(view.nodes.begin(), view.nodes.end(), [](const NodeView& node) {
-           return node.unknown.disk || !node.mistakes.empty();
-         });
-}
-
 // True if the leader may lose its place before a commit is through.
 bool may_be_deposed(const ClusterView& view, const NodeView& leader) {
   if (leader.transferee != raft::kNoNode || at_disk(view, leader).flow() != Flow::kFree)
@@ -142,6 +134,13 @@ Outlook outlook_of_candidate(const ClusterView& view, const NodeView& node, Node
 }
 
 }  // namespace
+
+bool may_break_rules(const ClusterView& view) {
+  return view.config.program != nullptr ||
+         std::any_of(view.nodes.begin(), view.nodes.end(), [](const NodeView& node) {
+           return node.unknown.disk || !node.mistakes.empty();
+         });
+}
 
 Outlook outlook_of_commit(const ClusterView& view, const NodeView& leader) {
   const Outlook outlook = outlook_of_majority(view, leader, [&](const NodeView& voter) {

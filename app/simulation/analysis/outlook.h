@@ -13,6 +13,8 @@ struct Outlook {
   bool is_brief = false;  // the obstacle is a disk that needs less than the usual election timeout
 };
 
+// Mistakes and the user's own code void every promise.
+bool may_break_rules(const ClusterView& view);
 // Whether this leader can commit an entry that it gets now.
 Outlook outlook_of_commit(const ClusterView& view, const NodeView& leader);
 // Whether some node can win an election. The node `without` is taken to be down.

@@ -30,7 +30,7 @@ void add_header_labels(LabelBook& book) {
   book.claim("header", "leader @, no majority", [](const Said& s, Glance& g) {
     return g.node(s.node(1)).leads() && !g.commits(s.node(1));
   });
-  book.claim("header", "also claims *", [](const Said& s, Glance& g) {
+  book.claim("header", "other leader *", [](const Said& s, Glance& g) {
     return s.nodes(1) == g.nodes_that([&g](NodeId id) {
       return g.node(id).leads() && id != g.record.leader(g.now);
     });

@@ -98,6 +98,7 @@ enum class Action : std::uint8_t {
   kCloseRoom,
   kSlower,
   kFaster,
+  kSkipIdle,
   kPropose,
   kHeal,
   kCrashOrRestart,

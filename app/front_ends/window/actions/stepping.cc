@@ -124,7 +124,7 @@ void Stepping::follow_account() {
   const bool wanted =
       is_shown() || (!is_traced() && state_.stepped == here &&
                      (run.facts().empty() || run.facts().back().event != here.events));
-  const bool hurries = state_.playing && (state_.speed > kFirstSpeed || state_.hurried);
+  const bool hurries = state_.playing && (state_.speed > kFirstSpeed || state_.skipping);
   if (!wanted || hurries) {
     account_.reset();
     account_basis_.reset();

@@ -27,7 +27,7 @@ double Audience::ticks_per_second() const {
   if (playback_.busy() || playback_.moves()) return 1;
   if (!state_.playing) return 0;
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
-  return state_.hurried ? std::max(chosen, explain::least_speed(playback_.run().view())) : chosen;
+  return std::max(chosen, playback_.readings().skip.ticks_per_second());
 }
 
 void Audience::show_run(double seconds, const std::string* proof,

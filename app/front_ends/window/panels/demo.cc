@@ -137,9 +137,14 @@ void draw_caption(PanelContext& c) {
   Pane s(c.gui, "###demo_caption", c.layout.caption, t.canvas);
   const scene::Told& told = c.state.told;
   const bool said = !c.state.demo.note.empty();
-  const std::string first = said ? c.state.demo.note : told.what.text();
+  std::string first = said ? c.state.demo.note : told.what.text();
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
+  if (!c.state.shown.has(Show::kDemo) && !c.state.shown.has(Show::kStep) && !c.gui.picture) {
+    first = c.state.headliner.first_line();
+    second.clear();
+    for (const std::string& sentence : c.state.headliner.sentences()) second += sentence + " ";
+  }
   if (first.empty()) return;
   // When the caption is beside the picture, its box is tall enough for more lines and larger text.
   const bool high = s.h() > 200;

@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/menu_bar.h"
+#include "app/front_ends/window/panels/stage_headline.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -17,12 +18,13 @@ using scene::Face;
 using scene::Style;
 
 // One figure in the header: term, leader or commit.
-struct Headline {
+struct HeaderFigure {
   std::string label, value;
   bool term = false;
   bool lacks_leader = false;  // a click asks why
+  bool wordy = false;         // the value has words, and so gets smaller letters
 };
-std::vector<Headline> status_of(const PanelContext& c) {
+std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
   // A leader whose term is unknown may be in a higher one than any that a trace has given.
   const auto lacks_term = [](const sim::NodeView& node) {
@@ -32,14 +34,14 @@ std::vector<Headline> status_of(const PanelContext& c) {
   const bool termless = leader != nullptr
                             ? lacks_term(*leader)
                             : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
-  std::vector<Headline> facts = {
+  std::vector<HeaderFigure> facts = {
       {tr("term"), scene::figure_text(c.view.term.value, termless), !termless},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(), false,
        c.view.leader == raft::kNoNode && c.asking->why_not().empty()}};
   if (leader != nullptr && leader->unknown.running) facts.back().label = scene::role_label(*leader);
-  // Leaders of older terms that have not yet heard of the new one.
-  const std::string also = scene::leader_names(c.view, c.view.leader);
-  if (!several && !also.empty()) facts.push_back({tr("also claims"), also});
+  const scene::Leadership leadership = scene::leadership_of(c.view);
+  facts.back().wordy =
+      leadership == scene::Leadership::kOlderTerm || leadership == scene::Leadership::kNoMajority;
   const std::uint64_t commit = analysis::committed_index(c.view).value;
   const bool commit_told =
       commit > 0 || std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
@@ -49,6 +51,8 @@ std::vector<Headline> status_of(const PanelContext& c) {
                   [](const sim::NodeView& node) { return node.unknown.commit.is_covered(); });
   facts.push_back({tr("commit"), scene::figure_text(commit, covered ? sim::Untold::covered()
                                                                     : sim::Untold(!commit_told))});
+  const std::string also = scene::leader_names(c.view, c.view.leader);
+  if (!several && !also.empty()) facts.push_back({tr("other leader"), also});
   return facts;
 }
 
@@ -72,20 +76,42 @@ int place_of_mode(const Shown& shown) {
   return shown.has(Show::kStep) ? 1 : 0;
 }
 
-// Draws the switch between the modes, centred if there is room. Returns its right edge, or `left`
+// Draws the switch between the modes. Returns its right edge, or `left`
 // if it is hidden.
-float draw_modes(PanelContext& c, Surface& s, float left) {
+float draw_modes(PanelContext& c, Surface& s, float left, bool centred) {
   if (c.layout.narrow || !shows_modes(c)) return left;
   const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"),
                                           tr_later("Draw logs"), tr_later("Story")};
   constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode,
                                    Action::kStoryMode};
   const float wide = segmented_width(s, names);
-  const float x = c.layout.tabbed ? left : std::max(left, (s.w() - wide) / 2);
+  const float x = centred ? std::max(left, (s.w() - wide) / 2) : left;
   const int before = place_of_mode(c.state.shown);
   if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
   return x + wide + 12;
+}
+
+// Draws a failure that ends at `right`, in as many words as fit. A click goes to its moment.
+void draw_failure_in_header(PanelContext& c, Surface& s, const explain::Failure& failure,
+                            float right, float room) {
+  const scene::Theme& t = s.t();
+  const Style style{.size = 13, .color = t.on_status, .weight = 600};
+  std::string words = failure.brief.text();
+  if (s.list().width(words, style) + 40 > room)
+    words = tr(c.checks.unexpected > 0 ? "Violated" : "Failed");
+  if (s.list().width(words, style) + 40 > room) words.clear();
+  const float w = words.empty() ? 28 : s.list().width(words, style) + 40;
+  if (w > room) return;
+  const scene::Box box{right - w, 8, w, 28};
+  const Touch touch = s.touch("failure", box);
+  s.list().rect(
+      box, 14,
+      {.fill = t.danger, .stroke = touch.hovered ? t.ink : scene::Color{}, .width = 1.5F * t.line});
+  scene::draw_icon(s.pen(), scene::Icon::kCross, box.x + 14, 22, t.on_status, 0.7F);
+  s.list().text(box.x + 28, 26.5F, words, style);
+  s.tip("failure", touch, {failure.headline.first.text(), tr("Click to go to this event"), ""});
+  if (touch.clicked) c.out.emplace_back(GoToEvent{failure.event});
 }
 
 }  // namespace
@@ -107,7 +133,10 @@ void draw_header(PanelContext& c) {
                       : dense                                    ? 20.0F
                                                                  : 28.0F),
                  gap_between);
-  x = draw_modes(c, s, x);
+  const explain::Failure failure = shown_failure(c);
+  const bool has_failed = !failure.brief.empty();
+  constexpr float kRoomForFailure = 1800, kRoomToCentre = 1260;
+  x = draw_modes(c, s, x, !dense && s.w() >= (has_failed ? kRoomForFailure : kRoomToCentre));
   if (c.state.shown.hides_run()) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
@@ -144,24 +173,28 @@ void draw_header(PanelContext& c) {
     right -= tick_w + 16;
   }
 
-  std::vector<Headline> facts = status_of(c);
+  std::vector<HeaderFigure> facts = status_of(c);
   const Style label{.size = 14, .color = t.ink2},
       value{.size = 18, .color = t.ink, .face = Face::kMono, .weight = 600};
-  const float gap = dense ? 18 : 24;
+  const auto style_of = [&](const HeaderFigure& fact) {
+    return fact.wordy ? Style{.size = 14, .color = t.ink, .weight = 600}
+                      : with_face(value, fact.value);
+  };
+  const float gap = c.layout.small || dense ? 18 : 24;
   const auto total = [&] {
     float w = -gap;
-    for (const Headline& fact : facts)
-      w += s.list().width(fact.label, label) + 8 +
-           s.list().width(fact.value, with_face(value, fact.value)) + gap;
+    for (const HeaderFigure& fact : facts)
+      w += s.list().width(fact.label, label) + 8 + s.list().width(fact.value, style_of(fact)) + gap;
     return w;
   };
-  // Drop what does not fit: first the commit index, then the older leaders.
-  while (!facts.empty() && total() > right - x - 12) facts.pop_back();
+  // Drop what does not fit: first the other leaders, then the commit index.
+  while (!facts.empty() && total() > right - x - (has_failed ? 56 : 12)) facts.pop_back();
   float at = right - total() - (dense ? 4.0F : 12.0F);
-  for (const Headline& fact : facts) {
+  if (has_failed) draw_failure_in_header(c, s, failure, at - gap, at - gap - x + 4);
+  for (const HeaderFigure& fact : facts) {
     if (fact.lacks_leader) {
-      const float w = s.list().width(fact.label, label) +
-                      s.list().width(fact.value, with_face(value, fact.value));
+      const float w =
+          s.list().width(fact.label, label) + s.list().width(fact.value, style_of(fact));
       offer_no_leader(c, s, {at - 6, 8, w + 20, 28});
     }
     at = s.list().text(at, 28, fact.label, label) + 8;
@@ -175,7 +208,7 @@ void draw_header(PanelContext& c) {
       s.list().text(at + 4, 28.4f, fact.value, on);
       at += w + 11 + gap;
     } else {
-      at = s.list().text(at, 28.4f, fact.value, with_face(value, fact.value)) + gap;
+      at = s.list().text(at, 28.4f, fact.value, style_of(fact)) + gap;
     }
   }
 }

@@ -114,8 +114,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   if (closing.clicked && linked) c.state.look_at = {};
   if (closing.clicked && !linked)
     (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
-  // Leave extra room, because the top node has a crown above it when it is the leader.
-  return box.h + (small ? 24.0f : 34.0f);
+  return box.bottom();
 }
 
 }  // namespace ui

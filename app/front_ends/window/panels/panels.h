@@ -39,8 +39,9 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
 // Selects a node whose log was clicked, and opens the right pane.
 void choose_in_logs(PanelContext& c, raft::NodeId node);
 void draw_stage(PanelContext& c);
-// Draws the status line above the picture, from `x` on.
-void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
+// Draws the headline, the tabs of the views and the verdict, from `top` down. Returns the box that
+// the picture keeps clear. It does not depend on the words, and may be as wide as the stage.
+scene::Box draw_stage_head(PanelContext& c, Surface& s, float top);
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
 // Returns the first event at which the user's core differs from Raft's rules. Returns null if

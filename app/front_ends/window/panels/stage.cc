@@ -2,7 +2,6 @@
 #include <cmath>
 #include <utility>
 
-#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
@@ -11,8 +10,6 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
-#include "app/simulation/checks/differences.h"
-#include "app/simulation/session/bookmark_name.h"
 
 namespace ui {
 namespace {
@@ -125,26 +122,10 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
     look.selected = scene::Target::of_node(c.stepping->node());
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
-  if (state.stage_view == StageView::kRing && !state.shown.has(Show::kDemo) && !c.gui.picture &&
-      !c.layout.has_caption) {
-    // Do not narrate an event below the ring if the sentence above the ring reports it.
-    const check::Difference* above = told_difference(c);
-    if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
-    // Until something else is told, the user's own words for this moment come first.
-    const bool own =
-        c.run.session() != nullptr && c.lesson == nullptr && !state.shown.has(Show::kStep);
-    for (const session::Mark& mark :
-         own ? c.run.session()->marks() : std::vector<session::Mark>{}) {
-      if (mark.kind == session::MarkKind::kExpectation || !session::is_named(mark) ||
-          mark.at.events < state.told.event)
-        continue;
-      // A proof has its caption in the bar above, and that is the last word.
-      look.told =
-          c.setting_up->proof_title() != nullptr
-              ? scene::Told{}
-              : scene::Told{mark.at.events, words::Phrase::as_is(mark.text), state.told.what};
-    }
-  }
+  // Step has no headline, and tells its event below the ring.
+  if (state.shown.has(Show::kStep) && state.stage_view == StageView::kRing && !c.gui.picture &&
+      !c.layout.has_caption)
+    look.told = state.told;
   return look;
 }
 
@@ -252,50 +233,22 @@ void draw_stage(PanelContext& c) {
   // The controls must handle the mouse before the pictures do, but be drawn after the pictures. So
   // they have their own surface.
   Surface controls(c.gui);
-  const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
-  std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
-  std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
-  // A fifth word would cover the top node, so in Step "Class" takes the place of "Both".
-  const bool steps = state.shown.has(Show::kStep);
-  if (roomy && (!steps || shown == StageView::kBoth)) {
-    views.emplace_back(tr_later("Both"));
-    which.push_back(StageView::kBoth);
-  }
-  views.emplace_back(tr_later("History"));
-  which.push_back(StageView::kHistory);
-  if (steps) views.emplace_back(tr_later("Class"));
-  const auto at = static_cast<std::size_t>(
-      c.layout.class_stage ? std::ssize(which)
-                           : std::find(which.begin(), which.end(), shown) - which.begin());
-  const auto view =
-      static_cast<std::size_t>(segmented(controls, "view", x, y, views, static_cast<int>(at), h));
-  if (view != at && view < which.size()) state.stage_view = which[view];
-  if (view != at && steps) state.step.class_stage = view == which.size();
+  const float x = small ? 12.0f : 24.0f;
+  const float top = c.layout.class_stage ? 0 : draw_own_sentence(c, controls, x, 8);
+  const scene::Box head = draw_stage_head(c, controls, top);
+  const auto from = [&s](float y) { return scene::Box{0, y, s.w(), std::max(1.0F, s.h() - y)}; };
   if (c.layout.class_stage) {
-    draw_stage_head(c, controls, s.w(), y);
-    const float below = y + h + length(Gap::kSmall);
-    draw_step_stage(c, s, {0, below, s.w(), std::max(1.0F, s.h() - below)}, x);
+    draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)), x);
     s.flush();
     return controls.flush();
   }
-  // Show this note only if it covers neither the top node's label nor a candidate's votes.
-  const std::string hidden =
-      tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");
-  const scene::Style hidden_style{.size = 13, .color = s.t().ink3};
-  const float after_views = x + segmented_width(s, views) + 24;
-  const float hidden_end = after_views + s.list().width(hidden, hidden_style);
-  if (!small && (shown == StageView::kSequence ||
-                 (shown == StageView::kRing && state.details && hidden_end < s.w() / 2 - 190))) {
-    controls.list().text(after_views, y + 19, hidden, hidden_style);
-  }
-  draw_stage_head(c, controls, after_views, y);
-  const float top = draw_own_sentence(c, controls, x, y + h + 8);
 
   std::vector<scene::HitRegion> hits, ring_hits;
   hits.reserve(2048);
-  const scene::Box stage{0, top, s.w(), s.h() - top};
+  const scene::Box stage = from(shown == StageView::kRing ? top : head.bottom());
   const StageBoxes boxes = split_stage(shown, stage, c.layout.beside);
-  if (shown == StageView::kHistory) draw_history(c, s, stage);
+  // History leaves room for one row of tabs by itself.
+  if (shown == StageView::kHistory) draw_history(c, s, from(head.bottom() - (small ? 34 : 46)));
   if (boxes.has_ring)
     draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits);
   if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, hits);

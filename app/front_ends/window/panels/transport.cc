@@ -105,7 +105,7 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Style mono{
       .size = 14, .color = state.slowed ? t.warn : t.ink, .face = scene::Face::kMono};
   s.list().text(x, cy + 5,
-                state.hurried
+                state.skipping
                     ? tr("faster")
                     : std::string(kSpeeds[static_cast<std::size_t>(state.speed)].label) + "×",
                 mono);

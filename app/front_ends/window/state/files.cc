@@ -110,6 +110,7 @@ Status Files::begin_scenario(std::string_view text, const std::string& name,
   options.listener = &script;
   session::RunOutcome outcome = session::run_scenario_text(text, name, options);
   if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  script.explain_failure(*outcome.session, outcome.message);
   if (!std::holds_alternative<session::AtEnd>(at)) {
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }

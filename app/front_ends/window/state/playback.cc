@@ -37,6 +37,7 @@ void Playback::begin() {
   close_puzzle();
   state_.shown.leave_run();
   readings_ = {};
+  state_.headliner = {};
   stand();
   state_.stepped.reset();
   state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
@@ -150,30 +151,46 @@ void Playback::make_way() {
 }
 
 void Playback::pass(double seconds) {
-  state_.hurried = false;
+  state_.skipping = false;
   if (movement_) return move_on(seconds);
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
     flow_ = {};
+    if (readings_.skip.is_on()) readings_.skip = {};
     state_.slowed = false;
     return;
   }
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
-  // A lesson has its own pace, and a user who has slowed time down wants to watch the timers.
-  const bool guided = own_run_.lesson != nullptr && !own_run_.lesson->presented;
-  const bool free = !trace_ && !guided && state_.speed >= kFirstSpeed;
-  const double least = free ? explain::least_speed(session_.view()) : 0;
-  state_.hurried = least > chosen;
-  const std::uint64_t due = flow_.due(std::min(seconds, 0.25), std::max(chosen, least)).millis;
-  if (due == 0) return;
+  const double passed = std::min(seconds, 0.25);
+  presenting::IdleSkip& skip = readings_.skip;
+  if (state_.skips_idle && plays_freely()) {
+    const auto more = frame_share();
+    const bool has_skipped = skip.pass(session_, passed, chosen,
+                                       [&](sim::Duration by) { return advance(by) && more(); });
+    state_.skipping = skip.is_on() && state_.playing;
+    if (has_skipped) return;
+  } else if (skip.is_on()) {
+    skip = {};
+  }
+  if (const sim::Duration due = flow_.due(passed, chosen); due.millis > 0) advance(due);
+}
+
+bool Playback::plays_freely() const {
+  const LessonRun* lesson = own_run_.lesson.get();
+  return !trace_ && own_run_.puzzle == nullptr &&
+         (lesson == nullptr || lesson->presented || lesson->finished());
+}
+
+bool Playback::advance(sim::Duration by) {
   readings_.changes.unmark();
-  const Run::Passed passed = run().pass(due);
+  const Run::Passed passed = run().pass(by.millis);
   state_.slowed = passed.slowed;
-  if (!passed.stopped) return;
+  if (!passed.stopped) return !passed.slowed;
   state_.playing = false;
   flow_ = {};
   if (!passed.why.empty()) state_.notice = passed.why;
   ask_for_program();
+  return false;
 }
 
 // If only the user's program can continue the recording, asks the user to start the program.
@@ -184,6 +201,7 @@ void Playback::ask_for_program() {
 void Playback::follow() {
   go_on_seeking();
   go_on_comparing();
+  state_.failed_line = readings_.script.failure(session_);
 }
 
 bool Playback::busy() const {
@@ -362,6 +380,7 @@ void Playback::forget_past() {
   readings_.figures = {};
   readings_.stage.arrive();
   readings_.printed = {};
+  readings_.skip = {};
   state_.told = {};
 }
 

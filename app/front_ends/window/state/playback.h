@@ -15,6 +15,7 @@
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/idle_skip.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
@@ -31,6 +32,7 @@ struct Readings {
   explain::RunFigures figures;
   Changes changes;
   presenting::Stage stage;
+  presenting::IdleSkip skip;
   explain::PrintedLog printed;
   step::Script script;                       // the scenario that the run was opened from, if any
   std::array<presenting::Motion, 2> motion;  // for the main window and the second window
@@ -138,6 +140,10 @@ class Playback {
   void forget_past();
   void ask_for_program();
   void go_on_seeking();
+  // A trace has no timers, and a lesson has its own pace.
+  bool plays_freely() const;
+  // Lets the run go on. Returns false if it has stopped, or cannot keep pace.
+  bool advance(sim::Duration by);
   void walk(double seconds);
   void move_on(double seconds);
   void move_by(double seconds);

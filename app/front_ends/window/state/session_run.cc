@@ -124,8 +124,7 @@ const Result<std::vector<storage::TableRows>>* SessionRun::tables(raft::NodeId n
 }
 
 RunWords SessionRun::speech() const {
-  return {tr_later("event {1}"), tr_later("{1} properties hold since event 1."),
-          tr_later("{1} is broken; the run goes on")};
+  return {tr_later("event {1}"), tr_later("{1} properties hold since event 1.")};
 }
 
 // Returns the results of the checks. Also continues the linearizability check within a time budget

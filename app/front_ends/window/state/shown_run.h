@@ -37,9 +37,8 @@ enum class Part : std::uint8_t { kRequests, kDisks, kStores };
 
 // Texts that differ between a simulated run and a trace. Pass them to tr().
 struct RunWords {
-  const char* place;   // names a position, such as "event {1}"
-  const char* held;    // reports success, such as "{1} properties hold since event 1."
-  const char* broken;  // reports a violation, such as "{1} is broken; the run goes on"
+  const char* place;  // names a position, such as "event {1}"
+  const char* held;   // reports success, such as "{1} properties hold since event 1."
 };
 
 class ShownRun {
@@ -56,7 +55,7 @@ class ShownRun {
   // Predicts what the receiver will do with a message from the view. The result is valid until the
   // run moves in time, a command runs, or this function is called again.
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
-  // Returns the sentence shown below the stage.
+  // Describes the latest notable event.
   virtual scene::Told told() const = 0;
   // Describes the first fact of the latest event. The result is empty if the event has none.
   scene::Told told_of_event(std::uint64_t event) const;

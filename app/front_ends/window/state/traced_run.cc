@@ -62,8 +62,7 @@ class TracedRun final : public Run {
   }
 
   RunWords speech() const override {
-    return {tr_later("event {1}"), tr_later("{1} properties hold in the whole trace."),
-            tr_later("{1} is broken")};
+    return {tr_later("event {1}"), tr_later("{1} properties hold in the whole trace.")};
   }
 
   std::string why_not(Needs needs) const override {

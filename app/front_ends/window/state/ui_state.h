@@ -23,6 +23,7 @@
 #include "app/front_ends/window/state/shown.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
+#include "app/presenting/headliner.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"
@@ -331,7 +332,10 @@ struct UiState {
   };
   std::optional<LogEntry> menu_entry;  // if set, the open context menu is about this entry
   LookAt look_at;
-  bool hurried = false;  // time passes faster than the chosen speed, until there is a leader
+  bool skips_idle = true;  // the user lets the window skip idle time
+  bool skipping = false;   // it does so now
+  presenting::Headliner headliner;
+  explain::Failure failed_line;  // of the scenario that the run comes from
   bool context_asked = false;
   std::optional<Menu> menu_asked;  // a submenu to open
   ConsoleState console;
@@ -357,7 +361,7 @@ struct UiState {
   std::string downloads = downloads_address();
   std::string file;    // the file that the run was saved to or opened from, if any
   std::string opened;  // the name of what was opened, without its folder; may be empty
-  scene::Told told;    // the sentence below the stage; it stays until a new one comes
+  scene::Told told;    // the latest notable event; it stays until a new one comes
   std::optional<sim::Position> stepped;  // where the last step by one event ended
   std::string notice;                    // a message for the user, shown in the console
   bool quit = false;

@@ -1,0 +1,151 @@
+#include "app/presenting/headliner.h"
+
+#include <utility>
+#include <variant>
+
+#include "app/presenting/nearby_commands.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/bookmark_name.h"
+
+namespace presenting {
+namespace {
+
+using explain::Headline;
+using explain::HeadlineTopic;
+
+Headline event_as_headline(const scene::Told& event) {
+  Headline out{event.what};
+  if (!event.why.empty()) out.next = {event.why};
+  return out;
+}
+
+bool was_refused(const session::Session& session, std::uint64_t event) {
+  const auto& facts = session.facts();
+  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event >= event; ++fact) {
+    if (fact->event == event && analysis::is_refusal(*fact)) return true;
+  }
+  return false;
+}
+
+// Returns no headline if the usual one is the command's consequence.
+Headline consequence_of(const session::RecordedCommand& action, const Headliner::Now& now,
+                        HeadlineTopic usual) {
+  using enum HeadlineTopic;
+  const sim::ClusterView& view = now.view;
+  const std::uint64_t event = action.at.events + 1;
+  if (!view.requests.empty() && view.requests.back().call_event == event)
+    return explain::headline_about(view, kRequest, view.requests.back().id);
+  const Result<sim::Command> command = scenario::parse_command(action.line);
+  if (!command) return {};
+  const bool is_told = now.event.event == event;
+  if (is_told && was_refused(*now.session, event)) return event_as_headline(now.event);
+  if (std::holds_alternative<sim::Compact>(*command))
+    return explain::headline_about(view, kCompaction);
+  // These topics come before any that a fault or a repair could have.
+  if (usual < kRequest) return {};
+  const analysis::Intent intent = analysis::intent_of(*command);
+  if (intent == analysis::Intent::kCut || std::holds_alternative<sim::Crash>(*command) ||
+      std::holds_alternative<sim::Pause>(*command))
+    return explain::headline_about(view, kFault);
+  if (intent == analysis::Intent::kRepair || std::holds_alternative<sim::Restart>(*command) ||
+      std::holds_alternative<sim::Resume>(*command)) {
+    if (Headline behind = explain::headline_about(view, kBehind); !behind.first.empty())
+      return behind;
+  }
+  return is_told ? event_as_headline(now.event) : Headline{};
+}
+
+// Returns the user's own words for this moment. They last until the next notable event.
+words::Phrase note_for_headline(const Headliner::Now& now) {
+  words::Phrase note;
+  if (now.session == nullptr || !now.with_notes) return note;
+  for (const session::Mark& mark : now.session->marks()) {
+    if (mark.kind != session::MarkKind::kExpectation && mark.at.events >= now.event.event &&
+        session::is_named(mark))
+      note = words::Phrase::as_is(mark.text);
+  }
+  return note;
+}
+
+}  // namespace
+
+// While time stands, a failure leads until the user acts or moves.
+bool Headliner::failure_leads(const Now& now) {
+  const sim::Position at = now.view.position;
+  const std::uint64_t work = now.session != nullptr ? now.session->work() : 0;
+  const bool has_moved = std::exchange(before_, at) != at;
+  const bool has_acted = std::exchange(work_, work) != work;
+  if (now.failure.brief.empty() || at.events < now.failure.event) {
+    failure_ = {};
+    return false;
+  }
+  if (now.runs) failure_age_ += now.seconds;
+  if (has_acted || (has_moved && !now.runs)) failure_age_ = kFailureSeconds;
+  if (failure_ != now.failure.brief || (!now.runs && at.events == now.failure.event))
+    failure_age_ = 0;
+  failure_ = now.failure.brief;
+  return failure_age_ < kFailureSeconds;
+}
+
+Headline Headliner::situation(const Now& now) {
+  // At the usual speed, this is as long as a headline stays.
+  constexpr sim::Duration kActionLeads = sim::ticks(1);
+  const session::RecordedCommand* action =
+      now.session != nullptr ? nearby_commands(*now.session).last : nullptr;
+  const std::uint64_t event = action != nullptr ? action->at.events + 1 : 0;
+  if (std::exchange(action_, event) == event && seen_.holds) {
+    Headline again = explain::headline_about(now.view, shown_.topic, shown_.request);
+    if (!again.first.empty() && again.first.key() == shown_.first.key()) return again;
+  }
+  Headline usual = explain::situation_of(now.view);
+  if (action == nullptr || now.view.position.at >= action->at.at + kActionLeads) return usual;
+  Headline consequence = consequence_of(*action, now, usual.topic);
+  if (consequence.first.empty()) return usual;
+  if (usual.topic < HeadlineTopic::kRequest && consequence.topic != HeadlineTopic::kEvent)
+    consequence.next.clear();
+  if (consequence.next.empty()) consequence.next = {usual.first};
+  return consequence;
+}
+
+void Headliner::follow(const Now& now) {
+  const bool fails = failure_leads(now);
+  if (fails || now.events == Events::kOnly) {
+    shown_ = fails ? now.failure.headline : event_as_headline(now.event);
+    seen_ = {};
+    return;
+  }
+  age_ += now.seconds;
+  Seen seen{.at = now.view.position,
+            .work = work_ + 1,
+            .events = now.events,
+            .holds = now.runs && age_ < kStaysSeconds};
+  constexpr std::uint64_t kCountdownStep = 100;  // thousandths of a tick
+  if (now.runs) seen.at.at.millis -= seen.at.at.millis % kCountdownStep;
+  if (now.session != nullptr) seen.moment = now.session->cluster().moment();
+  if (std::exchange(seen_, seen) == seen) return;
+  Headline next = situation(now);
+  if (const words::Phrase note = note_for_headline(now); !note.empty()) {
+    next = {note, {next.first}};
+  } else if (next.first.empty() || (now.events == Events::kFirst && !now.event.what.empty())) {
+    next = event_as_headline(now.event);
+  } else if (now.session == nullptr && !now.event.what.empty()) {
+    next.next = {now.event.what};
+  }
+  if (next.topic != shown_.topic || next.first.key() != shown_.first.key()) age_ = 0;
+  shown_ = std::move(next);
+}
+
+std::string Headliner::first_line() const { return shown_.first.capitalised().text(); }
+
+std::vector<std::string> Headliner::sentences() const {
+  std::vector<std::string> out;
+  for (const words::Phrase& one : shown_.next) {
+    std::string text = one.capitalised().text();
+    const bool has_stop = text.ends_with('.') || text.ends_with("。");
+    out.push_back(has_stop ? std::move(text) : words::phrase("{1}.", text).text());
+  }
+  return out;
+}
+
+}  // namespace presenting

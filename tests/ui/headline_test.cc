@@ -1,0 +1,140 @@
+// The headline, the sign for skipping and the header's failure, in the window.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+
+#include "raft/rng.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+constexpr const char* kOneWrite = "until leader n2 and converged\nput x 1\nuntil converged\n";
+
+void open_for_headline(Harness& h, const std::string& rest) {
+  ASSERT_TRUE(h.app().files().play_scenario(kOneWrite + rest, "test.scenario", ""));
+  h.state().pane_open = false;
+  h.frame(2);
+}
+
+// Five frames a second are enough, and cheap. Returns true as soon as `done` does.
+template <class Done>
+bool within_seconds(Harness& h, double seconds, Done done) {
+  for (int i = 0; i < static_cast<int>(seconds * 5) && !done(); ++i) h.app().frame(0.2);
+  return done();
+}
+
+TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) {
+  Harness h(started(), 1280, 720);
+  open_for_headline(h, "crash n2\nuntil leader any and converged\nput x 2\n");
+  EXPECT_TRUE(h.draws("The write x=2 waits: c1 asked n2, which is down"));
+  h.state().playing = true;
+  ASSERT_TRUE(within_seconds(h, 2, [&] { return h.has("skip.off"); }));
+  EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
+  ASSERT_TRUE(h.click("skip.off"));
+  const auto is_answered = [&] { return h.view().open_requests.empty(); };
+  EXPECT_FALSE(within_seconds(h, 8, is_answered));
+  EXPECT_FALSE(h.has("skip.off"));
+  ASSERT_TRUE(h.click("menu:Session") && h.click("session.skip_idle"));
+  EXPECT_TRUE(within_seconds(h, 8, is_answered));
+}
+
+TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
+  Harness h(started(), 1280, 720);
+  open_for_headline(h, "expect value n3 x = 2\n");
+  const std::string failed = "Line 4 failed: x on n3 is 1, not 2";
+  EXPECT_TRUE(h.draws(failed));
+  h.state().playing = true;
+  EXPECT_TRUE(within_seconds(h, 6, [&] { return h.state().headliner.first_line() != failed; }));
+  EXPECT_TRUE(h.draws("Line 4 failed"));
+  ASSERT_TRUE(h.click("failure"));
+  h.settle();
+  EXPECT_TRUE(h.draws(failed));
+  // A branch that leaves the scenario before that line has not failed.
+  ASSERT_TRUE(h.session().back(5) && h.session().act(sim::Crash{{1}}));
+  h.frame(2);
+  EXPECT_FALSE(h.has("failure"));
+}
+
+TEST(StageHeadline, TheHeaderKeepsTheCommitIndexBesideNoMajority) {
+  Harness h(started(), 1280, 720);
+  open_for_headline(h, "partition {n2}\ntick 2\n");
+  std::set<std::string> header;
+  for (const Fonts::Drawn& one : h.drawn()) {
+    if (one.pane == "###header") header.insert(one.text);
+  }
+  EXPECT_TRUE(header.contains("n2, no majority") && header.contains("commit"));
+  EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit") && h.draws("14 properties hold"));
+}
+
+TEST(StageHeadline, ALessonWithQuestionsAheadGetsNoForecast) {
+  Harness h(started(), 1280, 720);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  h.frame(2);
+  EXPECT_EQ(h.state().headliner.headline().topic, explain::HeadlineTopic::kEvent);
+}
+
+// What the pictures show of the cluster, without time, timers, terms and messages.
+std::string lasting_state(const sim::ClusterView& view) {
+  std::string text;
+  for (const sim::NodeView& node : view.nodes)
+    text += std::to_string(node.last.value) + std::string(sim::node_state_name(node.state));
+  for (const sim::LinkView& link : view.links) text += link.cut ? 'x' : '-';
+  return text;
+}
+
+// True if the cluster has nothing left to do.
+bool has_come_to_rest(const sim::ClusterView& view) {
+  return view.open_requests.empty() && view.leader != raft::kNoNode;
+}
+
+TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
+  constexpr std::array kButtons = {"quick.write",     "quick.read",    "quick.crash",
+                                   "quick.partition", "quick.compact", "quick.restart",
+                                   "quick.heal"};
+  using enum explain::HeadlineTopic;
+  std::set<std::string> clicked;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    Harness h(with_leader(seed), 1280, 720);
+    h.state().pane_open = false;
+    h.state().playing = true;
+    h.frame(2);
+    const presenting::Headliner& headliner = h.state().headliner;
+    raft::Rng rng(seed, 0);
+    for (int click = 0; click < 25; ++click) {
+      const std::string button = kButtons[static_cast<std::size_t>(rng.below(kButtons.size()))];
+      if (!h.has(button) || !h.enabled(button)) continue;
+      const std::string before = lasting_state(h.view()), said = headliner.first_line();
+      const std::uint64_t requests = h.view().requests.size();
+      ASSERT_TRUE(h.click(button));
+      clicked.insert(button);
+      SCOPED_TRACE("seed " + std::to_string(seed) + ", click " + std::to_string(click) + ": " +
+                   h.state().console.echo);
+      const bool asks = h.view().requests.size() > requests;
+      EXPECT_TRUE(within_seconds(h, 3, [&] {
+        if (asks) return headliner.headline().request == requests + 1;
+        return lasting_state(h.view()) != before || headliner.first_line() != said ||
+               headliner.headline().topic <= kOldLeader;
+      })) << headliner.first_line();
+      within_seconds(h, static_cast<double>(rng.below(6)), [] { return false; });
+      h.frame();
+      const std::vector<Fonts::Drawn> texts = h.drawn();
+      EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [&](const auto& one) {
+        return one.text == headliner.first_line();
+      })) << headliner.first_line();
+      // As long as anything is left to do, the headline is about that, and says what comes next.
+      EXPECT_TRUE(within_seconds(h, 3, [&] {
+        return has_come_to_rest(h.view()) ||
+               (headliner.headline().topic <= kBehind && !headliner.sentences().empty());
+      })) << headliner.first_line();
+    }
+  }
+  EXPECT_EQ(clicked.size(), kButtons.size());
+}
+
+}  // namespace
+}  // namespace ui
