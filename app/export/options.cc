@@ -86,6 +86,9 @@ Status check(const Options& options) {
                  " shows one moment: give it with --at; --from and --to are for "
                  "--view sequence, pages and films");
   }
+  if (options.all_messages &&
+      (options.view != View::kSequence || !(is_still(options.format) || is_film(options.format))))
+    return wrong("--all-messages is for a picture or a film with --view sequence");
   if (options.format == Format::kSlides && (ranged || options.at || options.width != 0))
     return wrong("--slides shows all steps in 16:9: leave out --at, --from, --to and --size");
   if (ranged && options.format == Format::kApp)

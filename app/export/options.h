@@ -19,6 +19,7 @@ namespace exporter {
 struct Options {
   Format format = Format::kHtml;
   View view = View::kRing;
+  bool all_messages = false;  // the sequence also shows those that do not matter
   // The moment that a picture shows (default: the end), or at which a page opens.
   std::optional<session::Target> at;
   // The part of the run to export (default: all of it).

@@ -73,6 +73,7 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
       frame_seconds_(1 / static_cast<double>(options.fps)),
       ticks_per_second_(film_ ? static_cast<double>(options.millis_per_second) / 1000 : 0) {
   std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
+  all_messages_ = options.all_messages;
   if (options.from && !film_) from_ = range.from.at;
   const double natural = std::min(width_ / kWidth, height_ / kHeight);
   // Do not scale down too far, so that the text stays readable.
@@ -114,8 +115,9 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   const float foot = kFoot + (note_lines_ == 0 ? 0 : 8) +
                      kLine * note_style_.size * static_cast<float>(note_lines_);
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
-  painter_.draw({list_, theme_}, session,
-                {.view = view_, .box = stage, .small = small_, .from = from_});
+  painter_.draw(
+      {list_, theme_}, session,
+      {.view = view_, .box = stage, .small = small_, .from = from_, .all_messages = all_messages_});
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;

@@ -62,31 +62,12 @@ void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look
 
 void ViewPainter::draw_sequence(const scene::Pen& pen, session::Session& session,
                                 const ViewLook& look) {
-  const sim::ClusterView& view = session.view();
-  sequence_.update(session.facts());
-  sequence_.add_stopped_nodes(view);
-  const scene::TimeAxis axis(sequence_, view.position.at, true);
-  scene::SequenceInput input;
-  input.stage = look.box;
-  input.small = look.small;
-  input.model = &sequence_;
-  input.facts = &session.facts();
-  input.axis = &axis;
-  for (const sim::NodeView& node : view.nodes) input.nodes.push_back(node.id);
-  input.now = view.position.at;
-  const double wide = static_cast<double>(scene::layout_sequence(input).plot.w);
-  const double now = axis.place_of(input.now);
-  if (look.from) {
-    const double first = axis.place_of(*look.from);
-    input.ticks = std::max(0.5, (now - first) * 1.04);
-    input.left = first - (now - first) * 0.01;
-  } else {
-    constexpr double kUnitsPerTick = 84;
-    input.ticks = wide / kUnitsPerTick;
-    input.left = now - input.ticks * 0.94;
-  }
+  scene::SequenceDiagram& diagram = sequence_.read(session, {});
+  const scene::SequenceInput input{session.view(), session.facts(), look.box, look.all_messages};
+  scene::SequenceFrame frame = diagram.lay_out(input, pen.list.measure());
+  if (look.from) diagram.show_since(*look.from, frame);
   std::vector<scene::HitRegion> hits;
-  scene::build_sequence(input, pen.t, pen.list, hits);
+  diagram.draw(input, frame, pen, hits);
 }
 
 }  // namespace exporter

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "app/export/format.h"
-#include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/sequence_reading.h"
 #include "app/presenting/stage.h"
 
 namespace exporter {
@@ -15,6 +15,7 @@ struct ViewLook {
   bool small = false;
   bool plain = false;  // for slides: clients, but no labels of messages and no panel
   std::optional<sim::Instant> from{};  // where the sequence begins; none: it follows the time
+  bool all_messages = false;           // of the sequence
   lesson::Covers covers{};
   presenting::Pointed pointed{};
 };
@@ -28,7 +29,7 @@ class ViewPainter {
   void draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look) const;
   void draw_sequence(const scene::Pen& pen, session::Session& session, const ViewLook& look);
 
-  scene::SequenceModel sequence_;
+  presenting::SequenceReading sequence_;
   presenting::Stage stage_;
 };
 

@@ -27,6 +27,7 @@ raftarium_library(presenting
   proof.cc
   quick_offers.cc
   scene_script.cc
+  sequence_reading.cc
   sight.cc
   stage.cc
   way_in.cc

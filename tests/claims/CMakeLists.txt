@@ -7,6 +7,10 @@ raftarium_test(claims_tests
   trial_test.cc
   LIBS claims)
 
+raftarium_test(sequence_claims_tests
+  sequence_labels_test.cc
+  LIBS claims presenting)
+
 add_subdirectory(why)
 add_subdirectory(story)
 add_subdirectory(for_class)

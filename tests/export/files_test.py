@@ -216,6 +216,7 @@ for line in sys.stdin:
         out = self.path("new.png")
         self.refused(1, "give one of --html", "--view", "ring")
         self.refused(1, "one file at a time", "--png", out, "--svg", out)
+        self.refused(1, "--all-messages is for a picture or a film with --view sequence", "--png", out, "--all-messages")
         self.refused(1, "--view expects class, ring, sequence, logs or ring-and-logs, found 'both'", "--png", out, "--view", "both")
         self.refused(1, "--theme expects", "--png", out, "--theme", "blue")
         self.refused(1, "--size expects WxH", "--png", out, "--size", "10")

@@ -4,9 +4,12 @@ raftarium_test(scene_test
   islands_test.cc
   logs_test.cc
   ring_test.cc
-  sequence_test.cc
   simple_columns_test.cc
   tape_test.cc
   term_mark_test.cc
   theme_test.cc
   LIBS scene)
+
+raftarium_test(sequence_test
+  sequence_test.cc
+  LIBS presenting claims)

@@ -1,428 +1,279 @@
-// The space-time picture: its model, its axis, and what of it answers to the mouse.
+// The sequence diagram of real runs: which messages it shows, and how it arranges them.
 #include "app/pictures/scene/sequence.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
-#include <memory>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
 
-#include "app/pictures/scene/fact_sign.h"
-#include "app/simulation/analysis/facts.h"
-#include "tests/scene/sample_view.h"
+#include "app/explaining/explain/trace_run.h"
+#include "app/presenting/sequence_reading.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/cover.h"
+#include "tests/claims/runs.h"
+#include "tests/claims/traces.h"
+#include "tests/claims/untidy.h"
+#include "tests/source_tree.h"
 
 namespace scene {
 namespace {
 
+using analysis::Transit;
 using sim::FactKind;
 
-class Facts {
- public:
-  sim::Fact& add(FactKind kind, std::uint64_t node, std::uint64_t millis) {
-    sim::Fact fact;
-    fact.id = facts.empty() ? 1 : facts.back().id + 1;
-    fact.event = fact.id;
-    fact.at = {millis};
-    fact.node = {node};
-    fact.kind = kind;
-    fact.term = {1};
-    facts.push_back(fact);
-    return facts.back();
+claims::Run stored_run(const std::string& name) {
+  const std::string path = in_source_tree("tests/scene/runs/" + name + ".scenario");
+  return claims::run_of_text(*files::read_text_file(path, 10000));
+}
+
+std::size_t important_in(const SequenceModel& model) {
+  const auto& all = model.traffic().transits();
+  return static_cast<std::size_t>(
+      std::count_if(all.begin(), all.end(), [](const Transit& one) { return one.matters(); }));
+}
+
+std::string labels_in(const SequenceModel& model) {
+  std::string labels;
+  for (const SequenceStop& stop : model.stops().all()) {
+    for (const words::Phrase& part : stop.label) labels += part.english() + "|";
   }
-  void message(FactKind kind, std::uint64_t id, std::uint64_t from, std::uint64_t to,
-               std::uint64_t millis, std::string_view type = "append") {
-    sim::Fact& fact = add(kind, kind == FactKind::kReceive ? to : from, millis);
-    if (kind == FactKind::kDrop) fact.node = {};
-    fact.message = id;
-    fact.message_type = type;
-    fact.from = {{from}, 0};
-    fact.to = {{to}, 0};
+  return labels;
+}
+
+struct Drawn {
+  explicit Drawn(const claims::Run& run) : session(*session::Session::replay(run.recording)) {}
+  explicit Drawn(const std::string& scenario) : Drawn(claims::run_of_text(scenario)) {}
+
+  SequenceDiagram& diagram() { return reading.read(session, covers); }
+  // Returns false if it has drawn the beginning.
+  bool draw(int pages_back = 0) {
+    SequenceInput input{session.view(), session.facts(), box, all};
+    input.lit = lit.empty() ? nullptr : &lit;
+    SequenceFrame frame = diagram().lay_out(input, measure);
+    frame.left -= pages_back * frame.span() * 0.9;
+    if (whole) diagram().show_since({}, frame);
+    list.clear();
+    hits.clear();
+    diagram().draw(input, frame, {list, dark_theme()}, hits);
+    return frame.left > diagram().begin();
   }
-  std::deque<sim::Fact> facts;
+  std::set<std::uint64_t> messages() const {
+    std::set<std::uint64_t> ids;
+    for (const HitRegion& region : hits) ids.insert(region.target.message);
+    ids.erase(0);
+    return ids;
+  }
+
+  session::Session session;
+  presenting::SequenceReading reading;
+  lesson::Covers covers;
+  Box box{0, 0, 1440, 520};
+  bool all = false, whole = false;
+  std::vector<std::uint64_t> lit;
+  RoughMeasure measure;
+  DisplayList list{measure};
+  std::vector<HitRegion> hits;
 };
 
-Facts story() {
-  Facts f;
-  f.add(FactKind::kRole, 1, 1000).core.role = raft::Role::kLeader;
-  f.message(FactKind::kSend, 1, 1, 2, 1200);
-  f.message(FactKind::kSend, 2, 1, 3, 1200);
-  f.message(FactKind::kReceive, 1, 1, 2, 1700);
-  f.message(FactKind::kDrop, 2, 1, 3, 1800);
-  f.add(FactKind::kCrash, 2, 2000);
-  f.message(FactKind::kSend, 3, 1, 3, 2500, "heartbeat");
-  return f;
-}
-
-TEST(SequenceModel, ArrowsRunFromSendToEnd) {
-  const Facts f = story();
-  SequenceModel model;
-  model.update(f.facts);
-  ASSERT_EQ(model.arrows().size(), 3u);
-  EXPECT_EQ(model.arrows()[0].end, 4u);
-  EXPECT_FALSE(model.arrows()[0].lost);
-  EXPECT_EQ(model.arrows()[0].ended, sim::Instant{1700});
-  EXPECT_TRUE(model.arrows()[1].lost);
-  EXPECT_EQ(model.arrows()[2].end, 0u);  // under way
-  EXPECT_TRUE(model.arrows()[2].heartbeat);
-  EXPECT_EQ(model.longest_flight(), sim::Duration{600});
-  const auto& line = model.lines().at({2});
-  EXPECT_EQ(line.back().state, sim::NodeState::kDown);
-  EXPECT_EQ(model.lines().at({1}).front().role, raft::Role::kLeader);
-}
-
-TEST(SequenceModel, TakesOverPieceByPieceWhatItTakesAtOnce) {
-  const Facts f = story();
-  SequenceModel whole, pieces;
-  whole.update(f.facts);
-  std::deque<sim::Fact> part;
-  for (const sim::Fact& fact : f.facts) {
-    part.push_back(fact);
-    pieces.update(part);
+void expect_readable(Drawn& drawn) {
+  const SequencePlan& plan = drawn.diagram().plan();
+  std::vector<Box> texts, signs;
+  for (const Shape& shape : drawn.list.shapes()) {
+    if (shape.kind != ShapeKind::kText || shape.box.x < plan.frame.plot.x) continue;
+    const Box box{shape.box.x, shape.box.y - 0.8F * shape.box.h, shape.box.w, shape.box.h};
+    EXPECT_FALSE(overlaps_any(box, texts)) << drawn.list.text_of(shape);
+    texts.push_back(box);
   }
-  ASSERT_EQ(pieces.arrows().size(), whole.arrows().size());
-  for (std::size_t i = 0; i < whole.arrows().size(); ++i) {
-    EXPECT_EQ(pieces.arrows()[i].end, whole.arrows()[i].end);
-    EXPECT_EQ(pieces.arrows()[i].ended, whole.arrows()[i].ended);
-  }
-  EXPECT_EQ(pieces.marks().size(), whole.marks().size());
-  // Facts that are no longer kept leave the model; those that are undone as well.
-  part.pop_front();
-  part.pop_front();
-  pieces.update(part);
-  EXPECT_EQ(pieces.arrows().size(), 2u);
-  part.pop_back();
-  pieces.update(part);
-  EXPECT_EQ(pieces.arrows().size(), 1u);
-}
-
-TEST(SequenceModel, ANodeThatNeverRanHasTheSameLineWhicheverWayTheFactsCame) {
-  sim::ClusterView view;
-  sim::NodeView& halted = view.nodes.emplace_back();
-  halted.id = {4};
-  halted.term = {4};
-  halted.state = sim::NodeState::kHalted;
-  Facts f = story();
-  SequenceModel whole, pieces;
-  pieces.update(f.facts);
-  pieces.add_stopped_nodes(view);
-  EXPECT_EQ(pieces.lines().at({4}).back().state, sim::NodeState::kHalted);
-  f.add(FactKind::kHalt, 4, 3000).term = {};
-  pieces.update(f.facts);
-  whole.update(f.facts);
-  EXPECT_EQ(pieces.lines().at({4}).back().term, whole.lines().at({4}).back().term);
-}
-
-TEST(SequenceModel, AMessageThatIsLostAtANodeDoesNotMakeItRun) {
-  Facts f = story();
-  f.add(FactKind::kDrop, 4, 3000);
-  f.add(FactKind::kRestart, 4, 4000);
-  SequenceModel model;
-  model.update(f.facts);
-  EXPECT_EQ(model.lines().at({4}).front().state, sim::NodeState::kDown);
-}
-
-TEST(SequenceModel, AnArrowHasTheSignOfItsSend) {
-  Facts f;
-  std::uint64_t id = 0;
-  for (const char* type : {"append", "append-reply", "vote", "vote-reply", "heartbeat", "request",
-                           "reply", "snapshot", "pre-vote"}) {
-    for (const bool told : {false, true}) {
-      ++id;
-      f.message(FactKind::kSend, id, 1, 2, 1000 + 10 * id, type);
-      sim::Fact& fact = f.facts.back();
-      fact.core.term = {id % 3};
-      fact.has_core = told;
-      fact.core.granted = id % 4 < 2;
-      if (!told) continue;
-      raft::Message content;
-      content.term = {7};
-      content.reject = id % 4 == 0;
-      content.entries.resize(id % 5);
-      fact.content = std::make_shared<const raft::Message>(content);
+  const SequencePlan::Sign* before = nullptr;
+  for (const SequencePlan::Sign& sign : plan.signs) {
+    EXPECT_FALSE(overlaps_any(sign.box, signs)) << "at " << sign.stop->at.millis;
+    signs.push_back(sign.box);
+    if (before != nullptr) {
+      EXPECT_LE(before->stop->at, sign.stop->at);
+      EXPECT_GE(sign.stop->x - before->stop->x, 14);
+      // A mark may step aside for an arrow.
+      EXPECT_GE(sign.centre().x - before->centre().x, 9.9F * plan.frame.size());
     }
+    before = &sign;
   }
-  SequenceModel model;
-  model.update(f.facts);
-  ASSERT_EQ(model.arrows().size(), f.facts.size());
-  for (const Arrow& arrow : model.arrows()) {
-    const sim::Fact* send = analysis::find_fact(f.facts, arrow.send);
-    ASSERT_NE(send, nullptr);
-    const MessageGlyph glyph = arrow.glyph(9), wanted = message_glyph(*send, 9);
-    EXPECT_EQ(glyph.type, wanted.type);
-    EXPECT_EQ(glyph.term, wanted.term);
-    EXPECT_EQ(glyph.sender_term, wanted.sender_term);
-    EXPECT_EQ(glyph.answer, wanted.answer) << wanted.type;
-    EXPECT_EQ(glyph.label, wanted.label);
-    EXPECT_EQ(glyph.r, wanted.r);
+  for (const SequencePlan::Arrow& arrow : plan.arrows) EXPECT_LT(arrow.from.x, arrow.to.x);
+}
+
+// The counts come from a second implementation of the rule, which read the runs' traces.
+TEST(Sequence, ShowsTheMessagesThatMatter) {
+  for (const auto& [name, sent, shown] : {std::tuple{"writes", 190U, 44U},
+                                          {"election", 306U, 40U},
+                                          {"messy-1", 848U, 118U},
+                                          {"messy-2", 1007U, 103U},
+                                          {"messy-3", 972U, 131U}}) {
+    Drawn drawn(stored_run(name));
+    EXPECT_EQ(drawn.diagram().model().traffic().transits().size(), sent) << name;
+    EXPECT_EQ(important_in(drawn.diagram().model()), shown) << name;
   }
 }
 
-TEST(TimeAxis, FoldsWhatIsQuietWhicheverWayTheFactsCame) {
-  // Facts come and go; the folds are those between the instants that are there.
-  std::uint64_t random = 7, at = 0;
-  Facts f;
-  SequenceModel model;
-  for (int i = 0; i < 400; ++i) {
-    random = random * 6364136223846793005u + 1442695040888963407u;
-    at += (random >> 33) % 9 == 0 ? 6001 + (random >> 40) % 20000 : (random >> 40) % 6001;
-    f.add(i % 5 == 3 ? FactKind::kDuplicate : FactKind::kCommit, 1, at);
-    if (f.facts.size() > 40) f.facts.pop_front();
-    model.update(f.facts);
-    const sim::Instant now{at + (random >> 50) % 9000};
-    std::vector<std::pair<std::uint64_t, std::uint64_t>> wanted;
-    std::uint64_t before = f.facts.front().at.millis;
-    const auto look = [&](std::uint64_t next) {
-      if (next > before + 6000) wanted.emplace_back(before + 1000, next - 1000);
-      before = next;
-    };
-    for (const sim::Fact& fact : f.facts) {
-      if (fact.kind != FactKind::kDuplicate) look(fact.at.millis);
-    }
-    look(now.millis);
-    const TimeAxis axis(model, now, true);
-    ASSERT_EQ(axis.folds().size(), wanted.size()) << i;
-    for (std::size_t k = 0; k < wanted.size(); ++k) {
-      EXPECT_EQ(axis.folds()[k].from.millis, wanted[k].first);
-      EXPECT_EQ(axis.folds()[k].to.millis, wanted[k].second);
+TEST(Sequence, ThreeWritesAreNoTangle) {
+  Drawn drawn(stored_run("writes"));
+  drawn.box.w = 1920;
+  drawn.draw();
+  expect_readable(drawn);
+  EXPECT_EQ(drawn.messages().size(), 44U);
+  std::multiset<std::string_view> texts;
+  for (const Shape& shape : drawn.list.shapes()) {
+    if (shape.kind == ShapeKind::kText) texts.insert(drawn.list.text_of(shape));
+  }
+  EXPECT_EQ(texts.count("commits"), 5U);
+  EXPECT_EQ(texts.count("ok"), 3U);
+  for (const char* text : {"write x=1", "write x=2", "write x=3", "refuses", "44 of 190 messages"})
+    EXPECT_EQ(texts.count(text), 1U) << text;
+}
+
+TEST(Sequence, UntidyRunsAreReadableAtEverySize) {
+  for (const std::uint64_t seed : claims::seeds_to_play(12)) {
+    const words::LanguageScope language(seed % 3 == 0 ? words::Language::kChinese
+                                                      : words::Language::kEnglish);
+    Drawn drawn(claims::untidy_run(seed));
+    for (const Box box : {Box{0, 0, 1440, 520}, Box{500, 80, 700, 380}, Box{0, 0, 900, 290}}) {
+      SCOPED_TRACE("seed " + std::to_string(seed) + ", height " + std::to_string(box.h));
+      drawn.box = box;
+      bool has_more = true;
+      for (int page = 0; has_more && page < 8; ++page) {
+        has_more = drawn.draw(page);
+        expect_readable(drawn);
+      }
     }
   }
 }
 
-TEST(TimeAxis, IsUndoneByItsInverse) {
-  Facts f = story();
-  f.add(FactKind::kCommit, 1, 30000);
-  f.add(FactKind::kCommit, 1, 31000);
-  f.add(FactKind::kCommit, 1, 90000);
-  SequenceModel model;
-  model.update(f.facts);
-  const TimeAxis axis(model, {95000}, true);
-  ASSERT_EQ(axis.folds().size(), 2u);
-  EXPECT_EQ(axis.folds()[0].to, sim::Instant{29000});
-  double before = -1;
-  for (std::uint64_t at = 0; at <= 95000; at += 250) {
-    const double place = axis.place_of({at});
-    EXPECT_GE(place, before) << at;
-    before = place;
-    bool folded = false;
-    for (const TimeAxis::Fold& fold : axis.folds())
-      folded = folded || (at > fold.from.millis && at < fold.to.millis);
-    if (!folded) {
-      EXPECT_EQ(axis.instant_at(place).millis, at);
-    }
+TEST(Sequence, AllShowsEveryMessage) {
+  Drawn drawn(stored_run("messy-1"));
+  drawn.all = true;
+  std::set<std::uint64_t> seen;
+  for (int page = 0; drawn.draw(page); ++page) seen.merge(drawn.messages());
+  seen.merge(drawn.messages());
+  EXPECT_EQ(seen.size(), 848U);
+  drawn.whole = true;
+  drawn.draw();
+  EXPECT_EQ(drawn.messages().size(), 848U);
+}
+
+TEST(Sequence, APlayedRunLooksAsOneReadAtOnce) {
+  const claims::Run run = stored_run("messy-3");
+  Drawn at_once(run), played(run);
+  played.draw();
+  ASSERT_TRUE(played.session.seek(session::AtEvent{0}));
+  while (played.session.position().events < at_once.session.position().events) {
+    played.diagram().lay_out({played.session.view(), played.session.facts(), played.box},
+                             played.measure);
+    played.session.step_event();
   }
-  // The whole is shorter by what is folded.
-  EXPECT_LT(axis.place_of({95000}), 20);
-  const TimeAxis plain(model, {95000}, false);
-  EXPECT_DOUBLE_EQ(plain.place_of({95000}), 95);
+  played.session.run_until(at_once.session.position().at);
+  for (int page = 0; at_once.draw(page); ++page) {
+    played.draw(page);
+    EXPECT_TRUE(played.list.looks_as(at_once.list)) << page;
+  }
 }
 
-SequenceInput input_of(const SequenceModel& model, const Facts& f, const TimeAxis& axis) {
-  SequenceInput input;
-  input.stage = {0, 0, 1000, 500};
-  input.model = &model;
-  input.facts = &f.facts;
-  input.axis = &axis;
-  input.nodes = {{1}, {2}, {3}};
-  input.ticks = 8;
-  input.now = {3000};
-  return input;
+TEST(Sequence, ALongRunDrawsAndKeepsOnlyAPart) {
+  Drawn drawn("until leader any\nclients 1 think=1..2\ntick 40\n");
+  drawn.draw();
+  const std::size_t shapes = drawn.list.shapes().size();
+  while (drawn.session.facts().front().id < 5000) {
+    drawn.session.tick(sim::ticks(40));
+    drawn.draw();
+    EXPECT_LT(drawn.list.shapes().size(), shapes * 3 / 2);
+  }
+  const SequenceModel& model = drawn.diagram().model();
+  EXPECT_GE(model.traffic().transits().front().send, 5000U);
+  EXPECT_GE(model.stops().all()[1].key, key_of_fact(5000));
 }
 
-TEST(Sequence, FactsAndNodesAnswerToTheMouse) {
-  const Facts f = story();
-  SequenceModel model;
-  model.update(f.facts);
-  const TimeAxis axis(model, {3000}, false);
-  SequenceInput input = input_of(model, f, axis);
-  const SequenceLayout g = layout_sequence(input);
-  EXPECT_NEAR(g.place_at(g.x_of(2.5)), 2.5, 1e-4);
-  RoughMeasure measure;
-  DisplayList list(measure);
-  std::vector<HitRegion> hits;
-  build_sequence(input, dark_theme(), list, hits);
-  // The middle of the first message's way.
-  const float x = (g.x_of(1.2) + g.x_of(1.7)) / 2;
-  const Target arrow = hit(hits, {x, g.row0 + g.step / 2});
-  EXPECT_EQ(arrow.kind, Target::Kind::kFact);
-  EXPECT_EQ(arrow.message, 1u);
-  EXPECT_EQ(arrow.fact, 4u);
-  const Target crash = hit(hits, {g.x_of(2), g.row0 + g.step});
-  EXPECT_EQ(crash.fact, 6u);
-  const Target node = hit(hits, {38, g.row0});
-  EXPECT_EQ(node.kind, Target::Kind::kNode);
-  EXPECT_EQ(node.node.value, 1u);
-}
-
-TEST(Sequence, ALostMessageEndsBetweenTwoLines) {
-  for (std::uint64_t to = 2; to <= 5; ++to) {
-    Facts f;
-    f.message(FactKind::kSend, 1, 1, to, 1200);
-    f.message(FactKind::kDrop, 1, 1, to, 1800);
-    SequenceModel model;
-    model.update(f.facts);
-    const TimeAxis axis(model, {3000}, false);
-    SequenceInput input = input_of(model, f, axis);
-    input.nodes = {{1}, {2}, {3}, {4}, {5}};
-    const SequenceLayout g = layout_sequence(input);
-    RoughMeasure measure;
-    DisplayList list(measure);
-    std::vector<HitRegion> hits;
-    build_sequence(input, dark_theme(), list, hits);
-    const auto arrow = std::find_if(hits.begin(), hits.end(),
-                                    [](const HitRegion& one) { return one.target.message == 1; });
-    ASSERT_NE(arrow, hits.end());
-    const float gaps = (arrow->b.y - g.row0) / g.step;
-    EXPECT_NEAR(gaps - std::floor(gaps), 0.5f, 0.01f) << "to n" << to;
-    EXPECT_LT(gaps, static_cast<float>(to - 1));
+TEST(Sequence, ShowsMessagesInFlightAndCountsThoseLost) {
+  Drawn drawn("partition {n4 n5}\ncampaign n1\ntick 0.2\n");
+  drawn.draw();
+  EXPECT_EQ(drawn.messages().size(), 2U);
+  const auto& stops = drawn.diagram().model().stops().all();
+  EXPECT_EQ(stops[1].look, StopLook::kFault);
+  EXPECT_EQ(stops[2].lines, (std::vector<std::string>{"asks for votes", "in term 1", "2 lost"}));
+  // A cross on a line would read as a crash.
+  drawn.all = true;
+  drawn.draw();
+  EXPECT_EQ(drawn.messages().size(), 4U);
+  const SequenceFrame& frame = drawn.diagram().plan().frame;
+  for (const HitRegion& region : drawn.hits) {
+    if (region.target.message < 3) continue;
+    EXPECT_NEAR(std::fmod((region.b.y - frame.first_node) / frame.node_gap, 1.0F), 0.5F, 0.01F);
   }
 }
 
 TEST(Sequence, WhatIsNotAmongTheCausesIsDimmed) {
-  const Facts f = story();
-  SequenceModel model;
-  model.update(f.facts);
-  const TimeAxis axis(model, {3000}, false);
-  SequenceInput input = input_of(model, f, axis);
-  const auto full = [&] {
-    RoughMeasure measure;
-    DisplayList list(measure);
-    std::vector<HitRegion> hits;
-    build_sequence(input, dark_theme(), list, hits);
-    std::size_t count = 0;
-    for (const Shape& shape : list.shapes()) count += shape.paint.stroke.a == 255;
-    return count;
+  Drawn drawn(stored_run("writes"));
+  const auto strong = [&] {
+    drawn.draw();
+    return std::count_if(drawn.list.shapes().begin(), drawn.list.shapes().end(),
+                         [](const Shape& shape) { return shape.paint.stroke.a == 255; });
   };
-  const std::size_t all = full();
-  const std::vector<std::uint64_t> lit = {2, 4};
-  input.lit = &lit;
-  EXPECT_LT(full(), all);
+  const auto before = strong();
+  drawn.lit = {1};
+  EXPECT_LT(strong(), before / 2);
 }
 
-// As many facts as are ever kept: only what is in sight is drawn.
-TEST(Sequence, TwentyThousandFactsDrawNoMoreThanIsInSight) {
-  Facts f;
-  for (std::uint64_t i = 0; f.facts.size() < 20000; ++i) {
-    const std::uint64_t from = 1 + i % 3, to = 1 + (i + 1) % 3;
-    f.message(FactKind::kSend, i + 1, from, to, i * 100);
-    f.message(FactKind::kReceive, i + 1, from, to, i * 100 + 90);
+TEST(Sequence, ALessonsCoversHideLabels) {
+  using lesson::Coverable;
+  Drawn drawn(stored_run("messy-1"));
+  for (const auto& [what, label] : {std::pair{Coverable::kVote, "votes no"},
+                                    {Coverable::kVote, "votes yes"},
+                                    {Coverable::kCommit, "commits"},
+                                    {Coverable::kMajority, "wins"},
+                                    {Coverable::kTerm, "term 2"},
+                                    {Coverable::kLog, "appends"},
+                                    {Coverable::kClients, "|ok|"}}) {
+    drawn.covers = {};
+    EXPECT_NE(labels_in(drawn.diagram().model()).find(label), std::string::npos) << label;
+    drawn.covers.add({what, {}});
+    EXPECT_EQ(labels_in(drawn.diagram().model()).find(label), std::string::npos) << label;
   }
-  SequenceModel model;
-  model.update(f.facts);
-  ASSERT_EQ(model.arrows().size(), 10000u);
-  const TimeAxis axis(model, f.facts.back().at, true);
-  SequenceInput input = input_of(model, f, axis);
-  input.now = f.facts.back().at;
-  input.left = 500;
-  RoughMeasure measure;
-  DisplayList list(measure);
-  std::vector<HitRegion> hits;
-  build_sequence(input, dark_theme(), list, hits);
-  EXPECT_GT(hits.size(), 60u);
-  EXPECT_LT(hits.size(), 200u);
-  // All at once: bounded, and still a picture.
-  input.left = 0;
-  input.ticks = 1000;
-  list.clear();
-  hits.clear();
-  build_sequence(input, light_theme(), list, hits);
-  EXPECT_LT(list.shapes().size(), 40000u);
-  EXPECT_GT(hits.size(), 1000u);
 }
 
-// Ticks 0 to `ticks`: so many appends in each, four ticks under way.
-Facts traffic(std::uint64_t ticks, std::uint64_t each) {
-  Facts f;
-  std::uint64_t id = 0, ended = 0;
-  for (std::uint64_t i = 0; i < ticks * each; ++i) {
-    const std::uint64_t at = i * 1000 / each;
-    while (id > ended && ended * 1000 / each + 4000 <= at) {
-      ++ended;
-      f.message(FactKind::kReceive, ended, 1 + ended % 3, 1 + (ended + 1) % 3,
-                (ended - 1) * 1000 / each + 4000);
-    }
-    ++id;
-    f.message(FactKind::kSend, id, 1 + id % 3, 1 + (id + 1) % 3, at);
+TEST(Sequence, ATraceShowsWhatItsRunShows) {
+  const claims::Record record(stored_run("election").recording);
+  for (const claims::Detail detail : claims::kDetails) {
+    auto trace = explain::TraceRun::read(claims::trace_of(record, detail).text, "run.jsonl");
+    ASSERT_TRUE(trace);
+    presenting::SequenceReading reading;
+    const SequenceModel& model = reading.read(*trace).model();
+    EXPECT_EQ(important_in(model), detail <= claims::Detail::kLikeLabs ? 40U : 0U);
+    const std::string labels = labels_in(model);
+    EXPECT_NE(labels.find("the leader crashes"), std::string::npos) << labels;
+    EXPECT_NE(labels.find("wins term 2"), std::string::npos) << labels;
+    trace->seek(trace->lines() / 4);
+    EXPECT_EQ(labels_in(reading.read(*trace).model()).find("wins term 2"), std::string::npos);
+    trace->seek(trace->lines());
+    EXPECT_EQ(labels_in(reading.read(*trace).model()), labels);
   }
-  return f;
 }
 
-struct Lines {
-  std::size_t thin = 0, full = 0, words = 0;
-};
-
-Lines lines_of(const SequenceInput& input) {
-  const RoughMeasure measure;
-  DisplayList list(measure);
-  std::vector<HitRegion> hits;
-  build_sequence(input, dark_theme(), list, hits);
-  Lines out;
-  for (const Shape& shape : list.shapes()) {
-    if (shape.kind == ShapeKind::kText && list.text_of(shape) == "0") ++out.words;
-    if (shape.kind != ShapeKind::kPath || shape.count != 2) continue;
-    const Point *a = list.points(shape), *b = a + 1;
-    if (a->x == b->x || a->y == b->y) continue;
-    (shape.paint.width < 2 ? out.thin : out.full) += 1;
+TEST(Lifelines, ANodeThatHasNotRunTakesItsStateFromTheView) {
+  sim::ClusterView view;
+  view.nodes.emplace_back().id = {4};
+  view.nodes[0].state = sim::NodeState::kDown;
+  const sim::Endpoint row{{4}, 0};
+  Lifelines lines;
+  lines.set_span(0, view);
+  EXPECT_EQ(lines.of(row).back().state, sim::NodeState::kDown);
+  sim::Fact fact;
+  for (const FactKind kind : {FactKind::kCommand, FactKind::kRestart}) {
+    fact.kind = kind;
+    lines.see(fact, row, key_of_fact(++fact.id));
   }
-  return out;
-}
-
-TEST(Sequence, ACrowdIsThinAndWhoeverZoomsInReadsIt) {
-  const Facts many = traffic(20, 50), few = traffic(20, 5);
-  SequenceModel crowd, calm;
-  crowd.update(many.facts);
-  calm.update(few.facts);
-  const TimeAxis axis(crowd, {20000}, false);
-  SequenceInput input = input_of(crowd, many, axis);
-  input.now = {20000};
-  input.left = 10;
-  const Lines all = lines_of(input);
-  EXPECT_GT(all.thin, 300u);
-  EXPECT_EQ(all.full, 0u);
-
-  // What is chosen or a cause stands out.
-  input.selected = {};
-  input.selected.kind = Target::Kind::kMessage;
-  input.selected.message = 600;
-  EXPECT_EQ(lines_of(input).full, 1u);
-  input.selected = {};
-  const Arrow& arrow = crowd.arrows()[600];
-  const std::vector<std::uint64_t> lit = {arrow.send, arrow.end};
-  ASSERT_NE(arrow.end, 0u);
-  input.lit = &lit;
-  EXPECT_EQ(lines_of(input).full, 1u);
-  input.lit = nullptr;
-
-  input.ticks = 0.8;
-  const Lines near = lines_of(input);
-  EXPECT_EQ(near.thin, 0u);
-  EXPECT_GT(near.full, 50u);
-
-  SequenceInput quiet = input_of(calm, few, axis);
-  quiet.now = {20000};
-  quiet.left = 10;
-  EXPECT_EQ(lines_of(quiet).thin, 0u);
-  EXPECT_GT(lines_of(quiet).full, 30u);
-}
-
-TEST(Sequence, ATickThatIsOverKeepsItsLook) {
-  // Calm, then a crowd: what came before it does not turn thin when the crowd comes into sight.
-  Facts f = traffic(10, 5);
-  const std::uint64_t calm = 50;
-  for (std::uint64_t i = 0; i < 200; ++i)
-    f.message(FactKind::kSend, calm + i + 1, 1, 2 + i % 2, 14000 + i * 5);
-  SequenceModel model;
-  model.update(f.facts);
-  const TimeAxis axis(model, {20000}, false);
-  SequenceInput input = input_of(model, f, axis);
-  input.left = 4;
-  input.ticks = 12;
-  input.now = {13999};
-  const std::size_t before = lines_of(input).full;
-  input.now = {20000};
-  const Lines after = lines_of(input);
-  EXPECT_EQ(after.full, before);
-  EXPECT_EQ(after.thin, 200u);
+  view.nodes[0].state = sim::NodeState::kUp;
+  lines.set_span(0, view);
+  EXPECT_EQ(lines.of(row).front().state, sim::NodeState::kDown);
+  EXPECT_EQ(lines.of(row).back().state, sim::NodeState::kUp);
 }
 
 }  // namespace

@@ -7,6 +7,8 @@
 
 #include <imgui_internal.h>
 
+#include "app/pictures/scene/sequence.h"
+
 namespace ui {
 namespace {
 
@@ -19,15 +21,20 @@ std::string joined(Numbers... numbers) {
 void add_readings(Harness& h, Contents& shown) {
   Run& run = h.app().playback().run();
   Readings& readings = h.app().playback().readings();
-  readings.sequence.update(run.facts());
-  readings.sequence.add_stopped_nodes(run.view());
-  for (const scene::Arrow& arrow : readings.sequence.arrows())
+  const scene::SequenceModel& sequence =
+      (run.shown_trace() != nullptr ? readings.sequence.read(*run.shown_trace())
+                                    : readings.sequence.read(*run.session(), run.covers()))
+          .model();
+  for (const analysis::Transit& arrow : sequence.traffic().transits())
     shown["arrows"].push_back(joined(arrow.send, arrow.end, arrow.sent.millis, arrow.ended.millis));
-  for (const auto& mark : readings.sequence.marks())
-    shown["marks"].push_back(joined(mark.fact, mark.at.millis, mark.node.value));
-  for (const auto& [node, line] : readings.sequence.lines()) {
-    shown["lines"].push_back(
-        joined(node.value, line.back().term.value, static_cast<int>(line.back().state)));
+  // A label can depend on facts that are no longer kept: a refusal may repeat one of them.
+  if (run.facts().size() < session::kFactWindow) {
+    for (const scene::SequenceStop& stop : sequence.stops().all())
+      shown["marks"].push_back(joined(stop.key, stop.at.millis, stop.target.fact, stop.lost));
+  }
+  for (const sim::NodeView& node : run.view().nodes) {
+    const scene::LineState last = sequence.lines().of({node.id, 0}).back();
+    shown["lines"].push_back(joined(node.id.value, last.term.value, static_cast<int>(last.state)));
   }
   readings.events.update(
       run.facts(), {}, [&](const sim::Fact& fact) { return run.words(fact); }, run.telling());

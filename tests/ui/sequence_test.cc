@@ -79,7 +79,7 @@ TEST(SequenceView, ZoomsAboutTheMouseAndMovesByDragging) {
   const auto place = h.app().gui().widgets.find("sequence");
   ASSERT_TRUE(place);
   const float middle = (place->min.x + place->max.x) / 2;
-  const float zoom = view.zoom;
+  const double zoom = view.zoom;
   const double left = view.left;
   h.wheel("sequence", 2);
   EXPECT_GT(view.zoom, zoom);
@@ -103,13 +103,13 @@ TEST(SequenceView, ZoomsAboutTheMouseAndMovesByDragging) {
   h.wheel(fact, -2);
   h.frame();
   EXPECT_NEAR(view.zoom, zoom, 1e-3);
-  const double pixel = 1 / static_cast<double>(zoom);  // the mouse moves by whole ones
+  const double pixel = 1 / zoom;  // the mouse moves by whole ones
   EXPECT_NEAR(view.left, left, pixel);
   // To the right goes back in time, by as much as the mouse moved.
   const double here = view.left;
   const float y = place->max.y - 60;
   h.drag({middle - 100, y}, {middle + 100, y});
-  EXPECT_NEAR(view.left, here - static_cast<double>(200 / h.app().gui().k / view.zoom), pixel);
+  EXPECT_NEAR(view.left, here - static_cast<double>(200 / h.app().gui().k) / view.zoom, pixel);
   EXPECT_FALSE(view.follow);
   // Not beyond the first moment.
   for (int i = 0; i < 20; ++i) h.drag({middle - 300, y}, {middle + 300, y});
@@ -133,6 +133,9 @@ TEST(SequenceView, WhoeverZoomsWhileTimePassesGoesOnWatchingThePresent) {
   EXPECT_TRUE(view.follow);
   h.frame();
   const double before = view.left;
+  sim::Request put;
+  put.key = "y";
+  ASSERT_TRUE(h.session().act(put));
   h.frame(30);
   EXPECT_GT(view.left, before);
   h.key(key::kSpace);
@@ -140,6 +143,53 @@ TEST(SequenceView, WhoeverZoomsWhileTimePassesGoesOnWatchingThePresent) {
   EXPECT_FALSE(view.follow);
   h.key(key::kEnd);
   EXPECT_TRUE(view.follow);
+}
+
+const sim::Fact& last_arrival(Harness& h, std::string_view type) {
+  const auto& facts = h.session().facts();
+  return *std::find_if(facts.rbegin(), facts.rend(), [&](const sim::Fact& fact) {
+    return fact.kind == sim::FactKind::kReceive && fact.message_type == type;
+  });
+}
+
+TEST(SequenceView, AClickOnAnArrowSelectsItsMessage) {
+  Harness h(long_run());
+  h.key('S');
+  const sim::Fact request = last_arrival(h, "request");
+  ASSERT_TRUE(h.click("fact:" + std::to_string(request.id)));
+  EXPECT_EQ(h.state().selected.message, request.message);
+}
+
+TEST(SequenceView, AllAddsHeartbeatsAndKeepsTheEventsInSight) {
+  Harness h(long_run());
+  const std::string beat = "fact:" + std::to_string(last_arrival(h, "heartbeat").id);
+  h.session().tick(sim::ticks(200));
+  h.key('S');
+  EXPECT_FALSE(h.has(beat));
+  ASSERT_TRUE(h.click("sequence.messages:All"));
+  h.frame();
+  EXPECT_TRUE(h.draws("write x=11"));
+  h.wheel("sequence", -2);
+  EXPECT_TRUE(h.has(beat));
+  ASSERT_TRUE(h.click("sequence.messages:Important"));
+  h.frame();
+  EXPECT_FALSE(h.has(beat));
+}
+
+TEST(SequenceView, APastThatOneReadsStandsStillWhileTheRunGoesOn) {
+  Harness h(long_run());
+  const sim::Fact won = *election(h.session().facts());
+  h.key('S');
+  h.state().selected = explain::target_of(won);
+  h.frame(2);
+  const auto x = [&] {
+    return h.app().gui().widgets.find("fact:" + std::to_string(won.id)).value().min.x;
+  };
+  const float before = x();
+  ASSERT_TRUE(h.session().act(sim::Crash{won.node}));
+  h.session().tick(sim::ticks(40));
+  h.frame(2);
+  EXPECT_EQ(x(), before);
 }
 
 TEST(SequenceView, AFactChosenElsewhereComesIntoSight) {

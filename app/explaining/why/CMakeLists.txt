@@ -19,6 +19,7 @@ raftarium_library(why COLD
   repairs.cc
   requests.cc
   run_file.cc
+  trace_facts.cc
   trace_moment.cc
   unreported.cc
   way_on.cc

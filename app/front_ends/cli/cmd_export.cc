@@ -58,6 +58,7 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     if (!view) return bad_value("--view", "class, ring, sequence, logs or ring-and-logs", *name);
     options.view = *view;
   }
+  options.all_messages = arguments.has("--all-messages");
   constexpr std::uint64_t kMostPixels = 100000;
   RAFT_TRY_ASSIGN(const PixelSize size,
                   arguments.size({options.width, options.height}, kMostPixels, "1600x1000"));

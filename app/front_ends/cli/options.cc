@@ -308,6 +308,7 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--view", "V",
                "ring (default), sequence, logs, ring-and-logs or class (default for --slides and a "
                "lesson's film or page)"},
+    OptionSpec{"--all-messages", "", "with --view sequence: show every message"},
     OptionSpec{
         "--size", "WxH",
         "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},

@@ -579,6 +579,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnMessage{hold_or_release}, false, KeyScope::kMessage},
     {Action::kFold, Menu::kMoreViews, "view.fold", "Fold quiet spans", "", 0, false, "Fold the sequence where there are only heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().sequence.fold = !app.state().sequence.fold; app.state().sequence.shown = 0; }, .on = [](const UiState& state) { return state.sequence.fold; }}},
+    {Action::kAllMessages, Menu::kMoreViews, "view.all_messages", "All messages", "", 0, false, "Show every message in the sequence", "",
+     OnWindow{.act = [](App& app) { app.state().sequence.all = !app.state().sequence.all; }, .on = [](const UiState& state) { return state.sequence.all; }}},
     {Action::kCause, Menu::kMoreViews, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
      OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
     {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The picture for a class, in the whole window", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",

@@ -27,7 +27,15 @@ raftarium_library(scene
   ring_words.cc
   seats.cc
   sequence.cc
+  sequence_arrows.cc
+  sequence_axis.cc
+  sequence_ground.cc
+  sequence_labels.cc
+  sequence_lines.cc
   sequence_model.cc
+  sequence_plan.cc
+  sequence_signs.cc
+  sequence_stops.cc
   simple_columns.cc
   simple_logs.cc
   tape.cc

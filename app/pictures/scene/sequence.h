@@ -1,51 +1,61 @@
-// The sequence view: a line for each node with time running to the right, and an arrow for each
-// message. Marks on the lines show elections, commits, crashes and syncs.
+// The sequence diagram: a line for each client and node with time running to the right, an arrow
+// for each message that matters, and a label for each event that changes something.
 #pragma once
 
+#include <cstdint>
+#include <deque>
 #include <functional>
-#include <string>
 #include <vector>
 
 #include "app/pictures/scene/glyphs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/sequence_axis.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/pictures/scene/sequence_plan.h"
 
 namespace scene {
 
 struct SequenceInput {
-  Box stage;
-  bool small = false;
-  bool below = false;  // true if this view lies below another, away from the controls
-  const SequenceModel* model = nullptr;          // never null
-  const std::deque<sim::Fact>* facts = nullptr;  // never null; what the model was made from
-  const TimeAxis* axis = nullptr;                // never null
-  std::vector<NodeId> nodes;                     // the rows, from the top
-  double left = 0;                               // the axis position at the left edge
-  double ticks = 16;                             // the visible length of the axis; more than 0
-  sim::Instant now;
-  Target selected, hovered;
-  bool show_heartbeat_replies = false;
+  const sim::ClusterView& view;
+  const std::deque<sim::Fact>& facts;
+  Box stage{};
+  bool all = false;      // adds the other messages and events faintly, and folds nothing
+  bool folds = true;     // folds quiet time
+  float controls_w = 0;  // the room to leave at the right end of the legend
+  Target selected{}, hovered{};
   // The ids of highlighted facts, ascending; the others are dimmed. Null: nothing is dimmed.
   const std::vector<std::uint64_t>* lit = nullptr;
-  // Gives the label of the selected fact.
-  std::function<words::Phrase(const sim::Fact&)> words;
-  std::function<bool(const sim::Fact&)> hides;  // optional; true for facts that get no mark
+  std::function<words::Phrase(const sim::Fact&)> words{};  // optional; for the selected fact
+  std::function<bool(const sim::Fact&)> hides{};           // as in SequenceSource
 };
 
-struct SequenceLayout {
-  Box plot;        // the area for lines and arrows
-  float row0 = 0;  // y of the first line
-  float step = 0;  // the distance between two lines
-  float r = 18;    // the radius of the nodes at the left
-  double left = 0, ticks = 1;
+// For each picture: update the model, call lay_out(), move the frame if needed, and call draw().
+class SequenceDiagram {
+ public:
+  // A short run is stretched by at most this factor to fill the plot.
+  static constexpr double kMostStretch = 2;
 
-  // Convert places on the axis to scene units, and back.
-  float x_of(double place) const;
-  double place_at(float x) const;
+  SequenceModel& model() { return model_; }
+  // The frame shows the whole run if that fits, or else its end.
+  SequenceFrame lay_out(const SequenceInput& input, const TextMeasure& measure);
+  // Fits the time from this instant to the present into the frame.
+  void show_since(sim::Instant from, SequenceFrame& frame) const;
+  void draw(const SequenceInput& input, const SequenceFrame& frame, const Pen& pen,
+            std::vector<HitRegion>& hits);
+
+  // The places of the beginning and of the present on the axis.
+  double begin() const { return model_.stops().all().front().x; }
+  double end() const { return model_.stops().all().back().x; }
+  // The frame's `left` that shows the present.
+  double last_left(const SequenceFrame& frame) const;
+  // What the last call of draw() has shown.
+  const SequencePlan& plan() const { return plan_; }
+
+ private:
+  SequenceModel model_;
+  SequenceAxis axis_;
+  SequencePlan plan_;
+  std::uint64_t planned_version_ = 0;
 };
-SequenceLayout layout_sequence(const SequenceInput& input);
-
-void build_sequence(const SequenceInput& input, const Theme& theme, DisplayList& list,
-                    std::vector<HitRegion>& hits);
 
 }  // namespace scene

@@ -16,5 +16,6 @@ raftarium_library(analysis
   reach.cc
   situation.cc
   timers.cc
+  traffic.cc
 )
 target_link_libraries(analysis PUBLIC sim)

@@ -161,6 +161,7 @@ enum class Action : std::uint8_t {
   kBoth,
   kHistory,
   kFold,
+  kAllMessages,
   kCause,
   kDemo,
   kDemoParts,

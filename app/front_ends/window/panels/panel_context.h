@@ -18,11 +18,9 @@ class TapeBuilder;
 struct ChecksView;
 }  // namespace explain
 namespace presenting {
+class SequenceReading;
 class Stage;
-}
-namespace scene {
-class SequenceModel;
-}  // namespace scene
+}  // namespace presenting
 namespace sim {
 struct ClusterView;
 }
@@ -58,7 +56,7 @@ struct PanelContext {
   // Derived from the run so far.
   explain::EventLog& events;
   explain::TapeBuilder& tape;
-  scene::SequenceModel& sequence;
+  presenting::SequenceReading& sequence;
   explain::RunFigures& figures;
   const Changes& changes;
   const presenting::Stage& stage;

@@ -3,22 +3,40 @@
 
 #include <algorithm>
 #include <cmath>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
 
 namespace ui {
 namespace {
 
-constexpr float kFewest = 2.5f, kMost = 900;  // zoom limits, in units per tick
+constexpr double kLeastSequenceZoom = 0.05, kMostSequenceZoom = 12;
+
+// Keeps the same events in sight when the diagram has moved them, or follows the present.
+void keep_sequence_place(UiState& ui, const scene::SequenceStops& stops, double last_left) {
+  SequenceState& state = ui.sequence;
+  const scene::SequenceStop* anchor = stops.find(state.anchor);
+  if (anchor != nullptr) state.left += anchor->x - state.anchor_place;
+  // "All" unfolds the quiet time, which could push every event out of sight.
+  if (std::exchange(state.showed_all, state.all) != state.all && !ui.playing && anchor != nullptr)
+    state.follow = state.left >= last_left - 1;
+  if (!state.follow) return;
+  // A new event moves the diagram by its whole width, so glide there.
+  const double behind = last_left - state.left;
+  const bool glides = ui.playing && behind > 1 && behind < 240;
+  const double share = std::clamp(12 * static_cast<double>(ImGui::GetIO().DeltaTime), 0.1, 1.0);
+  state.left = glides ? state.left + behind * share : last_left;
+}
 
 // Scrolls the chosen fact into sight and highlights its causes.
-void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis& axis,
-                   double ticks) {
+void follow_choice(PanelContext& c, const scene::SequenceStops& stops, double span) {
+  SequenceState& state = c.state.sequence;
   const scene::Target& chosen = c.state.selected;
   const std::uint64_t id = chosen.kind == scene::Target::Kind::kFact ? chosen.fact : 0;
   if (id == state.shown) return;
@@ -27,47 +45,58 @@ void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis&
   const sim::Fact* fact = analysis::find_fact(c.run.facts(), id);
   if (fact == nullptr) return;
   state.lit = explain::causal_past(c.run.facts(), id);
-  const double place = axis.place_of(fact->at);
-  if (place > state.left + ticks * 0.03 && place < state.left + ticks * 0.97) return;
-  state.left = place - ticks * 0.6;
+  const double place = scene::place_on_axis(stops, scene::key_of_fact(id), fact->at);
+  if (place > state.left + span * 0.03 && place <= state.left + span) return;
+  state.left = place - span * 0.6;
   state.follow = false;
 }
 
-// The wheel zooms the view. Shift+wheel or a drag scrolls it sideways. `now` is the current time on
-// the axis.
-void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
-           scene::SequenceInput& input) {
+// The wheel zooms the view. Shift+wheel or a drag scrolls it sideways.
+void steer(PanelContext& c, Surface& s, const Touch& touch, const scene::SequenceDiagram& diagram,
+           scene::SequenceFrame& frame) {
   SequenceState& state = c.state.sequence;
   const ImGuiIO& io = ImGui::GetIO();
-  const scene::Point mouse = s.mouse();
-  if (touch.hovered && io.MouseWheel != 0) {
-    const scene::SequenceLayout g = scene::layout_sequence(input);
-    if (io.KeyShift) {
-      state.left -= static_cast<double>(io.MouseWheel) * input.ticks * 0.08;
-    } else {
-      // Keep the point under the mouse in place.
-      const double at = g.place_at(mouse.x);
-      state.zoom = std::clamp(state.zoom * std::pow(1.2f, io.MouseWheel), kFewest, kMost);
-      const double ticks = static_cast<double>(g.plot.w / state.zoom);
-      state.left = at - static_cast<double>((mouse.x - g.plot.x) / g.plot.w) * ticks;
-      input.ticks = ticks;
-    }
-    // If the view follows the present and the run is playing, zooming does not stop it from
-    // following.
-    state.follow = state.follow && c.state.playing && !io.KeyShift;
-    if (state.follow) state.left = now - input.ticks * 0.94;
-  }
-  if (touch.hovered && io.MouseWheelH != 0) {
-    state.left -= static_cast<double>(io.MouseWheelH) * input.ticks * 0.08;
-    state.follow = false;
+  frame.left = state.left;
+  float scrolled = 0;
+  if (touch.hovered && io.MouseWheel != 0 && !io.KeyShift) {
+    const double at = frame.place_at(s.mouse().x);
+    const double zoom = std::clamp(state.zoom * std::pow(1.2, static_cast<double>(io.MouseWheel)),
+                                   kLeastSequenceZoom, kMostSequenceZoom);
+    frame.scale *= zoom / std::exchange(state.zoom, zoom);
+    // The point under the mouse stays in place, unless the user watches the run play.
+    frame.left += at - frame.place_at(s.mouse().x);
+    state.follow = state.follow && c.state.playing;
+    if (state.follow) frame.left = diagram.last_left(frame);
+  } else if (touch.hovered) {
+    scrolled = (io.MouseWheel + io.MouseWheelH) * frame.plot.w * 0.08F;
   }
   // Mouse movement in the frame of the click does not count as a drag.
-  if (touch.held && !ImGui::IsMouseClicked(ImGuiMouseButton_Left) && io.MouseDelta.x != 0) {
-    state.left -= static_cast<double>(io.MouseDelta.x / s.gui().k / state.zoom);
-    state.follow = false;
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+    state.dragged = false;
+  } else if (touch.held && io.MouseDelta.x != 0) {
+    scrolled += io.MouseDelta.x / s.gui().k;
     state.dragged = true;
   }
-  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragged = false;
+  const double last = diagram.last_left(frame);
+  frame.left -= static_cast<double>(scrolled) / frame.scale;
+  state.left = frame.left = std::clamp(frame.left, diagram.begin(), last);
+  if (scrolled != 0) state.follow = frame.left == last;
+}
+
+// Returns the width that they take at the right end of the legend.
+float draw_sequence_controls(Surface& s, const scene::Box& box, SequenceState& state) {
+  const std::vector<std::string> items = {tr_later("Important"), tr_later("All")};
+  const float right = box.right() - 24, y = box.bottom() - 31;
+  float x = right - segmented_width(s, items);
+  state.all = segmented(s, "sequence.messages", x, y, items, state.all ? 1 : 0, 26) == 1;
+  if (!state.follow) {
+    const float w = button_width(s, tr("Now"), "");
+    x -= w + 8;
+    state.follow =
+        button(s, "sequence.now", {x, y, w, 26},
+               {.label = tr("Now"), .tip = {tr("Go to the present and follow it"), "", ""}});
+  }
+  return right - x + 10;
 }
 
 void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Target& over) {
@@ -82,7 +111,7 @@ void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Targe
     }
   } else if (over.kind == scene::Target::Kind::kNode) {
     s.tip("sequence.node", touch,
-          {tr("{1}, as it was at the right edge", scene::node_label(over.node)),
+          {tr("{1}, as it was at the left edge", scene::node_label(over.node)),
            tr("Click to inspect it now"), ""});
   }
 }
@@ -105,56 +134,35 @@ void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
 void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
                    std::vector<scene::HitRegion>& hits) {
   SequenceState& state = c.state.sequence;
-  c.sequence.update(c.run.facts());
-  c.sequence.add_stopped_nodes(c.view);
-  const scene::TimeAxis axis(c.sequence, c.view.position.at, state.fold);
-  scene::SequenceInput input;
-  input.stage = box;
-  input.small = c.layout.small || box.h < 400;
-  input.below = box.y > 1;
-  input.model = &c.sequence;
-  input.facts = &c.run.facts();
-  input.axis = &axis;
-  for (const sim::NodeView& node : c.view.nodes) input.nodes.push_back(node.id);
-  input.now = c.view.position.at;
+  const lesson::Covers covers = c.run.covers();
+  const explain::TraceRun* trace = c.run.shown_trace();
+  scene::SequenceDiagram& diagram =
+      trace != nullptr ? c.sequence.read(*trace) : c.sequence.read(*c.run.session(), covers);
+  scene::SequenceInput input{c.view, c.run.facts(), box};
+  // The controls must handle the mouse before the picture does, but be drawn after the picture. So
+  // they have their own surface.
+  Surface controls(c.gui);
+  if (!c.gui.picture) input.controls_w = draw_sequence_controls(controls, box, state);
+  input.all = state.all;
+  input.folds = state.fold;
   input.selected = c.state.selected;
   input.hovered = c.state.hovered;
-  input.show_heartbeat_replies = c.state.heartbeat_replies;
   input.words = [&](const sim::Fact& fact) { return c.run.words(fact).what; };
-  input.hides = [covers = c.run.covers()](const sim::Fact& fact) { return covers.hides(fact); };
-  const float wide = scene::layout_sequence(input).plot.w;
-  input.ticks = static_cast<double>(wide / state.zoom);
-  const double now = axis.place_of(input.now);
-  if (state.follow) state.left = now - input.ticks * 0.94;
-  follow_choice(c, state, axis, input.ticks);
-  const double begin = axis.place_of(c.sequence.first());
-  const auto bounded = [&](double left) {
-    return std::clamp(left, std::min(begin, now - input.ticks * 0.94) - 0.5,
-                      now - input.ticks * 0.06);
-  };
-  state.left = bounded(state.left);
+  input.hides = [&](const sim::Fact& fact) { return covers.hides(fact); };
+  scene::SequenceFrame frame = diagram.lay_out(input, s.list().measure());
+  frame.scale *= state.zoom;
 
-  // The button must handle the mouse before the picture does, but be drawn after the picture. So it
-  // has its own surface.
-  Surface controls(c.gui);
-  const float button_w = button_width(s, tr("Now"), "");
-  if (!state.follow &&
-      button(controls, "sequence.now",
-             {box.right() - button_w - 16, box.bottom() - 40, button_w, 28},
-             {.label = tr("Now"), .tip = {tr("Go to the present and follow it"), "", ""}}))
-    state.follow = true;
-
+  const scene::SequenceStops& stops = diagram.model().stops();
+  keep_sequence_place(c.state, stops, diagram.last_left(frame));
+  follow_choice(c, stops, frame.span());
   const Touch touch = s.touch("sequence", box, true, false);
-  input.left = state.left;
-  steer(c, s, touch, now, input);
-  // If the user drags the view back to the present, follow the present again.
-  const double tail = now - input.ticks * 0.94;
-  state.left = bounded(state.left);
-  if (!state.follow && touch.held && state.left >= tail - 0.01 && state.left <= tail + 0.3)
-    state.follow = true;
-  input.left = state.left;
+  steer(c, s, touch, diagram, frame);
+  const std::size_t anchor = std::min(scene::stop_from_place(stops, frame.left + frame.span() / 2),
+                                      stops.all().size() - 2);
+  state.anchor = stops.all()[anchor].key;
+  state.anchor_place = stops.all()[anchor].x;
   input.lit = state.lit.empty() ? nullptr : &state.lit;
-  scene::build_sequence(input, s.t(), s.list(), hits);
+  diagram.draw(input, frame, {s.list(), s.t()}, hits);
 
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (touch.hovered) c.state.hovered = over;

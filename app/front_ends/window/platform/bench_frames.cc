@@ -326,6 +326,30 @@ Status bench_logs(const BenchEmit& emit) {
   return ok();
 }
 
+// Returns a window on a run in which a client has caused at least so many messages.
+Result<std::unique_ptr<Ours>> sequence_window(std::uint64_t messages) {
+  RAFT_TRY_ASSIGN(session::Session session,
+                  session_after({"until leader any within 60", "clients 1 think=1..2"}));
+  while (session.facts().back().message < messages) session.step_event();
+  auto window = std::make_unique<Ours>(std::move(session));
+  window->app().state().stage_view = StageView::kSequence;
+  RAFT_TRY(window->frame());
+  return window;
+}
+
+// Compares the sequence of a long run with that of a short one, while both play.
+Status bench_messages(const BenchEmit& emit) {
+  RAFT_TRY_ASSIGN(const auto many, sequence_window(100000));
+  RAFT_TRY_ASSIGN(const auto few, sequence_window(1000));
+  Case longer{[&] { return many->frame(); }, [&] { return many->pass(); }};
+  Case shorter{[&] { return few->frame(); }, [&] { return few->pass(); }};
+  RAFT_TRY(measure({&longer, &shorter}));
+  emit("ui-frame-messages-100000", "cpu_ns", longer.cpu_ns(), "raftarium");
+  emit("ui-frame-messages-1000", "cpu_ns", shorter.cpu_ns(), "raftarium");
+  emit("ui-frame-messages-100000", "ratio", longer.cpu_ns() / shorter.cpu_ns(), "messages-1000");
+  return ok();
+}
+
 // A frame of Watch without OpenGL, up to the pixels that the system gets.
 Status bench_software(const BenchEmit& emit) {
   const ImVec2 kSize{1280, 720};
@@ -380,6 +404,7 @@ Status bench_frames(const BenchEmit& emit) {
   RAFT_TRY(bench_busy(emit));
   RAFT_TRY(bench_software(emit));
   RAFT_TRY(bench_class(emit));
+  RAFT_TRY(bench_messages(emit));
   return bench_logs(emit);
 }
 

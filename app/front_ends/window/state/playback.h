@@ -14,10 +14,10 @@
 #include "app/explaining/step/script.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/scene/sequence_model.h"
 #include "app/presenting/idle_skip.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/pictures.h"
+#include "app/presenting/sequence_reading.h"
 #include "app/presenting/stage.h"
 
 namespace ui {
@@ -28,7 +28,7 @@ struct UiState;
 struct Readings {
   explain::EventLog events;
   explain::TapeBuilder tape;
-  scene::SequenceModel sequence;
+  presenting::SequenceReading sequence;
   explain::RunFigures figures;
   Changes changes;
   presenting::Stage stage;

@@ -19,6 +19,7 @@ namespace check {
 struct Violation;
 }
 namespace explain {
+class TraceRun;
 struct Forecast;
 struct MessageKnowledge;
 }  // namespace explain
@@ -81,6 +82,8 @@ class ShownRun {
     return nullptr;
   }
 
+  // Returns the trace, or null for a simulated run.
+  virtual const explain::TraceRun* shown_trace() const { return nullptr; }
   // Returns the name of the trace file, or an empty string for a simulated run.
   virtual std::string file() const { return ""; }
   // For a trace: the number of lines played so far, and the total.

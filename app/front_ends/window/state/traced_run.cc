@@ -18,6 +18,7 @@ class TracedRun final : public Run {
   explicit TracedRun(explain::TraceRun trace) : trace_(std::move(trace)) {}
 
   explain::TraceRun* trace() override { return &trace_; }
+  const explain::TraceRun* shown_trace() const override { return &trace_; }
   const sim::ClusterView& view() override { return trace_.view(); }
   const std::deque<sim::Fact>& facts() const override { return trace_.facts(); }
   const sim::Fact* fact(std::uint64_t id) const override { return trace_.fact(id); }

@@ -117,10 +117,15 @@ struct LogsState {
 enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };
 
 struct SequenceState {
-  float zoom = 84;     // the width of one tick, in 1/16 em
-  double left = 0;     // the time at the left edge
+  double zoom = 1;  // multiplies the scale that the diagram has chosen
+  double left = 0;  // the place on the diagram's axis at the left edge
+  // A stop in sight, and its place. If the diagram moves that stop, the view moves with it.
+  std::uint64_t anchor = 0;
+  double anchor_place = 0;
   bool follow = true;  // keep the current time in view
-  bool fold = true;    // collapse periods that have only heartbeats
+  bool fold = true;    // fold quiet time
+  bool all = false;    // also show the messages that do not matter
+  bool showed_all = false;
   bool dragged = false;
   std::uint64_t shown = 0;         // id of the selected fact that the view last scrolled to
   std::vector<std::uint64_t> lit;  // ids of that fact and its causes, ascending
