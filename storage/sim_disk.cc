@@ -399,6 +399,7 @@ bool SimDisk::rot(const Rot& rot) {
     flip_in(*image, kRotFile, *place, kRotMask);
   }
   if (found) rots_.push_back(rot);
+  harmed_ = harmed_ || found;
   return found;
 }
 

@@ -144,7 +144,12 @@ class SimDisk {
   // Returns a copy of the disk with only its durable content.
   SimDisk read_image() const;
 
-  void set_faults(const DiskFaults& faults) { faults_ = faults; }
+  void set_faults(const DiskFaults& faults) {
+    faults_ = faults;
+    harmed_ = harmed_ || faults.lie || faults.misdirects || faults.syncs;
+  }
+  // True if a fault may have destroyed stored data, now or earlier.
+  bool was_harmed() const { return harmed_; }
   const DiskFaults& faults() const { return faults_; }
   bool powered_off() const { return powered_off_; }
 
@@ -254,9 +259,10 @@ class SimDisk {
   std::uint64_t transactions_ = 0;
   std::uint64_t transaction_epochs_ = 0;
   std::array<std::uint64_t, kDiskCallKinds> calls_{};
-  // operator== ignores these two. begin_transaction() resets random_.
+  // operator== ignores these three. begin_transaction() resets random_.
   raft::Rng random_;
   CrashedChunks crashed_;  // only for display
+  bool harmed_ = false;    // likewise
 };
 
 }  // namespace storage

@@ -26,6 +26,18 @@ class DiskTest(CliCase):
         self.assertEqual(result.exit, 0, result.err)
         return json.loads(result.out)
 
+    def test_show_does_not_believe_a_disk_that_lies(self):
+        path = self.path("lie.scenario")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write("campaign n1\nuntil converged\nput x 1\ntick 5\ndisk n2 lie\nput x 2\ntick 5\n")
+        self.assertRegex(self.run_cli("disk", "show", path, "--node", "n2").out, r"last entry +3 +2 +\(not synced\)")
+        shown = json.loads(self.run_cli("disk", "show", path, "--node", "n2", "--json").out)
+        self.assertEqual((shown["stored"]["applied"], shown["synced"]), (2, False))
+        self.assertEqual(shown["tables"]["kv"], {"columns": ["key", "value", "idx"], "rows": [["x", "1", "2"]], "unsynced": [["x", "2", "3"]]})
+        missing = self.run_cli("disk", "show", path, "--node", "n9")
+        self.assertEqual(missing.exit, 1)
+        self.assertIn("there is no node n9", missing.err)
+
     def test_extracted_databases_are_what_the_nodes_held(self):
         record, folder = self.extract("--at", "bookmark:a new leader")
         for node in self.state("replay", record, "--at", "bookmark:a new leader")["nodes"]:

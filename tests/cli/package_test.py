@@ -52,7 +52,7 @@ class PackageTest(CliCase):
         os.mkdir(self.path("folder"))
         self.assertEqual(self.complete("sh"), ["shot", "shrink"])
         self.assertIn("one.raftrec", self.complete("o"))
-        self.assertEqual(self.complete("disk", ""), ["extract", "check", "boot"])
+        self.assertEqual(self.complete("disk", ""), ["extract", "show", "check", "boot"])
         self.assertEqual(self.complete("fuzz", "--se"), ["--seeds"])
         self.assertEqual(self.complete("fuzz", "--profile", "me"), ["membership"])
         self.assertIn("vote-twice", self.complete("fuzz", "--mistake", "vote"))

@@ -47,6 +47,7 @@ COMMANDS = [
     ("shrink @", RECORDING, None),
     ("explore --from @", RUN, "folder"),
     ("disk extract @ --node n1 out.sqlite", RECORDING, None),
+    ("disk show @ --node n1", RUN, "folder"),
     ("disk check @", "n.sqlite", None),
     ("disk boot @", "folder", None),
     ("interact @", "i.txt", NO_TEXT),

@@ -2,6 +2,7 @@ raftarium_test(explain_tests
   answers_test.cc
   forecast_test.cc
   headliner_test.cc
+  node_page_test.cc
   pace_test.cc
   printed_log_test.cc
   simple_view_test.cc

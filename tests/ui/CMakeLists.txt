@@ -16,7 +16,6 @@ raftarium_test(ui_test
   cover_test.cc
   cutting_test.cc
   dialogs_fit_test.cc
-  disk_test.cc
   every_size.cc
   export_test.cc
   search_test.cc
@@ -38,6 +37,7 @@ raftarium_test(ui_test
   menus_test.cc
   movement_test.cc
   needs_test.cc
+  node_page_test.cc
   open_test.cc
   own_core_test.cc
   pages_fit_test.cc

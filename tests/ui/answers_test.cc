@@ -35,11 +35,12 @@ TEST(AnswersPage, AStaleReadIsToldWithoutBeingAskedFor) {
   h.frame(3);
   EXPECT_TRUE(is_broken(h));
   ASSERT_TRUE(h.click("verdict"));
-  EXPECT_EQ(h.state().lower_page, Page::kChecks);
+  EXPECT_EQ(h.state().page, Page::kChecks);
   EXPECT_EQ(h.state().check_chosen, check::Property::kLinearizability);
   ASSERT_TRUE(h.click("check.later"));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
-  ASSERT_TRUE(h.click("tab:Clients"));
+  open_requests(h.state());
+  h.frame(2);
   ASSERT_TRUE(h.has("answer:r3"));
   EXPECT_TRUE(h.draws("x = 1"));
 }
@@ -64,8 +65,7 @@ TEST(AnswersPage, GoingBackAndForthKeepsToWhatHoldsThere) {
 
 TEST(AnswersPage, EveryRowIsThereOnceItIsInSight) {
   Harness h(played(1, {"clients 50 keys=3", "tick 800"}));
-  h.state().lower_page = Page::kClients;
-  h.state().inspector_folded = true;
+  open_requests(h.state());
   h.frame(3);
   const auto rows = [&] {
     std::size_t count = 0;
@@ -86,12 +86,13 @@ TEST(AnswersPage, EveryRowIsThereOnceItIsInSight) {
   EXPECT_LE(rows(), 12u);
 }
 
-TEST(AnswersPage, InALittleRoomReasonsAreInTooltips) {
+TEST(AnswersPage, InALittleRoomReasonsAreInTooltipsToo) {
   Harness h(stale(), 1024, 768);
   h.show_details();  // else the newest answer stands at its node, too
-  ASSERT_TRUE(h.click("tab:Clients"));
+  open_requests(h.state());
+  h.frame(2);
   EXPECT_TRUE(h.draws("stale"));
-  EXPECT_FALSE(h.draws("r2 had written 2"));
+  EXPECT_TRUE(h.draws("r2 had written 2"));
   ASSERT_TRUE(h.hover("answer:r3"));
   h.frame(60);
   EXPECT_TRUE(h.draws("stale: r2 had written 2"));

@@ -309,7 +309,7 @@ TEST(Window, FaultsOpenInASmallWindowWhoseInspectorIsClosed) {
   EXPECT_TRUE(h.state().faults_open);
   h.key(key::kF3);
   h.frame(2);
-  EXPECT_EQ(h.state().page, Page::kInspector);
+  EXPECT_EQ(h.state().page, Page::kNode);
   EXPECT_FALSE(h.state().faults_open);
 }
 
@@ -325,7 +325,8 @@ TEST(Window, APausedNodeDoesNotSaySinceWhen) {
     h.app().gui().fonts->watch(nullptr);
     std::string all;
     for (const Fonts::Drawn& text : drawn)
-      if (text.pane.find("inspector") != std::string::npos) all += text.text + "|";
+      if (text.pane == "###node") all += text.text + "|";
+    if (h.hover("node.role") && h.app().gui().tip) all += h.app().gui().tip->what;
     return all;
   };
   EXPECT_NE(title().find(" since tick"), std::string::npos);
@@ -429,8 +430,7 @@ TEST(Window, ThemesScalesAndSizesAllDraw) {
 
 TEST(Window, SmallWindowsHaveEveryPageAsATab) {
   Harness h(with_leader(), 1024, 768);
-  for (const char* tab :
-       {"tab:Store", "tab:Clients", "tab:Moments", "tab:Faults", "tab:Inspector"}) {
+  for (const char* tab : {"tab:Checks", "tab:Moments", "tab:Faults", "tab:Node"}) {
     ASSERT_TRUE(h.click(tab)) << tab;
     h.frame(2);
   }
@@ -441,7 +441,7 @@ TEST(Window, SmallWindowsHaveEveryPageAsATab) {
 TEST(Window, EventListFilters) {
   Harness h(with_leader());
   h.show_details();
-  ASSERT_TRUE(h.click("tab:Events"));
+  ASSERT_TRUE(h.click("tab:Moments"));
   h.frame(2);
   ASSERT_TRUE(h.click("events.filter"));
   h.type("leads term");
@@ -458,11 +458,11 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   h.session().tick(sim::ticks(60));
   ASSERT_TRUE(h.session().act(sim::Heal{}));
   h.session().tick(sim::ticks(10));
-  ASSERT_TRUE(h.click("tab:Events"));
-  ASSERT_TRUE(h.click("pane.fold"));
+  ASSERT_TRUE(h.click("tab:Moments"));
   ASSERT_TRUE(h.click("events.node:n2"));
   EXPECT_EQ(h.state().event_filter.text, "n2");
   ASSERT_TRUE(h.click("events.group"));
+  ASSERT_TRUE(h.click("events.decisions"));
   EXPECT_EQ(h.state().event_filter.group, explain::EventGroup::kDecisions);
   h.frame(2);
   explain::EventLog log;
@@ -494,6 +494,7 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   ASSERT_TRUE(h.click("event:" + std::to_string(newest)));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
   EXPECT_EQ(h.state().selected.fact, newest);
+  EXPECT_TRUE(h.draws("Because")) << "below the list";
   ASSERT_TRUE(h.click("events.node:n2"));
   EXPECT_EQ(h.state().event_filter.text, "");
 }
@@ -631,7 +632,7 @@ TEST(Console, KeepsTheKeyboardWhenAPropertyBreaks) {
   h.type("mistake vote-twice on");
   h.frame(2);
   ASSERT_TRUE(h.state().console.active);
-  h.state().lower_page = h.state().page = Page::kChecks;  // as the window turns to it
+  h.state().page = Page::kChecks;  // as the window turns to it
   h.frame(3);
   EXPECT_TRUE(h.state().console.active);
 }

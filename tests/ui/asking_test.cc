@@ -102,8 +102,8 @@ TEST(AskingWhy, EveryKindOfQuestionHasAClick) {
        {"no leader", "not leader n3", "behind n3", "term n3", "vote n3", "commit n3"})
     EXPECT_EQ(asks("ask:" + question), question);
   h.state().selected = scene::Target::of_node({1});
-  EXPECT_EQ(asks("store.from:0"), "value n1 x");
-  h.state().lower_page = Page::kClients;
+  EXPECT_EQ(asks("node.kv:0"), "value n1 x");
+  open_requests(h.state());
   EXPECT_EQ(asks("answer:r2"), "not answered r2");
 }
 

@@ -129,8 +129,8 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
 
 TEST(DiskPage, ShowsTheDiskOfTheChosenNode) {
   Harness h(with_leader());
-  ASSERT_TRUE(h.click("tab:Disk"));
-  EXPECT_EQ(h.state().lower_page, Page::kDisk);
+  ASSERT_TRUE(h.click("tab:Moments"));
+  EXPECT_EQ(h.state().page, Page::kMoments);
   h.frame(2);
   // Of the page alone: the stage shows the fault, too.
   const auto page = [&] {

@@ -54,10 +54,9 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   }
   // What clients heard is checked all along.
   EXPECT_EQ(checks.held, check::kProperties);
-  EXPECT_EQ(h.state().lower_page, Page::kStore);
+  EXPECT_EQ(h.state().page, Page::kNode);
   ASSERT_TRUE(h.click("verdict"));
-  EXPECT_EQ(h.state().lower_page, Page::kChecks);
-  ASSERT_TRUE(h.click("pane.fold"));  // room for the whole list
+  EXPECT_EQ(h.state().page, Page::kChecks);
   ASSERT_TRUE(h.has("check:election-safety"));
   EXPECT_FALSE(h.has("checks.history"));  // nothing is left to be asked
   // What happens before the next frame it does not speak of.
@@ -70,9 +69,8 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
 
 TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
   Harness h(played(kLostDisk));
-  EXPECT_EQ(h.state().lower_page, Page::kChecks);
+  EXPECT_EQ(h.state().page, Page::kChecks);
   EXPECT_EQ(h.state().check_chosen, check::Property::kLeaderCompleteness);
-  EXPECT_TRUE(h.state().inspector_folded);
   const check::Violation violation = h.session().violations().front();
   ASSERT_TRUE(h.click("check.later"));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
@@ -89,8 +87,8 @@ TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
   EXPECT_EQ(h.state().selected.fact, third);
   ASSERT_TRUE(h.click("check:state-machine-safety"));
   EXPECT_EQ(h.state().check_chosen, check::Property::kStateMachineSafety);
-  // The inspector comes back, and tells the fact's own causes.
-  ASSERT_TRUE(h.click("inspector.unfold"));
+  // The first tab shows the fact's own causes.
+  ASSERT_TRUE(h.click("tab:Node"));
   EXPECT_TRUE(h.has("cause:" + std::to_string(chain[3]->id)));
 }
 
@@ -103,7 +101,7 @@ TEST(Checks, WhatWasExpectedRaisesNoAlarm) {
   ASSERT_NE(checks.row(check::Property::kLeaderCompleteness), nullptr);
   EXPECT_TRUE(checks.row(check::Property::kLeaderCompleteness)->expected);
   EXPECT_EQ(checks.first_unexpected(), nullptr);
-  EXPECT_EQ(h.state().lower_page, Page::kStore);
+  EXPECT_EQ(h.state().page, Page::kNode);
 }
 
 TEST(Checks, InASmallWindowTheyAreAPage) {

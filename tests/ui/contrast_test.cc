@@ -35,9 +35,10 @@ TEST_P(DrawnText, StandsOutFromWhatItIsDrawnOn) {
   h.paint_glyphs();
   std::set<std::string> told;
   std::size_t looked = 0;
-  for (const Page page :
-       {Page::kStore, Page::kDisk, Page::kClients, Page::kChecks, Page::kEvents}) {
-    h.state().lower_page = page;
+  for (const Page page : {Page::kNode, Page::kChecks, Page::kMoments}) {
+    h.state().page = page;
+    h.state().node_page.unfolded.insert("disk");
+    if (page == Page::kMoments) open_requests(h.state());
     h.frame(2);
     std::vector<Fonts::Drawn> drawn;
     h.app().gui().fonts->watch(&drawn);

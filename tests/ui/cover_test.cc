@@ -53,11 +53,22 @@ TEST_F(CoverTest, AVoteIsAQuestionMarkUntilTheAnswer) {
   open("", "vote n2");
   EXPECT_EQ(h.app().view().node({2})->vote.value, 0u);
   EXPECT_EQ(h.view().node({2})->vote.value, 1u) << "the run itself is as it was";
-  EXPECT_EQ(count("?"), 1);
-  EXPECT_FALSE(h.draws("Grants n1 its vote")) << "below Why";
+  EXPECT_EQ(count("?"), 1 + 7) << "the vote, and the disk's column, which foretells a crash";
+  ASSERT_TRUE(h.click("node.decisions"));
+  EXPECT_FALSE(h.draws("n2 grants n1 its vote"));
   answer();
+  EXPECT_TRUE(h.draws("n2 grants n1 its vote"));
+  ASSERT_TRUE(h.click("tab:Node"));
   EXPECT_EQ(count("?"), 0);
-  EXPECT_TRUE(h.draws("Grants n1 its vote"));
+}
+
+TEST_F(CoverTest, ADiskThatHasLiedDoesNotSayWhatIsLost) {
+  open("disk n2 lie\nput x 1\nuntil converged\ntick 2\n", "nothing");
+  EXPECT_FALSE(h.draws("28 KiB, the disk has lied"));
+  EXPECT_FALSE(h.draws("1 row"));
+  answer();
+  EXPECT_TRUE(h.draws("28 KiB, the disk has lied"));
+  EXPECT_TRUE(h.draws("1 row"));
 }
 
 // The view must follow time after the last event, or a lesson's movement would end too early.
@@ -102,14 +113,14 @@ TEST_F(CoverTest, ALogIsCoveredWhereverItStands) {
   open("put x 1\nuntil converged\n", "log n2, store n2");
   const int both = count("x=1");
   EXPECT_GE(count("?"), 2) << "its row and its figures";
-  h.state().lower_page = Page::kDisk;
+  h.state().page = Page::kNode;
   h.frame(2);
   EXPECT_TRUE(h.draws("Hidden until you answer"));
   h.show_details();
   EXPECT_GE(count("?"), 2);
   h.state().details = false;
   answer();
-  EXPECT_EQ(count("x=1"), both + 1) << "three logs show it, and not two";
+  EXPECT_EQ(count("x=1"), both + 2) << "the row of n2 and its table show it, too";
 }
 
 TEST_F(CoverTest, AMajorityIsNotCountedForTheLearner) {

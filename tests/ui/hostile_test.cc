@@ -36,7 +36,9 @@ TEST(Hostile, NamesAndValuesNeverAbort) {
   EXPECT_GE(h.view().node(h.view().leader)->rows->size(), 8u);
   h.frame(2);
   h.show_details();
-  for (const char* tab : {"tab:Key-value store", "tab:Clients", "tab:Events"}) {
+  open_requests(h.state());
+  open_table(h.state(), h.view().leader, "kv");
+  for (const char* tab : {"tab:Node", "tab:Moments"}) {
     ASSERT_TRUE(h.click(tab));
     h.frame(2);
   }
@@ -79,7 +81,7 @@ TEST(Hostile, ValuesOfAMebibyteDraw) {
   ASSERT_TRUE(h.session().act(put));
   h.session().tick(sim::ticks(4));
   h.frame(3);
-  ASSERT_TRUE(h.click("tab:Clients"));
+  open_requests(h.state());
   h.frame(2);
 }
 
@@ -99,10 +101,10 @@ TEST(Hostile, ALongLogDraws) {
   h.wheel("logs", 400);
   h.frame(2);
   EXPECT_FALSE(h.state().logs.follow);
-  ASSERT_TRUE(h.click("tab:Clients"));
+  open_requests(h.state());
   h.frame(2);
-  h.wheel("tab:Clients", -50);
-  ASSERT_TRUE(h.click("tab:Events"));
+  h.wheel("requests.older", -50);
+  ASSERT_TRUE(h.click("tab:Moments"));
   h.frame(2);
 }
 

@@ -86,8 +86,7 @@ TEST_F(LabTrace, AMessageShowsItsLineAndWhatBothServersKnew) {
   Harness h(with_leader());
   open(h);
   h.state().selected = {.kind = scene::Target::Kind::kFact, .fact = 6, .message = 2};
-  h.state().page = Page::kInspector;
-  h.state().inspector_folded = false;
+  h.state().page = Page::kNode;
   h.frame(2);
   EXPECT_TRUE(h.draws("raft/raft.go:221 (campaign)"));
   EXPECT_TRUE(h.draws("S1, on arrival"));

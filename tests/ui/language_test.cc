@@ -91,13 +91,12 @@ void through_the_window(Language language, float width, float height, Look look)
     h.frame();
   };
   const auto pages = [&](Harness& h, const auto& seen, const std::string& where) {
-    for (const Page page : {Page::kInspector, Page::kStore, Page::kDisk, Page::kClients,
-                            Page::kChecks, Page::kEvents, Page::kFaults}) {
+    for (const Page page : {Page::kNode, Page::kChecks, Page::kMoments, Page::kFaults}) {
       h.state().page = page;
-      if (page != Page::kInspector && page != Page::kFaults) h.state().lower_page = page;
+      h.state().node_page.unfolded = {"disk"};
       seen(where + ", page " + std::to_string(static_cast<int>(page)));
     }
-    h.state().page = Page::kInspector;
+    h.state().page = Page::kNode;
   };
   visit(started(), [&](Harness& h, const auto& seen) {
     pages(h, seen, "at the start");

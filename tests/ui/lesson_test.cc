@@ -76,7 +76,7 @@ TEST_F(LessonPaneTest, WhatItPointsAtComesIntoSight) {
   h.show_details();
   next();
   EXPECT_FALSE(h.state().logs.show);  // the logs have scrolled to the entry
-  EXPECT_NE(h.state().lower_page, Page::kLogs);
+  EXPECT_NE(h.state().page, Page::kLogs);
   h.state().logs.follow = false;
   h.state().logs.first = 30;
   ASSERT_TRUE(h.click("lesson.back"));

@@ -57,7 +57,7 @@ TEST(OwnCore, StartsWhenSomebodySaysSo) {
   ASSERT_NE(session::program_of(h.session()), nullptr) << h.state().dialog.error;
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_EQ(h.app().look().settings().core, small_core());
-  EXPECT_EQ(h.state().lower_page, Page::kProgram);
+  EXPECT_EQ(h.state().page, Page::kProgram);
   EXPECT_TRUE(h.draws("yours"));
 }
 
@@ -211,7 +211,7 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
   ASSERT_NE(first, nullptr);
   const sim::Position at = first->at;
   build("assets/cores/raft.py");
-  h.state().lower_page = Page::kProgram;  // the violation has drawn attention to another one
+  h.state().page = Page::kProgram;  // the violation has drawn attention to another one
   h.frame(2);
   ASSERT_TRUE(h.click("core.again"));
   h.frame(3);
@@ -248,11 +248,11 @@ TEST(OwnCore, ItsPageStaysOpenWhenItDies) {
   const std::string dies = "sh '" + in_source_tree("tests/ui/dying_core.sh") + "'";
   Harness h(played("seed 1\n", dies));
   h.frame(3);
-  ASSERT_EQ(h.state().lower_page, Page::kProgram);
+  ASSERT_EQ(h.state().page, Page::kProgram);
   h.app().commands().run({"campaign n1"});
   h.frame(3);
   ASSERT_EQ(h.state().unexpected_seen, 1U);
-  EXPECT_EQ(h.state().lower_page, Page::kProgram);
+  EXPECT_EQ(h.state().page, Page::kProgram);
   EXPECT_TRUE(h.enabled("core.again"));
 }
 
@@ -262,7 +262,7 @@ TEST(OwnCore, NoWordsLieOverOthers) {
     Harness h(with_difference(), width, height);
     for (const words::Language language : {words::Language::kChinese, words::Language::kEnglish}) {
       h.state().language = language;
-      h.state().page = h.state().lower_page = Page::kProgram;
+      h.state().page = Page::kProgram;
       h.frame(3);
       for (const char* pane : {"###program", "###pane_tabs"})
         EXPECT_EQ(h.words_over_words(pane), std::vector<std::string>{}) << pane << " " << width;

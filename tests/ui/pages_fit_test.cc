@@ -56,8 +56,6 @@ tick 5
 void show_page(Harness& h, Page page) {
   h.state().pane_open = true;
   h.state().page = page;
-  h.state().inspector_folded = page != Page::kInspector;
-  if (page != Page::kInspector) h.state().lower_page = page;
 }
 
 void expect_page_fits(const Start& start, Page page, const std::string& pane,
@@ -69,8 +67,12 @@ void expect_page_fits(const Start& start, Page page, const std::string& pane,
   });
 }
 
-void expect_inspector_fits(const std::string& scenario, const Prepare& choose) {
-  expect_page_fits(running(scenario), Page::kInspector, "###inspector", choose);
+void expect_selection_fits(const std::string& scenario, const Prepare& choose) {
+  expect_fits_everywhere(running(scenario), [&](Harness& h) {
+    show_page(h, Page::kNode);
+    choose(h);
+    return h.state().selected.kind == Kind::kNode ? "###node" : "###selected";
+  });
 }
 
 Prepare choose_node(std::uint64_t node) {
@@ -92,13 +94,13 @@ void choose_append(Harness& h) {
       std::find_if(h.view().messages.begin(), h.view().messages.end(), is_append)->id;
 }
 
-TEST(PageFits, Leader) { expect_inspector_fits(kBusy, choose_node(1)); }
-TEST(PageFits, Candidate) { expect_inspector_fits("nodes 9\ncampaign n2\n", choose_node(2)); }
-TEST(PageFits, Message) { expect_inspector_fits("campaign n1\n", choose_append); }
-TEST(PageFits, WireBytes) { expect_inspector_fits("set wire on\ncampaign n1\n", choose_append); }
+TEST(PageFits, Leader) { expect_selection_fits(kBusy, choose_node(1)); }
+TEST(PageFits, Candidate) { expect_selection_fits("nodes 9\ncampaign n2\n", choose_node(2)); }
+TEST(PageFits, Message) { expect_selection_fits("campaign n1\n", choose_append); }
+TEST(PageFits, WireBytes) { expect_selection_fits("set wire on\ncampaign n1\n", choose_append); }
 
 TEST(PageFits, Link) {
-  expect_inspector_fits("network adversarial\ntick 1\n", [](Harness& h) {
+  expect_selection_fits("network adversarial\ntick 1\n", [](Harness& h) {
     h.state().selected.kind = Kind::kLink;
     h.state().selected.from = {1};
     h.state().selected.to = {2};
@@ -106,19 +108,27 @@ TEST(PageFits, Link) {
 }
 
 TEST(PageFits, Fact) {
-  expect_inspector_fits(kTwoLeaders, [](Harness& h) {
+  expect_selection_fits(kTwoLeaders, [](Harness& h) {
     ASSERT_FALSE(h.session().violations().empty());
     h.state().selected.kind = Kind::kFact;
     h.state().selected.fact = h.session().violations().front().later.id;
   });
 }
 
-TEST(PageFits, Store) { expect_page_fits(running(kBusy), Page::kStore, "###store"); }
-TEST(PageFits, Disk) { expect_page_fits(running(kBusy), Page::kDisk, "###disk"); }
-TEST(PageFits, Clients) { expect_page_fits(running(kBusy), Page::kClients, "###clients"); }
-TEST(PageFits, NoClients) { expect_page_fits(running("tick 1\n"), Page::kClients, "###clients"); }
+TEST(PageFits, Disk) {
+  expect_page_fits(running(kBusy), Page::kNode, "###node", [](Harness& h) {
+    h.state().node_page.unfolded = {"meta", "sessions", "disk"};
+  });
+}
+
+TEST(PageFits, Requests) {
+  for (const std::string scenario : {std::string(kBusy), std::string("tick 1\n")})
+    expect_page_fits(running(scenario), Page::kNode, "###stage",
+                     [](Harness& h) { open_requests(h.state()); });
+}
+
 TEST(PageFits, Checks) { expect_page_fits(running("tick 1\n"), Page::kChecks, "###checks"); }
-TEST(PageFits, Moments) { expect_page_fits(running(kBusy), Page::kEvents, "###moments"); }
+TEST(PageFits, Moments) { expect_page_fits(running(kBusy), Page::kMoments, "###moments"); }
 
 TEST(PageFits, Violation) {
   expect_page_fits(running(kTwoLeaders), Page::kChecks, "###checks",
@@ -126,12 +136,12 @@ TEST(PageFits, Violation) {
 }
 
 TEST(PageFits, Events) {
-  expect_page_fits(running("campaign n1\ntick 1\n"), Page::kEvents, "###events_list",
+  expect_page_fits(running("campaign n1\ntick 1\n"), Page::kMoments, "###events_list",
                    &Harness::show_details);
 }
 
 TEST(PageFits, EventFilter) {
-  expect_page_fits(running("nodes 9\ntick 1\n"), Page::kEvents, "###events_head",
+  expect_page_fits(running("nodes 9\ntick 1\n"), Page::kMoments, "###events_head",
                    &Harness::show_details);
 }
 
@@ -156,7 +166,7 @@ TEST(PageFits, Tabs) {
     h.frame(2);
     std::vector<WidgetRegistry::Place> before;
     for (const auto& [name, tab] : h.app().gui().widgets.all()) {
-      if (!name.starts_with("tab:") && name != "pane.fold") continue;
+      if (!name.starts_with("tab:") && name != "pane.close") continue;
       // Neighbours may share their rims, but not more.
       const auto rim = static_cast<float>(4 * h.state().scale);
       for (const WidgetRegistry::Place& other : before) {
@@ -166,7 +176,7 @@ TEST(PageFits, Tabs) {
       }
       before.push_back(tab);
     }
-    EXPECT_GE(before.size(), 6u);
+    EXPECT_GE(before.size(), 4u);
     return "###pane_tabs";
   });
 }

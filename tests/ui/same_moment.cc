@@ -119,7 +119,7 @@ Contents pictures_of(Harness& h) {
   h.app().playback().readings().motion = {};
   h.app().playback().readings().stage.rest_timers();
   state.selected = scene::Target::of_node({2});
-  state.lower_page = Page::kEvents;
+  state.page = Page::kMoments;
   const StageView before = state.stage_view;
   for (const char* view : {"ring", "sequence", "history"}) {
     state.stage_view = *stage_named(view);

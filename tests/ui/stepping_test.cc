@@ -233,11 +233,11 @@ TEST(Watch, ACaptionStaysText) {
 
 TEST(Watch, TheDiskCountsAStallAmongItsFaults) {
   Harness h(with_leader(), 1920, 2000);
-  choose(h, {"tab:Disk"});
-  EXPECT_FALSE(h.draws("sync-latency 0.1"));
+  choose(h, {"tab:Node"});
+  EXPECT_FALSE(h.draws("Disk fault: sync-latency 0.1"));
   h.app().commands().run({"set sync-latency 50"});
   h.frame(2);
-  EXPECT_TRUE(h.draws("sync-latency 50"));
+  EXPECT_TRUE(h.draws("Disk fault: sync-latency 50"));
 }
 
 TEST(Watch, AStartThatCannotOccurIsNamed) {
@@ -253,14 +253,13 @@ TEST(Watch, AStartThatCannotOccurIsNamed) {
 
 TEST(Watch, TheDiskShowsItsTablesAndSavesTheDatabase) {
   Harness h(with_leader(), 1920, 2000);
-  h.state().inspector_folded = true;
-  choose(h, {"tab:Disk"});
-  EXPECT_TRUE(h.draws("noop"));
+  choose(h, {"tab:Node"});
+  EXPECT_TRUE(h.draws("no-op"));
   EXPECT_FALSE(h.draws("truncated_index"));
-  choose(h, {"disk.table:sessions", "disk.table:snapshot_chunks", "disk.table:meta"});
+  choose(h, {"node.fold:sessions", "node.fold:snapshot_chunks", "node.fold:meta"});
   EXPECT_TRUE(h.draws("truncated_index"));
-  choose(h, {"disk.table:hard_state"});
-  EXPECT_TRUE(h.draws("vote"));
+  choose(h, {"node.fold:meta", "node.fold:hard_state"});
+  EXPECT_TRUE(h.draws("last_index"));
   EXPECT_FALSE(h.draws("truncated_index"));
   choose(h, {"disk.save"});
   const std::string path = testing::TempDir() + "saved-by-window.sqlite";

@@ -156,7 +156,7 @@ TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   const auto line = [&] { return playback.run().lines()->now; };
   EXPECT_EQ(line(), 9u);
   // Its violation shows itself, and leads to its line.
-  EXPECT_EQ(h.state().lower_page, Page::kChecks);
+  EXPECT_EQ(h.state().page, Page::kChecks);
   EXPECT_EQ(h.state().check_chosen, check::Property::kElectionSafety);
   ASSERT_TRUE(h.has("check:election-safety"));
   playback.go_to(session::AtEvent{2});

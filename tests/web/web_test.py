@@ -345,7 +345,7 @@ class Cases:
         user = self.user
         self.start("?panels=ring,logs&theme=dark&lang=zh")
         self.show("embedded")
-        assert "inspector" not in " ".join(user.get("raftarium.places()"))
+        assert "tab:Node" not in " ".join(user.get("raftarium.places()"))
         user.get("(raftarium.execute('campaign n2'), raftarium.execute('tick 5'), 1)")
         assert user.state()["nodes"][0]["leader"] == 2
         problem = user.get("(() => { try { raftarium.execute('rum 5'); } catch (error) { return error.message; } })()")

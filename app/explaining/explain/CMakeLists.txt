@@ -14,6 +14,8 @@ raftarium_library(explain
   headline.cc
   moments.cc
   move_words.cc
+  node_database.cc
+  node_page.cc
   obstacle_words.cc
   pace.cc
   plain_words.cc
@@ -34,4 +36,4 @@ raftarium_library(explain
   wire_fields.cc
 )
 target_link_libraries(explain PUBLIC readers words scene session scenario check sim
-  PRIVATE protobuf::libprotobuf)
+  PRIVATE storage protobuf::libprotobuf)

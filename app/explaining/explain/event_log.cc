@@ -35,7 +35,7 @@ bool in_group(const sim::Fact& fact, EventGroup group) {
       return fact.kind == FactKind::kRequest || fact.kind == FactKind::kCommand || fact.client != 0;
     case EventGroup::kDecisions:
       return !is_about_message(fact.kind) && fact.kind != FactKind::kDurable &&
-             fact.kind != FactKind::kRequest;
+             fact.kind != FactKind::kRequest && !is_routine_note(fact);
   }
   return true;
 }
@@ -102,11 +102,8 @@ std::string with_node_toggled(const std::string& text, raft::NodeId node) {
   return out;
 }
 
-void EventLog::read_filter() {
-  words_.clear();
-  nodes_.clear();
-  terms_.clear();
-  for (const std::string& word : split(filter_.text)) {
+LineFilter::LineFilter(const std::string& text) {
+  for (const std::string& word : split(text)) {
     if (const std::uint64_t node = node_in(word)) {
       nodes_.push_back(node);
     } else if (const std::uint64_t term = numbered(word, 't')) {
@@ -117,13 +114,16 @@ void EventLog::read_filter() {
   }
 }
 
-bool EventLog::wanted(const EventLine& line) const {
+bool LineFilter::passes(raft::NodeId node, raft::Term term) const {
   const auto among = [](const std::vector<std::uint64_t>& list, std::uint64_t value) {
     return list.empty() || std::find(list.begin(), list.end(), value) != list.end();
   };
-  if (!among(nodes_, line.node.value) || !among(terms_, line.term.value)) return false;
+  return among(nodes_, node.value) && among(terms_, term.value);
+}
+
+bool LineFilter::passes(const std::string& what, const std::string& why) const {
   return std::all_of(words_.begin(), words_.end(), [&](const std::string& word) {
-    return contains_in_any_case(line.what, word) || contains_in_any_case(line.why, word);
+    return contains_in_any_case(what, word) || contains_in_any_case(why, word);
   });
 }
 
@@ -134,15 +134,15 @@ void EventLog::update(const std::deque<sim::Fact>& facts, const EventFilter& fil
   if (other || facts.empty() || facts.back().id < last_) {
     filter_ = filter;
     language_ = words::language();
-    read_filter();
+    text_ = LineFilter(filter.text);
     lines_.clear();
     last_ = 0;
   }
   if (facts.empty()) return;
   while (!lines_.empty() && lines_.front().id < facts.front().id) lines_.pop_front();
   for (auto first = analysis::fact_after(facts, last_); first != facts.end(); ++first) {
-    if (words_.empty() && is_noise(*first)) continue;
-    if (!in_group(*first, filter_.group)) continue;
+    if (!text_.has_words() && is_noise(*first)) continue;
+    if (!in_group(*first, filter_.group) || !text_.passes(first->node, first->term)) continue;
     const words::Narration words = words_of(*first);
     EventLine line{first->id,
                    first->event,
@@ -152,7 +152,7 @@ void EventLog::update(const std::deque<sim::Fact>& facts, const EventFilter& fil
                    characters::shortened(words.what.text(), 300),
                    characters::shortened(words.reason.text(), 300),
                    words.rule};
-    if (wanted(line)) lines_.push_back(std::move(line));
+    if (text_.passes(line.what, line.why)) lines_.push_back(std::move(line));
   }
   last_ = facts.back().id;
 }

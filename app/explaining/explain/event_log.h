@@ -27,6 +27,19 @@ bool contains_in_any_case(const std::string& text, const std::string& part);
 std::string with_node_toggled(const std::string& text, raft::NodeId node);
 bool names_node(const std::string& text, raft::NodeId node);
 
+// The text of a filter, read once.
+class LineFilter {
+ public:
+  explicit LineFilter(const std::string& text = "");
+  bool has_words() const { return !words_.empty(); }
+  bool passes(raft::NodeId node, raft::Term term) const;
+  bool passes(const std::string& what, const std::string& why) const;
+
+ private:
+  std::vector<std::string> words_;
+  std::vector<std::uint64_t> nodes_, terms_;
+};
+
 class EventLog {
  public:
   // Adds lines for the new facts. Rebuilds all lines if the filter, the language or `telling` has
@@ -38,14 +51,10 @@ class EventLog {
   const std::deque<EventLine>& lines() const { return lines_; }
 
  private:
-  bool wanted(const EventLine& line) const;
-  void read_filter();
-
   std::deque<EventLine> lines_;
   EventFilter filter_;
   words::Language language_ = words::Language::kEnglish;
-  std::vector<std::string> words_;  // the filter's search words
-  std::vector<std::uint64_t> nodes_, terms_;
+  LineFilter text_;
   std::uint64_t last_ = 0;  // id of the newest fact seen
   std::uint64_t telling_ = 0;
 };

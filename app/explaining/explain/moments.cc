@@ -28,7 +28,7 @@ MomentWords moment_words(const session::Milestone& moment) {
       return {tr("{1} starts again", name), tr("with what its disk has kept")};
     case MilestoneKind::kOverwrite:
       return {tr("{1} drops its entries from {2} on", name, moment.text),
-              tr("the leader's take their place")};
+              tr("the leader's entries take their place")};
     case MilestoneKind::kFirstCommit:
       return {tr("Term {1} commits for the first time", moment.term.value),
               tr("a majority of disks has the entry")};
@@ -46,7 +46,7 @@ MomentWords moment_words(const session::Milestone& moment) {
     case MilestoneKind::kBookmark:
       return {moment.text, ""};
     case MilestoneKind::kViolation:
-      return {tr("A property breaks"), moment.text};
+      return {tr("A property is violated"), moment.text};
     case MilestoneKind::kDifference: {
       const words::Narration told = words::difference_words(moment.node, *moment.difference);
       return {told.what.capitalised().text(), told.reason.text()};

@@ -16,6 +16,7 @@ raftarium_library(raftarium_cli COLD
   cmd_core.cc
   cmd_core_calls.cc
   cmd_disk.cc
+  cmd_disk_show.cc
   cmd_examples.cc
   cmd_exercises.cc
   cmd_explain.cc

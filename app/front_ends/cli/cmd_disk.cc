@@ -16,14 +16,6 @@ namespace {
 constexpr std::uint64_t kBootTicks = 200;
 constexpr std::uint64_t kMostBootTicks = 1'000'000;
 
-// Reads --node, such as "n3". Errors: kInvalidArgument, also if the option is missing.
-Result<raft::NodeId> node_option(const Arguments& arguments) {
-  const auto text = arguments.value("--node");
-  if (!text) return usage_error("--node is missing: which node, n1 to n9?");
-  if (const auto node = scenario::to_node(*text)) return *node;
-  return bad_value("--node", "n1 to n9", *text);
-}
-
 // Lets time pass until all nodes agree. Returns false if they do not within `ticks`.
 bool run_until_converged(session::Session& session, std::uint64_t ticks) {
   const auto converged = scenario::parse_predicate("converged");
@@ -41,10 +33,17 @@ bool run_until_converged(session::Session& session, std::uint64_t ticks) {
 
 }  // namespace
 
+Result<raft::NodeId> disk_node_option(const Arguments& arguments) {
+  const auto text = arguments.value("--node");
+  if (!text) return usage_error("--node is missing: which node, n1 to n9?");
+  if (const auto node = scenario::to_node(*text)) return *node;
+  return bad_value("--node", "n1 to n9", *text);
+}
+
 Result<Exit> disk_extract_command(const Arguments& arguments) {
   const std::string& file = arguments.rest()[0];
   const std::string& out = arguments.rest()[1];
-  RAFT_TRY_ASSIGN(const raft::NodeId node, node_option(arguments));
+  RAFT_TRY_ASSIGN(const raft::NodeId node, disk_node_option(arguments));
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the recording");
   RAFT_TRY(check_writable(out));

@@ -52,6 +52,7 @@ std::vector<Takes> table_of_inputs() {
       {"shrink", {kRecording}},
       {"explore", {kRecording, kScenario}, kScenario, 0, "--from"},
       {"disk extract", {kRecording}},
+      {"disk show", {kRecording, kScenario}, kScenario},
       {"disk check", {kDatabase}},
       {"disk boot", {kFolder}},
       {"interact", {kInteraction}},

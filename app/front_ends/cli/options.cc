@@ -178,6 +178,12 @@ constexpr std::array kExtractOptions = {
     OptionSpec{"--json", "", "print {\"file\":…,\"bytes\":N}"},
 };
 
+constexpr std::array kDiskShowOptions = {
+    OptionSpec{"--node", "nX", "the node that you want to see"},
+    OptionSpec{"--at", "POS", "look at a tick, event:N, bookmark:TEXT or end (default)"},
+    OptionSpec{"--json", "", "print {\"stored\":…,\"synced\":…,\"problem\":…,\"tables\":…}"},
+};
+
 constexpr std::array kDiskCheckOptions = {
     OptionSpec{"--json", "", "print {\"ok\":true|false,\"problems\":[…]}"},
 };
@@ -424,6 +430,9 @@ constexpr std::array kCommands = {
                 "write a node's database at a moment of a recording",
                 "raftarium disk extract crash.raftrec --node n3 --at tick:30 n3.sqlite",
                 kExtractOptions, 2, 2, disk_extract_command},
+    CommandSpec{"disk show", "FILE --node nX", "show a node's memory beside its disk",
+                "raftarium disk show crash.raftrec --node n3 --at tick:30", kDiskShowOptions, 1, 1,
+                disk_show_command},
     CommandSpec{"disk check", "FILE.sqlite", "check a node's database",
                 "raftarium disk check n3.sqlite", kDiskCheckOptions, 1, 1, disk_check_command},
     CommandSpec{"disk boot", "DIR",

@@ -67,6 +67,9 @@ Result<Exit> diff_command(const Arguments& arguments);
 Result<Exit> recover_command(const Arguments& arguments);
 Result<Exit> replay_command(const Arguments& arguments);
 Result<Exit> shot_command(const Arguments& arguments);
+// Reads --node, such as "n3". Errors: kInvalidArgument, also if the option is missing.
+Result<raft::NodeId> disk_node_option(const Arguments& arguments);
+Result<Exit> disk_show_command(const Arguments& arguments);
 Result<Exit> disk_extract_command(const Arguments& arguments);
 Result<Exit> disk_check_command(const Arguments& arguments);
 Result<Exit> disk_boot_command(const Arguments& arguments);

@@ -106,7 +106,7 @@ std::string tables_of(const std::string& caption, Table table) {
 }
 
 std::string nodes_table(const sim::ClusterView& view, const Section& section) {
-  const bool disks = !section.names_panel("inspector");
+  const bool disks = !section.names_panel("inspector") && !section.names_panel("node");
   Table table(1);
   for (const char* name : kNodeColumns) table.front().push_back(tr(name));
   const sim::NodeView* leader = view.node(view.leader);
@@ -202,7 +202,8 @@ std::string tables_html(const Section& section, const lesson::Covers& covers,
   const sim::ClusterView view = covers.seen(run.view());
   const std::string hidden = text_in("p", "aside", tr("Hidden until you answer"));
   std::string html;
-  if (section.names_panel("inspector") || section.names_panel("disk"))
+  if (section.names_panel("inspector") || section.names_panel("node") ||
+      section.names_panel("disk"))
     html += nodes_table(view, section);
   if (section.names_panel("store")) html += stores_table(view, pictured_stores);
   if (section.names_panel("clients"))

@@ -193,7 +193,7 @@ void toggle_second_window(App& app) {
 
 void toggle_faults(App& app) {
   UiState& state = app.state();
-  state.page = state.faults_open ? Page::kInspector : Page::kFaults;
+  if (state.tabbed) state.page = state.faults_open ? Page::kNode : Page::kFaults;
   state.faults_open = !state.faults_open;
   if (state.tabbed && state.faults_open) state.pane_open = true;
 }
@@ -219,8 +219,7 @@ void begin_tour(App& app) {
   UiState& state = app.state();
   state.tour = 0;
   state.welcome_open = false;
-  state.pane_open = true;
-  state.inspector_folded = false;
+  open_page(state, Page::kNode);
 }
 
 // Closes the innermost thing that is open. If nothing is open, clears the selection.
@@ -599,7 +598,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }, .use = Use::kRun}},
     {Action::kRestartClock, Menu::kNone, "lecture.clock", "Start the clock again", "", 0, false, "Start the clock again", "",
      OnWindow{.act = [](App& app) { app.lecture().start_clock(); }}},
-    {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
+    {Action::kInspector, Menu::kView, "view.inspector", "Right pane", "F4", key::kF4, false, "Inspect a node, its store and its disk; moments and checks", "",
      OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
     {Action::kHeartbeatReplies, Menu::kMoreViews, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},

@@ -23,14 +23,13 @@ namespace {
 // faults pane counts as open while its tab is shown.
 void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.tabbed = layout.tabbed;
-  if (!program && state.page == Page::kProgram) state.page = Page::kInspector;
-  if (!program && state.lower_page == Page::kProgram) state.lower_page = Page::kStore;
+  if (!program && state.page == Page::kProgram) state.page = Page::kNode;
+  if (!layout.tabbed && state.page == Page::kFaults) state.page = Page::kNode;
   if (layout.tabbed) state.faults_open = layout.has_pane && state.page == Page::kFaults;
   if (!layout.narrow && !layout.logs_aside) {
-    if (state.page == Page::kLogs) state.page = Page::kInspector;
-    if (state.lower_page == Page::kLogs) state.lower_page = Page::kStore;
+    if (state.page == Page::kLogs) state.page = Page::kNode;
   } else if (state.logs.wanted) {
-    (layout.tabbed ? state.page : state.lower_page) = Page::kLogs;
+    state.page = Page::kLogs;
   }
   state.logs.wanted = false;
 }
@@ -150,7 +149,6 @@ void App::begin_first_start(bool bare) {
     welcome_.open();
   }
   state_.pane_open = false;
-  state_.lower_page = Page::kEvents;  // this page lists the run's key moments
 }
 
 namespace {
@@ -338,8 +336,8 @@ void App::draw_panels() {
   const bool list = state_.shown.has_list();
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
-  wishes.page = state_.page != Page::kInspector ||
-                state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
+  wishes.page = state_.page != Page::kNode || state_.selected.kind != scene::Target::Kind::kNone ||
+                asking_.open() != nullptr;
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
   if (state_.shown.has(Show::kStep)) ask_room_for_step(view(), state_.step, stepping_, wishes);

@@ -61,12 +61,11 @@ void choose_by_digit(App& app) {
     if (app.view().node(node) == nullptr) continue;
     state.selected = scene::Target::of_node(node);
     state.keyboard_focus = true;
-    if (app.puzzling().puzzle() != nullptr) continue;  // the inspector would hide the puzzle
+    if (app.puzzling().puzzle() != nullptr) continue;  // the pane would hide the puzzle
     const LessonRun* lesson = app.guide().lesson();
     if (lesson != nullptr && lesson->walk().asked() != nullptr && app.guide().shares_pane())
       continue;  // or the question
-    state.pane_open = true;
-    state.page = Page::kInspector;
+    show_selection(state);
   }
 }
 

@@ -5,7 +5,6 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
-#include "storage/database_tables.h"
 #include "storage/plain_database.h"
 
 namespace sim {
@@ -79,17 +78,6 @@ Result<std::string> Cluster::database(NodeId node) const {
   const auto store = storage::NodeStore::open(copy, {});
   if (!store) return store.error();
   return copy.contents(storage::NodeStore::kFileName).value_or("");
-}
-
-Result<std::vector<storage::TableRows>> Cluster::small_tables(NodeId node,
-                                                              std::size_t most_rows) const {
-  const NodeSlot& slot = std::as_const(*state_).node(node);
-  storage::SimDisk copy = slot.disk;
-  if (!slot.file.empty()) {
-    RAFT_TRY_ASSIGN(const std::string bytes, storage::NodeStore::file_bytes(slot.file));
-    copy.put_file(storage::NodeStore::kFileName, bytes);
-  }
-  return storage::small_tables(std::move(copy), most_rows);
 }
 
 const storage::SimDisk& Cluster::disk(NodeId node) const {

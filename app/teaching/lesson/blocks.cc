@@ -17,9 +17,9 @@
 namespace lesson {
 namespace {
 
-constexpr std::array<std::string_view, 13> kPanels = {
-    "ring",   "sequence", "logs",    "inspector", "disk",   "store", "clients",
-    "checks", "events",   "console", "tape",      "faults", "lesson"};
+constexpr std::array<std::string_view, 15> kPanels = {
+    "ring",   "sequence", "logs", "inspector", "disk",   "store", "clients", "checks",
+    "events", "console",  "tape", "faults",    "lesson", "node",  "moments"};
 
 // Parses a predicate. `column` is the number of characters before it in its line.
 std::optional<scenario::Predicate> read_predicate(std::string_view text, std::size_t line,

@@ -5,8 +5,9 @@ raftarium_test(label_claims_tests
   label_book.cc
   labels_test.cc
   log_labels.cc
+  node_labels.cc
   stage_labels.cc
   step_labels.cc
   window_labels.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
-  LIBS claims ui_harness pages network)
+  LIBS claims storage ui_harness pages network)

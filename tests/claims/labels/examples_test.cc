@@ -27,8 +27,8 @@ session::Session example_run(const std::string& rest, const std::string& core = 
 }
 
 std::string example_pane(ui::Harness& window, const std::string& pane) {
-  window.state().lower_page = ui::Page::kDisk;
-  window.state().inspector_folded = true;
+  window.state().page = ui::Page::kNode;
+  window.state().node_page.unfolded = {"disk"};
   window.state().selected = scene::Target::of_node({2});
   window.frame(2);
   std::string text;
@@ -44,30 +44,30 @@ std::string pane_after(const std::string& pane, const std::string& rest) {
 }
 
 TEST(LabelExamples, ACrashKeepsTheKeysThatWereApplied) {
-  EXPECT_THAT(pane_after("disk", "put x 1\ntick 20\n"),
+  EXPECT_THAT(pane_after("node", "put x 1\ntick 20\n"),
               HasSubstr("entries 1 to 2 and the keys as entry 2 left them rebuilds"));
 }
 
 TEST(LabelExamples, ACrashKeepsNothingThatADiskHasLiedAbout) {
   for (const std::string repair : {"", "disk n2 ok\n"}) {
-    EXPECT_THAT(pane_after("disk", "disk n2 lie\nput x 1\ntick 20\n" + repair),
+    EXPECT_THAT(pane_after("node", "disk n2 lie\nput x 1\ntick 20\n" + repair),
                 testing::AllOf(HasSubstr("as entry 1 left them"),
                                HasSubstr("loses its log from entry 2 on")));
   }
 }
 
 TEST(LabelExamples, NothingIsDurableOnALostDisk) {
-  EXPECT_THAT(pane_after("disk", "crash n2 lose=disk\n"), HasSubstr("durable to 0"));
+  EXPECT_THAT(pane_after("node", "crash n2 lose=disk\n"), HasSubstr("last entry lost no file"));
 }
 
 TEST(LabelExamples, ALyingDiskOnlyConfirms) {
-  const std::string pane = pane_after("disk", "disk n2 lie\nput x 1\ntick 9\n");
-  EXPECT_THAT(pane, HasSubstr("confirmed to 2"));
-  EXPECT_EQ(pane.find("all durable"), std::string::npos);
+  const std::string pane = pane_after("node", "disk n2 lie\nput x 1\ntick 9\n");
+  EXPECT_THAT(pane, HasSubstr("confirmed to entry 2"));
+  EXPECT_EQ(pane.find("all synced"), std::string::npos);
 }
 
 TEST(LabelExamples, ACrashShowsRot) {
-  EXPECT_THAT(pane_after("disk", "put x 1\ntick 9\ndisk n2 rot log 2\n"),
+  EXPECT_THAT(pane_after("node", "put x 1\ntick 9\ndisk n2 rot log 2\n"),
               HasSubstr("find its database damaged"));
 }
 

@@ -30,6 +30,10 @@ void add_step_labels(LabelBook& book);
 void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
                       const presenting::Stage& stage);
 
+// The page "Node", from its texts in the order in which they are drawn.
+void add_node_labels(LabelBook& book);
+void read_node_labels(LabelBook& book, Glance& g, const std::vector<std::string>& texts);
+
 // The header, the panes, the tooltips and the text for screen readers, from the window's frames.
 void add_window_labels(LabelBook& book);
 void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window);

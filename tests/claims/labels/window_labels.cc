@@ -124,7 +124,7 @@ bool is_commit_rule(const Said& s, Glance& g) {
 }
 
 void add_pane_labels(LabelBook& book) {
-  book.claim("pane", "commit = @ largest of what # hold", is_commit_rule);
+  book.claim("pane", "commit = @ highest match of # voters", is_commit_rule);
   book.claim("pane", "entry # is of an older term: not counted", [](const Said& s, Glance& g) {
     return g.own_entry(s.number(1)).term < g.own().term && g.own().commit < s.number(1);
   });
@@ -177,9 +177,12 @@ void read_header(LabelBook& book, Glance& g, const FrameTexts& texts) {
 }
 
 void read_pane(LabelBook& book, Glance& g, const FrameTexts& texts) {
+  std::vector<std::string> cells;
   for (const ui::Fonts::Drawn& one : texts) {
+    cells.push_back(one.text);
     if (book.knows("pane", one.text)) book.check("pane", one.text, g);
   }
+  read_node_labels(book, g, cells);
   // A sentence may take several lines.
   std::string sentence;
   for (auto line = find_drawn(texts, "keeps"), end = find_drawn(texts, "rebuilds"); line != end;
@@ -206,28 +209,27 @@ void add_window_labels(LabelBook& book) {
   add_header_labels(book);
   add_crash_labels(book);
   add_pane_labels(book);
+  add_node_labels(book);
 }
 
 void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
   ui::UiState& state = window.state();
   state.pane_open = true;
-  state.inspector_folded = false;
+  state.node_page.unfolded = {"disk"};
   g.about = {g.record.leader(g.now)};
   state.selected = g.leaders().empty() ? scene::Target{} : scene::Target::of_node(g.about.node);
   window.frame();
   const FrameTexts texts = window.drawn(), logs = texts_of_pane(texts, "###logs");
   read_header(book, g, texts_of_pane(texts, "###header"));
-  read_pane(book, g, texts_of_pane(texts, "###inspector"));
   const nlohmann::json spoken = nlohmann::json::parse(web::description(window.app())).at("nodes");
   std::size_t place = 0;
   for (const NodeId id : g.record.nodes(g.now)) {
     g.about = {id};
     book.check("reader", spoken.at(place++).get<std::string>(), g);
-    state.inspector_folded = true;
-    state.lower_page = ui::Page::kDisk;
+    state.page = ui::Page::kNode;
     state.selected = scene::Target::of_node(id);
     point_at_entry(g, logs);
-    read_pane(book, g, texts_of_pane(window.drawn(), "###disk"));
+    read_pane(book, g, texts_of_pane(window.drawn(), "###node"));
     const ui::Gui& gui = window.app().gui();
     if (!gui.tip || gui.tip_owner.starts_with("logs.note")) continue;
     book.check("tooltip", gui.tip->what, g);

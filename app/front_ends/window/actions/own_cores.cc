@@ -68,9 +68,8 @@ void OwnCores::follow() {
   followed_ = program;
   if (program == nullptr) return;
   wait_for(*program);
-  // The user wants to see the program's output, so open its page and fold the inspector.
-  state_.page = state_.lower_page = Page::kProgram;
-  state_.pane_open = state_.inspector_folded = true;
+  // The user wants to see the program's output, so open its page.
+  open_page(state_, Page::kProgram);
 }
 
 Status OwnCores::begin(const std::string& command, bool go_on) {

@@ -58,7 +58,7 @@ void Guide::begin(std::unique_ptr<LessonRun> run) {
   state_.file.clear();
   state_.notice.clear();
   state_.welcome_open = false;
-  state_.lower_page = Page::kStore;  // most lessons write something
+  state_.page = Page::kNode;
   after(lesson()->walk().begin(session_), true);
 }
 
@@ -194,7 +194,7 @@ void Guide::after(const Status& done, bool own_run) {
   run.shown_step = walk.step();
   run.shown_parts = walk.shown_parts();
   run.shown_asked = walk.asked();
-  // In a small window the inspector may be hiding the lesson.
+  // In a small window the right pane may be hiding the lesson.
   if (shares_pane()) state_.pane_open = false;
   stop_at_goal();
   turn_to_focus();
@@ -227,11 +227,8 @@ void Guide::turn_to_focus() {
     if (item.kind == lesson::FocusKind::kLog) state_.logs.show = item.index;
     if (item.kind == lesson::FocusKind::kLog || item.panel == "logs") state_.logs.wanted = true;
     if (item.kind != lesson::FocusKind::kPanel) continue;
-    if (const auto page = page_named(item.panel)) {
-      state_.page = *page;
-      if (*page != Page::kInspector) state_.lower_page = *page;
-    }
-    if (item.panel == "ring") state_.stage_view = StageView::kRing;
+    turn_to_panel(state_, item.panel);
+    if (item.panel == "ring" || item.panel == "clients") state_.stage_view = StageView::kRing;
     if (item.panel == "sequence") state_.stage_view = StageView::kSequence;
   }
 }

@@ -6,7 +6,7 @@
 
 #include "app/explaining/explain/run_figures.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/chart.h"
 #include "app/pictures/scene/ring.h"
 
@@ -210,10 +210,10 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   if (state.hovered > 0 && state.hovered <= c.view.requests.size()) {
     const sim::RequestView& request = c.view.requests[static_cast<std::size_t>(state.hovered) - 1];
     const std::string what = tr("r{1} of c{2}: {3}", request.id, request.client, label_of(request));
-    std::string more = request.returned
-                           ? tr("called {1}, answered {2}", sim::screen_text(request.called),
-                                sim::screen_text(*request.returned))
-                           : tr("called {1}", sim::screen_text(request.called));
+    std::string more =
+        request.returned ? tr("asked at tick {1}, answered at tick {2}",
+                              sim::screen_text(request.called), sim::screen_text(*request.returned))
+                         : tr("asked at tick {1}", sim::screen_text(request.called));
     if (const auto effect = c.figures.effect_of(request))
       more = tr("{1}; took effect at {2}, in term {3}", more, sim::screen_text(effect->at),
                 effect->term.value);
@@ -486,6 +486,21 @@ void draw_chart_page(PanelContext& c, Surface& s, float x, float y, const Box& b
   draw_charts(c, s, box, chart_grid(box.w, each), state.chart);
 }
 
+// Returns the x after the buttons. With `both`, the charts stand below the lanes.
+float choose_history_part(HistoryState& state, Surface& s, float x, float y, bool both) {
+  enum : std::uint8_t { kLanesPart, kListPart, kChartsPart, kTermsPart };
+  std::vector<std::string> parts = {tr_later("Lanes"), tr_later("Requests")};
+  if (!both) parts.insert(parts.end(), {tr_later("Charts"), tr_later("Terms")});
+  int shown = state.terms ? kTermsPart : kChartsPart;
+  if (both || !state.charts) shown = kLanesPart;
+  if (state.list) shown = kListPart;
+  const int now = segmented(s, "history.part", x, y, parts, shown, 26);
+  state.list = now == kListPart;
+  state.charts = now >= kChartsPart;
+  state.terms = now == kTermsPart;
+  return x + segmented_width(s, parts) + 20;
+}
+
 }  // namespace
 
 void draw_history(PanelContext& c, Surface& s, const Box& box) {
@@ -493,7 +508,7 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
   const bool small = c.layout.small;
   const float x = box.x + (small ? 16.0f : 24.0f), w = box.w - (small ? 32.0f : 48.0f);
   const float top = box.y + (small ? 44.0f : 64.0f), bottom = box.bottom() - 12;
-  steer(c, s, {x, top, w, bottom - top});
+  if (!c.state.history.list) steer(c, s, {x, top, w, bottom - top});
   if (const std::string why = c.run.why_untold(Part::kRequests); !why.empty()) {
     s.list().text(x, top + 30, why, {.size = 14, .color = s.t().ink2});
     return;
@@ -504,26 +519,20 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;
   const ChartGrid all = chart_grid(w, 5);
   const bool both = bottom - top >= std::max(470.0f, all.least() + kLanes + kBetween + kHead);
-  float y = top, kx = x;
-  if (!c.view.requests.empty() || !both) {
-    if (!both) {
-      const std::vector<std::string> parts = {tr_later("Lanes"), tr_later("Charts"),
-                                              tr_later("Terms")};
-      const int shown = !state.charts ? 0 : state.terms ? 2 : 1;
-      const int now = segmented(s, "history.part", kx, y, parts, shown, 26);
-      state.charts = now != 0;
-      state.terms = now == 2;
-      kx += segmented_width(s, parts) + 20;
-    }
-    if (both || !state.charts) choose_key(c, s, kx, y, x + w - kx);
+  float y = top, kx = choose_history_part(state, s, x, y, both);
+  if (state.list) return draw_request_list(c, s, {x, y + kHead, w, bottom - y - kHead});
+  if (constexpr float kLeastForKeys = 150; x + w - kx < kLeastForKeys) {
+    kx = x;
     y += kHead;
   }
+  if (both || !state.charts) choose_key(c, s, kx, y, x + w - kx);
+  y += kHead;
   if (!both) {
     const Box rest{x, y, w, bottom - y};
     if (state.charts && state.terms) {
       scene::build_chart(terms_chart(c, rest), s.t(), s.list());
     } else if (state.charts) {
-      draw_chart_page(c, s, kx, top, rest);
+      draw_chart_page(c, s, kx, y - kHead, rest);
     } else {
       draw_lanes(c, s, rest);
     }

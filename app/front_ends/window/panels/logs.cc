@@ -85,7 +85,7 @@ void choose_in_logs(PanelContext& c, raft::NodeId node) {
   c.state.selected = scene::Target::of_node(node);
   c.state.keyboard_focus = false;
   c.state.pane_open = true;
-  if (c.layout.has_logs) c.state.page = Page::kInspector;
+  if (c.layout.has_logs) show_selection(c.state);
 }
 
 void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,

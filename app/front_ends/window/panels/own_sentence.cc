@@ -47,7 +47,7 @@ void press(PanelContext& c, const check::Difference* first) {
     c.out.emplace_back(Action::kOwnCore);
     return;
   }
-  c.state.page = c.state.lower_page = Page::kProgram;
+  c.state.page = Page::kProgram;
   c.state.pane_open = true;
   // Only Step looks ahead, and so knows of the difference at its event.
   if (is_proved_later(*first)) c.out.emplace_back(Action::kStepMode);

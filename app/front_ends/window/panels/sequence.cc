@@ -122,8 +122,7 @@ void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
     c.state.keyboard_focus = false;
     if (over.kind != scene::Target::Kind::kNone) {
       c.state.pane_open = true;
-      c.state.inspector_folded = false;
-      if (!c.layout.narrow) c.state.page = Page::kInspector;
+      if (!c.layout.narrow) c.state.page = Page::kNode;
     }
   }
   if (touch.right_clicked && over.kind == scene::Target::Kind::kNode) open_menu_on(c.state, over);

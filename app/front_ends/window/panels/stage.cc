@@ -154,9 +154,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
     state.keyboard_focus = false;
     if (over.kind != scene::Target::Kind::kNone && !state.shown.has(Show::kDemo) &&
         c.puzzle == nullptr) {
-      state.inspector_folded = false;
-      state.pane_open = true;
-      state.page = Page::kInspector;
+      show_selection(state);
     }
   }
   if (touch.right_clicked && over.kind != scene::Target::Kind::kNone) open_menu_on(state, over);

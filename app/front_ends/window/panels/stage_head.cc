@@ -55,7 +55,7 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
       c.state.step.tab = StepTab::kStep;
       return;
     }
-    c.state.page = c.state.lower_page = Page::kChecks;
+    c.state.page = Page::kChecks;
     c.state.pane_open = true;
     if (steps) c.out.emplace_back(Action::kWatchMode);
   };

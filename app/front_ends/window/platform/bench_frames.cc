@@ -156,7 +156,6 @@ class Ours {
   explicit Ours(session::Session session) : session_(std::move(session)), app_(session_) {
     UiState& state = app_.state();
     state.faults_open = true;
-    state.lower_page = Page::kEvents;
     state.stage_view = StageView::kBoth;
   }
   Status frame() {
@@ -168,7 +167,7 @@ class Ours {
     return ok();
   }
   Status pass() { return pass_frame(session_); }
-  // Selects the newest message, so that the inspector computes a forecast for it.
+  // Selects the newest message, so that its page computes a forecast for it.
   void choose_message() {
     const sim::ClusterView& view = session_.view();
     if (view.messages.empty()) return;

@@ -75,7 +75,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   // Lay out the notes as if the second window were open.
   app.state().presenter.wall = options.view == "notes";
   if (options.view == "notes") shown.open(Show::kNotes);
-  // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.
+  // Nobody can click in a screenshot, so select the leader. Its page shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided && options.view != "step" && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);

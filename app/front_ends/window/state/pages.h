@@ -12,17 +12,7 @@
 
 namespace ui {
 
-enum class Page : std::uint8_t {
-  kLogs,
-  kInspector,
-  kStore,
-  kDisk,
-  kClients,
-  kChecks,
-  kEvents,
-  kFaults,
-  kProgram
-};
+enum class Page : std::uint8_t { kLogs, kNode, kMoments, kChecks, kFaults, kProgram };
 
 // The page of a node's context menu that lists the action.
 enum class NodePage : std::uint8_t { kNone, kFirst, kCrash, kDisk, kMembers };
@@ -30,7 +20,6 @@ enum class NodePage : std::uint8_t { kNone, kFirst, kCrash, kDisk, kMembers };
 // The condition under which a page has a tab.
 enum class Tab : std::uint8_t {
   kAlways,
-  kInSmallWindow,  // a wide window shows the page above the tabs
   kWithLogsAside,  // when the logs have no room below the stage
   kNever,
   kWithProgram  // when the nodes run the user's own program
@@ -44,12 +33,9 @@ struct PageInfo {
 };
 inline constexpr PageInfo kPages[] = {
     {Page::kLogs, Tab::kWithLogsAside, "logs", words::tr_later("Logs")},
-    {Page::kInspector, Tab::kInSmallWindow, "inspector", words::tr_later("Inspector")},
-    {Page::kStore, Tab::kAlways, "store", words::tr_later("Store")},
-    {Page::kDisk, Tab::kAlways, "disk", words::tr_later("Disk")},
-    {Page::kClients, Tab::kAlways, "clients", words::tr_later("Clients")},
+    {Page::kNode, Tab::kAlways, "node", words::tr_later("Node")},
+    {Page::kMoments, Tab::kAlways, "moments", words::tr_later("Moments")},
     {Page::kChecks, Tab::kAlways, "checks", words::tr_later("Checks")},
-    {Page::kEvents, Tab::kAlways, "events", words::tr_later("Events")},
     {Page::kFaults, Tab::kNever, "faults_page", words::tr_later("Faults")},
     {Page::kProgram, Tab::kWithProgram, "program", words::tr_later("Your program")},
 };
@@ -64,7 +50,8 @@ static_assert([] {
 
 constexpr const PageInfo& info(Page page) { return kPages[static_cast<std::size_t>(page)]; }
 
-// Finds a page by the name that lessons use, such as "disk". Only pages with a tab are found.
+// Finds a page by the name that lessons use, such as "checks", or by the name of one of its
+// parts, such as "disk". Only pages with a tab are found.
 std::optional<Page> page_named(std::string_view name);
 
 }  // namespace ui

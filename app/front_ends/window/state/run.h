@@ -82,7 +82,7 @@ class SessionRun final : public Run {
   std::string why_not(Needs) const override { return ""; }
   std::string why_untold(Part) const override { return ""; }
   session::Session* session() const override { return &session_; }
-  const Result<std::vector<storage::TableRows>>* tables(raft::NodeId node) const override;
+  explain::NodeDatabase* database(raft::NodeId node) const override;
   const sim::ClusterView& view() override;
   void show_on(presenting::Stage& stage) override;
   scene::Told told() const override;
@@ -120,12 +120,7 @@ class SessionRun final : public Run {
     sim::ClusterView view;
   };
   Covered covered_;
-  struct Tables {
-    sim::Cluster::Moment at;
-    raft::NodeId node;
-    Result<std::vector<storage::TableRows>> rows;
-  };
-  mutable std::optional<Tables> tables_;
+  mutable std::unique_ptr<explain::NodeDatabase> database_;
   mutable std::vector<session::Milestone> milestones_;  // without those that a lesson hides
   mutable lesson::Covers told_;
   mutable std::uint64_t telling_ = 0;

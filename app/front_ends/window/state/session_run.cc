@@ -4,6 +4,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/headline.h"
+#include "app/explaining/explain/node_database.h"
 #include "app/explaining/step/stops.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
@@ -115,12 +116,10 @@ const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) c
   return forecasts_.of(session_.cluster(), message);
 }
 
-const Result<std::vector<storage::TableRows>>* SessionRun::tables(raft::NodeId node) const {
-  constexpr std::size_t kMostRows = 20;
-  const sim::Cluster& cluster = session_.cluster();
-  if (!tables_ || tables_->at != cluster.moment() || tables_->node != node)
-    tables_.emplace(Tables{cluster.moment(), node, cluster.small_tables(node, kMostRows)});
-  return &tables_->rows;
+explain::NodeDatabase* SessionRun::database(raft::NodeId node) const {
+  if (database_ == nullptr) database_ = std::make_unique<explain::NodeDatabase>();
+  database_->look_at(session_.cluster(), node);
+  return database_.get();
 }
 
 RunWords SessionRun::speech() const {

@@ -13,13 +13,13 @@
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/teaching/lesson/cover.h"
-#include "storage/database_tables.h"
 
 namespace check {
 struct Violation;
 }
 namespace explain {
 class TraceRun;
+class NodeDatabase;
 struct Forecast;
 struct MessageKnowledge;
 }  // namespace explain
@@ -76,11 +76,9 @@ class ShownRun {
   // it. To change it, they send a request (requests.h).
   virtual session::Session* session() const { return nullptr; }
 
-  // Returns the smaller tables of the node's database, or null for a trace. The result is valid
-  // until the next call.
-  virtual const Result<std::vector<storage::TableRows>>* tables(raft::NodeId /*node*/) const {
-    return nullptr;
-  }
+  // Returns the node's synced database, or null for a trace. The result is valid until the next
+  // call or event.
+  virtual explain::NodeDatabase* database(raft::NodeId /*node*/) const { return nullptr; }
 
   // Returns the trace, or null for a simulated run.
   virtual const explain::TraceRun* shown_trace() const { return nullptr; }

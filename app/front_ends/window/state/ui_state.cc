@@ -7,10 +7,21 @@ namespace ui {
 
 using words::tr;
 
+namespace {
+
+void unfold_whole_table(NodePageState& page, const std::string& table) {
+  page.unfolded.insert(table);
+  page.whole = table;
+  page.seeks = 2;  // a pane learns its height in the first frame
+}
+
+}  // namespace
+
 std::optional<Page> page_named(std::string_view name) {
+  if (name == "inspector" || name == "store" || name == "disk") return Page::kNode;
+  if (name == "events") return Page::kMoments;
   for (const PageInfo& row : kPages) {
-    if (row.name == name &&
-        (row.tab == Tab::kAlways || row.tab == Tab::kInSmallWindow || row.tab == Tab::kWithProgram))
+    if (row.name == name && (row.tab == Tab::kAlways || row.tab == Tab::kWithProgram))
       return row.page;
   }
   return std::nullopt;
@@ -59,6 +70,42 @@ void put_run_away(UiState& state) {
   state.console.active = state.console.focus = state.console.awaited = false;
 }
 
+void open_page(UiState& state, Page page) {
+  state.page = page;
+  state.pane_open = true;
+}
+
+void show_selection(UiState& state) {
+  // The page of the user's program shows the output of the selected node.
+  const bool stays = state.pane_open && state.page == Page::kProgram && !state.tabbed &&
+                     state.selected_node() != raft::kNoNode;
+  if (!stays) open_page(state, Page::kNode);
+}
+
+void open_table(UiState& state, raft::NodeId node, const std::string& table) {
+  state.selected = scene::Target::of_node(node);
+  open_page(state, Page::kNode);
+  unfold_whole_table(state.node_page, table);
+}
+
+void open_requests(UiState& state) {
+  state.stage_view = StageView::kHistory;
+  state.history.list = true;
+  state.history.newer = 0;
+}
+
+bool turn_to_panel(UiState& state, std::string_view name) {
+  const std::optional<Page> page = page_named(name);
+  if (!page) return false;
+  state.page = *page;
+  if (name == "store") unfold_whole_table(state.node_page, "kv");
+  if (name == "disk") state.node_page.unfolded.insert({"log", "disk"});
+  if (*page == Page::kNode && name != "store") state.node_page.to_top = true;
+  if (name == "events") state.every_event.reset();
+  if (name == "moments") state.every_event = false;
+  return true;
+}
+
 std::optional<StageView> stage_named(std::string_view name) {
   if (name == "ring") return StageView::kRing;
   if (name == "sequence") return StageView::kSequence;
@@ -70,26 +117,30 @@ std::optional<StageView> stage_named(std::string_view name) {
 Status show_panels(UiState& state, std::string_view list) {
   UiState wanted = state;
   wanted.pane_open = wanted.logs_open = wanted.faults_open = false;
+  bool names_stage = false;
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, end);
     list.remove_prefix(std::min(end + 1, list.size()));
     if (const auto stage = stage_named(name)) {
       wanted.stage_view = *stage;
+      names_stage = true;
+    } else if (name == "clients") {
+      // The other views of the stage draw the clients themselves.
+      if (!names_stage) wanted.stage_view = StageView::kHistory;
+      wanted.history.list = true;
     } else if (name == "logs") {
       wanted.logs_open = wanted.logs.wanted = true;
     } else if (name == "step") {
       wanted.shown.open(Show::kStep);
     } else if (name == "faults") {
       wanted.faults_open = true;
-    } else if (const auto page = page_named(name)) {
+    } else if (turn_to_panel(wanted, name)) {
       wanted.pane_open = true;
-      wanted.page = *page;
-      if (*page != Page::kInspector) wanted.lower_page = *page;
     } else {
       return Error{Code::kInvalidArgument,
                    tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, step, "
-                      "inspector, store, disk, clients, checks, events",
+                      "node, store, disk, clients, checks, moments",
                       name)};
     }
   }
@@ -110,7 +161,7 @@ void forget_run(UiState& state) {
   state.told = {};
   state.history_check.reset();
   state.unexpected_seen = 0;
-  state.inspector_folded = false;
+  state.node_page.whole.clear();
   state.core.asked = state.core.closed = false;
   state.core.find.clear();
   state.core.unfolded.clear();

@@ -135,12 +135,22 @@ struct SequenceState {
 struct HistoryState {
   double left = 0, ticks = 24;
   bool follow = true;     // keep the current time in view
+  bool list = false;      // show the list of requests instead
+  std::size_t newer = 0;  // the requests that have scrolled out at the top of that list
   bool charts = false;    // if lanes and charts do not both fit, show the charts
   bool terms = false;     // show only the chart of terms
   std::size_t chart = 0;  // the first chart shown, if not all fit
   bool dragged = false;
   std::string key;
   std::uint64_t selected = 0, hovered = 0;  // ids of requests
+};
+
+struct NodePageState {
+  // The open tables by their names, and "disk" for the part about syncs and crashes.
+  std::set<std::string> unfolded{"log", "kv", "snapshot_chunks"};
+  std::string whole;    // the table that shows all its rows; empty: none
+  int seeks = 0;        // for so many frames, the page scrolls to that table
+  bool to_top = false;  // the page scrolls to its top in the next frame
 };
 
 struct ExportState {
@@ -297,7 +307,6 @@ struct UiState {
   bool slowed = false;                    // the simulation is slower than the chosen speed
   words::Phrase impossible_start;  // why the run's `boot` lines cannot occur; empty if they can
   bool faults_open = false;
-  std::string disk_table;      // the table that the disk page shows; empty: the log and the keys
   bool mistakes_open = false;  // the faults page shows its list of deliberate Raft bugs
   bool pane_open = true;
   bool details = false;   // show every mark and number, not only the main ones
@@ -325,9 +334,9 @@ struct UiState {
     bool room = false;    // a room for phones is open
   };
   Presenter presenter;
-  bool inbox = false;              // while time is stopped, messages wait beside their receivers
-  Page page = Page::kInspector;    // the open page in a narrow window
-  Page lower_page = Page::kStore;  // the page below the inspector in a wide window
+  bool inbox = false;  // while time is stopped, messages wait beside their receivers
+  Page page = Page::kNode;
+  NodePageState node_page;
   ImVec2 menu_at{0, 0};
   NodePage menu_page = NodePage::kFirst;  // the open page of a node's menu
   bool menu_turns = false;                // the menu is switching to another page
@@ -356,13 +365,13 @@ struct UiState {
   bool checks_all = false;          // also list the properties that hold
   std::size_t unexpected_seen = 0;  // how many violations have triggered `alarm`
   double alarm = 0;                 // seconds left for the window's border to pulse
-  bool inspector_folded = false;    // in a wide window, show only the inspector's title
   std::optional<explain::HistoryCheck> history_check;
   explain::EventFilter event_filter;
-  std::string folder;            // where a file was last opened or written; empty if none
-  std::string page_address;      // what stands before the '#' in a link; empty if not set
-  bool desktop_chooses = false;  // the desktop has its own file dialog
-  bool in_browser = kInBrowser;  // for Share and exercises; a test may change it
+  std::optional<bool> every_event;  // Moments lists events; none: the user has not chosen
+  std::string folder;               // where a file was last opened or written; empty if none
+  std::string page_address;         // what stands before the '#' in a link; empty if not set
+  bool desktop_chooses = false;     // the desktop has its own file dialog
+  bool in_browser = kInBrowser;     // for Share and exercises; a test may change it
   std::string downloads = downloads_address();
   std::string file;    // the file that the run was saved to or opened from, if any
   std::string opened;  // the name of what was opened, without its folder; may be empty
@@ -396,10 +405,23 @@ bool may_show(UiState& state, Show wanted);
 // Stops time, and closes what lies over the run or types into it. For the modes that hide the run.
 void put_run_away(UiState& state);
 
+// Opens the right pane at this page.
+void open_page(UiState& state, Page page);
+// Opens the page that shows what the user has just selected.
+void show_selection(UiState& state);
+// Selects the node, and shows all rows of this table of its database, such as "kv".
+void open_table(UiState& state, raft::NodeId node, const std::string& table);
+// Shows the list of requests in the history view.
+void open_requests(UiState& state);
+// Turns the right pane to a name of page_named(), without opening it. Returns false for another
+// name.
+bool turn_to_panel(UiState& state, std::string_view name);
+
 // Returns the view named "ring", "sequence", "both" or "history".
 std::optional<StageView> stage_named(std::string_view name);
 // Shows only the panels in the comma-separated `list`. It may name a view of the stage (see
-// stage_named()), "logs", "faults", and a page of the right pane. Fails on an unknown name.
+// stage_named()), "logs", "faults", "clients", and a page of the right pane. Fails on an unknown
+// name.
 Status show_panels(UiState& state, std::string_view list);
 
 // Resets the state that must not carry over to the next run.

@@ -63,11 +63,8 @@ void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiStat
     if (state.unexpected_seen == 0) state.check_chosen = first->property;
     // If the user's core has halted, its own page has the error and the way to try again.
     const bool explained =
-        state.lower_page == Page::kProgram && first->property == check::Property::kLiveness;
-    if (!elsewhere && !explained) {
-      state.lower_page = Page::kChecks;
-      state.inspector_folded = true;
-    }
+        state.page == Page::kProgram && first->property == check::Property::kLiveness;
+    if (!elsewhere && !explained && !state.tabbed) state.page = Page::kChecks;
     state.alarm = state.reduced_motion ? 0 : kAlarmSeconds;
   }
   state.unexpected_seen = checks.unexpected;

@@ -48,9 +48,9 @@ constexpr TourStep kTour[] = {
          "Type put x 1 and Enter: a client writes a key. Tab completes. Whatever you click shows "
          "its line here, and the same line works in a file."),
      [](const PanelContext& c) { return around_widget(c, "console", c.layout.time); }},
-    {tr_later("The inspector"),
-     tr_later("Click a node, a link or a message to see its state and its reasons here. The other "
-              "pages show the store, the disk, the clients, the checks and all events."),
+    {tr_later("The right pane"),
+     tr_later("Click a node to see its memory beside its disk, and the tables of its database. A "
+              "link or a message opens here, too. Moments lists what has happened."),
      [](const PanelContext& c) { return c.layout.has_pane ? c.layout.pane : c.layout.stage; }},
     {tr_later("Faults"),
      tr_later(

@@ -1,29 +1,30 @@
 target_sources(ui PRIVATE
   answer.cc
   checks.cc
-  clients.cc
   differences.cc
-  disk.cc
   drawings/byte_dump.cc
   drawings/disk_pictures.cc
   drawings/matrices.cc
+  drawings/node_grids.cc
   drawings/raft_log.cc
   drawings/scaled_copy.cc
   drawings/share_preview.cc
   drawings/signs.cc
   drawings/tab_bar.cc
-  events.cc
-  fact_inspector.cc
+  fact_page.cc
   faults.cc
   followers.cc
-  inspector.cc
   knowledge.cc
-  link_inspector.cc
-  message_inspector.cc
+  link_page.cc
+  message_page.cc
   mistakes.cc
   moments.cc
   needs.cc
+  node.cc
+  node_disk.cc
+  node_tables.cc
   own_core.cc
+  request_list.cc
   right_pane.cc
   script.cc
   shared.cc
@@ -34,6 +35,5 @@ target_sources(ui PRIVATE
   step_source.cc
   step_state.cc
   stops.cc
-  store.cc
   wire_bytes.cc
 )

@@ -1,4 +1,4 @@
-// The part of the inspector that only a leader has: its followers, and the commit rule.
+// The part of the page "Node" that only a leader has: its followers, and the commit rule.
 #include <algorithm>
 #include <iterator>
 
@@ -11,28 +11,33 @@
 namespace ui {
 namespace {
 
-// Shows the ticks since the follower's last answer. Adds a warning if they exceed the election
+// Shows the ticks since the follower's last answer. They turn amber once they exceed the election
 // timeout.
 Piece answered_cell(const PanelContext& c, const Column& page, const sim::NodeView& leader,
                     const sim::ProgressView& row) {
   constexpr std::uint64_t kTick = sim::ticks(1).millis, kTenth = kTick / 10;
-  const scene::Style& code = page.type().code;
-  if (!row.last_answer) return piece::label("–", code);
+  constexpr std::uint64_t kLeastWithoutTenths = 10 * kTick;
+  const scene::Style& style = page.type().small;
+  if (!row.last_answer) return piece::label(tr("none yet"), style);
   const std::uint64_t now = c.view.position.at.millis;
   const std::uint64_t ago = now - std::min(now, row.last_answer->millis);
-  const std::string text = std::to_string(ago / kTick) + "." + std::to_string(ago % kTick / kTenth);
-  if (ago <= leader.options.election_tick * kTick) return piece::label(text, code);
-  const scene::Color warn = page.theme().warn;
-  return piece::joined({drawing::warning(warn, false), piece::label(text, colored(code, warn))});
+  std::string ticks = std::to_string(ago / kTick);
+  if (ago < kLeastWithoutTenths) ticks += "." + std::to_string(ago % kTick / kTenth);
+  const bool late = ago > leader.options.election_tick * kTick;
+  return piece::right_aligned(tr("{1} ticks ago", ticks),
+                              late ? colored(style, page.theme().warn) : style,
+                              tr("{1} ticks ago", "0.0"));
 }
 
-Piece progress_cell(raft::ProgressState state, const Type& type) {
+Piece progress_cell(raft::ProgressState state, const Column& page) {
   const std::string word = state == raft::ProgressState::kReplicate ? tr("replicate")
                            : state == raft::ProgressState::kProbe   ? tr("probe")
                                                                     : tr("snapshot");
   // Reserve the width of "replicate", so that the columns do not move when the state changes.
-  return piece::joined(
-      {drawing::progress_sign(state), piece::label(word, type.small, tr("replicate"))});
+  Piece label = piece::label(word, page.type().small, tr("replicate"));
+  constexpr float kLeastForSign = 340;
+  if (page.width() < kLeastForSign) return label;
+  return piece::joined({drawing::progress_sign(state), label});
 }
 
 void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& node) {
@@ -45,28 +50,27 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
     const raft::Progress& progress = row.progress;
     rows.push_back({piece::label(scene::node_label(row.node), type.heading),
                     number(progress.match.value), number(progress.next.value),
-                    own ? piece::label("–", type.soft) : progress_cell(progress.state, type),
+                    own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
                     own ? piece::label("–", type.code) : number(progress.inflights.count()),
                     answered_cell(c, page, node, row)});
   }
-  // A narrow pane drops this heading, to leave more room for the state.
-  const std::string first_head = c.layout.tabbed ? "" : tr("node");
   constexpr scene::Anchor kRight = scene::Anchor::kEnd;
-  const std::vector<scene::Box> boxes = page.table({{first_head},
+  const std::vector<scene::Box> boxes = page.table({{""},
                                                     {tr("match"), kRight},
                                                     {tr("next"), kRight},
                                                     {tr("state")},
                                                     {tr("in flight"), kRight},
-                                                    {tr("answered"), kRight}},
+                                                    {tr("last answer"), kRight}},
                                                    rows);
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
     const std::string follower = scene::node_label(row.node);
     page.surface().tip(
-        "inspector.progress." + follower, *box++,
+        "node.progress." + follower, *box++,
         {tr("Match {1}: what {3} has acknowledged to {2}", row.progress.match.value,
             scene::node_label(node.id), follower),
-         tr("Match is certain, next is a guess. Answered: ticks since its last answer"), "§5.3"});
+         tr("Match is certain, and next is a guess. In flight: appends without an answer"),
+         "§5.3"});
   }
 }
 
@@ -96,11 +100,11 @@ std::vector<VoterIndex> voter_indexes(const sim::NodeView& leader) {
 // that a majority holds.
 std::string commit_rule(const sim::NodeView& leader, const std::vector<VoterIndex>& held,
                         std::size_t middle) {
-  constexpr const char* kOrdinals[] = {tr_later("commit = largest of what {1} hold"),
-                                       tr_later("commit = second largest of what {1} hold"),
-                                       tr_later("commit = third largest of what {1} hold"),
-                                       tr_later("commit = fourth largest of what {1} hold"),
-                                       tr_later("commit = fifth largest of what {1} hold")};
+  constexpr const char* kOrdinals[] = {tr_later("commit = highest match of {1} voters"),
+                                       tr_later("commit = second highest match of {1} voters"),
+                                       tr_later("commit = third highest match of {1} voters"),
+                                       tr_later("commit = fourth highest match of {1} voters"),
+                                       tr_later("commit = fifth highest match of {1} voters")};
   const raft::Index index = held[middle].index;
   if (!leader.config.outgoing.empty()) return tr("joint: a majority of the old voters, too");
   const bool older = analysis::term_in_log(leader, std::max(index, leader.commit)) < leader.term;
@@ -135,13 +139,13 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
                                 piece::label(std::to_string(voter.index.value), style)});
     voters.push_back(piece::grown(drawing::framed(std::move(pair), counts)));
   }
-  const scene::Box box = page.card({.fill = page.theme().sunken}, [&](Column& card) {
+  const scene::Box box = page.padded(0, Gap::kSmall, [&](Column& card) {
     card.text(commit_rule(node, held, middle), type.small);
-    card.flow(voters);
+    card.flow(voters, Gap::kTight);
   });
   page.surface().tip(
-      "inspector.commit_box", box,
-      {tr("An entry is committed once a majority holds it durably"),
+      "node.commit_box", box,
+      {tr("An entry is committed once a majority has stored it"),
        tr("Only entries of the leader's own term are counted; older ones follow along"), "§5.4.2"});
 }
 
@@ -150,7 +154,6 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
 void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node) {
   const bool known = node.role == sim::RoleName::kLeader && !node.progress.empty();
   if (!known && !node.unknown.match) return;
-  page.rule();
   page.heading(tr("Followers as {1} knows them", scene::node_label(node.id)));
   if (node.unknown.match) draw_covered_note(page);
   if (!known) return;

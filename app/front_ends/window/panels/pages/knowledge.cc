@@ -1,4 +1,4 @@
-// What the sender and the receiver of a message knew, in the inspector of a trace.
+// What the sender and the receiver of a message knew, on its page in a trace.
 #include "app/explaining/explain/knowledge.h"
 
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -17,7 +17,7 @@ std::vector<std::string> known_values(const explain::Knowledge& known) {
   return {scene::role_label(node), figure_text(node.term.value, unknown.term),
           unknown.vote ? figure_text(0, unknown.vote) : scene::node_label(node.vote),
           figure_text(node.last.value, unknown.last) +
-              (known.last_term ? "·" + std::to_string(known.last_term->value) : ""),
+              (known.last_term ? ":" + std::to_string(known.last_term->value) : ""),
           figure_text(node.commit.value, unknown.commit)};
 }
 

@@ -1,23 +1,143 @@
-// The page "Moments": the turning points of the run, newest first. A click goes to one.
+// The page "Moments": the turning points of the run or all its events, newest first, below a
+// filter.
 #include "app/explaining/explain/moments.h"
 
+#include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
 
 namespace ui {
+namespace {
 
-bool shows_moments(const PanelContext& c) { return !c.state.details && c.lesson == nullptr; }
+// Until the user chooses, lessons and "All details" list every event.
+bool lists_events(const PanelContext& c) {
+  return c.state.every_event.value_or(c.state.details || c.lesson != nullptr);
+}
 
-void draw_moments(PanelContext& c, Column& page) {
+// The turning points, and then each EventGroup.
+constexpr struct {
+  const char* name;
+  const char* label;
+} kMomentKinds[] = {{"events.turning_points", tr_later("Turning points")},
+                    {"events.all", tr_later("All events")},
+                    {"events.decisions", tr_later("Decisions")},
+                    {"events.messages", tr_later("Messages")},
+                    {"events.disk", tr_later("Disk")},
+                    {"events.clients", tr_later("Clients")}};
+
+std::size_t listed_kind(const PanelContext& c) {
+  return lists_events(c) ? 1 + static_cast<std::size_t>(c.state.event_filter.group) : 0;
+}
+
+void draw_kinds_menu(PanelContext& c) {
+  if (!ImGui::IsPopupOpen("menu.events")) return;
+  std::vector<MenuItem> items;
+  for (const auto& kind : kMomentKinds)
+    items.push_back(
+        {.name = kind.name, .label = tr(kind.label), .checked = items.size() == listed_kind(c)});
+  const int chosen = menu(c.gui, "menu.events", c.state.menu_at, "", items);
+  if (chosen < 0) return;
+  c.state.every_event = chosen > 0;
+  if (chosen > 0) c.state.event_filter.group = static_cast<explain::EventGroup>(chosen - 1);
+}
+
+void draw_event_filter(PanelContext& c, const scene::Box& box) {
+  explain::EventFilter& filter = c.state.event_filter;
+  Pane s(c.gui, "###events_head", box, c.gui.theme->panel);
+  Column head(s, pane_margin(c.layout), Gap::kSmall);
+  scene::Box place;
+  const Piece kinds = piece::button("events.group",
+                                    {.label = tr(kMomentKinds[listed_kind(c)].label) + "…",
+                                     .tip = {tr("Choose what the list shows")}},
+                                    [&] {
+                                      ImGui::OpenPopup("menu.events");
+                                      c.state.menu_at = s.at(place.x, place.bottom());
+                                    });
+  head.line({piece::input("events.filter", filter.text,
+                          {.hint = tr("n3, t2, vote, refused…"), .mono = false}),
+             piece::located(place, kinds)});
+  Pieces nodes;
+  for (const sim::NodeView& node : c.view.nodes) {
+    const std::string name = scene::node_label(node.id);
+    const bool on = explain::names_node(filter.text, node.id);
+    nodes.push_back(drawing::chip(
+        "events.node:" + name,
+        {.label = name,
+         .kind = on ? ButtonKind::kChosen : ButtonKind::kQuiet,
+         .tip = {tr("Only what happened at {1}", name)}},
+        [&filter, id = node.id] { filter.text = explain::with_node_toggled(filter.text, id); }));
+  }
+  head.gap(Gap::kSmall);
+  head.line({piece::joined(nodes), piece::fill(),
+             piece::text(lists_events(c) ? scene::grouped(c.events.lines().size()) : "",
+                         head.type().small_code)});
+  draw_kinds_menu(c);
+}
+
+void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
+  const Type& type = row.type();
+  const sim::Fact* fact = analysis::find_fact(c.run.facts(), line.id);
+  const std::string event = scene::grouped(line.event);
+  const ItemOptions options{
+      .chosen =
+          c.state.selected.kind == scene::Target::Kind::kFact && c.state.selected.fact == line.id,
+      .focusable = false,
+      .tip = {line.what, line.why.empty() ? tr("event {1}", event) : line.why, line.rule},
+      .padding = Gap::kTight};
+  const auto texts = [&](Column& beside) {
+    beside.caption(line.what, type.body, sim::screen_text(line.at), type.small_code);
+    const bool cites =
+        c.state.event_filter.group == explain::EventGroup::kDecisions && !line.rule.empty();
+    beside.caption(line.why, type.small, cites ? line.rule : event, type.small_code);
+  };
+  const Touch touch = row.item("event:" + std::to_string(line.id), options, [&](Column& item) {
+    item.between({drawing::fact_sign(c, fact)}, texts);
+  });
+  if (touch.clicked && fact != nullptr) c.state.selected = explain::target_of(*fact);
+}
+
+void draw_event_list(PanelContext& c, Column& page) {
+  const auto& lines = c.events.lines();
+  if (lines.empty()) {
+    return page.paragraph(tr(c.state.event_filter == explain::EventFilter{}
+                                 ? "Nothing has happened yet. Press Space to run."
+                                 : "No event matches. Clear the filter."),
+                          page.type().soft);
+  }
+  page.long_list(lines.size(), [&](Column& row, std::size_t newer) {
+    draw_event(c, row, lines[lines.size() - 1 - newer]);
+  });
+}
+
+bool passes_filter(const explain::LineFilter& filter, const session::Milestone& moment) {
+  if (!filter.passes(moment.node, moment.term) && !filter.passes(moment.peer, moment.term))
+    return false;
+  if (!filter.has_words()) return true;
+  const explain::MomentWords words = explain::moment_words(moment);
+  return filter.passes(words.what, words.more);
+}
+
+// A click on a turning point goes there.
+void draw_turning_points(PanelContext& c, Column& page) {
   const Type& type = page.type();
+  const std::string& wanted = c.state.event_filter.text;
+  const explain::LineFilter filter(wanted);
   std::vector<const session::Milestone*> moments;
   const session::Milestone* current = nullptr;  // the last one that the run has reached
   for (const session::Milestone& milestone : c.run.milestones()) {
-    if (!session::is_moment(milestone.kind)) continue;
+    if (!session::is_moment(milestone.kind) || !passes_filter(filter, milestone)) continue;
     moments.push_back(&milestone);
     if (!session::is_before(c.view.position, milestone.at)) current = &milestone;
   }
-  if (moments.empty()) return page.paragraph(tr("Nothing has happened yet."), type.soft);
+  if (moments.empty())
+    return page.paragraph(
+        wanted.empty() ? tr("Nothing has happened yet.")
+                       : tr("No turning point matches. Clear the filter, or list all events."),
+        type.soft);
   page.long_list(moments.size(), [&](Column& row, std::size_t newer) {
     const std::size_t i = moments.size() - 1 - newer;
     const session::Milestone& moment = *moments[i];
@@ -36,6 +156,27 @@ void draw_moments(PanelContext& c, Column& page) {
                  [&](Column& item) { item.between({drawing::moment_sign(moment)}, texts); });
     if (touch.clicked) c.out.emplace_back(GoToPosition{moment.at});
   });
+}
+
+}  // namespace
+
+void draw_moments(PanelContext& c, const scene::Box& box) {
+  constexpr float kFilterHeight = 74, kLeastForBoth = 480;
+  const bool events = lists_events(c);
+  if (events)
+    c.events.update(
+        c.run.facts(), c.state.event_filter,
+        [&](const sim::Fact& fact) { return c.run.words(fact); }, c.run.telling());
+  scene::Box rest = box;
+  draw_event_filter(c, cut_top(rest, kFilterHeight));
+  if (!events) return draw_scrolling(c, "moments", rest, draw_turning_points);
+  // The chosen event and its causes stand below the list. In a low pane, only the first tab has
+  // them.
+  if (c.state.selected.kind == scene::Target::Kind::kFact && rest.h >= kLeastForBoth) {
+    draw_selected(c, cut_bottom(rest, rest.h / 2));
+    const Pane edge(c.gui, "###events_edge", cut_bottom(rest, 1), c.gui.theme->divider);
+  }
+  draw_scrolling(c, "events_list", rest, draw_event_list);
 }
 
 }  // namespace ui

@@ -11,17 +11,14 @@ class Column;
 struct PanelContext;
 
 using DrawPage = void (*)(PanelContext& c, Column& page);
-void draw_inspector(PanelContext& c, Column& page);
-void draw_store(PanelContext& c, Column& page);
-void draw_disk(PanelContext& c, Column& page);
-void draw_clients(PanelContext& c, Column& page);
 void draw_checks(PanelContext& c, Column& page);
 void draw_faults(PanelContext& c, Column& page);
 void draw_program(PanelContext& c, Column& page);
 // REQUIRES: a question is open.
 void draw_open_question(PanelContext& c, Column& page);
-// These two open their own panes inside the box.
+// These open their own panes inside the box.
 void draw_logs(PanelContext& c, const scene::Box& box);
-void draw_events(PanelContext& c, const scene::Box& box);
+void draw_selected(PanelContext& c, const scene::Box& box);
+void draw_moments(PanelContext& c, const scene::Box& box);
 
 }  // namespace ui

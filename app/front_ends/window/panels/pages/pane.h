@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,15 +16,14 @@ void draw_faults_pane(PanelContext& c);
 // Draws a page into a pane that scrolls. `name` names the pane's ImGui window.
 void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& box, DrawPage draw);
 
-// Returns true if the page "Events" lists only turning points. Lessons need every event.
-bool shows_moments(const PanelContext& c);
-void draw_moments(PanelContext& c, Column& page);
+// The list of requests in the history view.
+void draw_request_list(PanelContext& c, Surface& s, const scene::Box& box);
 void draw_mistake_switches(PanelContext& c, Column& page);
 
-// The inspector's pages for a link, a message and a fact.
-void draw_link_inspector(PanelContext& c, Column& page);
-void draw_message_inspector(PanelContext& c, Column& page);
-void draw_fact_inspector(PanelContext& c, Column& page);
+// The pages of a selected link, message or fact.
+void draw_link_page(PanelContext& c, Column& page);
+void draw_message_page(PanelContext& c, Column& page);
+void draw_fact_page(PanelContext& c, Column& page);
 // For a message of a trace: the line that sent it, and what both servers knew.
 void draw_knowledge(const PanelContext& c, Column& page, std::uint64_t message);
 // What a leader knows about its followers, and the commit index that follows from it.
@@ -46,20 +44,14 @@ void draw_put_hint(Column& page, const std::string& empty, const std::string& ef
 
 struct Figure {
   std::string label, value;
-  bool changed = false;  // the last event changed it
 };
-// Draws four figures per row, each below its label. Returns the box around them.
-scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
-                        bool large = false);
+// Draws four figures per row, each below its label.
+void draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures);
 // A list of facts. A click chooses one. The facts in `marked` are drawn in the colour of danger.
 // `name` is the prefix of the rows' widget names.
 void draw_chain(PanelContext& c, Column& page, const std::string& name,
                 const std::vector<const sim::Fact*>& chain,
                 const std::vector<std::uint64_t>& marked);
-// Draws a line for each key in the node's store. Each line ends with the label `from` and the log
-// index of the key's last write. With `ask`, a click on the label calls it with the key.
-void draw_keys(Column& page, const sim::NodeView& node, const std::string& from,
-               const std::function<void(const std::string&)>& ask = {});
 
 // Translates `one` or `many`, with the count as {1}.
 std::string count_text(std::uint64_t count, const char* one, const char* many);

@@ -27,30 +27,22 @@ void draw_put_hint(Column& page, const std::string& empty, const std::string& ef
                             piece::key(key_of(info(Action::kPropose)), page.theme().ink3)})});
 }
 
-scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
-                        bool large) {
+void draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures) {
   constexpr std::size_t kInRow = 4;
   const Type& type = page.type();
   scene::Style plain = type.code;
-  if (large || !c.layout.tabbed) plain.size = type.subtitle.size;
-  if (large && !c.layout.tabbed) plain = type.figure;
-  const scene::Style changed = bold(colored(plain, page.theme().accent));
+  if (!c.layout.tabbed) plain.size = type.subtitle.size;
   std::vector<Pieces> rows;
   for (const Figure& figure : figures) {
     if (rows.empty() || rows.back().size() == kInRow) rows.emplace_back().reserve(kInRow);
-    Piece value =
-        piece::text(figure.value, with_face(figure.changed ? changed : plain, figure.value));
-    if (figure.changed) value = drawing::underlined(std::move(value));
+    Piece value = piece::text(figure.value, with_face(plain, figure.value));
     // A minimum width keeps the columns in place while the values change.
     rows.back().push_back(piece::at_least(
         Share::kFifth, piece::stacked(piece::text(figure.label, type.faint), std::move(value))));
   }
   rows.back().resize(kInRow, piece::at_least(Share::kFifth, piece::none()));
   page.gap(Gap::kMedium);
-  const std::vector<scene::Box> boxes = page.table(std::vector<TableColumn>(kInRow), rows);
-  scene::Box all = boxes.front();
-  all.h = boxes.back().bottom() - all.y;
-  return all;
+  page.table(std::vector<TableColumn>(kInRow), rows);
 }
 
 const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from,
@@ -75,8 +67,8 @@ std::string bytes_text(std::uint64_t bytes) {
   if (bytes < kKibi) return std::to_string(bytes) + " B";
   const std::uint64_t unit = bytes < kMebi ? kKibi : kMebi;
   const std::uint64_t tenths = (bytes * kTenths + unit / 2) / unit;
-  return std::to_string(tenths / kTenths) + "." + std::to_string(tenths % kTenths) +
-         (unit == kMebi ? " MiB" : " KiB");
+  const std::string rest = bytes % unit == 0 ? "" : "." + std::to_string(tenths % kTenths);
+  return std::to_string(tenths / kTenths) + rest + (unit == kMebi ? " MiB" : " KiB");
 }
 
 }  // namespace ui

@@ -92,7 +92,7 @@ void draw_violation_card(PanelContext& c, Column& page, const check::Violation& 
         "step.checks",
         drawing::link(piece::label(tr("The facts that contradict"), card.type().small)), {}, [&] {
           c.state.check_chosen = violation.property;
-          c.state.page = c.state.lower_page = Page::kChecks;
+          c.state.page = Page::kChecks;
           c.state.pane_open = true;
           c.out.emplace_back(Action::kWatchMode);
         })});

@@ -100,8 +100,4 @@ Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader, ra
   });
 }
 
-void draw_at_risk(Surface& s, const scene::Box& rows) {
-  draw_dashed_outline(s, {rows.x - 6, rows.y - 3, rows.w + 12, rows.h});
-}
-
 }  // namespace ui::drawing

@@ -43,7 +43,6 @@ Piece cover();
 Piece quote_bar();
 
 // --- Marks on other pieces (signs.cc).
-Piece underlined(Piece text);
 // Marks a text that leads somewhere.
 Piece link(Piece text);
 Piece dash_underlined(Piece text);
@@ -67,8 +66,6 @@ Piece pending_epochs(const sim::NodeView& node);
 // The last entries as they are, and as a crash would leave them. REQUIRES: the log has entries.
 Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader, raft::Index survives,
                       raft::Index applied);
-// A dashed outline around rows that a crash could lose.
-void draw_at_risk(Surface& s, const scene::Box& rows);
 
 // --- The end of a node's log, with its markers (raft_log.cc).
 Piece raft_log(const step::LogState& log);

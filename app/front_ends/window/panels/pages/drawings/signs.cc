@@ -211,12 +211,6 @@ Piece quote_bar() {
   });
 }
 
-Piece underlined(Piece text) {
-  return marked(std::move(text), [](const Pen& pen, const scene::Box& box) {
-    pen.list.rect({box.x, box.bottom() - 1, box.w, 2}, 0, {.fill = pen.t.accent});
-  });
-}
-
 Piece link(Piece text) {
   const scene::Color color = text.style.color;
   return marked(std::move(text), [color](const Pen& pen, const scene::Box& box) {

@@ -49,10 +49,11 @@ float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, bool
   const std::string word = tr(tab.title);
   // Reserve the width of the title in bold, so that the tabs do not move when one is chosen.
   const float w = s.list().width(word, {.size = size, .weight = 600});
-  const Touch touch = s.touch(std::string("tab:") + tab.title, {at.x - 4, at.y - 8, w + 8, 32});
-  const scene::Color ink = on ? t.ink : touch.hovered ? t.ink2 : t.ink3;
+  const Touch touch =
+      s.touch(std::string("tab:") + info(tab.page).title, {at.x - 4, at.y - 8, w + 8, 32});
+  const scene::Color ink = on || touch.hovered ? t.ink : t.ink2;
   s.list().text(at.x, at.y + 12, word, {.size = size, .color = ink, .weight = on ? 600 : 400});
-  if (on) s.list().rect({at.x, at.y + 20, w, 2 * t.line}, 0, {.fill = t.accent});
+  if (on) s.list().rect({at.x, at.y + 24, w, 2 * t.line}, 0, {.fill = t.accent});
   if (touch.clicked) chosen = tab.page;
   return at.x + w;
 }
@@ -71,15 +72,15 @@ void draw_faults_tab(Surface& s, const scene::Box& box, Page& chosen) {
   const bool on = chosen == Page::kFaults;
   scene::draw_icon(s.pen(), scene::Icon::kFault, box.x + box.w / 2, box.y + box.h / 2,
                    on ? t.ink : t.ink3, 0.9f);
-  if (on) s.list().rect({box.x + 3, box.y + 27, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
+  if (on) s.list().rect({box.x + 3, box.y + 31, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
 }
 
-void draw_fold_button(Surface& s, const scene::Box& box, bool& folded) {
-  const std::string tip = tr(folded ? "Unfold the inspector" : "Fold the inspector to make room");
-  if (touch_tab_button(s, "pane.fold", box, tip)) folded = !folded;
-  const float x = box.x + box.w / 2, y = box.y + box.h / 2, up = folded ? 3.0f : -3.0f;
-  s.list().path({{x - 5, y - up}, {x, y + up}, {x + 5, y - up}}, false,
-                {.stroke = s.t().ink2, .width = 1.8f, .round = true});
+void draw_close_button(Surface& s, const scene::Box& box, bool& open) {
+  if (touch_tab_button(s, "pane.close", box, tr("Close the pane"))) open = false;
+  const float x = box.x + box.w / 2, y = box.y + box.h / 2;
+  for (const float d : {-4.5f, 4.5f})
+    s.list().line({x - 4.5f, y - d}, {x + 4.5f, y + d},
+                  {.stroke = s.t().ink3, .width = 1.5f, .round = true});
 }
 
 }  // namespace
@@ -132,11 +133,9 @@ void TabBar::draw(const scene::Box& box, Page& chosen) const {
   if (c_.layout.tabbed) {
     draw_faults_tab(s, last, chosen);
   } else {
-    draw_fold_button(s, last, c_.state.inspector_folded);
+    draw_close_button(s, last, c_.state.pane_open);
   }
-  // In a wide window the line goes above the tabs, under the inspector. In a small window it goes
-  // below the tabs.
-  const float edge = c_.layout.tabbed ? s.h() - 1.5f : 0.5f;
+  const float edge = s.h() - 1.5f;
   s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});
 }
 

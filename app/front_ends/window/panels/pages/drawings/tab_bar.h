@@ -9,7 +9,7 @@ namespace ui {
 
 struct PageTab {
   Page page;
-  const char* title;  // in English: it is translated, and is part of the widget's name
+  const char* title;  // in English: it is translated
 };
 
 // The tabs wrap into two rows if needed. If `room` is too short for two rows, the font shrinks.

@@ -1,4 +1,7 @@
-// The page "Clients": each request, its answer, and whether that answer is right.
+// The list in the history view: each request, its answer, and whether that answer is right.
+#include <algorithm>
+#include <cmath>
+
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/answer_look.h"
@@ -30,43 +33,37 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   return words;
 }
 
-// Draws a request, its answer and the verdict. If `brief`, leaves out the reason for the verdict.
-void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer, bool brief) {
+void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer) {
   const Type& type = item.type();
   const scene::Color color = color_of(item.theme(), answer.verdict);
   const std::string verdict = tr(explain::verdict_name(answer.verdict));
-  const Piece sign = drawing::answer_sign(answer.verdict), indent = piece::blank(sign);
-  item.line({indent, piece::label("c" + std::to_string(request.client), type.heading),
+  const Piece sign = drawing::answer_sign(answer.verdict);
+  scene::Style style = bold(colored(type.code, color));
+  style.strike = answer.verdict == AnswerVerdict::kRefused;
+  Piece value = piece::text(answer.key + " = " + answer.value, style);
+  if (answer.verdict == AnswerVerdict::kUnknown) value = drawing::dash_underlined(value);
+  item.line({sign, piece::at_least(Share::kFifth, value),
+             piece::label("c" + std::to_string(request.client), type.heading),
              piece::text(asked_words(request, answer), type.soft), piece::fill(),
              piece::label("r" + std::to_string(request.id), type.small_code)});
-  scene::Style large = colored(type.figure, color);
-  large.strike = answer.verdict == AnswerVerdict::kRefused;
-  Piece value = piece::text(answer.key + " = " + answer.value, large);
-  if (answer.verdict == AnswerVerdict::kUnknown) value = drawing::dash_underlined(value);
-  if (!brief) item.gap(Gap::kSmall);
-  item.line({sign, value, piece::fill(),
-             brief ? piece::label(verdict, colored(type.heading, color)) : piece::none()});
-  if (brief) return;
-  const bool ok = answer.verdict == AnswerVerdict::kOk;
-  item.gap(Gap::kSmall);
-  item.line({indent, piece::label(verdict + ":", ok ? type.heading : colored(type.heading, color)),
-             piece::text(answer.reason.text(), type.soft)});
+  item.line({piece::blank(sign),
+             piece::at_least(Share::kFifth, piece::label(verdict, colored(type.small, color))),
+             piece::text(answer.reason.text(), type.small)});
 }
 
-void draw_request(PanelContext& c, Column& row, const sim::RequestView& request, bool brief) {
+void draw_request(PanelContext& c, Column& row, const sim::RequestView& request) {
   const Answer answer =
       explain::answer_of(c.view.requests, request, c.run.session()->history_known());
   const std::string called = sim::screen_text(request.called);
   const bool chosen = c.state.history.selected == request.id;
   const Tip tip{tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()),
-                request.returned
-                    ? tr("called {1}, answered {2}", called, sim::screen_text(*request.returned))
-                    : tr("called {1}", called),
+                request.returned ? tr("asked at tick {1}, answered at tick {2}", called,
+                                      sim::screen_text(*request.returned))
+                                 : tr("asked at tick {1}", called),
                 ""};
   const Touch touch =
       row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
-               [&](Column& item) { draw_answer(item, request, answer, brief); });
-  row.picture(length(brief ? Gap::kSmall : Gap::kLarge));
+               [&](Column& item) { draw_answer(item, request, answer); });
   if (!touch.clicked) return;
   c.state.history.selected = chosen ? 0 : request.id;
   c.state.history.key = request.request.key;
@@ -76,21 +73,35 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request,
 
 }  // namespace
 
-void draw_clients(PanelContext& c, Column& page) {
-  if (draw_why_missing(c, page, Part::kRequests)) return;
+void draw_request_list(PanelContext& c, Surface& s, const scene::Box& box) {
+  constexpr float kWidest = 760, kRow = 56, kHead = 32;
+  Column page(s, {box.x, box.y}, std::min(box.w, kWidest));
   if (c.run.covers().hides(lesson::Coverable::kClients)) return draw_covered_note(page);
   const sim::Requests& requests = c.view.requests;
   if (requests.empty() || c.run.session() == nullptr)
     return draw_put_hint(page, tr("No client has asked anything."), tr("is a request"));
   const std::string count =
       count_text(requests.size(), tr_later("{1} request"), tr_later("{1} requests"));
-  page.caption(tr("Newest first"), page.type().faint, count, page.type().faint);
+  // The stage does not scroll, so the list moves by whole rows.
+  const auto all = static_cast<std::size_t>(requests.size());
+  const auto fitting =
+      std::min(all, static_cast<std::size_t>(std::max(kRow, box.h - kHead) / kRow));
+  std::size_t& newer = c.state.history.newer;
+  const float wheel = ImGui::IsWindowHovered() ? ImGui::GetIO().MouseWheel : 0;
+  newer = static_cast<std::size_t>(std::clamp(std::round(static_cast<float>(newer) - wheel), 0.0F,
+                                              static_cast<float>(all - fitting)));
+  const std::size_t first = newer;
+  const auto turn = [&](const char* name, std::string label, std::size_t to) {
+    if (fitting == all) return piece::none();
+    return drawing::chip(name, {.label = std::move(label), .enabled = to != first},
+                         [&newer, to] { newer = to; });
+  };
+  page.line({piece::text(tr("{1}, {2}", count, tr("newest first")), page.type().faint),
+             piece::fill(), turn("requests.newer", tr("Newer"), first - std::min(first, fitting)),
+             turn("requests.older", tr("Older"), std::min(first + fitting, all - fitting))});
   page.gap(Gap::kSmall);
-  constexpr float kLeastForReasons = 400;
-  const bool brief = c.layout.tabbed || page.surface().h() < kLeastForReasons;
-  page.long_list(static_cast<std::size_t>(requests.size()), [&](Column& row, std::size_t newer) {
-    draw_request(c, row, requests[requests.size() - 1 - newer], brief);
-  });
+  for (std::size_t i = first; i < std::min(all, first + fitting); ++i)
+    draw_request(c, page, requests[all - 1 - i]);
 }
 
 }  // namespace ui

@@ -1,4 +1,4 @@
-// The inspector of a message: its fields, why it was sent, and what its receiver will do with it.
+// The page of a message: its fields, why it was sent, and what its receiver will do with it.
 #include <algorithm>
 
 #include "app/checking/readers/written_fields.h"
@@ -11,9 +11,9 @@
 namespace ui {
 namespace {
 
-// Returns, for example, "7·2" for index 7 and term 2.
+// Returns, for example, "7:2" for index 7 and term 2.
 std::string index_and_term(raft::Index index, raft::Term term) {
-  return std::to_string(index.value) + "·" + std::to_string(term.value);
+  return std::to_string(index.value) + ":" + std::to_string(term.value);
 }
 
 std::string written_text(const check::WrittenField& field) {
@@ -33,11 +33,12 @@ std::vector<Figure> message_figures(const sim::MessageView& message) {
   } else if (const raft::Message* core = message.message) {
     const std::string_view type = message.type;
     if (type == "append") {
-      out.push_back({tr("previous"), index_and_term(core->index, core->log_term)});
+      out.push_back({tr("after entry"), index_and_term(core->index, core->log_term)});
       out.push_back({tr("commit"), std::to_string(core->commit.value)});
       out.push_back({tr("entries"), std::to_string(core->entries.size())});
     } else if (type == "append-reply") {
-      out.push_back({tr(message.refusal ? "refuses" : "holds"), std::to_string(core->index.value)});
+      out.push_back({tr(message.refusal ? "refuses index" : "holds up to"),
+                     std::to_string(core->index.value)});
       if (message.refusal)
         out.push_back({tr("hint"), index_and_term(core->reject_hint, core->log_term)});
     } else if (type == "vote" || type == "pre-vote") {
@@ -50,9 +51,9 @@ std::vector<Figure> message_figures(const sim::MessageView& message) {
     }
   }
   if (message.bytes > 0) out.push_back({tr("size"), bytes_text(message.bytes)});
-  out.push_back({tr("sent"), sim::screen_text(message.sent)});
+  out.push_back({tr("sent at"), sim::screen_text(message.sent)});
   const std::string waits = message.unwritten ? tr("waits for its sender's disk") : tr("held");
-  out.push_back({tr("due"), message.due ? sim::screen_text(*message.due) : waits});
+  out.push_back({tr("due at"), message.due ? sim::screen_text(*message.due) : waits});
   return out;
 }
 
@@ -65,7 +66,7 @@ void draw_message_entries(Column& page, const raft::Message& message) {
   for (std::size_t i = 0; i < std::min(entries.size(), kMost); ++i) {
     const raft::Entry& entry = *entries[i];
     const std::string what = entry.type != raft::EntryType::kNormal ? tr("changes members")
-                             : entry.data.empty()                   ? tr("opens the term")
+                             : entry.data.empty()                   ? "no-op"
                                                                     : bytes_text(entry.data.size());
     page.line({piece::at_least(Share::kFifth,
                                piece::label(index_and_term(entry.index, entry.term), type.code)),
@@ -127,11 +128,12 @@ void draw_message_actions(PanelContext& c, Column& page, const sim::MessageView&
 
 }  // namespace
 
-void draw_message_inspector(PanelContext& c, Column& page) {
+void draw_message_page(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const sim::MessageView* message = find_message(c.view, c.state.selected.message);
   if (message == nullptr) {
-    page.paragraph(tr("m{1} is no longer in flight. The event list shows what happened to it.",
+    page.paragraph(tr("m{1} is no longer in flight. Under Moments, the list of all events shows "
+                      "what happened to it.",
                       c.state.selected.message),
                    type.soft);
     return draw_knowledge(c, page, c.state.selected.message);

@@ -1,4 +1,4 @@
-// The inspector of a link in one direction: its quality, and buttons to cut or hold it.
+// The page of a link in one direction: its quality, and buttons to cut or hold it.
 #include <algorithm>
 
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -6,7 +6,7 @@
 
 namespace ui {
 
-void draw_link_inspector(PanelContext& c, Column& page) {
+void draw_link_page(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const raft::NodeId from = c.state.selected.from, to = c.state.selected.to;
   const Piece title =
@@ -18,7 +18,7 @@ void draw_link_inspector(PanelContext& c, Column& page) {
   }
   page.line({title, piece::fill(),
              link->cut ? piece::text(tr("cut"), colored(type.soft, page.theme().danger))
-                       : piece::text(tr(link->held ? "held" : "whole"), type.soft)});
+                       : piece::text(tr(link->held ? "held" : "connected"), type.soft)});
   if (!c.run.why_not(Needs::kActing).empty()) return;  // a trace says no more about a link
   const auto under_way = std::count_if(
       c.view.messages.begin(), c.view.messages.end(),
@@ -28,7 +28,7 @@ void draw_link_inspector(PanelContext& c, Column& page) {
                {{tr("delay"),
                  sim::short_text(quality.delay.low) + "–" + sim::short_text(quality.delay.high)},
                 {tr("loss"), ratio_text(quality.loss)},
-                {tr("copies"), ratio_text(quality.duplicate)},
+                {tr("duplicates"), ratio_text(quality.duplicate)},
                 {tr("under way"), std::to_string(under_way)}});
   const auto act = [&](const char* name, std::string label, ButtonKind kind, sim::Command command) {
     return piece::button(name, {.label = std::move(label), .kind = kind},

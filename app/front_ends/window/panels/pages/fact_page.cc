@@ -1,4 +1,4 @@
-// The inspector of a fact: what happened, its causes and its effects.
+// The page of a fact: what happened, its causes and its effects.
 #include <algorithm>
 
 #include "app/explaining/explain/causes.h"
@@ -55,7 +55,7 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
   });
 }
 
-void draw_fact_inspector(PanelContext& c, Column& page) {
+void draw_fact_page(PanelContext& c, Column& page) {
   constexpr std::size_t kMostCauses = 12, kMostEffects = 8;
   const Type& type = page.type();
   const sim::Fact* fact = c.run.fact(c.state.selected.fact);

@@ -1,0 +1,150 @@
+#include "app/explaining/explain/node_page.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/support/words/tr.h"
+
+namespace explain {
+
+using words::tr;
+
+namespace {
+
+// The synced file foretells a crash, and a lesson may be asking about that.
+bool hides_crash(const sim::NodeView& node) { return !node.foretells && has_memory(node); }
+
+// On a faulty disk, even the log and the keys foretell more than the node's row shows.
+bool hides_disk_fault(const sim::NodeView& node) {
+  return hides_crash(node) && (node.disk_lies || node.disk_fault != sim::DiskFaultKind::kOk);
+}
+
+class ValueList {
+ public:
+  ValueList(const sim::NodeView& node, const NodeDatabase* database)
+      : node_(node), database_(database) {}
+
+  void add_volatile(NodeField field, std::string label, std::string memory, sim::Untold untold) {
+    NodeValue value{field, std::move(label), {std::move(memory)}, {tr("not stored"), false}};
+    if (untold) value.memory = {scene::figure_text(0, untold)};
+    if (database_ != nullptr && !has_memory(node_)) value.memory = {tr("lost"), false};
+    if (hides_crash(node_)) value.disk = {scene::figure_text(0, sim::Untold::covered())};
+    values.push_back(std::move(value));
+  }
+
+  void add_stored(NodeField field, std::string label, std::string memory, std::string disk,
+                  sim::Untold untold) {
+    add_volatile(field, std::move(label), std::move(memory), untold);
+    if (database_ == nullptr) return;
+    NodeValue& value = values.back();
+    if (untold.is_covered() || hides_crash(node_)) {
+      value.disk = {scene::figure_text(0, sim::Untold::covered())};
+    } else if (const auto& stored = database_->stored(); !stored) {
+      value.disk = {stored.error().code == Code::kNotFound ? tr("no file") : tr("damaged"), false};
+    } else {
+      value.unsynced = has_memory(node_) && !untold && value.memory.text != disk;
+      value.disk = {std::move(disk)};
+    }
+  }
+
+  std::vector<NodeValue> values;
+
+ private:
+  const sim::NodeView& node_;
+  const NodeDatabase* database_;
+};
+
+void add_timer_value(ValueList& list, const sim::NodeView& node, float tick_share) {
+  if (!node.timer || node.role != sim::RoleName::kLeader) {
+    const raft::Timer timer = node.timer.value_or(raft::Timer{});
+    return list.add_volatile(NodeField::kTimer, tr("election timer"),
+                             std::to_string(timer.elapsed) + "/" + std::to_string(timer.limit),
+                             !node.timer);
+  }
+  constexpr std::uint64_t kTick = sim::ticks(1).millis, kTenth = kTick / 10;
+  const std::uint64_t beat = node.options.heartbeat_tick;
+  std::uint64_t left = (beat - std::min(beat, node.heartbeat_elapsed)) * kTick;
+  left -= std::min(left, static_cast<std::uint64_t>(tick_share * kTick));
+  list.add_volatile(NodeField::kTimer, tr("heartbeat in"),
+                    tr("{1}.{2} ticks", left / kTick, left % kTick / kTenth), {});
+}
+
+}  // namespace
+
+std::vector<NodeValue> node_values(const sim::NodeView& node, const NodeDatabase* database,
+                                   float tick_share) {
+  const bool readable = database != nullptr && database->stored();
+  const storage::StoredState disk = readable ? *database->stored() : storage::StoredState{};
+  const sim::Unknown& unknown = node.unknown;
+  const auto text = [](auto number) { return std::to_string(number.value); };
+  ValueList list(node, database);
+  list.add_stored(NodeField::kTerm, tr("term"), text(node.term), text(disk.hard_state.term),
+                  unknown.term);
+  list.add_stored(NodeField::kVote, tr("vote"), scene::node_label(node.vote),
+                  scene::node_label(disk.hard_state.vote), unknown.vote);
+  if (node.first.value > 1 && !unknown.last)
+    list.add_stored(NodeField::kFirst, tr("compacted to"), text(raft::previous_index(node.first)),
+                    text(raft::previous_index(disk.first)), {});
+  // The index alone would not show that the node has replaced its last entry in memory.
+  const raft::Term last_term = analysis::term_in_log(node, node.last);
+  const bool replaced = readable && has_memory(node) && !hides_crash(node) &&
+                        node.last == disk.last && last_term != disk.last_term;
+  list.add_stored(NodeField::kLast, tr("last entry"),
+                  text(node.last) + (replaced ? ":" + text(last_term) : ""),
+                  text(disk.last) + (replaced ? ":" + text(disk.last_term) : ""), unknown.last);
+  if (database == nullptr && !unknown.durable)
+    list.add_volatile(NodeField::kStoredTo, tr("stored to"), text(node.durable), {});
+  list.add_stored(NodeField::kCommit, tr("commit"), text(node.commit), text(disk.hard_state.commit),
+                  unknown.commit);
+  list.add_stored(NodeField::kApplied, tr("applied"), text(node.applied), text(disk.applied),
+                  unknown.applied);
+  list.add_volatile(NodeField::kLeader, tr("leader"), scene::node_label(node.leader),
+                    unknown.leader);
+  add_timer_value(list, node, tick_share);
+  return std::move(list.values);
+}
+
+std::string node_standing(const sim::NodeView& node) {
+  const bool follows = node.state == sim::NodeState::kUp && node.role == sim::RoleName::kFollower &&
+                       node.leader != raft::kNoNode;
+  if (!follows || node.unknown.role || node.unknown.leader || node.unknown.running)
+    return scene::role_label(node);
+  return tr("follower of {1}", scene::node_label(node.leader));
+}
+
+std::string synced_words(const NodeDatabase& database) {
+  if (database.synced() == Synced::kLied) return tr("the disk has lied");
+  if (!database.stored() || !database.stored()->damage.empty())
+    return database.bytes() == 0 ? tr("no file") : tr("damaged");
+  return database.synced() == Synced::kAll ? tr("all synced") : tr("not all synced");
+}
+
+std::string damage_words(const NodeDatabase& database) {
+  const auto& stored = database.stored();
+  if (!stored && stored.error().code == Code::kNotFound)
+    return tr("The disk has no database. The node would start with an empty one.");
+  const std::string& damage = stored ? stored->damage : stored.error().message;
+  return damage.empty() ? "" : tr("The file is damaged ({1}).", damage);
+}
+
+std::string rows_words(const DatabaseTable& table) {
+  if (table.more) return tr("over {1} rows", table.rows);
+  return table.rows == 1 ? tr("{1} row", table.rows) : tr("{1} rows", table.rows);
+}
+
+bool has_hidden_value(const sim::NodeView& node) {
+  const sim::Unknown& unknown = node.unknown;
+  return unknown.term.is_covered() || unknown.vote.is_covered() || unknown.commit.is_covered() ||
+         unknown.last.is_covered() || unknown.store.is_covered() || hides_disk_fault(node);
+}
+
+bool is_hidden_table(const sim::NodeView& node, TableKind table) {
+  if (table == TableKind::kKeys) return node.unknown.store.is_covered() || hides_disk_fault(node);
+  return has_hidden_value(node) ||
+         (hides_crash(node) && (table == TableKind::kHardState || table == TableKind::kMeta));
+}
+
+}  // namespace explain
