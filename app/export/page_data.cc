@@ -136,7 +136,7 @@ class PageData {
 Status PageData::make(session::Session& session, const session::Progress& progress) {
   // The session is at the end of the range, so this includes nodes that are added during the run.
   const std::size_t rows = std::max<std::size_t>(session.view().nodes.size(), 1);
-  logs_height_ = 70 + 46 * static_cast<float>(rows);
+  logs_height_ = 70 + 50 * static_cast<float>(rows);
   logs_.emplace(book_, "logs", kLogsWidth, logs_height_);
   before_ = range_.from.at;
   return walk(session, range_, progress, [&](const auto& fresh) { moment(session, fresh); });

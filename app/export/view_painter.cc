@@ -36,9 +36,8 @@ void ViewPainter::draw(const scene::Pen& pen, session::Session& session, const V
     return;
   }
   if (!look.plain) pen.list.rect(look.box, 0, {.fill = pen.t.panel});
-  presenting::draw_logs(
-      pen, view, stage_.marks(),
-      {.box = rows_in(look.box, view.nodes.size(), 150), .small = look.small, .legend = true});
+  presenting::draw_logs(pen, view, stage_.marks(),
+                        {.box = rows_in(look.box, view.nodes.size(), 70), .legend = true});
 }
 
 void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look) const {
@@ -54,7 +53,7 @@ void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look
   presenting::draw_ring(pen, view, stage_.marks(), {.box = ring, .clients = look.plain});
   if (!look.plain) pen.list.rect(logs, 0, {.fill = pen.t.panel});
   presenting::draw_logs(pen, view, stage_.marks(),
-                        {.box = rows_in(logs, view.nodes.size(), 90),
+                        {.box = rows_in(logs, view.nodes.size(), 120),
                          .upright = true,
                          .legend = true,
                          .notes = false});

@@ -26,6 +26,7 @@ struct Marks {
   std::vector<raft::NodeId> broken{};  // the nodes of all violations so far
   std::vector<scene::LostMessage> lost{};
   std::vector<scene::GoneEntry> gone{};
+  raft::Index overdue{};                       // see analysis::overdue_index()
   std::map<raft::NodeId, float> tick_share{};  // see scene::RingInput
   bool foretells = true;                       // the logs may show what will happen to an entry
 };

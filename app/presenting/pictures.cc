@@ -49,20 +49,33 @@ scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
   return input;
 }
 
-scene::LogsInput table_input(const Marks& marks, const TableLook& look) {
-  scene::LogsInput input;
+scene::SimpleLogsInput logs_input(const sim::ClusterView& view, const Marks& marks,
+                                  const LogsLook& look) {
+  scene::SimpleLogsInput input;
   input.panel = look.box;
-  input.small = look.small;
+  input.upright = look.upright;
+  input.stores = look.stores;
+  input.progress = look.progress;
+  input.merges = look.merges;
   input.first = look.first;
-  input.selected = look.selected;
-  input.hovered_index = look.hovered_index;
+  input.last = look.last;
   input.changed = look.changed;
-  input.title = look.title;
+  input.overview = look.mouse.has_value();
+  input.overdue = marks.overdue;
+  input.legend = look.legend;
+  input.selected = look.selected;
+  input.foretells = marks.foretells;
+  input.gone = marks.gone;
   input.pointed = marks.pointed.entries;
+  if (look.islands) input.islands = analysis::islands_of(view);
+  for (const sim::NodeView& node : view.nodes) {
+    std::string note =
+        look.notes && marks.foretells ? explain::row_note(view, node, marks.gone).text() : "";
+    if (!note.empty()) input.notes.emplace_back(node.id, std::move(note));
+  }
   if (look.differences == nullptr) return input;
   for (const explain::Differing& one : look.differences->fields) {
-    if (one.durable || one.commit || one.applied)
-      input.changed.push_back({one.node, one.durable, one.commit, one.applied});
+    if (one.commit || one.applied) input.changed.push_back({one.node, one.commit, one.applied});
   }
   for (const explain::LogDifference& entry : look.differences->entries)
     input.boxed.emplace_back(entry.node, entry.index);
@@ -88,22 +101,7 @@ DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const M
 
 scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
                                   const Marks& marks, const LogsLook& look) {
-  scene::SimpleLogsInput input;
-  input.panel = look.box;
-  input.small = look.small;
-  input.upright = look.upright;
-  input.compact = look.compact;
-  input.legend = look.legend;
-  input.selected = look.selected;
-  input.foretells = marks.foretells;
-  input.gone = marks.gone;
-  input.pointed = marks.pointed.entries;
-  if (look.islands) input.islands = analysis::islands_of(view);
-  for (const sim::NodeView& node : view.nodes) {
-    std::string note =
-        look.notes && marks.foretells ? explain::row_note(view, node, marks.gone).text() : "";
-    if (!note.empty()) input.notes.emplace_back(node.id, std::move(note));
-  }
+  scene::SimpleLogsInput input = logs_input(view, marks, look);
   scene::SimpleLogsLayout layout = scene::layout_simple_logs(view, input);
   if (look.mouse) {
     const scene::SimpleHit hit = scene::hit_simple_logs(layout, *look.mouse);
@@ -113,13 +111,9 @@ scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView&
   return layout;
 }
 
-scene::LogsHit hit_table(const sim::ClusterView& view, const TableLook& look, scene::Point point) {
-  return scene::hit_logs(view, table_input({}, look), point);
-}
-
-void draw_table(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
-                const TableLook& look) {
-  scene::build_logs(view, table_input(marks, look), pen.t, pen.list);
+scene::SimpleLogsLayout layout_logs(const sim::ClusterView& view, const Marks& marks,
+                                    const LogsLook& look) {
+  return scene::layout_simple_logs(view, logs_input(view, marks, look));
 }
 
 }  // namespace presenting

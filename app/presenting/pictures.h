@@ -58,34 +58,25 @@ struct DrawnRing {
 DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
                     const RingLook& look);
 
-// The logs as cards.
+// The rows: log, commit index, applied index and store. scene::SimpleLogsInput explains most
+// fields.
 struct LogsLook {
   scene::Box box;
-  bool small = true;
-  bool upright = false;  // see scene::SimpleLogsInput
-  bool compact = false;  // likewise
+  bool upright = false;
   bool legend = false;
   bool islands = true;  // the rows are grouped by the parts of the network
   bool notes = true;    // a few words for each row, unless they would give an answer away
+  bool stores = true, progress = false, merges = false;
   raft::NodeId selected{};
   std::optional<scene::Point> mouse{};
+  std::uint64_t first = 0, last = 0;
+  std::vector<scene::ChangedIndexes> changed{};
+  const explain::Differences* differences = nullptr;  // from another branch
 };
+// Returns the layout that draw_logs() would use.
+scene::SimpleLogsLayout layout_logs(const sim::ClusterView& view, const Marks& marks,
+                                    const LogsLook& look);
 scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
                                   const Marks& marks, const LogsLook& look);
-
-// The logs as a table, with every index.
-struct TableLook {
-  scene::Box box;
-  bool small = true;
-  std::uint64_t first = 1;  // the index in the leftmost column
-  raft::NodeId selected{};
-  std::optional<std::uint64_t> hovered_index{};
-  std::vector<scene::LogsInput::Changed> changed{};
-  const explain::Differences* differences = nullptr;  // from another branch
-  std::string title{};
-};
-scene::LogsHit hit_table(const sim::ClusterView& view, const TableLook& look, scene::Point point);
-void draw_table(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
-                const TableLook& look);
 
 }  // namespace presenting

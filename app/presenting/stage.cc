@@ -5,6 +5,7 @@
 #include <algorithm>
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/trace_run.h"
+#include "app/simulation/analysis/stores.h"
 
 namespace presenting {
 
@@ -47,6 +48,7 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   marks_.pointed = std::move(pointed);
   marks_.lost = explain::lost_messages(run.facts, run.view.position.at);
   marks_.gone = gone_.list();
+  marks_.overdue = analysis::overdue_index(run.view, run.facts);
   marks_.tick_share = ticks_.shares();
   marks_.foretells = !covers.hides(lesson::Coverable::kForecast);
   marks_.broken.clear();

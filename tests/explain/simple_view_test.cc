@@ -205,7 +205,7 @@ TEST(SimpleColumns, ShowEveryEntryOnceAndTheNewestAlone) {
     session::Session session = session_after(text);
     const std::uint64_t last = session.view().nodes[0].last.value;
     for (const float width : {300.0f, 700.0f, 1500.0f}) {
-      const auto columns = scene::simple_columns(session.view(), {}, {width, 84});
+      const auto columns = scene::simple_columns(session.view(), {.width = width});
       ASSERT_FALSE(columns.empty());
       std::uint64_t next = 1;
       float x = 0;
@@ -293,7 +293,7 @@ TEST(SimpleLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
 TEST(SimpleLogs, ShortenAKeyBeforeItsValue) {
   session::Session session = session_after("until leader any\nput color green\ntick 5\n");
   scene::SimpleLogsInput input;
-  input.panel = {0, 0, 372, 312};
+  input.panel = {0, 0, 240, 312};
   const std::string narrow = texts(session.view(), input);
   EXPECT_NE(narrow.find("…=green|"), std::string::npos) << narrow;
   input.panel.w = 1400;

@@ -3,6 +3,7 @@
 #include "app/pictures/scene/logs.h"
 
 #include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {
@@ -62,16 +63,12 @@ TEST(Logs, OfAMillionEntriesOnlyTheVisibleAreRead) {
   Sample sample;
   const SampleLog big(1, std::vector<std::uint64_t>(1000000, 3));
   hand_to_leader(sample, big, 1000000);
-  LogsInput input;
+  SimpleLogsInput input;
   input.panel = kPanel;
-  const LogsLayout layout = layout_logs(sample.view, kPanel, false);
-  input.first = log_scroll_end(sample.view, layout);
-  EXPECT_LE(input.first, 1000000u);
-  EXPECT_GT(input.first + layout.columns, 1000000u);
   const RoughMeasure measure;
   DisplayList list(measure);
   big.reads = 0;
-  build_logs(sample.view, input, dark_theme(), list);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(), list);
   EXPECT_LT(big.reads, 300u);
   bool last_shown = false;
   for (const Shape& shape : list.shapes())
@@ -86,12 +83,13 @@ TEST(Logs, TheBarShowsWhereTermsBegin) {
   std::fill(terms.begin() + 900000, terms.end(), 5);
   const SampleLog big(1, terms);
   hand_to_leader(sample, big, 1000000);
-  LogsInput input;
+  SimpleLogsInput input;
   input.panel = kPanel;
-  const LogsLayout layout = layout_logs(sample.view, kPanel, false);
+  input.overview = true;
+  const SimpleLogsLayout layout = layout_simple_logs(sample.view, input);
   const RoughMeasure measure;
   DisplayList list(measure);
-  build_logs(sample.view, input, dark_theme(), list);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(), list);
   const auto span = [&](std::uint64_t term) {
     for (const Shape& shape : list.shapes()) {
       if (shape.kind == ShapeKind::kRect && shape.box.y == layout.bar.y &&
@@ -111,53 +109,68 @@ TEST(Logs, TheBarShowsWhereTermsBegin) {
 
 TEST(Logs, PointAndColumnAreInverse) {
   const Sample sample;
-  LogsInput input;
+  SimpleLogsInput input;
   input.panel = kPanel;
-  const LogsLayout layout = layout_logs(sample.view, kPanel, false);
-  for (std::uint64_t index = 1; index <= layout.columns; ++index) {
-    const Point p{layout.x0 + (static_cast<float>(index) - 0.5f) * layout.column,
-                  layout.top + 2 * layout.step + 4};
-    const LogsHit hit = hit_logs(sample.view, input, p);
-    EXPECT_EQ(hit.index, index);
+  input.overview = true;
+  const SimpleLogsLayout layout = layout_simple_logs(sample.view, input);
+  for (const SimpleColumn& column : layout.columns) {
+    const SimpleHit hit = hit_simple_logs(layout, {column.x + column.w / 2, layout.rows[2].y + 4});
+    EXPECT_EQ(hit.column, &column);
     EXPECT_EQ(hit.node, raft::NodeId{3});
   }
 }
 
-TEST(Logs, ANarrowPanelIsForTheCells) {
+TEST(Logs, EachEntryCanBeScrolledToInAnyPanel) {
   const Sample sample;
-  const LogsLayout narrow = layout_logs(sample.view, {0, 0, 340, 370}, true);
-  EXPECT_FALSE(narrow.figures);
-  EXPECT_GE(narrow.columns, 10u);
-  EXPECT_TRUE(layout_logs(sample.view, {0, 0, 684, 222}, true).figures);
+  SimpleLogsInput input;
+  for (const Box panel : {Box{0, 0, 340, 370}, {0, 0, 340, 170}, {0, 0, 720, 170}, kPanel}) {
+    input.panel = panel;
+    for (input.first = 1; input.first <= 20; ++input.first) {
+      const SimpleLogsLayout layout = layout_simple_logs(sample.view, input);
+      EXPECT_LE(layout.scroll.first, input.first);
+      EXPECT_GT(layout.scroll.first + layout.scroll.count, input.first);
+      EXPECT_EQ(layout.columns.back().last, 20U);
+      EXPECT_LE(layout.columns.back().x + layout.columns.back().w, layout.cards_end + 1);
+    }
+  }
 }
 
 TEST(Logs, WhatDiffersHasABoxAlsoWhereNothingIs) {
   Sample sample;
-  LogsInput input;
+  SimpleLogsInput input;
   input.panel = kPanel;
   const RoughMeasure measure;
   DisplayList plain(measure), boxed(measure);
-  build_logs(sample.view, input, dark_theme(), plain);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(),
+                    plain);
   input.boxed = {{{5}, 9}, {{2}, 9}, {{2}, 4000}};
-  build_logs(sample.view, input, dark_theme(), boxed);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(),
+                    boxed);
   EXPECT_EQ(boxed.shapes().size(), plain.shapes().size() + 2);
 }
 
 TEST(Logs, WhatIsPointedAtHasAFrameWhereItIsInSight) {
   Sample sample;
-  LogsInput input;
+  SimpleLogsInput input;
   input.panel = kPanel;
   const RoughMeasure measure;
   DisplayList plain(measure), framed(measure);
-  build_logs(sample.view, input, dark_theme(), plain);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(),
+                    plain);
   input.pointed = {2, 4000};
-  build_logs(sample.view, input, dark_theme(), framed);
+  build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(),
+                    framed);
   EXPECT_EQ(framed.shapes().size(), plain.shapes().size() + 1);
 }
 
-TEST(Logs, TwentyColumnsAtTheSizeOfAProjector) {
-  const Sample sample;
-  EXPECT_GE(layout_logs(sample.view, {0, 0, 684, 222}, true).columns, 20u);
+TEST(Logs, SharedEntriesFoldBeforeThoseInConflict) {
+  Sample sample;
+  const SampleLog other(1, {1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 2});
+  sample.view.nodes[4].log = &other;
+  sample.view.nodes[4].last = {11};
+  SimpleLogsInput input;
+  input.panel = {0, 0, 1064, 186};
+  EXPECT_EQ(layout_simple_logs(sample.view, input).scroll.first, 10U);
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ TEST(SimpleColumns, AFoldedColumnTellsWhereLogsDiffer) {
   behind.last = behind.durable = {3};
   sample.view.commit = {1};
 
-  const std::vector<SimpleColumn> columns = simple_columns(sample.view, {}, {300, 84});
+  const std::vector<SimpleColumn> columns = simple_columns(sample.view, {.width = 130});
   ASSERT_FALSE(columns.empty());
   std::uint64_t folded = 0, differ = 0;
   for (const SimpleColumn& column : columns) {
@@ -50,7 +50,7 @@ TEST(SimpleColumns, AFoldedConflictIsStruckOutWithoutALeader) {
   sample.view.leader = {};
 
   SimpleLogsInput input;
-  input.panel = {0, 0, 700, 300};
+  input.panel = {0, 0, 400, 300};
   const RoughMeasure measure;
   DisplayList list(measure);
   build_simple_logs(sample.view, input, layout_simple_logs(sample.view, input), dark_theme(), list);
@@ -63,7 +63,7 @@ TEST(SimpleColumns, PiecesAreOfOneTermAndAsSafeAsEachOther) {
   const Sample sample;
   const sim::NodeView& node =
       sample.view.nodes[3];  // terms 1 to 4; committed to 18, all applied to 17
-  const SimpleColumn all{1, 20, {}, true, 0, 0};
+  const SimpleColumn all{1, 20, true, 0, 0};
   std::vector<std::uint64_t> ends;
   for (const SimplePiece& piece : pieces_of(node, nullptr, all, 10)) {
     ends.push_back(piece.last);

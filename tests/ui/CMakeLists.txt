@@ -18,6 +18,7 @@ raftarium_test(ui_test
   dialogs_fit_test.cc
   every_size.cc
   export_test.cc
+  rows_test.cc
   search_test.cc
   headline_test.cc
   history_test.cc

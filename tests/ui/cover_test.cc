@@ -120,7 +120,7 @@ TEST_F(CoverTest, ALogIsCoveredWhereverItStands) {
   EXPECT_GE(count("?"), 2);
   h.state().details = false;
   answer();
-  EXPECT_EQ(count("x=1"), both + 2) << "the row of n2 and its table show it, too";
+  EXPECT_EQ(count("x=1"), both + 3) << "the log of n2, its store and its table show it, too";
 }
 
 TEST_F(CoverTest, AMajorityIsNotCountedForTheLearner) {

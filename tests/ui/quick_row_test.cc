@@ -30,7 +30,7 @@ class QuickRow : public testing::Test {
   }
   std::string leader() { return scene::node_label(h.view().leader); }
   raft::NodeId follower() { return {h.view().leader.value % 5 + 1}; }
-  // The two texts after the name in the row of a node's log.
+  // The two texts that are drawn after the name in the row of a node's log.
   std::string indexes_of(raft::NodeId node) {
     std::vector<Fonts::Drawn> row = h.drawn();
     std::erase_if(row, [](const Fonts::Drawn& one) { return one.pane != "###logs"; });
@@ -38,7 +38,6 @@ class QuickRow : public testing::Test {
                       return one.text == scene::node_label(node);
                     })->bottom;
     std::erase_if(row, [y](const Fonts::Drawn& one) { return std::abs(one.bottom - y) > 4; });
-    std::sort(row.begin(), row.end(), [](const auto& a, const auto& b) { return a.left < b.left; });
     return row.at(2).text + " " + row.at(3).text;  // after its term and its name
   }
 

@@ -9,7 +9,6 @@
 
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/state/layout.h"
-#include "app/pictures/scene/logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "kv/server.h"
 #include "tests/ui/harness.h"
@@ -314,8 +313,9 @@ TEST(Logs, HoverTellsTheEntryInFull) {
   ASSERT_TRUE(place);
   const float k = h.app().gui().k;
   scene::Box panel{0, 0, (place->max.x - place->min.x) / k, (place->max.y - place->min.y) / k};
-  const scene::LogsLayout g = scene::layout_logs(h.view(), panel, false);
-  imgui::add_pointer({place->min.x + (g.x0 + 1.5f * g.column) * k, place->min.y + (g.top + 5) * k});
+  const scene::SimpleLogsLayout g = presenting::layout_logs(h.view(), {}, {.box = panel});
+  imgui::add_pointer(
+      {place->min.x + (g.columns[1].x + 30) * k, place->min.y + (g.rows[0].y + 5) * k});
   h.frame(60);
   ASSERT_TRUE(h.app().gui().tip);
   EXPECT_NE(h.app().gui().tip->what.find("put pear=5"), std::string::npos)

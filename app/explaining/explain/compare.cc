@@ -109,8 +109,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
     const auto index_differs = [&](const Phrase& what, raft::Index in_a, raft::Index in_b) {
       return compare(out, what, figure(in_a.value), figure(in_b.value), id);
     };
-    if (index_differs(phrase("{1} durable", id), one->durable, other->durable))
-      out.fields.back().durable = true;
+    index_differs(phrase("{1} stored", id), one->durable, other->durable);
     if (index_differs(phrase("{1} commit", id), one->commit, other->commit))
       out.fields.back().commit = true;
     if (index_differs(phrase("{1} applied", id), one->applied, other->applied))

@@ -17,7 +17,7 @@ namespace explain {
 struct Differing {
   words::Phrase what, a, b;  // the field's name, such as "n1 commit", and its values in A and B
   raft::NodeId node;         // 0: the field does not belong to a node
-  bool durable = false, commit = false, applied = false;
+  bool commit = false, applied = false;
 };
 struct LogDifference {
   raft::NodeId node;

@@ -102,11 +102,10 @@ Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
                           : phrase("writes {1} to its disk", waiting);
   }
   if (leader != nullptr && is_behind(node, *leader))
-    return phrase("{1} behind", leader->last.value - node.last.value);
+    return phrase("lacks {1} entries", leader->last.value - node.last.value);
   const bool told =
       std::none_of(view.nodes.begin(), view.nodes.end(), [](const sim::NodeView& one) {
-        return one.unknown.durable || one.unknown.disk ||
-               one.disk_fault == sim::DiskFaultKind::kLie;
+        return one.unknown.durable || one.unknown.disk || one.disk_lies;
       });
   const bool open = told && node.role == sim::RoleName::kLeader && node.commit < node.last;
   const raft::EntryPtr newest = open ? node.log->entry(node.last) : nullptr;

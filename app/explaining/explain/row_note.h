@@ -9,7 +9,7 @@
 namespace explain {
 
 // Describes briefly how the node's log differs from the others, such as "x=8 is on 2 of 5 disks" or
-// "19 behind". Returns empty words if no note is needed.
+// "lacks 19 entries". Returns empty words if no note is needed.
 words::Phrase row_note(const sim::ClusterView& view, const sim::NodeView& node,
                        const std::vector<scene::GoneEntry>& gone);
 

@@ -65,7 +65,6 @@ raftarium_library(ui
   panels/stage.cc
   panels/stage_head.cc
   panels/stage_headline.cc
-  panels/simple_logs.cc
   panels/tape_marks.cc
   panels/transport.cc
   panels/waiting.cc

@@ -44,21 +44,6 @@ scene::Box room_above_lesson(Layout& layout) {
   return room;
 }
 
-void ask_room_for_cards(const sim::ClusterView& view, const presenting::Marks& marks,
-                        LayoutWishes& wishes) {
-  const std::size_t islands =
-      wishes.banner ? 1 : std::max<std::size_t>(analysis::islands_of(view).size(), 1);
-  const float more =
-      scene::room_for_replaced(marks.gone) + scene::island_gap() * static_cast<float>(islands - 1);
-  // A trace may have many more nodes. Their rows get lower.
-  const std::size_t rows = std::min<std::size_t>(view.nodes.size(), sim::kMaxNodes);
-  wishes.simple_logs = scene::compact_logs_height(rows, false) + more;
-  // In a small window the ring needs the room more.
-  constexpr float kMostMore = 40;
-  wishes.small_simple_logs =
-      scene::compact_logs_height(std::min<std::size_t>(rows, 6), true) + std::min(more, kMostMore);
-}
-
 void ask_room_for_step(const sim::ClusterView& view, const StepState& step,
                        const Stepping& stepping, LayoutWishes& wishes) {
   wishes.step = wishes.script = wishes.page = true;
@@ -339,7 +324,8 @@ void App::draw_panels() {
   wishes.page = state_.page != Page::kNode || state_.selected.kind != scene::Target::Kind::kNone ||
                 asking_.open() != nullptr;
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
-  if (!state_.details) ask_room_for_cards(view(), stage.marks(), wishes);
+  wishes.rows = scene::rows_heights(view().nodes.size(), analysis::islands_of(view()).size(),
+                                    stage.marks().gone, state_.details);
   if (state_.shown.has(Show::kStep)) ask_room_for_step(view(), state_.step, stepping_, wishes);
   wishes.footnote =
       run.session() != nullptr &&

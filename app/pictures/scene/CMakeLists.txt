@@ -37,7 +37,9 @@ raftarium_library(scene
   sequence_signs.cc
   sequence_stops.cc
   simple_columns.cc
+  simple_layout.cc
   simple_logs.cc
+  simple_stores.cc
   tape.cc
   tape_marks.cc
   term_mark.cc

@@ -102,7 +102,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
   const float base = mid_y + size * 0.36f;
   const Box inner = box.inset(1);
   Style style{.size = size, .color = pen.t.ink, .face = Face::kMono, .anchor = Anchor::kMiddle};
-  Paint outline = pen.stroked(c, 2);
+  Paint outline = pen.stroked(pen.t.term_line(cell.term), 2);
   switch (cell.state) {
     case CellState::kMissing:
     case CellState::kCompacted:
@@ -152,34 +152,37 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   if (box.w < 4) return;
   DisplayList& list = pen.list;
   const Color c = pen.t.term(term);
-  list.rect(box.inset(1), std::max(3.0f, std::round(box.h * 0.14f)),
-            pen.stroked(c, 2).with_fill(c.faded(0.10f)));
-  hatch_term(pen, {box.x + 1, box.y + 1, std::min(29.0f, box.w - 2), box.h - 2}, term,
-             TermGround::kOutlined);
-  const float strata = std::min(16.0f, box.w - 12);
-  if (strata < 4) return;
-  for (const float f : {0.22f, 0.5f, 0.78f}) {
-    list.line({box.x + 7, box.y + box.h * f}, {box.x + 7 + strata, box.y + box.h * f},
-              pen.stroked(c, 2.4f));
-  }
-  const Style plain{.size = size, .color = pen.t.ink2};
-  const Style mono{.size = size, .color = pen.t.ink, .face = Face::kMono, .weight = 700};
-  const std::string number = std::to_string(index.value), of = term_text(term);
-  const std::string brief = tr("to") + " ", to = tight ? brief : tr("snapshot to") + " ";
-  const std::string behind = " · " + tr("term") + " ";
-  std::vector<Run> runs = {{to, plain}, {number, mono}, {behind, plain}, {of, mono}};
-  const auto fits = [&] {
-    float wide = 44;
-    for (const Run& run : runs) wide += list.width(run.text, run.style);
-    return wide <= box.w;
-  };
-  // If room is short, leave out the term, and then the word "snapshot".
-  if (!fits()) runs.resize(2);
-  if (!fits()) runs.front().text = brief;
-  if (!fits()) return;
-  list.line({box.x + 30, box.y + 5}, {box.x + 30, box.bottom() - 5},
-            {.stroke = c.faded(0.6f), .width = 1.4f});
-  list.runs(box.x + 39, box.y + box.h / 2 + 5, runs);
+  list.rect(box.inset(0.75F), 4,
+            pen.stroked(pen.t.term_line(term), 1.5F).with_fill(c.faded(0.1F).over(pen.t.panel)));
+  const Box sign{box.x, box.y, std::min(box.w < 90 ? 16.0F : 26.0F, box.w), box.h};
+  draw_term_rect(pen, sign, 4, term);
+  draw_snapshot_sign(pen, sign, pen.t.on_term(term));
+  const Box rest{sign.right(), box.y, box.w - sign.w, box.h};
+  const Style style{.size = size, .color = pen.t.ink};
+  if (!tight &&
+      (draw_if_it_fits(pen, rest, tr("compacted to {1} · term {2}", index.value, term_text(term)),
+                       style) ||
+       draw_if_it_fits(pen, rest, tr("compacted to {1}", index.value), style)))
+    return;
+  if (tight &&
+      draw_if_it_fits(pen, rest, tr("to {1} · term {2}", index.value, term_text(term)), style))
+    return;
+  draw_if_it_fits(pen, rest, tr("to") + " " + std::to_string(index.value), style);
+}
+
+void draw_snapshot_sign(const Pen& pen, Box box, Color color) {
+  const float step = std::min(4.5F, box.h / 4);
+  for (const float line : {-step, 0.0F, step})
+    pen.list.rect({box.x + 0.24F * box.w, box.y + box.h / 2 + line - 1, 0.52F * box.w, 2}, 0,
+                  {.fill = color});
+}
+
+bool draw_if_it_fits(const Pen& pen, Box box, const std::string& text, const Style& style) {
+  const float spare = box.w - pen.list.width(text, style);
+  if (spare < 6) return false;
+  pen.list.text(box.x + std::min(9.0F, spare / 2), box.y + box.h / 2 + 0.35F * style.size, text,
+                style);
+  return true;
 }
 
 std::string short_count(std::uint64_t value) {
@@ -206,21 +209,6 @@ void draw_covered(const Pen& pen, Box box) {
   pen.list.rect({mid - half, box.y + 1, 2 * half, box.h - 2}, 0, {.fill = pen.t.sunken});
   pen.list.text(mid, box.y + box.h / 2 + size * 0.36f, "?",
                 {.size = size, .color = pen.t.ink2, .weight = 600, .anchor = Anchor::kMiddle});
-}
-
-void draw_durable_line(const Pen& pen, float x, float y, float h) {
-  pen.list.line({x, y - 2}, {x, y + h + 1}, pen.dashed(pen.t.ink2, 1.4f, 3, 2.5f));
-  const Paint square = pen.stroked(pen.t.ink2, 1.4f).with_fill(pen.t.panel);
-  pen.list.rect({x - 2.6f, y + h + 1, 5.2f, 5.2f}, 1, square);
-}
-
-void draw_applied_line(const Pen& pen, float x, float y, float h) {
-  pen.list.line({x, y + h * 0.62f}, {x, y + h - 1}, pen.rounded(pen.t.ink, 3));
-}
-
-void draw_commit_bar(const Pen& pen, float x, float y, float h) {
-  pen.list.line({x, y - 4}, {x, y + h + 4}, pen.stroked(pen.t.ink, 2.6f));
-  pen.list.path({{x - 4, y - 8}, {x + 4, y - 8}, {x, y - 2}}, true, {.fill = pen.t.ink});
 }
 
 void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
@@ -273,7 +261,7 @@ void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
 DiskLook disk_look(const sim::NodeView& node) {
   switch (node.disk_fault) {
     case sim::DiskFaultKind::kOk:
-      return DiskLook::kOk;
+      return node.disk_lies ? DiskLook::kLies : DiskLook::kOk;
     case sim::DiskFaultKind::kLie:
       return DiskLook::kLies;
     case sim::DiskFaultKind::kFull:

@@ -31,6 +31,10 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size);
 // Draws the block for a snapshot that covers the entries up to `index`.
 void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term term, float size,
                          bool tight);
+// Draws the three lines that stand for a snapshot.
+void draw_snapshot_sign(const Pen& pen, Box box, Color color);
+// Draws the text at the left of the box. Returns false, and draws nothing, if it is too wide.
+bool draw_if_it_fits(const Pen& pen, Box box, const std::string& text, const Style& style);
 // Returns the number as text, a dash if a trace omits it, or a question mark if a lesson hides it.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
 // Returns the term of an entry or a leader as text. Neither can have term 0, so that means unknown
@@ -40,10 +44,6 @@ std::string term_text(raft::Term term);
 std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.
 void draw_covered(const Pen& pen, Box box);
-// These draw the marks after the last durable, applied and committed entry. Marks may coincide.
-void draw_durable_line(const Pen& pen, float x, float y, float h);
-void draw_applied_line(const Pen& pen, float x, float y, float h);
-void draw_commit_bar(const Pen& pen, float x, float y, float h);
 
 // Draws `count` entries of a node's log from index `first` on, as small cells without numbers.
 void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,

@@ -15,6 +15,7 @@ raftarium_library(analysis
   outlook.cc
   reach.cc
   situation.cc
+  stores.cc
   timers.cc
   traffic.cc
 )

@@ -6,6 +6,7 @@ raftarium_test(label_claims_tests
   labels_test.cc
   log_labels.cc
   node_labels.cc
+  row_labels.cc
   stage_labels.cc
   step_labels.cc
   window_labels.cc

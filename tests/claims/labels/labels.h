@@ -20,6 +20,10 @@ void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stag
 void add_log_labels(LabelBook& book);
 void read_log_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
 
+// The rows as they are drawn: snapshots, indexes, and the stores with their colours.
+void add_row_labels(LabelBook& book);
+void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+
 // The ring with its islands, the tape, and a page's sentences about the cluster.
 void add_stage_labels(LabelBook& book);
 void read_stage_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);

@@ -62,7 +62,7 @@ void add_note_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return unstored_entries(g) == noted_entries(s); });
   book.claim("note", "writes * to its disk",
              [](const Said& s, Glance& g) { return unstored_entries(g) == noted_entries(s); });
-  book.claim("note", "# behind", [](const Said& s, Glance& g) {
+  book.claim("note", "lacks # entries", [](const Said& s, Glance& g) {
     return g.own().last + s.number(1) == g.node(g.record.leader(g.now)).last;
   });
   book.claim("note", "* is on # of # disks",
@@ -136,9 +136,11 @@ void add_tooltip_labels(LabelBook& book) {
 void add_log_labels(LabelBook& book) {
   add_note_labels(book);
   add_tooltip_labels(book);
+  add_row_labels(book);
 }
 
 void read_log_labels(LabelBook& book, Glance& g, const presenting::Stage& stage) {
+  read_row_labels(book, g, stage);
   for (const sim::NodeView& node : stage.view().nodes) {
     g.about = {node.id, g.node(node.id).last_entry()};
     const words::Phrase note = explain::row_note(stage.view(), node, stage.marks().gone);

@@ -193,13 +193,18 @@ void read_pane(LabelBook& book, Glance& g, const FrameTexts& texts) {
   if (!sentence.empty()) book.check("crash", sentence, g);
 }
 
-// Points at one of the node's last two entries, or else at the start of its log.
+// Points at one of the node's last two entries, or else at the start of its log. Now and then it
+// points at its indexes or its store.
 void point_at_entry(const Glance& g, const FrameTexts& logs) {
-  const auto row = find_drawn(logs, words::names({g.about.node})), title = find_drawn(logs, "Logs");
+  const auto row = find_drawn(logs, words::names({g.about.node})), title = find_drawn(logs, "Log");
   if (row == logs.end() || title == logs.end()) return ui::imgui::add_pointer({-1, -1});
   auto column = find_drawn(
       logs, std::to_string(g.own().last - ((g.now + g.about.node.value) % 4 == 0 ? 1 : 0)));
   if (column == logs.end() || std::abs(column->top - title->top) > 8) column = title + 1;
+  if (const std::uint64_t turn = (g.now + g.about.node.value) % 7; turn < 2) {
+    const auto head = find_drawn(logs, turn == 0 ? "commit" : "Key-value store");
+    return ui::imgui::add_pointer({head->left + 8, (row->top + row->bottom) / 2});
+  }
   ui::imgui::add_pointer({(column->left + column->right) / 2, (row->top + row->bottom) / 2});
 }
 
@@ -232,8 +237,9 @@ void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
     read_pane(book, g, texts_of_pane(window.drawn(), "###node"));
     const ui::Gui& gui = window.app().gui();
     if (!gui.tip || gui.tip_owner.starts_with("logs.note")) continue;
-    book.check("tooltip", gui.tip->what, g);
-    book.check("tooltip", gui.tip->more, g);
+    const bool of_store = gui.tip_owner == "logs.store" || gui.tip_owner == "logs.index";
+    book.check(of_store ? "store's tooltip" : "tooltip", gui.tip->what, g);
+    book.check(of_store ? "store's tooltip" : "tooltip", gui.tip->more, g);
   }
 }
 

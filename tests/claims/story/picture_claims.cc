@@ -150,7 +150,7 @@ void add_note_claims(Book<Glimpse>& book) {
   book.claim("writes {1} to its disk", [=](const Said& said, Glimpse& g) {
     return is_unstored(said, g) && !has_full_disk(g);
   });
-  book.claim("{1} behind", [](const Said& said, Glimpse& g) {
+  book.claim("lacks {1} entries", [](const Said& said, Glimpse& g) {
     const NodeId leader = g.run->leader(g.now);
     const NodeState &own = g.run->node(g.row, g.now), &ahead = g.run->node(leader, g.now);
     // A deposed leader's uncommitted entries are nothing to catch up on.

@@ -32,7 +32,7 @@ Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
   stage.show(run);
   if (card.logs) {
     presenting::draw_logs(pen, stage.view(), stage.marks(),
-                          {.box = box, .upright = true, .notes = false});
+                          {.box = box, .upright = true, .notes = false, .stores = false});
   } else {
     presenting::draw_ring(pen, stage.view(), stage.marks(), {.box = box});
   }

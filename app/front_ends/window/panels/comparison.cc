@@ -4,12 +4,13 @@
 #include <cmath>
 
 #include "app/explaining/explain/compare.h"
-#include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/run_words.h"
+#include "app/explaining/explain/situation.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/stores.h"
 
 namespace ui {
 namespace {
@@ -44,15 +45,17 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
           : side.name,
       box.w - 68 - (fits ? w + 12 : 0.0f), {.size = 15, .color = t.ink, .weight = 600});
 
-  const auto headline = [&side](const sim::Fact& fact) {
-    return explain::headline_words(fact, side.view.requests);
-  };
-  presenting::RingLook look{.box = {box.x, box.y + kTitle, box.w, std::max(1.0f, box.h - kTitle)},
-                            .kind = presenting::RingKind::kDetails,
-                            .labels = true,
-                            .heartbeat_replies = c.state.heartbeat_replies,
-                            .told = explain::narration(side.facts, headline),
-                            .differences = &all};
+  const explain::Headline headline =
+      c.run.covers().any() ? explain::Headline{} : explain::situation_of(side.view);
+  s.list().text_within(box.x + 16, box.y + kTitle + 24, headline.first.capitalised().text(),
+                       box.w - 32, {.size = 15, .color = t.ink, .weight = 600});
+  constexpr float kAboveRing = kTitle + 32;
+  presenting::RingLook look{
+      .box = {box.x, box.y + kAboveRing, box.w, std::max(1.0f, box.h - kAboveRing)},
+      .kind = presenting::RingKind::kAlone,
+      .labels = true,
+      .heartbeat_replies = c.state.heartbeat_replies,
+      .differences = &all};
   if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
   if (c.compare->first()) look.differs_first = c.compare->first()->node;
   const presenting::Marks marks{.lost = explain::lost_messages(side.facts, side.view.position.at)};
@@ -67,16 +70,17 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
 
 void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
                     const explain::Differences& all) {
-  // Both logs show the same range of indexes.
+  // Both sides end at the same index, and have their nodes in the same order.
   const std::uint64_t last =
       std::max(scene::last_index(c.view), scene::last_index(c.compare->b().view()));
-  const scene::LogsLayout g = scene::layout_logs(side.view, box, true);
-  presenting::draw_table(s.pen(), side.view, {},
-                         {.box = box,
-                          .first = last + 1 > g.columns ? last + 2 - g.columns : 1,
-                          .selected = c.state.selected_node(),
-                          .differences = &all,
-                          .title = side.letter});
+  presenting::draw_logs(s.pen(), side.view,
+                        {.overdue = analysis::overdue_index(side.view, side.facts)},
+                        {.box = box,
+                         .islands = false,
+                         .progress = c.state.details,
+                         .selected = c.state.selected_node(),
+                         .last = last,
+                         .differences = &all});
 }
 
 }  // namespace

@@ -189,7 +189,7 @@ void draw_demo(PanelContext& c) {
     draw_class_view(c, c.layout.stage, dark ? scene::dark_theme() : scene::projector_theme());
   } else {
     draw_stage(c);
-    if (c.layout.has_logs) draw_simple_logs(c, c.layout.logs);
+    if (c.layout.has_logs) draw_logs(c, c.layout.logs);
     if (c.layout.alarm.h > 0) draw_alarm(c);
     draw_head(c);
     draw_caption(c);

@@ -1,48 +1,117 @@
+// The rows below the stage: their scrolling, tooltips and clicks.
 #include <algorithm>
+#include <cmath>
+#include <string>
 #include <utility>
 
 #include "app/explaining/explain/entry_words.h"
+#include "app/explaining/explain/row_note.h"
 #include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
+#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/simple_columns.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/scenario/predicate.h"
+#include "app/simulation/analysis/stores.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 
 namespace {
 
-// Centres the requested entry, unless it is already in sight.
-void bring_into_sight(LogsState& state, const scene::LogsLayout& g, double tail) {
-  if (const auto show = std::exchange(state.show, std::nullopt)) {
-    const auto columns = static_cast<double>(g.columns), place = static_cast<double>(*show);
-    const double left = state.follow ? tail : state.first;
-    if (place < left || place >= left + columns) {
-      state.first = std::clamp(place - columns / 2, 1.0, tail);
-      state.follow = state.first >= tail;
-    }
+void scroll_logs_to(LogsState& state, const scene::SimpleLogsLayout& g, double first) {
+  const auto newest = static_cast<double>(g.scroll.newest);
+  state.first = std::clamp(first, static_cast<double>(g.scroll.oldest), newest);
+  state.follow = state.first >= newest;
+  state.shown_at = 0;
+}
+
+std::uint64_t leftmost_card(const LogsState& state) {
+  return state.follow ? 0 : static_cast<std::uint64_t>(std::llround(state.first));
+}
+
+// Scrolls to the entry, unless it has a card already.
+void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t index) {
+  LogsState& state = c.state.logs;
+  // The cards differ in width, so an attempt to centre the entry may miss it.
+  for (const double share : {0.5, 0.0}) {
+    look.first = leftmost_card(state);
+    const scene::SimpleLogsLayout g = presenting::layout_logs(c.view, c.stage.marks(), look);
+    if (index < g.scroll.oldest || index >= g.scroll.newest)
+      return scroll_logs_to(state, g, static_cast<double>(g.scroll.newest));
+    if (index >= g.scroll.first && index < g.scroll.first + g.scroll.count) return;
+    scroll_logs_to(state, g,
+                   static_cast<double>(index) - share * static_cast<double>(g.scroll.count));
   }
 }
 
-// Tooltips on the column heads that explain the marks in the rows.
-void explain_heads(Surface& s, const scene::LogsLayout& g) {
-  const std::pair<const char*, const char*> kLines[] = {
-      {tr_later("Durable: up to here the entries are on the node's disk"),
-       tr_later("The dashed line with a square")},
-      {tr_later("Commit: up to here entries never change, as far as this node knows"),
-       tr_later("The upright bar with a flag")},
-      {tr_later("Applied: up to here entries are in its key-value store"),
-       tr_later("The short bar at the foot")}};
-  for (int k = 0; k < 3 && g.figures; ++k) {
-    const float right = g.numbers + static_cast<float>(k) * g.number_step;
-    const std::string name = "logs.head." + std::to_string(k);
-    s.tip(name, s.touch(name, {right - g.number_step + 8, 8, g.number_step - 6, 26}, true, false),
-          {tr(kLines[k].first), tr(kLines[k].second), ""});
+void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
+                       const scene::SimpleLogsLayout& g, bool in_bar) {
+  constexpr float kUsualCard = 64;
+  LogsState& state = c.state.logs;
+  const ImGuiIO& io = ImGui::GetIO();
+  if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = in_bar;
+  if (!touch.held || g.bar.w <= 0) state.dragging_bar = false;
+  const auto cards = static_cast<double>(g.scroll.count),
+             newest = static_cast<double>(g.scroll.newest);
+  if (state.dragging_bar) {
+    const auto share = static_cast<double>((s.mouse().x - g.bar.x) / g.bar.w);
+    return scroll_logs_to(state, g,
+                          share * static_cast<double>(scene::last_index(c.view)) - cards / 2);
   }
+  double back = 0;
+  if (touch.hovered)
+    back = static_cast<double>(io.MouseWheel + io.MouseWheelH) * std::clamp(cards / 2, 1.0, 3.0);
+  if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left))
+    back += static_cast<double>(io.MouseDelta.x / (kUsualCard * s.gui().k));
+  if (back != 0)
+    scroll_logs_to(state, g, (state.follow ? newest : std::min(state.first, newest)) - back);
+}
+
+Tip tip_of_index(const sim::NodeView* node, scene::RowPart part) {
+  Tip tip{part == scene::RowPart::kCommit
+              ? tr("Commit: up to here entries never change, as far as this node knows")
+              : tr("Applied: up to here entries are in its key-value store"),
+          "", "§5.3"};
+  if (node != nullptr)
+    tip.more = tr("{1}: stored up to {2}, committed up to {3}, applied up to {4}",
+                  scene::node_label(node->id),
+                  scene::figure_text(node->durable.value,
+                                     node->disk_lies ? sim::Untold(true) : node->unknown.durable),
+                  scene::figure_text(node->commit.value, node->unknown.commit),
+                  scene::figure_text(node->applied.value, node->unknown.applied));
+  return tip;
+}
+
+std::string stored_value_words(const sim::NodeView& node, const std::string& key) {
+  const kv::Row* row = analysis::stored_row(node, key);
+  if (row == nullptr)
+    return tr("{1} has no key {2}", scene::node_label(node.id), characters::shortened(key, 40));
+  return tr("{1} has {2}, from entry {3}", scene::node_label(node.id),
+            scene::value_label(key, row->value), row->index.value);
+}
+
+Tip tip_of_store(const sim::ClusterView& view, const sim::NodeView* node,
+                 const scene::KeyColumn* column) {
+  if (node == nullptr)
+    return {tr("The values that each node has applied"),
+            tr("An old value is grey. On a running node, it turns amber after two ticks"), ""};
+  if (node->unknown.store.is_covered() || node->unknown.applied.is_covered())
+    return {tr("Hidden until you answer"), "", ""};
+  if (!analysis::has_known_store(*node)) return {tr("Its store cannot be read"), "", ""};
+  const std::string click = tr("Click to see all its keys");
+  if (column == nullptr) return {click, "", ""};
+  const bool old = analysis::value_age(view, *node, column->key, {}) == analysis::ValueAge::kOld;
+  return {
+      stored_value_words(*node, column->key),
+      old ? tr("That is old: {1}", stored_value_words(*analysis::newest_store(view), column->key))
+          : click,
+      ""};
 }
 
 // How safe an entry is, as far as this node knows.
@@ -53,7 +122,7 @@ std::string safety_of(const sim::NodeView& node, const scene::CellView& cell) {
     case scene::CellState::kHeld:
       return tr("Appended; the trace does not show whether it is on disk");
     case scene::CellState::kDurable:
-      if (node.disk_fault == sim::DiskFaultKind::kLie) return tr("Confirmed by a disk that lies");
+      if (node.disk_lies) return tr("Confirmed by a disk that lies");
       return tr("On its disk, not known to be committed");
     case scene::CellState::kCommitted:
       return tr("Committed as this node knows it: it never changes");
@@ -79,8 +148,6 @@ void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId en
   }
 }
 
-}  // namespace
-
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
   c.state.selected = scene::Target::of_node(node);
   c.state.keyboard_focus = false;
@@ -101,7 +168,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
                      !c.run.covers().any();
   const bool open = shown && c.run.why_not(Needs::kActing).empty();
   const bool waits = open && analysis::committed_term(c.view, {index}).value == 0;
-  const bool clicked = shown && touch.clicked && ImGui::GetMouseDragDelta().x == 0;
+  const bool clicked = shown && touch.clicked;
   if (clicked && c.asking->why_not().empty()) {
     ask_about_entry(c, *node, {{index}, cell.term});
   } else if ((open && touch.right_clicked) || (waits && clicked)) {
@@ -130,48 +197,71 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   s.tip("logs:" + std::to_string(node->id.value) + ":" + std::to_string(index), touch, tip);
 }
 
+void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting::LogsLook& look,
+               const scene::SimpleLogsLayout& g, const scene::SimpleHit& hit) {
+  const sim::NodeView& node = *c.view.node(*hit.node);
+  const scene::SimpleColumn* const column = hit.column;
+  const bool in_snapshot =
+      column != nullptr && s.mouse().x < scene::edge_after(g.columns, node.first.value - 1);
+  const bool in_log = column != nullptr && column->first <= node.last.value;
+  if (in_log && column->folded && !in_snapshot) {
+    s.tip("logs.folded", touch,
+          {scene::agree_on(c.view, *column)
+               ? tr("Entries {1} to {2}, on which all agree", column->first, column->last)
+               : tr("Entries {1} to {2}, for which there is no room", column->first, column->last),
+           tr("Click to see each of them"), ""});
+    if (touch.clicked) bring_into_sight(c, look, std::min(column->last, node.last.value));
+    return;
+  }
+  if (touch.clicked) choose_in_logs(c, node.id);
+  if (in_log || (column != nullptr && node.unknown.last.is_covered()))
+    return explain_entry(c, s, touch, node.id, column->first);
+  const presenting::Marks& marks = c.stage.marks();
+  const std::string note =
+      marks.foretells ? explain::row_note(c.view, node, marks.gone).text() : "";
+  if (!note.empty()) s.tip("logs.note:" + std::to_string(node.id.value), touch, {note, "", ""});
+}
+
+}  // namespace
+
 void draw_logs(PanelContext& c, const scene::Box& box) {
-  if (!c.state.details) return draw_simple_logs(c, box);
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   LogsState& state = c.state.logs;
-  presenting::TableLook look{.box = {0, 0, s.w(), s.h()},
-                             .small = c.layout.small,
-                             .selected = c.state.selected_node(),
-                             .changed = c.changes.changed()};
-  const scene::LogsLayout g = scene::layout_logs(c.view, look.box, look.small);
-  const auto tail = static_cast<double>(scene::log_scroll_end(c.view, g));
-  bring_into_sight(state, g, tail);
-  explain_heads(s, g);
-  const Touch touch = s.touch("logs", look.box, true, false);
-  const ImGuiIO& io = ImGui::GetIO();
-  const double first = state.follow ? tail : std::clamp(state.first, 1.0, tail);
-  double moved = first;
-  if (touch.hovered && (io.MouseWheel != 0 || io.MouseWheelH != 0))
-    moved -= static_cast<double>(io.MouseWheel + io.MouseWheelH) * 3;
-  look.first = static_cast<std::uint64_t>(first);
-  const scene::LogsHit hit = presenting::hit_table(c.view, look, s.mouse());
-  if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = hit.in_bar;
-  if (!touch.held) state.dragging_bar = false;
-  if (touch.held && state.dragging_bar) {
-    const double share =
-        std::clamp(static_cast<double>((s.mouse().x - g.bar.x) / g.bar.w), 0.0, 1.0);
-    moved =
-        share * static_cast<double>(scene::last_index(c.view)) - static_cast<double>(g.columns) / 2;
-  } else if (touch.held && io.MouseDelta.x != 0) {
-    moved -= static_cast<double>(io.MouseDelta.x / (g.column * s.gui().k));
+  // A proof keeps the rows as they were drawn.
+  const bool regroups = c.setting_up->proof_title() == nullptr;
+  presenting::LogsLook look{
+      .box = {0, 0, s.w(), s.h()},
+      .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
+      .islands = regroups,
+      .progress = c.state.details,
+      .merges = regroups,
+      .selected = c.state.selected_node(),
+      .changed = c.changes.changed()};
+  const std::uint64_t last = scene::last_index(c.view);
+  if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
+  if (const auto index = std::exchange(state.show, std::nullopt)) {
+    bring_into_sight(c, look, *index);
+    state.shown_at = last;
   }
-  if (moved != first) {
-    state.first = std::clamp(moved, 1.0, tail);
-    state.follow = state.first >= tail - 0.01;
-    look.first = static_cast<std::uint64_t>(state.first);
-  }
-  look.hovered_index = touch.hovered ? hit.index : std::nullopt;
-  presenting::draw_table(s.pen(), c.view, c.stage.marks(), look);
+  look.first = leftmost_card(state);
+  Touch touch = s.touch("logs", look.box, true, false);
+  touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
+  if (touch.hovered) look.mouse = s.mouse();
+  const scene::SimpleLogsLayout g = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
-
-  if (touch.clicked && hit.node && !hit.in_bar && ImGui::GetMouseDragDelta().x == 0)
-    choose_in_logs(c, *hit.node);
-  if (hit.node && hit.index) explain_entry(c, s, touch, *hit.node, *hit.index);
+  const scene::SimpleHit hit =
+      look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};
+  scroll_with_mouse(c, s, touch, g, hit.part == scene::RowPart::kBar);
+  const raft::NodeId id = hit.node.value_or(raft::kNoNode);
+  if (hit.part == scene::RowPart::kStore) {
+    s.tip("logs.store", touch, tip_of_store(c.view, c.view.node(id), hit.key));
+    if (touch.clicked && hit.node) open_table(c.state, id, "kv");
+  } else if (hit.part == scene::RowPart::kCommit || hit.part == scene::RowPart::kApplied) {
+    s.tip("logs.index", touch, tip_of_index(c.view.node(id), hit.part));
+    if (touch.clicked && hit.node) choose_in_logs(c, id);
+  } else if (hit.node) {
+    touch_log(c, s, touch, look, g, hit);
+  }
 }
 
 }  // namespace ui

@@ -31,13 +31,6 @@ struct Waiting;
 void draw_window(PanelContext& c);
 
 void draw_header(PanelContext& c);
-// Draws the logs in the simple view, where each entry is a card that shows what was written.
-void draw_simple_logs(PanelContext& c, const scene::Box& box);
-// Shows the tooltip for an entry in a node's log.
-void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
-                   std::uint64_t index);
-// Selects a node whose log was clicked, and opens the right pane.
-void choose_in_logs(PanelContext& c, raft::NodeId node);
 void draw_stage(PanelContext& c);
 // Draws the headline, the tabs of the views and the verdict, from `top` down. Returns the box that
 // the picture keeps clear. It does not depend on the words, and may be as wide as the stage.

@@ -349,6 +349,38 @@ Status bench_messages(const BenchEmit& emit) {
   return ok();
 }
 
+// Creates a window after 10,000 writes to so many keys. n5 has missed the last hundred.
+Result<std::unique_ptr<Ours>> keys_window(int keys) {
+  constexpr int kWrites = 10000, kAtOnce = 50;
+  RAFT_TRY_ASSIGN(session::Session session, session_after({"campaign n1", "until converged"}));
+  for (int i = 0; i < kWrites; ++i) {
+    if (i == kWrites - 2 * kAtOnce) RAFT_TRY(session.act(sim::Crash{{5}}));
+    sim::Request put;
+    put.key = "k" + std::to_string(kWrites + i % keys);
+    put.value = std::to_string(i);
+    put.via = {1};
+    RAFT_TRY(session.act(put));
+    if ((i + 1) % kAtOnce == 0) session.tick(sim::ticks(4));
+  }
+  session.tick(sim::ticks(20));
+  if (session.view().nodes.front().rows->size() != static_cast<std::size_t>(keys))
+    return Error{Code::kInvalidArgument, "the benchmark's writes were not all applied"};
+  auto window = std::make_unique<Ours>(std::move(session));
+  for (int i = 0; i < kFrames; ++i) RAFT_TRY(window->frame());
+  return window;
+}
+
+Status bench_keys(const BenchEmit& emit) {
+  RAFT_TRY_ASSIGN(const auto with_many, keys_window(10000));
+  RAFT_TRY_ASSIGN(const auto with_few, keys_window(100));
+  Case many{[&] { return with_many->frame(); }}, few{[&] { return with_few->frame(); }};
+  RAFT_TRY(measure({&many, &few}));
+  emit("ui-frame-keys-10000", "cpu_ns", many.cpu_ns(), "raftarium");
+  emit("ui-frame-keys-100", "cpu_ns", few.cpu_ns(), "raftarium");
+  emit("ui-frame-keys-10000", "ratio", many.cpu_ns() / few.cpu_ns(), "keys-100");
+  return ok();
+}
+
 // A frame of Watch without OpenGL, up to the pixels that the system gets.
 Status bench_software(const BenchEmit& emit) {
   const ImVec2 kSize{1280, 720};
@@ -401,6 +433,7 @@ Status bench_class(const BenchEmit& emit) {
 
 Status bench_frames(const BenchEmit& emit) {
   RAFT_TRY(bench_busy(emit));
+  RAFT_TRY(bench_keys(emit));
   RAFT_TRY(bench_software(emit));
   RAFT_TRY(bench_class(emit));
   RAFT_TRY(bench_messages(emit));

@@ -13,9 +13,9 @@ void Changes::note(const sim::ClusterView& view) {
   for (const sim::NodeView& node : view.nodes) {
     const auto old = before_.find(node.id);
     if (old == before_.end()) continue;
-    const scene::LogsInput::Changed change{node.id, old->second.durable != node.durable.value,
-                                           old->second.commit != node.commit.value,
-                                           old->second.applied != node.applied.value};
+    const scene::ChangedIndexes change{node.id, old->second.commit != node.commit.value,
+                                       old->second.applied != node.applied.value,
+                                       old->second.durable != node.durable.value};
     if (change.durable || change.commit || change.applied) changed_.push_back(change);
   }
 }

@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "app/pictures/scene/logs.h"
+#include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/cluster/view.h"
 
 namespace ui {
@@ -19,14 +19,14 @@ class Changes {
   // Drops all remembered state. Call it after a jump in time.
   void forget();
 
-  const std::vector<scene::LogsInput::Changed>& changed() const { return changed_; }
+  const std::vector<scene::ChangedIndexes>& changed() const { return changed_; }
 
  private:
   struct Figures {
     std::uint64_t durable = 0, commit = 0, applied = 0;
   };
   std::map<raft::NodeId, Figures> before_;
-  std::vector<scene::LogsInput::Changed> changed_;
+  std::vector<scene::ChangedIndexes> changed_;
 };
 
 }  // namespace ui

@@ -85,6 +85,17 @@ Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
+// A low window first loses the tape's labels. Then the rows give up height, and then the stage.
+float rows_height(const Layout& l, const LayoutWishes& wishes, float body_h) {
+  constexpr float kWithoutLabels = 706, kFairStage = 320;
+  if (l.narrow) return 222 - l.quick_above;
+  // Each half is narrow, so its stores stand below its logs.
+  if (wishes.compare) return l.small ? 246 : 276;
+  const float wanted =
+      (l.small ? wishes.rows.small : wishes.rows.roomy) - std::max(0.0F, kWithoutLabels - l.h);
+  return std::max(wishes.rows.least, std::min(wanted, body_h - kFairStage));
+}
+
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
@@ -111,10 +122,6 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.quick_above = kQuickRow;
   const float time_h = kAboveTape + scene::kTapeHeight + (wishes.footnote ? 20.0F : 4.0F) +
                        l.quick_above + static_cast<float>(wishes.lanes) * scene::kKeptLane;
-  // In a small window, the quick actions take their height from the logs, not from the ring.
-  float logs_h = l.small ? 222 - l.quick_above : 276;
-  if (wishes.simple_logs > 0 && !l.narrow && !wishes.compare)
-    logs_h = l.small ? wishes.small_simple_logs : wishes.simple_logs;
   l.header = {0, 0, w, kHead};
   if (wishes.banner) l.banner = {0, kHead, w, kBanner};
   const float top = kHead + l.banner.h;
@@ -122,6 +129,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
   float left = 0, right = w;
   const float body_h = std::max(1.0f, time_y - top);
+  float logs_h = rows_height(l, wishes, body_h);
   if (!l.tabbed) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
@@ -133,7 +141,9 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
   l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || wishes.step || instead);
   if (l.has_pane) {
-    float pane_w = l.tabbed ? 340 : l.small && !wishes.step ? 400 : 456;
+    float pane_w = wishes.step || w >= 1800 ? 456 : 376;
+    if (instead) pane_w = l.small ? 400 : 456;
+    if (l.tabbed) pane_w = 340;
     constexpr float kLeast = 300, kStage = 420;  // minimum widths of the pane and the stage
     if (wishes.pane_width > 0)
       pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));
@@ -150,8 +160,10 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   const float stage_w = right - left;
   l.beside = stage_w >= kBeside;
   l.stacked = !l.beside && !l.narrow && body_h >= kStacked;
+  // Without a pane that could show the rows, the ring shrinks further.
+  const float least_stage = l.has_pane || wishes.banner ? kLeastStage : 160;
   l.logs_aside = !l.narrow && !wishes.compare &&
-                 (body_h - logs_h < kLeastStage || (wishes.both && !l.beside && l.stacked));
+                 (body_h - logs_h < least_stage || (wishes.both && !l.beside && l.stacked));
   // A proof is about the logs, so in a low window they push the ring out.
   if (wishes.banner && l.logs_aside && !l.has_pane && !wishes.both) {
     l.logs_aside = false;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 
+#include "app/pictures/scene/simple_logs.h"
 #include "app/pictures/scene/tape.h"
 
 namespace ui {
@@ -40,13 +41,12 @@ inline constexpr float kLessonBesideFrom = 1440;
 struct LayoutWishes {
   bool pane = true;
   bool logs = true;
-  float simple_logs = 0,
-        small_simple_logs = 0;  // the height that the logs' cards need; 0: all details
-  bool step = false;            // the mode Step, whose right pane is always open
-  bool script = false;          // in that mode: the run has commands and stops
-  bool source = false;          // in that mode: it shows the student's source
-  std::size_t class_rows = 0;   // in that mode: the rows of the class picture; 0: another stage
-  bool footnote = false;        // a remark stands below the tape
+  scene::RowsHeights rows = scene::rows_heights(5, 1, {}, false);
+  bool step = false;           // the mode Step, whose right pane is always open
+  bool script = false;         // in that mode: the run has commands and stops
+  bool source = false;         // in that mode: it shows the student's source
+  std::size_t class_rows = 0;  // in that mode: the rows of the class picture; 0: another stage
+  bool footnote = false;       // a remark stands below the tape
   bool banner = false;
   bool faults = false;
   bool lesson = false;

@@ -112,6 +112,9 @@ struct LogsState {
   std::optional<std::uint64_t> show;  // scroll to this index in the next frame
   bool wanted = false;                // if the logs are a tab of the pane, switch to it
   bool dragging_bar = false;
+  // The logs' last index when `show` scrolled them. They follow again when it changes. 0: the user
+  // has scrolled.
+  std::uint64_t shown_at = 0;
 };
 
 enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };

@@ -68,7 +68,8 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   page.line({not_equal_sign(),
              piece::label(tr("Two runs"), c.layout.tabbed ? type.subtitle : type.title),
              piece::fill(), piece::text(tr("read only"), type.faint)});
-  page.paragraph(tr("The same for {1} events, up to tick {2}",
+  page.paragraph(tr(compare.fork().events == 1 ? "The same for {1} event, up to tick {2}"
+                                               : "The same for {1} events, up to tick {2}",
                     scene::grouped(compare.fork().events), sim::screen_text(compare.fork().at)),
                  type.small);
   const auto& first = compare.first();
