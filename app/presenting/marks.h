@@ -9,6 +9,10 @@
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/simple_logs.h"
 
+namespace session {
+struct HistoryKnown;
+}
+
 namespace presenting {
 
 // What a lesson asks the learner to look at.
@@ -29,6 +33,9 @@ struct Marks {
   raft::Index overdue{};                       // see analysis::overdue_index()
   std::map<raft::NodeId, float> tick_share{};  // see scene::RingInput
   bool foretells = true;                       // the logs may show what will happen to an entry
+  std::vector<raft::NodeId> led{};             // see scene::RingInput
+  // The verdicts on the clients' answers, or null. They belong to the run.
+  const session::HistoryKnown* history = nullptr;
 };
 
 }  // namespace presenting

@@ -2,23 +2,32 @@
 
 #include <utility>
 
+#include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/row_note.h"
+#include "app/pictures/scene/ring_input.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/support/words/tr.h"
 
 namespace presenting {
 namespace {
 
 scene::RingLayout ring_layout(const sim::ClusterView& view, const RingLook& look) {
-  scene::Box room = look.nodes.value_or(look.box);
+  const scene::Box room = look.nodes.value_or(look.box);
+  if (look.client_row) return scene::layout_phone_ring(view, room, look.islands);
   if (look.kind == RingKind::kBare) return scene::layout_bare_ring(view, room, look.islands);
-  if (look.kind == RingKind::kAlone) {
-    // Take back the room that layout_ring() leaves for controls and a sentence.
-    const float above = analysis::islands_of(view).size() < 2 ? 0.0F : look.small ? 24.0F : 34.0F;
-    room.y -= above;
-    room.h += above + (look.small ? 34.0F : 50.0F);
-  }
-  return scene::layout_ring(view, room, look.small, look.kind != RingKind::kDetails);
+  const bool controls = look.kind == RingKind::kSimple;
+  const bool sentence = !look.told.what.empty() || (controls && look.headline.w == 0);
+  return scene::layout_ring(view, {room, look.small, look.headline, controls, sentence});
+}
+
+std::optional<scene::Objection> objection_to(const explain::Answer& answer, const scene::Theme& t) {
+  const bool stale = answer.verdict == explain::AnswerVerdict::kStale;
+  if (!stale && answer.verdict != explain::AnswerVerdict::kWrong) return std::nullopt;
+  const std::string name = words::tr(explain::verdict_name(answer.verdict));
+  if (!stale) return scene::Objection{scene::AnswerSign::kWarning, t.danger, name};
+  return scene::Objection{scene::AnswerSign::kClockBack, t.warn,
+                          words::tr("{1}: {2}", name, answer.reason.text())};
 }
 
 scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
@@ -26,7 +35,9 @@ scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
   scene::RingInput input;
   input.stage = look.box;
   input.small = look.small;
-  input.simple = look.kind != RingKind::kDetails;
+  input.request = look.request;
+  input.skipping = look.skipping;
+  input.led = marks.led;
   input.labels = look.labels;
   input.clients = look.clients;
   input.all_held = look.puzzle;
@@ -89,13 +100,18 @@ DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const M
   DrawnRing drawn{ring_layout(view, look), {}};
   scene::RingInput input = ring_input(view, marks, look);
   input.layout = &drawn.layout;
+  if (marks.history != nullptr) {
+    input.objection = [&](const sim::RequestView& request) {
+      return objection_to(explain::answer_of(view.requests, request, *marks.history), pen.t);
+    };
+  }
   if (Motion* const motion = look.motion) {
     input.jumps = motion->reduced;
     motion->drift.follow(drawn.layout, motion->now, motion->reduced);
     if (look.puzzle) input.departed = motion->departures.follow(view, motion->now, motion->reduced);
   }
   drawn.hits.reserve(view.nodes.size() + view.links.size() + view.messages.size());
-  scene::build_ring(view, input, pen.t, pen.list, drawn.hits);
+  drawn.texts = scene::build_ring(view, input, pen.t, pen.list, drawn.hits);
   return drawn;
 }
 

@@ -28,10 +28,9 @@ struct Motion {
 };
 
 enum class RingKind : std::uint8_t {
-  kBare,     // the largest nodes that fit, without cards
-  kAlone,    // a card beside each node, in the whole box
-  kSimple,   // the same, with room for controls above and a sentence below
-  kDetails,  // also disks, logs and indexes
+  kBare,    // the largest nodes that fit, without cards
+  kAlone,   // a card beside each node, in the whole box
+  kSimple,  // the same, with room for controls, and for a headline or a sentence
 };
 
 struct RingLook {
@@ -50,10 +49,15 @@ struct RingLook {
   Motion* motion = nullptr;                           // null: a still picture
   const explain::Differences* differences = nullptr;  // from another branch
   raft::NodeId differs_first{};
+  std::uint64_t request = 0;  // see scene::RingInput
+  bool skipping = false;      // likewise
+  scene::Box headline{};      // see scene::RingRoom
+  bool client_row = false;    // a bare ring has the clients below it
 };
 struct DrawnRing {
   scene::RingLayout layout;
   std::vector<scene::HitRegion> hits;
+  scene::RingTexts texts{};
 };
 DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
                     const RingLook& look);

@@ -8,6 +8,28 @@
 #include "app/simulation/analysis/stores.h"
 
 namespace presenting {
+namespace {
+
+// Only the latest milestones are read, so that a long run draws as fast as a short one.
+std::vector<raft::NodeId> fallen_leaders(const RunNow& run) {
+  std::vector<raft::NodeId> nodes;
+  for (const sim::NodeView& node : run.view.nodes) {
+    if (node.state != sim::NodeState::kDown) continue;
+    const auto end = std::partition_point(
+        run.milestones.begin(), run.milestones.end(),
+        [&](const session::Milestone& one) { return one.at.events <= run.event; });
+    const auto crowns_it = [&](const session::Milestone& one) {
+      return one.kind == session::MilestoneKind::kLeader && one.node == node.id &&
+             one.term == node.term;
+    };
+    if (std::any_of(end - std::min<std::ptrdiff_t>(end - run.milestones.begin(), 256), end,
+                    crowns_it))
+      nodes.push_back(node.id);
+  }
+  return nodes;
+}
+
+}  // namespace
 
 Pointed pointed_by(const lesson::Focus* focus) {
   Pointed out;
@@ -30,7 +52,7 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
   view_ = &session.view();
   covered_ = covers.any() ? std::optional(covers.seen(*view_)) : std::nullopt;
   mark({view(), session.facts(), session.milestones(), session.violations(),
-        session.position().events},
+        session.position().events, &session.history_known()},
        covers, std::move(pointed));
 }
 
@@ -51,6 +73,8 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   marks_.overdue = analysis::overdue_index(run.view, run.facts);
   marks_.tick_share = ticks_.shares();
   marks_.foretells = !covers.hides(lesson::Coverable::kForecast);
+  marks_.led = fallen_leaders(run);
+  marks_.history = covers.hides(lesson::Coverable::kChecks) ? nullptr : run.history;
   marks_.broken.clear();
   alarm_.reset();
   if (covers.hides(lesson::Coverable::kChecks)) return;

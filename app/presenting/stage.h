@@ -29,6 +29,7 @@ struct RunNow {
   const std::vector<session::Milestone>& milestones;
   std::span<const check::Violation> violations;
   std::uint64_t event;  // later violations are not shown
+  const session::HistoryKnown* history = nullptr;
 };
 
 class Stage {

@@ -10,7 +10,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/ring_input.h"
 #include "app/pictures/scene/simple_columns.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/session/run_scenario.h"
@@ -178,8 +178,7 @@ TEST(Islands, LieApartOnEveryStage) {
                                       {1000.0f, 420.0f, false},
                                       {1018.0f, 580.0f, false},
                                       {1260.0f, 580.0f, false}}) {
-      const scene::RingLayout layout =
-          scene::layout_ring(session.view(), {0, 0, w, h}, small, true);
+      const scene::RingLayout layout = scene::layout_ring(session.view(), {{0, 0, w, h}, small});
       ASSERT_GT(layout.islands.size(), 1u);
       for (const scene::Island& island : layout.islands) {
         for (const raft::NodeId node : island.nodes) {

@@ -6,7 +6,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/ring_input.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
 
@@ -40,7 +40,6 @@ std::string ring_texts(const sim::ClusterView& view) {
   std::vector<scene::HitRegion> hits;
   scene::RingInput input;
   input.stage = {0, 0, 1200, 700};
-  input.simple = true;
   scene::build_ring(view, input, scene::dark_theme(), list, hits);
   std::string texts;
   for (const scene::Shape& shape : list.shapes()) {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/ring_input.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {
@@ -22,12 +22,15 @@ TEST(Islands, LieOnTheStageWithTheirShores) {
     for (float w = 440; w < 1700; w += 60) {
       const Box stage{0, 0, w, 420};
       const bool small = w < 500;
-      const RingLayout layout = layout_ring(sample.view, stage, small, true);
+      const RingLayout layout = layout_ring(sample.view, {stage, small});
       ASSERT_EQ(layout.islands.size(), 2u);
-      const float shore = layout.r + (small ? 26.0f : 44.0f);
-      for (const auto& [node, place] : layout.places) {
-        EXPECT_GE(place.x - shore, stage.x) << w << ": n" << node.value << " of " << count;
-        EXPECT_LE(place.x + shore, stage.right()) << w << ": n" << node.value << " of " << count;
+      EXPECT_GE(layout.islands[0].land.x, stage.x) << w;
+      EXPECT_LT(layout.islands[0].land.right(), layout.islands[1].land.x) << w;
+      EXPECT_LE(layout.islands[1].land.right(), stage.right()) << w;
+      for (const Island& island : layout.islands) {
+        for (const NodeId node : island.nodes)
+          EXPECT_TRUE(island.land.inset(layout.r + layout.rim).contains(layout.places.at(node)))
+              << w << ": n" << node.value << " of " << count;
       }
     }
   }

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/ring_input.h"
 
 #include <cmath>
 
@@ -78,7 +78,7 @@ TEST(Ring, AMultitudeIsDrawnAsOne) {
     EXPECT_TRUE(drawn.says("n2"));
     EXPECT_FALSE(drawn.says("n3"));
     EXPECT_GE(drawn.circles(dark_theme().term({4})), count);
-    const Point p = layout_ring(sample.view, kStage, false).places.at({50});
+    const Point p = layout_ring(sample.view, {kStage}).places.at({50});
     if (count == 100) {
       EXPECT_EQ(hit(drawn.hits, p), node_target(50));
     }
@@ -93,7 +93,7 @@ TEST(Ring, AMultitudeIsDrawnAsOne) {
 TEST(Ring, NodesAnswerToTheMouseAtTheirPlaces) {
   const Sample sample;
   const Drawn drawn(sample.view);
-  const RingLayout layout = layout_ring(sample.view, kStage, false);
+  const RingLayout layout = layout_ring(sample.view, {kStage});
   for (const auto& [node, place] : layout.places) {
     EXPECT_EQ(hit(drawn.hits, place), node_target(node.value));
     EXPECT_TRUE(kStage.contains(place));
@@ -103,7 +103,7 @@ TEST(Ring, NodesAnswerToTheMouseAtTheirPlaces) {
 
 TEST(Ring, MessageFliesWithTime) {
   Sample sample;
-  const RingLayout layout = layout_ring(sample.view, kStage, false);
+  const RingLayout layout = layout_ring(sample.view, {kStage});
   const Point goal = layout.places.at({3});
   float before = 1e9f;
   for (const std::uint64_t now : {342000ull, 342350ull, 342700ull, 343000ull}) {
@@ -123,7 +123,7 @@ TEST(Ring, LostMessageBreaksHalfWay) {
   const Drawn whole(sample.view);
   sample.view.messages[0].fate = sim::Fate::kLostOnWay;
   const Drawn lost(sample.view);
-  const RingLayout layout = layout_ring(sample.view, kStage, false);
+  const RingLayout layout = layout_ring(sample.view, {kStage});
   const Point p = layout.places.at({2}), q = layout.places.at({3});
   const auto at = lost.place_of(message_target(7));
   ASSERT_TRUE(at);
@@ -184,20 +184,6 @@ TEST(Ring, SaysWhatADownNodesDiskKeeps) {
   EXPECT_TRUE(Drawn(sample.view).says("keeps term 4, 6 entries"));
 }
 
-TEST(Ring, ARequestWaitsWhereItWasSent) {
-  Sample sample;
-  sample.view.requests.clear();
-  sim::RequestView request;
-  request.id = request.client = 1;
-  request.asked = {2};  // the leader
-  sample.view.requests.push_back(request);
-  EXPECT_TRUE(Drawn(sample.view).says("waiting for an answer"));
-  EXPECT_FALSE(Drawn(sample.view).says("1 request waits"));
-  sample.view.requests.edit(0).asked = {3};
-  EXPECT_FALSE(Drawn(sample.view).says("waiting for an answer"));
-  EXPECT_TRUE(Drawn(sample.view).says("1 request waits"));
-}
-
 // Words that lie over other words, as "a / b"; none: empty.
 std::string words_over_words(const DisplayList& list) {
   struct Place {
@@ -250,6 +236,7 @@ Sample narrow_sample(std::size_t nodes) {
     request.id = request.client = 1 + static_cast<std::uint64_t>(i);
     request.asked = {2};
     sample.view.requests.push_back(request);
+    sample.view.last_requests.push_back(request.id);
   }
   return sample;
 }
@@ -269,7 +256,7 @@ TEST(Ring, WordsKeepApartWhereItIsNarrow) {
   }
 }
 
-TEST(Ring, OnAPhoneCardsLieBelowTheirNodes) {
+TEST(Ring, CardsFitOnAPhone) {
   for (const std::size_t nodes : {1u, 2u, 3u, 4u, 5u}) {
     const Sample sample = narrow_sample(nodes);
     for (const float w : {360.0f, 390.0f, 430.0f}) {
@@ -278,8 +265,8 @@ TEST(Ring, OnAPhoneCardsLieBelowTheirNodes) {
       input.small = true;
       const Drawn drawn(sample.view, input);
       EXPECT_EQ(words_over_words(drawn.list), "") << nodes << " nodes, " << w;
-      const RingLayout layout = layout_ring(sample.view, input.stage, true);
-      EXPECT_TRUE(layout.below);
+      const RingLayout layout = layout_ring(sample.view, {input.stage, true});
+      EXPECT_TRUE(drawn.says("follower"));
       for (const auto& [node, place] : layout.places) {
         EXPECT_GE(place.x - layout.r - layout.rim, 0) << nodes << " nodes, " << w;
         EXPECT_LE(place.x + layout.r + layout.rim, w) << nodes << " nodes, " << w;
@@ -317,7 +304,7 @@ TEST(Ring, NoCrossLiesOnANodeThatRuns) {
     for (const float width : {700.0f, 960.0f, 1412.0f}) {
       RingInput input;
       input.stage = {0, 0, width, 480};
-      const RingLayout layout = layout_ring(sample.view, input.stage, false, true);
+      const RingLayout layout = layout_ring(sample.view, {input.stage});
       input.layout = &layout;
       for (const sim::LinkView& link : sample.view.links) {
         if (!link.cut) continue;
@@ -405,7 +392,10 @@ TEST(Ring, LabelsOfLostMessagesKeepApart) {
 TEST(Ring, NamesThePartition) {
   Sample sample;
   sample.view.partition = {{{1}, {2}}, {{3}, {4}, {5}}};
-  EXPECT_TRUE(Drawn(sample.view).says("partition {n1 n2} {n3 n4 n5}"));
+  const RingLayout layout = layout_bare_ring(sample.view, kStage, false);
+  RingInput input;
+  input.layout = &layout;
+  EXPECT_TRUE(Drawn(sample.view, input).says("partition {n1 n2} {n3 n4 n5}"));
 }
 
 TEST(Ring, EverySizeOfClusterAndStageFits) {
@@ -418,7 +408,7 @@ TEST(Ring, EverySizeOfClusterAndStageFits) {
       input.stage = stage;
       input.small = stage.w < 1000;
       const Drawn drawn(sample.view, input);
-      for (const auto& [node, place] : layout_ring(sample.view, stage, input.small).places)
+      for (const auto& [node, place] : layout_ring(sample.view, {stage, input.small}).places)
         EXPECT_TRUE(stage.contains(place));
     }
   }
@@ -429,13 +419,8 @@ std::vector<Box> text_boxes(const Drawn& drawn) {
   std::vector<Box> out;
   for (const Shape& shape : drawn.list.shapes()) {
     if (shape.kind != ShapeKind::kText) continue;
-    const Style& style = shape.style;
-    const float w =
-        drawn.measure.width(drawn.list.text_of(shape), style.size, style.face, style.weight);
-    const float x = style.anchor == Anchor::kStart    ? shape.box.x
-                    : style.anchor == Anchor::kMiddle ? shape.box.x - w / 2
-                                                      : shape.box.x - w;
-    out.push_back({x + 1, shape.box.y - style.size * 0.7f, w - 2, style.size * 0.7f});
+    const float h = 0.7f * shape.style.size;
+    out.push_back({shape.box.x + 1, shape.box.y - h, shape.box.w - 2, h});
   }
   return out;
 }
@@ -479,7 +464,8 @@ TEST(Ring, TheNarrationLiesBelowTheLowestNode) {
     Sample sample;
     sample.view.nodes.resize(nodes);
     const Box stage{0, 0, 684, 376};
-    const RingLayout layout = layout_ring(sample.view, stage, true);
+    const RingLayout layout =
+        layout_ring(sample.view, {.stage = stage, .small = true, .sentence = true});
     for (const auto& [node, place] : layout.places)
       EXPECT_LE(place.y + layout.r + layout.rim, stage.bottom() - 30) << nodes;
   }
@@ -520,7 +506,6 @@ TEST(Ring, QueuesThatWaitAtOneNodeStandApart) {
   }
   RingInput input;
   input.stage = {0, 0, 518, 390};
-  input.simple = true;
   const Drawn drawn(sample.view, input);
   for (std::uint64_t a = 1; a <= 4; ++a) {
     for (std::uint64_t b = 5; b <= 6; ++b) {
@@ -553,7 +538,7 @@ TEST(Inbox, MessagesWaitBesideTheirReceiverTheNextDueOnTop) {
   ASSERT_TRUE(first && second);
   EXPECT_LT(first->y, second->y);
   EXPECT_EQ(first->x, second->x);
-  const Point node = layout_ring(sample.view, kStage, false).places.at({3});
+  const Point node = layout_ring(sample.view, {kStage}).places.at({3});
   EXPECT_LT(std::abs(first->y - node.y), 90);
   EXPECT_TRUE(drawn.says("m7"));
 }
@@ -570,16 +555,14 @@ TEST(Text, HostileTextBecomesPrintable) {
 
 TEST(Ring, SaysThatNodesRunYourProgramAndWhatItHasJustPrinted) {
   Sample sample;
-  RingInput simple;
-  simple.simple = true;
   sample.view.nodes[2].printed = "vote? from=1\nyes, votedFor=1";
   sample.view.nodes[2].printed_event = sample.view.position.events;
-  EXPECT_FALSE(Drawn(sample.view, simple).says("yours"));
+  EXPECT_FALSE(Drawn(sample.view).says("yours"));
   sample.view.config.program = own::Program::of_recording("./my-raft");
-  EXPECT_TRUE(Drawn(sample.view, simple).says("yours"));
-  EXPECT_TRUE(Drawn(sample.view, simple).says("yes, votedFor=1"));
+  EXPECT_TRUE(Drawn(sample.view).says("yours"));
+  EXPECT_TRUE(Drawn(sample.view).says("yes, votedFor=1"));
   ++sample.view.position.events;
-  EXPECT_FALSE(Drawn(sample.view, simple).says("yes, votedFor=1"));
+  EXPECT_FALSE(Drawn(sample.view).says("yes, votedFor=1"));
 }
 
 }  // namespace

@@ -103,6 +103,7 @@ TEST_P(Palette, MarksHaveThreeToOne) {
     EXPECT_GE(contrast(t.danger, surface), 3);
     EXPECT_GE(contrast(t.warn, surface), 3);
     for (std::size_t i = 0; i < t.terms.size(); ++i) {
+      EXPECT_GE(contrast(t.term_lines[i], surface), 3) << "term " << i + 1;
       // Light themes draw an edge of ink round what is filled.
       const double edge = t.outlined ? contrast(t.ink, surface) : 0;
       EXPECT_GE(std::max(edge, contrast(t.terms[i], surface)), 3) << "term " << i + 1;

@@ -88,8 +88,13 @@ std::string Canvas::draw(session::Session& session, const Room& room, const Look
 }
 
 void Canvas::draw_ring(const Room& room, const Look& look, scene::Box box) {
-  presenting::RingLook ring_look{
-      .box = box, .puzzle = look.puzzle, .clients = look.words, .motion = &motion_};
+  presenting::RingLook ring_look{.box = box,
+                                 .puzzle = look.puzzle,
+                                 .clients = look.words,
+                                 .motion = &motion_,
+                                 .request = look.request,
+                                 .skipping = look.skipping,
+                                 .client_row = look.client_row};
   if (look.selected != raft::kNoNode) ring_look.selected = scene::Target::of_node(look.selected);
   ring_ = presenting::draw_ring({list_, theme_of(room)}, view(), marks(), ring_look);
   if (!look.cut) return;

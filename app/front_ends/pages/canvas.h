@@ -1,6 +1,7 @@
 // Draws a run for a puzzle or for free play: Watch's ring, its logs or both, as SVG.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -33,6 +34,8 @@ struct Look {
   raft::NodeId selected{};
   presenting::Pointed pointed{};
   std::optional<std::pair<scene::Point, scene::Point>> cut{};  // a line that is being drawn
+  bool client_row = false, skipping = false;                   // see presenting::RingLook
+  std::uint64_t request = 0;                                   // likewise
 };
 
 class Canvas {

@@ -271,6 +271,9 @@ Frame FreePlay::frame(double seconds, const Room& room) {
   follow_headline(seconds);
   if (session_.view().node(chosen_) == nullptr) chosen_ = raft::kNoNode;
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
+  look.client_row = true;
+  look.skipping = skip_.is_on();
+  look.request = headliner_.headline().request;
   if (const sim::NodeView* newest = explain::newest_log(session_.view());
       tapped_ || newest != nullptr)
     look.pointed.entries = {tapped_ ? tapped_->index : newest->last.value};

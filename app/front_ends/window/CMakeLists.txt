@@ -44,6 +44,7 @@ raftarium_library(ui
   learning/lesson_pictures.cc
   learning/missing_time.cc
   learning/puzzling.cc
+  panels/answer_look.cc
   panels/class_view.cc
   panels/step_stage.cc
   panels/comparison.cc
@@ -56,7 +57,6 @@ raftarium_library(ui
   panels/history.cc
   panels/logs.cc
   panels/menu_bar.cc
-  panels/newest_answer.cc
   panels/own_sentence.cc
   panels/panel_context.cc
   panels/quick_row.cc

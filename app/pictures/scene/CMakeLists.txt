@@ -2,6 +2,7 @@ raftarium_library(scene
   PRECOMPILED app/simulation/cluster/view.h
   answer_sign.cc
   chart.cc
+  client_words.cc
   cutting.cc
   departures.cc
   display_list.cc
@@ -10,6 +11,7 @@ raftarium_library(scene
   fact_sign.cc
   glyphs.cc
   history.cc
+  island_layout.cc
   islands.cc
   leadership.cc
   log_cells.cc
@@ -17,11 +19,14 @@ raftarium_library(scene
   node_glyph.cc
   ring.cc
   ring_bare.cc
+  ring_bare_clients.cc
   ring_cards.cc
   ring_clients.cc
   ring_held.cc
   ring_inbox.cc
+  ring_layout.cc
   ring_links.cc
+  ring_messages.cc
   ring_multitude.cc
   ring_pointed.cc
   ring_words.cc

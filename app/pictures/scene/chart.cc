@@ -77,7 +77,7 @@ class Plot {
     return plot_.x + static_cast<float>(std::clamp(share, -1.0, 2.0)) * plot_.w;
   }
   bool shown(double tick) const { return tick >= in_.from && tick <= in_.to; }
-  Color color(raft::Term term) const { return term.value == 0 ? t_.ink3 : t_.term(term); }
+  Color color(raft::Term term) const { return term.value == 0 ? t_.ink3 : t_.term_line(term); }
 
   void axis() {
     const double step = round_up((in_.to - in_.from) * 58 / static_cast<double>(plot_.w));

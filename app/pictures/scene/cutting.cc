@@ -86,7 +86,7 @@ void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const 
       words += (words.empty() ? "" : "  |  ") +
                (covers_majority(view)
                     ? "?"
-                    : tr("{1} out of {2}", strength.tally.voters.have, strength.tally.voters.of));
+                    : tr("{1} of {2}", strength.tally.voters.have, strength.tally.voters.of));
     }
   } else {
     words = tr("cuts {1} and {2} from each other", node_label(parting.links.front().first),

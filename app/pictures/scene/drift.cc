@@ -10,6 +10,8 @@ void Drift::follow(RingLayout& to, double now, bool jumps) {
   std::vector<std::vector<raft::NodeId>> groups;
   for (const Island& island : to.islands) groups.push_back(island.nodes);
   std::sort(groups.begin(), groups.end());
+  // The nodes also move when they make room for the first client.
+  if (to.clients.w > 0) groups.emplace_back();
   if (groups != groups_) {
     // The first frame has no earlier positions to animate from.
     share_ = jumps || shown_.empty() ? 1 : 0;

@@ -21,7 +21,7 @@ void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
     draw_term_disc(pen, x, y, r, fact.term, 1.6f);
     draw_crown(pen, x, y + r * 0.5f, r * 1.15f, pen.t.on_term(fact.term));
   } else if (fact.core.role == raft::Role::kFollower) {
-    pen.list.circle(x, y, r * 0.7f, pen.stroked(pen.t.term(fact.term), 2));
+    pen.list.circle(x, y, r * 0.7f, pen.stroked(pen.t.term_line(fact.term), 2));
   } else {
     draw_icon(pen, Icon::kTick, x, y, pen.t.ink, r / 8);  // a candidate: its timer has fired
   }

@@ -46,7 +46,7 @@ Style replaced_style(const MessageGlyph& glyph, Color color) {
 // Looks like the block that stands for the same entries in the logs.
 void draw_flying_snapshot(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   const float r = glyph.r, w = snapshot_width(pen.list.measure(), glyph);
-  const Color color = pen.t.term(glyph.term);
+  const Color color = pen.t.term_line(glyph.term);
   const Box box{x - w / 2, y - r, w, 2 * r};
   pen.list.rect(box, 0.3F * r,
                 pen.stroked(color, 2).with_fill(color.faded(0.1F).over(pen.t.canvas)));
@@ -55,6 +55,18 @@ void draw_flying_snapshot(const Pen& pen, float x, float y, const MessageGlyph& 
                   {.stroke = color, .width = 0.22F * r});
   const Style style = replaced_style(glyph, pen.t.ink);
   pen.list.text(box.x + 1.9F * r, y + 0.36F * style.size, replaced_entries(glyph), style);
+}
+
+void draw_crown_edge(const Pen& pen, float x, float y, float w, const Paint& paint) {
+  const float h = w * 0.62f;
+  pen.list.path({{x - w / 2, y},
+                 {x - w / 2, y - h},
+                 {x - w * 0.22f, y - h * 0.45f},
+                 {x, y - h * 1.12f},
+                 {x + w * 0.22f, y - h * 0.45f},
+                 {x + w / 2, y - h},
+                 {x + w / 2, y}},
+                true, paint);
 }
 
 }  // namespace
@@ -69,13 +81,14 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   const Theme& t = pen.t;
   const float r = glyph.r;
   const bool client = glyph.type == "request" || glyph.type == "reply";
-  const Color color = client ? t.ink : t.term(glyph.term);
+  const Color color = client ? t.ink : t.term_line(glyph.term);
   const Color on = client ? t.canvas : t.on_term(glyph.term);
   const bool solid = glyph.answer == Answer::kRequest && !glyph.lost;
   if (glyph.selected) list.circle(x, y, r + 9, pen.stroked(t.accent, 2.4f));
 
   const float ring = std::max(2.2f, r * 0.2f);
-  Paint body = solid ? pen.filled(color) : pen.stroked(color, ring).with_fill(t.canvas);
+  const Color fill = client ? t.ink : t.term(glyph.term);
+  Paint body = solid ? pen.filled(fill) : pen.stroked(color, ring).with_fill(t.canvas);
   if (glyph.lost) {
     body.dash_on = 4;
     body.dash_off = 3;
@@ -164,20 +177,13 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
 }
 
 void draw_hollow_crown(const Pen& pen, float x, float y, float w, Color color) {
-  const float h = w * 0.62f;
-  pen.list.path({{x - w / 2, y},
-                 {x - w / 2, y - h},
-                 {x - w * 0.22f, y - h * 0.45f},
-                 {x, y - h * 1.12f},
-                 {x + w * 0.22f, y - h * 0.45f},
-                 {x + w / 2, y - h},
-                 {x + w / 2, y}},
-                true, pen.stroked(color, 1.6f));
+  draw_crown_edge(pen, x, y, w, pen.stroked(color, 1.6f));
 }
 
 void draw_crown(const Pen& pen, float x, float y, float w, Color color) {
   const float h = w * 0.62f;
-  const Paint fill{.fill = color};
+  const bool golden = color == pen.t.ink && pen.t.crown.visible();
+  const Paint fill{.fill = golden ? pen.t.crown : color};
   // Filled paths must be convex, so draw the three teeth and the base separately.
   pen.list.path(
       {{x - w / 2, y}, {x - w / 2, y - h}, {x - w * 0.22f, y - h * 0.45f}, {x - w * 0.22f, y}},
@@ -191,6 +197,7 @@ void draw_crown(const Pen& pen, float x, float y, float w, Color color) {
   pen.list.path(
       {{x + w * 0.22f, y}, {x + w * 0.22f, y - h * 0.45f}, {x + w / 2, y - h}, {x + w / 2, y}},
       true, fill);
+  if (golden) return draw_crown_edge(pen, x, y, w, pen.stroked(pen.t.crown_edge, 1.1F));
   pen.list.rect({x - w / 2, y + w * 0.08f, w, w * 0.13f}, 0, fill);
 }
 

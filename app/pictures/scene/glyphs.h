@@ -57,6 +57,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph);
 // The width of a snapshot that is drawn as the entries it replaces. 0 for any other sign.
 float snapshot_width(const TextMeasure& measure, const MessageGlyph& glyph);
 
+// In the light themes, a crown in the colour of ink is golden, as in the class picture.
 void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: bottom
 // The crown of a leader that has no majority.
 void draw_hollow_crown(const Pen& pen, float x, float y, float width, Color color);

@@ -9,16 +9,7 @@
 namespace scene {
 namespace {
 
-// Multiples of a node's radius: how far its rings reach, and how far a crown reaches upwards.
-constexpr float kRings = 1.36f, kCrown = 2.08f;
 constexpr float kEdge = 5, kIslandCaption = 42;
-
-void set_radius(RingLayout& g, float r) {
-  g.r = r;
-  g.rim = 0.42f * r;
-  g.message_r = std::clamp(0.36f * r, 9.0f, 16.0f);
-  g.lane_offset = std::max(4.5f, 0.16f * r);
-}
 
 float least_distance(const RingLayout& g) {
   float least = 1e6f;
@@ -82,7 +73,7 @@ RingLayout layout_bare_ring(const sim::ClusterView& view, Box stage, bool island
       const float crown = std::max(0.0f, kCrown * g.r - g.r - 22) + 14;
       const Box land{stage.x + 4, stage.y + crown, stage.w - 8,
                      std::max(stage.h - crown, 2 * kIslandCaption)};
-      g.islands = place_islands(groups, {land, g.r + 14, true}, g.places);
+      place_bare_islands(groups, land, g);
     }
     if (least_distance(g) >= apart * g.r) break;
   }
@@ -105,6 +96,7 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
     pips.gap = pips.size;
     const float width = (3 * count - 1) * pips.size;
     const Point at = label_place(c, node.id, width);
+    c.taken.push_back({at.x - width / 2, at.y - 10, width, 20});
     draw_pips(c.pen(), at.x - width / 2, at.y, pips);
     return;
   }
@@ -116,7 +108,9 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
                        node.state == sim::NodeState::kUp && members != nullptr &&
                        (holds(members->voters, node.id) || holds(members->learners, node.id));
   const std::string role = joining ? words::tr("joining") : role_label(node);
-  const Point at = label_place(c, node.id, c.list.width(role, style));
+  const float width = c.list.width(role, style);
+  const Point at = label_place(c, node.id, width);
+  c.taken.push_back({at.x - width / 2, at.y - 10, width, 20});
   c.list.text(at.x, at.y + 5, role, style);
 }
 

@@ -4,8 +4,11 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/analysis/request_state.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
@@ -28,181 +31,211 @@ std::string change_label(const RingContext& c, NodeId id) {
   return before == after ? "" : tr(before ? ", leaves" : ", joins");
 }
 
-bool is_top(const RingContext& c, NodeId node) {
-  return node == c.view.nodes.front().id && c.view.nodes.size() > 2;
-}
-
 // True for a candidate whose votes are known. A trace does not report them.
 bool shows_votes(const sim::NodeView& node) {
   const bool asks = node.role == RoleName::kCandidate || node.role == RoleName::kPreCandidate;
   return asks && node.state == NodeState::kUp && !node.unknown.disk;
 }
 
-void draw_indexes(const RingContext& c, const sim::NodeView& node, Point at, const char* gap,
-                  Anchor anchor) {
-  const Style word{.size = 13, .color = c.t.ink3},
-      figure{.size = 13, .color = c.t.ink, .face = Face::kMono};
-  c.list.runs(at.x, at.y,
-              {{tr("commit") + " ", word},
-               {figure_text(node.commit.value, node.unknown.commit), figure},
-               {gap + tr("applied") + " ", word},
-               {figure_text(node.applied.value, node.unknown.applied), figure}},
-              anchor);
+// The second line of a card, and a shorter wording for a tight place.
+struct RoleNote {
+  std::string full{}, brief{};
+};
+
+RoleNote down_note(const RingContext& c, const sim::NodeView& node) {
+  if (node.unknown.term.is_covered() || node.unknown.last.is_covered()) return {tr("disk keeps ?")};
+  if (holds(c.input.led, node.id)) return {tr("led term {1}", node.term.value)};
+  if (node.unknown.disk) return {};
+  const std::uint64_t held = node.last >= node.first ? node.last.value - node.first.value + 1 : 0;
+  return {tr(held == 1 ? "disk keeps term {1}, {2} entry" : "disk keeps term {1}, {2} entries",
+             node.term.value, held),
+          tr(held == 1 ? "keeps {1} entry" : "keeps {1} entries", held)};
 }
 
-// Shows the last line that the user's program printed, if it did so in the current event.
-void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x, float y) {
-  const bool now = !node.printed.empty() && node.printed_event == c.view.position.events;
-  if (!now || !has_room_down_to(c, node.id, y + 4)) return;
-  const bool left = on_left(c, node.id);
-  const float room = (left ? x - c.input.stage.x : c.input.stage.right() - x) - 20;
-  const Style style{.size = c.input.small ? 13.0f : 14.0f, .color = c.t.ink, .face = Face::kMono};
-  const std::string line =
-      shortened(c.list.measure(), words::printed_lines(node.printed).back(), room, style);
-  const float from = left ? x - c.list.width(line, style) : x + 8;
-  c.list.rect({from - 8, y - 12, 2.5f, 16}, 1, {.fill = c.t.ink3});
-  c.list.text(from, y, line, style);
+bool covers_a_vote(const sim::ClusterView& view) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(),
+                     [](const sim::NodeView& one) { return one.unknown.vote.is_covered(); });
 }
 
-// Describes what is still on a crashed node's disk, in the longest wording that fits.
-std::string down_note(const RingContext& c, const sim::NodeView& node, float room) {
-  if (node.unknown.term.is_covered() || node.unknown.last.is_covered()) return tr("disk keeps ?");
-  const std::uint64_t held =
-      node.last.value >= node.first.value ? node.last.value - node.first.value + 1 : 0;
-  const Style style{.size = 13, .color = c.t.ink3};
-  const std::string longest =
-      tr(held == 1 ? "disk keeps term {1}, {2} entry" : "disk keeps term {1}, {2} entries",
-         node.term.value, held);
-  if (c.list.width(longest, style) <= room) return longest;
-  const std::string shorter =
-      tr(held == 1 ? "keeps term {1}, {2} entry" : "keeps term {1}, {2} entries", node.term.value,
-         held);
-  if (c.list.width(shorter, style) <= room) return shorter;
-  return tr(held == 1 ? "keeps {1} entry" : "keeps {1} entries", held);
+RoleNote candidate_note(const RingContext& c, const sim::NodeView& node) {
+  const VotePips pips = vote_pips(node);
+  if (pips.granted == 0 || pips.granted >= pips.quorum || !node.config.outgoing.empty() ||
+      covers_a_vote(c.view))
+    return {};
+  const bool one = pips.granted == 1;
+  if (node.role == RoleName::kPreCandidate)
+    return {tr(one ? "{1} pre-vote, needs {2}" : "{1} pre-votes, needs {2}", pips.granted,
+               pips.quorum)};
+  return {tr(one ? "{1} vote, needs {2}" : "{1} votes, needs {2}", pips.granted, pips.quorum)};
 }
 
-void draw_inner_card(const RingContext& c, const sim::NodeView& node) {
-  const Point p = c.layout.places.at(node.id);
-  const bool top = p.y < c.layout.centre.y;
-  const float crown = !top && node.role == RoleName::kLeader ? 24 : 0;
-  const float y = top                ? p.y + c.layout.r + 24
-                  : c.layout.figures ? p.y - c.layout.r - 30 - crown
-                                     : p.y - c.layout.r - 13 - crown;
-  const Style title{.size = 13, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle};
-  const std::string role = role_label(node) + change_label(c, node.id);
-  const float w = c.list.width(role, title);
-  c.list.rect({p.x - w / 2 - 3, y - 13, w + 6, 17}, 4, {.fill = c.t.canvas.faded(0.86f)});
-  c.list.text(p.x, y, role, title);
-  if (node.state == NodeState::kDown || node.state == NodeState::kHalted) return;
-  if (!c.layout.figures) return;  // in a narrow ring, the indexes would cover a neighbour
-  draw_indexes(c, node, {p.x, y + 17}, " ", Anchor::kMiddle);
-}
-
-bool has_inbox(const RingContext& c, NodeId node) {
-  return std::any_of(c.view.messages.begin(), c.view.messages.end(), [node](const auto& message) {
-    return message.to.client == 0 && message.to.node == node;
-  });
-}
-
-// Draws the role and the newest log entries below the node.
-void draw_card_below(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
-                     std::uint64_t first) {
-  const RingLayout& g = c.layout;
-  const Point p = g.places.at(node.id);
-  const float y = p.y + g.r + g.rim + 4;
-  c.list.text(p.x, y, role_label(node) + change_label(c, node.id),
-              {.size = 13, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle});
-  if (c.input.inbox && has_inbox(c, node.id)) return;
-  const float w = static_cast<float>(g.cells) * (g.cell_w + 2) - 2;
-  draw_strip(c.pen(), p.x - w / 2, y + 7, node, leader, first, g.cells, g.cell_w, g.cell_h);
-}
-
-// On an island, only roles other than leader and follower get a label.
-void draw_island_card(const RingContext& c, const sim::NodeView& node) {
-  if (node.state == NodeState::kUp &&
-      (node.role == RoleName::kFollower || node.role == RoleName::kLeader))
-    return;
-  const Point p = c.layout.places.at(node.id);
-  c.list.text(p.x, p.y + c.layout.r + c.layout.rim + 8, role_label(node),
-              {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
-}
-
-// Draws the role, and one line that explains it.
-void draw_simple_card(const RingContext& c, const sim::NodeView& node) {
-  const Point p = c.layout.places.at(node.id);
-  const RingLayout& g = c.layout;
-  const bool left = on_left(c, node.id);
-  // Leave room for the rings of a selected leader.
-  const float beside = g.r + std::max(g.card_gap - 8, 24.0f);
-  const float x = left ? p.x - beside : p.x + beside;
-  const float y = card_baseline(c, node.id);
-  const float room = left ? x - c.input.stage.x - 8 : c.input.stage.right() - x - 8;
-  const Anchor anchor = left ? Anchor::kEnd : Anchor::kStart;
-  std::string title = role_label(node) + change_label(c, node.id), second;
-  const bool leads = node.role == RoleName::kLeader && analysis::is_known_to_run(node);
-  if (leads) {
-    const bool termless = node.unknown.term && !node.unknown.term.is_covered();
-    title = termless ? tr("leader, term unknown") : tr("leader of term {1}", node.term.value);
-    title += change_label(c, node.id);
-    const raft::ConfState* members = c.view.members();
-    const bool told = members != nullptr && !members->voters.empty();
-    const std::size_t of = told ? members->voters.size() : c.view.nodes.size();
-    const std::uint64_t votes = node.votes_arrived;
-    // Show the vote count only if it is a majority, because a trace may omit votes. Also hide it
-    // after a change of members, or once a node has moved on to a later term.
-    const bool covered =
-        std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
-                    [](const sim::NodeView& one) { return one.unknown.vote.is_covered(); });
-    const bool as_then =
-        !covered && (!told || of == c.view.config.nodes) && c.view.term == node.term;
-    if (votes >= analysis::majority_of(of) && as_then)
-      second = tr("{1} of {2} voted for it", votes, of);
-  } else if (node.trap) {
-    second = tr("will crash at its moment");
-  } else if (node.state == NodeState::kDown && !node.unknown.disk) {
-    second = down_note(c, node, room);
-  } else if (node.state == NodeState::kHalted) {
-    second = words::trouble(node).text();
+// A new leader shows its votes, and later how many followers answer it.
+RoleNote leader_note(const RingContext& c, const sim::NodeView& node) {
+  const bool is_new = c.view.position.at < node.role_since + sim::ticks(4) || c.input.all_held;
+  if (const auto count = is_new ? std::nullopt : analysis::answering_followers(c.view, node)) {
+    if (*count == 0) return {tr("no follower answers"), tr("none answers")};
+    return {tr(*count == 1 ? "{1} follower answers" : "{1} followers answer", *count),
+            tr(*count == 1 ? "{1} answers it" : "{1} answer it", *count)};
   }
-  if (node.state == NodeState::kUp && node.disk_full) second = tr("its disk is full");
-  c.list.text(
-      x, y, title,
-      {.size = c.input.small ? 14.0f : 16.0f, .color = c.t.ink, .weight = 600, .anchor = anchor});
-  if (shows_votes(node)) {
-    VotePips pips = vote_pips(node);
-    pips.gap = 9;
-    const float w = 18 * static_cast<float>(c.view.nodes.size());
-    draw_pips(c.pen(), left ? x - w : x, y + 18, pips);
-    return draw_just_printed(c, node, x, y + 42);
-  }
-  draw_just_printed(c, node, x, y + (second.empty() ? 20.0f : 40.0f));
-  if (second.empty() || (is_top(c, node.id) && !has_room_down_to(c, node.id, y + 23))) return;
-  const Style style{.size = c.input.small ? 13.0f : 14.0f,
-                    .color = node.state == NodeState::kHalted ? c.t.danger : c.t.ink2,
-                    .anchor = anchor};
-  c.list.text_within(x, y + 20, second, room, style);
+  const raft::ConfState* members = c.view.members();
+  const bool told = members != nullptr && !members->voters.empty();
+  const std::size_t of = told ? members->voters.size() : c.view.nodes.size();
+  // Show the vote count only if it is a majority, because a trace may omit votes. Also hide it
+  // after a change of members, or once a node has moved on to a later term.
+  const bool as_then =
+      !covers_a_vote(c.view) && (!told || of == c.view.config.nodes) && c.view.term == node.term;
+  if (node.votes_arrived < analysis::majority_of(of) || !as_then) return {};
+  return {tr("{1} of {2} voted for it", node.votes_arrived, of)};
 }
+
+// `awaited` is the entry of the request whose client has the line.
+RoleNote role_note(const RingContext& c, const sim::NodeView& node,
+                   const std::optional<analysis::EntryId>& awaited) {
+  if (node.state == NodeState::kDown) return down_note(c, node);
+  if (node.state == NodeState::kHalted) return {words::trouble(node).text()};
+  if (node.state == NodeState::kUp && node.disk_full) return {tr("its disk is full")};
+  if (node.trap) return {tr("is set to crash")};
+  if (shows_votes(node)) return candidate_note(c, node);
+  const auto copy = awaited ? analysis::copy_at(c.view, node, *awaited) : analysis::Copy::kNone;
+  if (copy == analysis::Copy::kStored) return {tr("has a copy")};
+  if (copy == analysis::Copy::kInMemory) return {tr("copy not stored yet"), tr("not stored")};
+  if (node.role == RoleName::kLeader && analysis::is_known_to_run(node))
+    return leader_note(c, node);
+  return {node.foretells && analysis::gets_snapshot(c.view, node) ? tr("catches up") : ""};
+}
+
+bool only_follows(const sim::NodeView& node) {
+  return node.state == NodeState::kUp && node.role == RoleName::kFollower && !node.unknown.role;
+}
+
+// A node's role, a note, and either its votes or what the user's program has just printed.
+class RoleCard {
+ public:
+  RoleCard(const RingContext& c, const sim::NodeView& node)
+      : c_(c), node_(node), p_(c.layout.places.at(node.id)) {
+    const std::string change = change_label(c, node.id);
+    const bool plain = only_follows(node) && change.empty();
+    if (!plain || !(is_crowded(c.view) || c.input.inbox)) title_ = role_label(node) + change;
+    const float size = c.layout.r > 42 ? 16 : 14;
+    title_style_ = {.size = size, .color = plain ? c.t.ink2 : c.t.ink, .weight = plain ? 400 : 600};
+    note_style_ = {.size = size / 2 + 6,
+                   .color = node.state == NodeState::kHalted ? c.t.danger : c.t.ink3};
+    if (!node.printed.empty() && node.printed_event == c.view.position.events)
+      printed_ = words::printed_lines(node.printed).back();
+    for (const Island& island : c.layout.islands) {
+      if (holds(island.nodes, node.id)) land_ = &island.land;
+    }
+  }
+
+  // Leaves out more and more until the card has a place.
+  void draw(const RoleNote& note) {
+    const bool votes = shows_votes(node_);
+    if (title_.empty() && note.full.empty() && printed_.empty()) return;
+    // A shorter wording is better than another side.
+    only_outer_ = true;
+    if (!note.brief.empty() && (put(note.full, votes, 300) || put(note.brief, votes, 300))) return;
+    only_outer_ = false;
+    if (put(note.full, votes, 300)) return;
+    if (put(note.brief.empty() ? note.full : note.brief, votes && note.full.empty(), 140)) return;
+    if (put("", votes, 100)) return;
+    printed_.clear();
+    put("", false, 100);
+  }
+
+ private:
+  static constexpr float kLine = 18, kPip = 15;
+
+  // The outer side comes first, because no link ends there.
+  std::optional<Box> find_place(float w, float h) const {
+    const float r = c_.layout.r, beside = 1.5F * r + 6;
+    const float over = node_.role == RoleName::kLeader ? 2 * r : kRings * r + 3;
+    const Box& stage = c_.input.stage;
+    const Point centre = land_ == nullptr ? c_.layout.centre
+                                          : Point{land_->x + land_->w / 2, land_->y + land_->h / 2};
+    const float x = std::max(stage.x + 3, std::min(p_.x - w / 2, stage.right() - w - 3));
+    Box outer{p_.x + beside, p_.y - h / 2, w, h}, inner{p_.x - beside - w, outer.y, w, h};
+    Box away{x, p_.y + kRings * r + 3, w, h}, towards{x, p_.y - over - h, w, h};
+    if (p_.x < centre.x - 2) std::swap(outer, inner);
+    if (p_.y < centre.y - (land_ == nullptr ? 0 : 30)) std::swap(away, towards);
+    const bool in_column = land_ != nullptr && land_->h > land_->w;
+    Box shifted = outer;
+    shifted.y += away.y < p_.y ? -12.0F : 12.0F;
+    if (in_column) std::swap(inner, towards);
+    for (const bool ashore : {true, false}) {
+      for (const Box& box : {outer, shifted, away, towards, inner}) {
+        if (ashore && land_ != nullptr && !lies_in(box, land_->inset(2))) continue;
+        if (only_outer_ && box.x != outer.x) return std::nullopt;
+        if (is_vacant(c_, box) && !is_abroad(box)) return box;
+      }
+      if (only_outer_ || land_ == nullptr) break;
+    }
+    return std::nullopt;
+  }
+
+  // True if a reader could take the card for that of another node.
+  bool is_abroad(const Box& box) const {
+    const auto gap = [&](Point p) {
+      const float dx = p.x - std::clamp(p.x, box.x, box.right()),
+                  dy = p.y - std::clamp(p.y, box.y, box.bottom());
+      return dx * dx + dy * dy;
+    };
+    const float own = gap(p_);
+    return std::any_of(c_.layout.places.begin(), c_.layout.places.end(),
+                       [&](const auto& other) { return gap(other.second) < own; });
+  }
+
+  bool put(const std::string& note, bool votes, float widest) {
+    const Style code{.size = 13, .color = c_.t.ink, .face = Face::kMono};
+    const Run lines[] = {{title_, title_style_}, {note, note_style_}, {printed_, code}};
+    const float pips = votes ? kPip * static_cast<float>(node_.config.voters.size()) - 5 : 0;
+    float w = std::max(0.0F, pips), h = votes ? kLine : 0;
+    for (const Run& line : lines) {
+      if (line.text.empty()) continue;
+      w = std::max(w, std::min(widest, c_.list.width(line.text, line.style)));
+      h += kLine;
+    }
+    const std::optional<Box> box = find_place(w, h);
+    if (!box) return false;
+    Anchor anchor = Anchor::kMiddle;
+    float lean = 0.5F, y = box->y;
+    if (box->x > p_.x || box->right() < p_.x) {
+      lean = box->x > p_.x ? 0 : 1;
+      anchor = box->x > p_.x ? Anchor::kStart : Anchor::kEnd;
+    }
+    for (Run line : lines) {
+      if (line.text.empty()) continue;
+      line.style.anchor = anchor;
+      c_.list.text_within(box->x + lean * w, y + 14, line.text, w + 1, line.style);
+      y += kLine;
+    }
+    if (votes) {
+      VotePips dots = vote_pips(node_);
+      dots.size = dots.gap = kPip / 3;
+      draw_pips(c_.pen(), box->x + lean * (w - pips), y + 10, dots);
+    }
+    c_.texts.cards.push_back({node_.id, *box});
+    c_.taken.push_back(box->inset(-2));
+    return true;
+  }
+
+  const RingContext& c_;
+  const sim::NodeView& node_;
+  Point p_;
+  const Box* land_ = nullptr;
+  bool only_outer_ = false;
+  std::string title_, printed_;
+  Style title_style_, note_style_;
+};
 
 }  // namespace
 
-// A crowded ring has no room beside the top and bottom nodes, so their cards lie inside it.
-bool inner_card(const RingContext& c, NodeId node) {
-  return crowded(c) && std::abs(c.layout.places.at(node).x - c.layout.centre.x) < c.layout.r;
-}
-
-float card_baseline(const RingContext& c, NodeId node) {
-  const float y = c.layout.places.at(node).y;
-  if (c.input.simple) return y + (is_top(c, node) ? -c.layout.r * 0.35f : -4);
-  return y + (is_top(c, node) ? (c.input.small ? -28.0f : -36.0f) : -c.layout.cell_h);
-}
-
 void draw_yours(const RingContext& c, NodeId node) {
-  // Omit the badge if it would hide a small node, or overlap a card that lies below the node.
-  if (c.view.config.program == nullptr || c.layout.below || c.layout.r < 22) return;
+  // Omit the badge if it would hide a small node.
+  if (c.view.config.program == nullptr || c.layout.r < 22) return;
   const Point p = c.layout.places.at(node);
   const Style style{.size = 13, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle};
   const std::string word = tr("yours");
-  const float w = c.list.width(word, style) + 14, y = p.y + c.layout.r + 0.25f * c.layout.rim;
+  const float w = c.list.width(word, style) + 14, y = p.y + c.layout.r + 0.2F * c.layout.rim;
   c.list.rect({p.x - w / 2, y - 10, w, 20}, 6,
               c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
   c.list.text(p.x, y + 4.6f, word, style);
@@ -220,85 +253,20 @@ void draw_disk_fault(const RingContext& c, const sim::NodeView& node) {
                 0.3f);
 }
 
-// Draws the role, disk, newest log entries and indexes on the outer side of the node.
-void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
-               std::uint64_t first) {
-  if (c.layout.bare) return draw_bare_card(c, node);
-  if (!c.layout.islands.empty()) return draw_island_card(c, node);
-  if (inner_card(c, node.id)) return draw_inner_card(c, node);
-  if (c.layout.below) return draw_card_below(c, node, leader, first);
-  if (c.input.simple) return draw_simple_card(c, node);
-  const Point p = c.layout.places.at(node.id);
-  const RingLayout& g = c.layout;
-  DisplayList& list = c.list;
-  const float w = g.card_width();
-  const bool left = on_left(c, node.id);
-  const float x0 = left ? p.x - g.r - g.card_gap - w : p.x + g.r + g.card_gap;
-  const float y = card_baseline(c, node.id);
-  const std::string label = role_label(node) + change_label(c, node.id);
-  const Style title{.size = 14, .color = c.t.ink, .weight = 600};
-  const float title_end = list.text(x0, y, label, title);
-
-  const Style disk{.size = 14, .color = c.t.ink2, .face = Face::kMono, .anchor = Anchor::kEnd};
-  const std::string durable = figure_text(node.durable.value, node.unknown.durable);
-  const float disk_x = x0 + w - list.width(durable, disk);
-  if (node.unknown.disk) {
-    if (!node.unknown.durable && title_end < disk_x - 50)
-      list.text(x0 + w, y, tr("durable") + " " + durable,
-                {.size = 13, .color = c.t.ink3, .anchor = Anchor::kEnd});
-  } else if (title_end < disk_x - 34) {
-    list.text(x0 + w, y, durable, disk);
-    const float level = std::min(0.9f, 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f);
-    draw_cylinder(c.pen(), disk_x - 19, y - 13, 13, 16, disk_look(node), level);
-    if (node.pending_epochs > 0)
-      list.arc(disk_x - 31, y - 5, 5, 20, 280, c.pen().rounded(c.t.ink, 2.2f));
-  }
-  // If the node has an inbox, it replaces the log entries and the indexes.
-  if (c.input.inbox && has_inbox(c, node.id)) return;
-  draw_strip(c.pen(), x0, y + 10, node, leader, first, g.cells, g.cell_w, g.cell_h);
-  const float base = y + g.cell_h + 28;
-  if (node.state == NodeState::kDown && node.unknown.disk) return;
-  if (node.state == NodeState::kDown) {
-    // The note may be longer than the card. It extends outwards, where there is room.
-    const float room = left ? x0 + w - c.input.stage.x - 8 : c.input.stage.right() - x0 - 8;
-    const std::string note = down_note(c, node, room);
-    const Style word{.size = 13, .color = c.t.ink3};
-    list.text(std::min(x0, left ? x0 + w - list.width(note, word) : x0), base, note, word);
-    return;
-  }
-  if (node.state == NodeState::kHalted) {
-    list.text_within(x0, base, words::trouble(node).text(), w + 60,
-                     {.size = 13, .color = c.t.danger});
-    return;
-  }
-  if (shows_votes(node) && c.input.small) {
-    VotePips pips = vote_pips(node);
-    pips.gap = 7;
-    draw_pips(c.pen(), x0, base - 5, pips);
-    return;
-  }
-  if (!g.figures) return;
-  draw_indexes(c, node, {x0, base}, c.input.small ? " " : "   ", Anchor::kStart);
-  if (!shows_votes(node)) return;
-  VotePips pips = vote_pips(node);
-  pips.size = 7;
-  pips.gap = 9;
-  const bool one = pips.granted == 1;
-  const std::string words =
-      pips.quorum == 0 ? ""
-      : node.role == RoleName::kPreCandidate
-          ? tr(one ? "{1} pre-vote of {2}" : "{1} pre-votes of {2}", pips.granted, pips.quorum)
-          : tr(one ? "{1} vote of {2}" : "{1} votes of {2}", pips.granted, pips.quorum);
-  if (is_top(c, node.id)) {
-    const float px = p.x - g.r - g.card_gap - 116;
-    list.text(px, y, words, {.size = 13, .color = c.t.ink2});
-    draw_pips(c.pen(), px, y + 20, pips);
-  } else {
-    const float end = draw_pips(c.pen(), x0, base + 22, pips) + 12;
-    const Style style{.size = 13, .color = c.t.ink2};
-    // On the left side, omit the text if it would run into the node.
-    if (!left || end + list.width(words, style) < p.x - g.r - 8)
-      list.text(end, base + 26, words, style);
+void draw_cards(const RingContext& c) {
+  const sim::RequestView* request = followed_request(c);
+  const auto awaited =
+      request == nullptr ? std::nullopt : analysis::awaited_entry(c.view, *request);
+  // Followers have least to say, so they take the room that is left.
+  for (const bool followers : {false, true}) {
+    for (const sim::NodeView& node : c.view.nodes) {
+      if (only_follows(node) != followers) continue;
+      if (c.layout.bare) {
+        draw_bare_card(c, node);
+      } else {
+        RoleCard(c, node).draw(role_note(c, node, awaited));
+      }
+    }
   }
 }
 

@@ -1,13 +1,11 @@
+// The links of the ring view: their lanes, cuts, loss rates and still heartbeats.
 #include <algorithm>
 #include <cmath>
-#include <map>
-#include <tuple>
 
 #include "app/pictures/scene/ring_parts.h"
 
-#include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -16,132 +14,180 @@ using words::tr;
 
 namespace {
 
-using sim::MessageView;
-
 bool parted(const sim::ClusterView& view, NodeId a, NodeId b) {
   return std::any_of(view.partition.begin(), view.partition.end(),
                      [&](const auto& group) { return holds(group, a) != holds(group, b); });
 }
 
 bool has_held(const sim::ClusterView& view, const sim::LinkView& link) {
-  return std::any_of(view.messages.begin(), view.messages.end(), [&](const MessageView& message) {
-    return !message.due && message.from == link.from && message.to == link.to;
-  });
+  return std::any_of(view.messages.begin(), view.messages.end(),
+                     [&](const sim::MessageView& message) {
+                       return !message.due && message.from == link.from && message.to == link.to;
+                     });
 }
 
-// Places labels, and omits those that would overlap a node or another label.
-class LabelPlaces {
- public:
-  explicit LabelPlaces(const RingContext& c) : c_(c) {
-    for (const auto& [node, p] : c.layout.places) {
-      const float r = c.layout.r + 10;
-      taken_.push_back({p.x - r, p.y - r, 2 * r, 2 * r});
-      const sim::NodeView* view = c.view.node(node);
-      if (view != nullptr && view->role == sim::RoleName::kLeader)  // reserve its crown
-        taken_.push_back({p.x - 0.6f * c.layout.r, p.y - 2 * c.layout.r, 1.2f * c.layout.r, r});
-      const auto inside = view == nullptr ? std::nullopt : inner_words(c, *view);
-      if (inside) {
-        taken_.push_back(*inside);
-        continue;
-      }
-      // Reserve the card on the node's outer side.
-      const float w = c.layout.card_width() + c.layout.card_gap;
-      taken_.push_back(
-          {on_left(c, node) ? p.x - c.layout.r - w : p.x + c.layout.r, p.y - 36, w, 84});
-    }
-    nodes_ = taken_.size();
-  }
-
-  void keep_clear(const Box& box) { taken_.push_back(box); }
-
-  // Shows the loss rate in the middle of a link, if there is room.
-  void add_share(Point at, const std::string& words) {
-    const Style style{
-        .size = 13, .color = c_.t.ink2, .face = Face::kMono, .anchor = Anchor::kMiddle};
-    const float w = c_.list.width(words, style) + 10;
-    const Box box{at.x - w / 2, at.y - 9, w, 18};
-    if (!free(box)) return;
-    c_.list.rect(box, 4, {.fill = c_.t.canvas});
-    c_.list.text(at.x, at.y + 4.5f, words, style);
-    taken_.push_back(box);
-  }
-
-  void add(Point at, float clear, const std::string& words, Color color, bool force) {
-    const Style style{.size = 13, .color = color};
-    const float w = c_.list.width(words, style);
-    const Box right{at.x + clear, at.y - 8, w, 17}, left{at.x - clear - w, at.y - 8, w, 17};
-    const Box above{at.x - w / 2, at.y - clear - 17, w, 17},
-        below{at.x - w / 2, at.y + clear, w, 17};
-    for (const Box& box : {right, left, above, below}) {
-      if (box.x < c_.input.stage.x + 4 || box.right() > c_.input.stage.right() - 4) continue;
-      if (free(box)) return put(box, words, style);
-    }
-    if (!force) return;
-    // A selected message always gets its label. The label may cover another message, but should
-    // avoid nodes and other labels.
-    taken_.resize(nodes_);
-    taken_.insert(taken_.end(), labels_.begin(), labels_.end());
-    for (const Box& box : {left, below, above}) {
-      if (free(box)) return put(box, words, style);
-    }
-    put(right, words, style);
-  }
-
- private:
-  bool free(const Box& box) const { return !overlaps_any(box, taken_); }
-  void put(const Box& box, const std::string& words, const Style& style) {
-    c_.list.rect({box.x - 3, box.y, box.w + 6, box.h}, 4, {.fill = c_.t.canvas.faded(0.86f)});
-    c_.list.text(box.x, box.y + 13, words, style);
-    // Reserve the label's background, and a gap to the next label.
-    labels_.push_back({box.x - 5, box.y - 2, box.w + 10, box.h + 4});
-    taken_.push_back(labels_.back());
-  }
-
-  const RingContext& c_;
-  std::vector<Box> taken_, labels_;
-  std::size_t nodes_ = 0;  // the number of boxes in taken_ that belong to nodes and cards
-};
-
-// Draws a fading trail behind the message, and a dotted line for the rest of its way.
-void draw_trail(const RingContext& c, const Lane& way, float share, Color color) {
-  constexpr int kPieces = 4;
-  constexpr float kLength = 0.22f;
-  for (int k = 0; k < kPieces; ++k) {
-    const float a = std::max(0.0f, share - kLength * static_cast<float>(k + 1) / kPieces);
-    const float b = std::max(0.0f, share - kLength * static_cast<float>(k) / kPieces);
-    if (b > a)
-      c.list.line(way.at(a), way.at(b),
-                  c.pen().stroked(color.faded(0.75f - 0.18f * static_cast<float>(k)), 3));
-  }
-  c.list.line(way.at(0), way.at(std::max(0.0f, share - kLength)),
-              {.stroke = color.faded(0.35f), .width = 1.4f});
-  c.list.line(way.at(share), way.at(1),
-              {.stroke = color.faded(0.35f), .width = 1.4f, .dash_on = 2, .dash_off = 5});
+Lane lane_between(const RingContext& c, NodeId from, NodeId to, float offset) {
+  return lane(c.layout.places.at(from), c.layout.places.at(to), c.layout.r + c.layout.rim, offset);
 }
 
-constexpr float kLostShare = 0.5f, kCutShare = 0.47f;
+// True if water or a wall already shows that the link is cut.
+bool are_shown_apart(const RingContext& c, NodeId a, NodeId b) {
+  const auto& islands = c.layout.islands;
+  if (islands.empty()) return c.layout.bare && parted(c.view, a, b);
+  return std::any_of(islands.begin(), islands.end(),
+                     [&](const Island& one) { return holds(one.nodes, a) != holds(one.nodes, b); });
+}
+
+bool is_lossy(const sim::LinkView* link) {
+  return link != nullptr && link->quality.loss.numerator > 0;
+}
+bool is_severed(const sim::LinkView* link) { return link != nullptr && link->cut; }
+
+// One direction of a link that is cut in at least one of them.
+void draw_direction(const RingContext& c, const Lane& way, bool cut) {
+  constexpr float kMark = 0.42F;
+  draw_arrowhead(c, way, cut ? c.t.danger : c.t.control);
+  if (!cut) return c.list.line(way.from, way.to, c.pen().stroked(c.t.control, 1.4F));
+  const Point p = way.at(kMark);
+  const float heading = way.heading(), scale = std::min(0.9F, c.layout.r / 40);
+  c.list.line(way.from, polar(p.x, p.y, -9 * scale, heading), c.pen().stroked(c.t.danger, 1.6F));
+  c.list.line(polar(p.x, p.y, 10 * scale, heading), way.to, c.pen().dashed(c.t.danger, 1.6F, 2, 5));
+  draw_cut_mark(c.pen(), p.x, p.y, heading, scale);
+  c.taken.push_back(Box{p.x, p.y, 0, 0}.inset(-9 * scale));
+}
+
+void draw_link(const RingContext& c, NodeId a, NodeId b, bool all_wait) {
+  const sim::LinkView* there = analysis::link_of(c.view, {a}, {b});
+  const sim::LinkView* back = analysis::link_of(c.view, {b}, {a});
+  const bool apart = are_shown_apart(c, a, b), cut = is_severed(there) || is_severed(back);
+  const Lane mesh = lane_between(c, a, b, 0);
+  const Color color = c.t.mesh.faded(0.75F);
+  if (apart && c.layout.islands.empty()) {
+    c.list.line(mesh.at(0), mesh.at(0.3F), {.stroke = color});
+    c.list.line(mesh.at(0.7F), mesh.at(1), {.stroke = color});
+  } else if (!cut && (is_lossy(there) || is_lossy(back))) {
+    c.list.line(mesh.from, mesh.to, {.stroke = color, .width = 1.4F, .dash_on = 9, .dash_off = 5});
+  } else if (!cut && !is_crowded(c.view)) {
+    c.list.line(mesh.from, mesh.to, {.stroke = color});
+  }
+  for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+    const sim::LinkView* link = from == a ? there : back;
+    const Lane way = lane_between(c, from, to, c.layout.lane_offset);
+    const Target target{.kind = Target::Kind::kLink, .from = from, .to = to};
+    c.hits.push_back({target, true, way.from, way.to, std::min(5.6F, c.layout.lane_offset)});
+    if (cut && !apart) draw_direction(c, way, is_severed(link));
+    if (c.input.hovered == target || c.input.selected == target)
+      c.list.line(way.from, way.to, c.pen().stroked(c.t.accent.faded(0.7F), 1.5F));
+    if (link != nullptr && link->held && !all_wait && !(c.layout.bare && has_held(c.view, *link))) {
+      const Point p = way.at(0.72F);
+      draw_icon(c.pen(), Icon::kPause, p.x, p.y, c.t.ink2, 0.7F);
+    }
+  }
+}
+
+// The lanes on which this node's heartbeats stand still.
+std::vector<Lane> heartbeat_lanes(const RingContext& c, const sim::NodeView& leader) {
+  std::vector<Lane> lanes;
+  if (!has_still_heartbeats(c, leader.id)) return lanes;
+  for (const sim::NodeView& node : c.view.nodes) {
+    if (!analysis::gets_heartbeats(c.view, leader, node)) continue;
+    const bool shares = analysis::has_cut(c.view, leader.id, node.id);
+    lanes.push_back(lane_between(c, leader.id, node.id, shares ? c.layout.lane_offset : 0));
+  }
+  return lanes;
+}
+
+void write_at_lane(const RingContext& c, const Lane& way, const std::string& words,
+                   const Style& style, bool beside) {
+  // Lost messages break apart in the middle of their lane, so words on the lane avoid that.
+  const auto box =
+      take_place_at(c, way, beside ? 0.5F : 0.26F, {c.list.width(words, style) + 8, 18}, beside);
+  if (!box) return;
+  c.list.rect(*box, 4, {.fill = c.t.floor.over(c.t.canvas).faded(beside ? 0.7F : 1)});
+  c.list.text(box->x + 4, box->y + 13.5F, words, style);
+}
+
+// More than a few labels would hide the arrows.
+void name_cuts(const RingContext& c) {
+  std::vector<std::pair<NodeId, NodeId>> cuts;
+  for (const sim::LinkView& link : c.view.links) {
+    const NodeId a = link.from.node, b = link.to.node;
+    if (link.cut && c.layout.places.contains(a) && c.layout.places.contains(b) &&
+        !are_shown_apart(c, a, b) && (a < b || !analysis::are_apart(c.view, a, b)))
+      cuts.emplace_back(a, b);
+  }
+  if (cuts.size() > 3) return;
+  for (const auto& [a, b] : cuts) {
+    const bool both = analysis::are_apart(c.view, a, b);
+    write_at_lane(c, lane_between(c, a, b, 0),
+                  tr(both ? "{1}–{2} is cut" : "{1} → {2} is cut", node_label(a), node_label(b)),
+                  {.size = 13, .color = c.t.danger, .weight = 600}, true);
+  }
+}
+
+void name_loss_rates(const RingContext& c) {
+  for (const sim::LinkView& link : c.view.links) {
+    const NodeId a = link.from.node, b = link.to.node;
+    if (!is_lossy(&link) || link.cut || !c.layout.places.contains(a) ||
+        !c.layout.places.contains(b))
+      continue;
+    if (b < a && is_lossy(analysis::link_of(c.view, {b}, {a}))) continue;
+    const sim::Ratio loss = link.quality.loss;
+    write_at_lane(c, lane_between(c, a, b, 0),
+                  std::to_string(loss.numerator) + "/" + std::to_string(loss.denominator),
+                  {.size = 13, .color = c.t.ink2, .face = Face::kMono}, false);
+  }
+}
 
 }  // namespace
 
 std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
                            const sim::Endpoint& to) {
-  const auto place = [&](const sim::Endpoint& end, NodeId other) -> std::optional<Point> {
-    if (end.client != 0) {
-      if (c.layout.places.count(other) == 0) return std::nullopt;
-      return client_place(c, other);
+  const bool from_node = c.layout.places.contains(from.node),
+             to_node = c.layout.places.contains(to.node);
+  if (from.client != 0 && to_node) return client_way(c, from.client, to.node);
+  if (to.client != 0 && from_node) {
+    const Lane there = client_way(c, to.client, from.node);
+    return Lane{there.to, there.from, there.bow};
+  }
+  if (!from_node || !to_node || from == to) return std::nullopt;
+  return lane_between(c, from.node, to.node, c.layout.lane_offset);
+}
+
+void draw_lane(const RingContext& c, const Lane& way, float from, float to, const Paint& paint) {
+  if (way.bow == Point{}) return c.list.line(way.at(from), way.at(to), paint);
+  const int pieces = 1 + static_cast<int>(24 * (to - from));
+  std::vector<Point> points;
+  for (int i = 0; i <= pieces; ++i)
+    points.push_back(
+        way.at(from + (to - from) * static_cast<float>(i) / static_cast<float>(pieces)));
+  c.list.path(points, false, paint);
+}
+
+void draw_arrowhead(const RingContext& c, const Lane& way, Color color) {
+  const float heading = Lane{way.at(0.97F), way.to}.heading();
+  const Point tip = polar(way.to.x, way.to.y, 2, heading);
+  c.list.path({tip, polar(tip.x, tip.y, 11, heading + 158), polar(tip.x, tip.y, 11, heading - 158)},
+              true, {.fill = color});
+}
+
+std::optional<Box> take_place_at(const RingContext& c, const Lane& way, float share, Point size,
+                                 bool beside) {
+  const Point across = polar(0, 0, 1, way.heading() + 90);
+  const float off =
+      beside ? (std::abs(across.x) * size.x + std::abs(across.y) * size.y) / 2 + 12 : 0;
+  for (const int step : {0, -1, 1, -2, 2, -3, 3, -4, 4, -6, 6}) {
+    const float along = share + 0.08F * static_cast<float>(step);
+    if (along < 0.05F || along > 0.95F) continue;
+    const Point p = way.at(along);
+    for (const float side : {off, -off}) {
+      const Box box{p.x + side * across.x - size.x / 2, p.y + side * across.y - size.y / 2, size.x,
+                    size.y};
+      if (is_vacant(c, box)) return c.taken.emplace_back(box);
+      if (!beside) break;
     }
-    const auto found = c.layout.places.find(end.node);
-    if (found == c.layout.places.end()) return std::nullopt;
-    return found->second;
-  };
-  const auto p = place(from, to.node), q = place(to, from.node);
-  if (!p || !q || from == to) return std::nullopt;
-  Lane way = lane(*p, *q, c.layout.r + c.layout.rim, c.layout.lane_offset);
-  // A client is only a point, so the lane extends all the way to it.
-  if (from.client != 0)
-    way = {*p, lane(*p, *q, c.layout.r + c.layout.rim + (c.input.small ? 12.0f : 22.0f), 0).to};
-  if (to.client != 0) way = {lane(*p, *q, c.layout.r + c.layout.rim + 10, 0).from, *q};
-  return way;
+  }
+  return std::nullopt;
 }
 
 float side_of(Point a, Point b, Point p) {
@@ -173,34 +219,6 @@ std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId
     std::reverse(points.begin(), points.end());
   }
   return out;
-}
-
-MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) {
-  MessageGlyph glyph{.type = message.type, .term = message.term, .duplicate = message.duplicate};
-  if (is_reply_type(message.type)) {
-    glyph.answer = message.answer_unknown ? Answer::kUnknown
-                   : message.refusal      ? Answer::kNo
-                                          : Answer::kYes;
-  }
-  if (message.type == "append" && message.message != nullptr)
-    glyph.label = std::to_string(message.message->entries.size());
-  if (const sim::NodeView* sender = view.node(message.from.node)) glyph.sender_term = sender->term;
-  return glyph;
-}
-
-MessageGlyph glyph_of(const RingContext& c, const MessageView& message) {
-  MessageGlyph glyph = glyph_of(c.view, message);
-  glyph.r = c.layout.message_r;
-  if (c.input.simple && message.snapshot != nullptr) {
-    glyph.replaces = message.snapshot->index;
-    glyph.term = message.snapshot->term;
-  }
-  if (message.type == "request" && !c.input.small)
-    glyph.label = message.text.substr(0, message.text.find('='));
-  glyph.selected = (c.input.selected.kind == Target::Kind::kMessage ||
-                    c.input.selected.kind == Target::Kind::kFact) &&
-                   c.input.selected.message == message.id;
-  return glyph;
 }
 
 void draw_regions(const RingContext& c) {
@@ -245,325 +263,44 @@ bool all_links_wait(const RingContext& c) {
   });
 }
 
+bool has_still_heartbeats(const RingContext& c, NodeId node) {
+  // An arrow stands for a stream, and rare heartbeats are none.
+  constexpr std::uint64_t kRarest = 5;
+  const sim::NodeView* leader = c.input.skipping ? c.view.node(node) : nullptr;
+  return leader != nullptr && analysis::is_known_to_run(*leader) && analysis::leads(*leader) &&
+         leader->options.heartbeat_tick <= kRarest &&
+         analysis::at_disk(c.view, *leader).flow() == analysis::Flow::kFree;
+}
+
 void draw_links(const RingContext& c) {
-  const float rim = c.layout.r + c.layout.rim;
-  std::vector<std::pair<Point, std::string>> shares;  // loss rates, with their positions
   // If all links are held, none of them gets a pause sign.
   const bool all_wait = c.input.all_held || ((c.input.inbox || c.layout.bare) && all_links_wait(c));
   for (std::size_t i = 0; i < c.view.nodes.size(); ++i) {
-    for (std::size_t j = i + 1; j < c.view.nodes.size(); ++j) {
-      const NodeId a = c.view.nodes[i].id, b = c.view.nodes[j].id;
-      const Lane mesh = lane(c.layout.places.at(a), c.layout.places.at(b), rim, 0);
-      const Color color = c.t.mesh.faded(0.75f);
-      const sim::LinkView* there = analysis::link_of(c.view, {a}, {b});
-      const bool lossy = there != nullptr && there->quality.loss.numerator > 0;
-      const auto parts_them = [&](const Island& one) {
-        return holds(one.nodes, a) != holds(one.nodes, b);
-      };
-      if (std::any_of(c.layout.islands.begin(), c.layout.islands.end(), parts_them)) {
-        // Draw no line between islands.
-      } else if (parted(c.view, a, b)) {
-        c.list.line(mesh.at(0), mesh.at(0.3f), {.stroke = color});
-        c.list.line(mesh.at(0.7f), mesh.at(1), {.stroke = color});
-      } else if (lossy) {
-        c.list.line(mesh.at(0), mesh.at(1),
-                    {.stroke = color, .width = 1.4f, .dash_on = 9, .dash_off = 5});
-        if (c.view.network_preset.empty()) {
-          shares.emplace_back(mesh.at(0.5f), std::to_string(there->quality.loss.numerator) + "/" +
-                                                 std::to_string(there->quality.loss.denominator));
-        }
-      } else {
-        c.list.line(mesh.at(0), mesh.at(1), {.stroke = color});
-      }
-      for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
-        const Lane way =
-            lane(c.layout.places.at(from), c.layout.places.at(to), rim, c.layout.lane_offset);
-        const Target target{.kind = Target::Kind::kLink, .from = from, .to = to};
-        c.hits.push_back({target, true, way.from, way.to, 5.6f});
-        const sim::LinkView* link = analysis::link_of(c.view, {from}, {to});
-        const bool marked = (c.input.hovered == target || c.input.selected == target);
-        if (marked) c.list.line(way.from, way.to, c.pen().stroked(c.t.accent.faded(0.7f), 1.5f));
-        if (link != nullptr && link->cut && !parted(c.view, from, to) && c.layout.islands.empty()) {
-          const float share = kCutShare + 0.05f;
-          c.list.line(way.at(share + 0.03f), way.to,
-                      c.pen().dashed(c.t.danger.faded(0.75f), 1.6f, 3, 7));
-          const Point p = way.at(share);
-          draw_cut_mark(c.pen(), p.x, p.y, way.heading(), c.input.small ? 0.95f : 1.15f);
-        }
-        if (link != nullptr && link->held && !all_wait &&
-            !(c.layout.bare && has_held(c.view, *link))) {
-          const Point p = way.at(0.72f);
-          draw_icon(c.pen(), Icon::kPause, p.x, p.y, c.t.ink2, 0.7f);
-        }
-      }
+    for (std::size_t j = i + 1; j < c.view.nodes.size(); ++j)
+      draw_link(c, c.view.nodes[i].id, c.view.nodes[j].id, all_wait);
+  }
+  for (const sim::NodeView& node : c.view.nodes) {
+    for (const Lane& way : heartbeat_lanes(c, node)) {
+      const Color color = c.t.term_line(node.term).faded(0.75F).over(c.t.canvas);
+      c.list.line(way.from, way.to, c.pen().stroked(color, 2));
+      draw_arrowhead(c, way, color);
     }
   }
-  LabelPlaces places(c);
-  for (const auto& [at, words] : shares) places.add_share(at, words);
 }
 
-namespace {
-
-bool is_client(const sim::Endpoint& end) { return end.client != 0; }
-
-// A lane with messages in flight.
-struct Road {
-  Lane way;
-  std::size_t messages = 0;
-  Color color;           // the colour of the last message
-  bool crowded = false;  // the messages would overlap, so they are small and have no trails
-};
-
-struct Flying {
-  const MessageView* message;
-  std::size_t road;
-  float share;
-};
-
-struct Label {
-  Point at;
-  std::string words;
-  bool lost = false, chosen = false;
-};
-
-class Traffic {
- public:
-  explicit Traffic(const RingContext& c) : c_(c) {
-    flying_.reserve(c.view.messages.size());
-    for (const MessageView& message : c.view.messages) {
-      // In the inbox view, only messages to clients are drawn in flight.
-      if (!message.due || (c.input.inbox && !is_client(message.to))) continue;
-      if (message.type == "heartbeat-reply" && !c.input.show_heartbeat_replies) continue;
-      const auto road = road_of(message);
-      if (!road) continue;
-      // A message that will be lost flies only to the middle of its lane.
-      float share = message_share(message, c.view.position.at);
-      if (c.input.jumps) share = std::floor(share * 10) / 10;
-      if (message.fate == sim::Fate::kLostOnWay) share *= kLostShare;
-      flying_.push_back({&message, *road, share});
-      if (!analysis::is_heartbeat_type(message.type))
-        newest_ = &message;  // messages are sorted by id
-    }
-    for (Road& road : roads_) {
-      const float length =
-          std::hypot(road.way.to.x - road.way.from.x, road.way.to.y - road.way.from.y);
-      road.crowded = static_cast<float>(road.messages) * 1.5f * c.layout.message_r > length;
-    }
-  }
-
-  void draw_ways() const {
-    for (const Road& road : roads_) {
-      if (road.crowded)
-        c_.list.line(road.way.from, road.way.to,
-                     {.stroke = road.color.faded(0.35f), .width = 1.4f});
-    }
-    for (const Flying& one : flying_) {
-      const Road& road = roads_[one.road];
-      if (!road.crowded) draw_trail(c_, road.way, one.share, color_of(*one.message));
-    }
-  }
-
-  // Draws the messages in flight, and adds their labels to `labels`. If a message's sign is wider
-  // than its hit region, the sign's box is added to `taken`.
-  void draw_glyphs(std::vector<Label>& labels, std::vector<Box>& taken) const {
-    for (const Flying& one : flying_) {
-      const MessageView& message = *one.message;
-      const Point p = roads_[one.road].way.at(one.share);
-      MessageGlyph glyph = glyph_of(c_, message);
-      const Target target = Target::of_message(message.id);
-      const bool over = c_.input.hovered == target, chosen = glyph.selected || over;
-      // Keep a client's messages at full size, because their text appears nowhere else.
-      const bool client = is_client(message.from) || is_client(message.to);
-      const bool crowded = roads_[one.road].crowded && !client;
-      if (crowded && !chosen) {
-        glyph.r *= 0.7f;
-        glyph.label.clear();
-        if (message.chunk > 1) glyph.replaces = {};
-      }
-      if (over && !glyph.selected)
-        c_.list.circle(p.x, p.y, glyph.r + 8, c_.pen().stroked(c_.t.accent.faded(0.6f), 1.5f));
-      draw_message(c_.pen(), p.x, p.y, glyph);
-      c_.hits.push_back({target, false, p, p, glyph.r + 6.4f});
-      // A request whose sign already shows its text needs no label beside it.
-      const bool asks = !glyph.label.empty() && is_client(message.from);
-      if (asks) {
-        // Estimate the width of the text in the monospace font.
-        const float w =
-            7.8f * static_cast<float>(std::min<std::size_t>(glyph.label.size(), 14)) + 20;
-        taken.push_back({p.x - w / 2, p.y - 12, w, 24});
-      }
-      if (const float w = snapshot_width(c_.list.measure(), glyph); w > 0)
-        taken.push_back({p.x - w / 2, p.y - glyph.r, w, 2 * glyph.r});
-      const bool newest = &message == newest_ && c_.input.labels && !c_.input.small && !asks;
-      if (chosen || newest || (message.refusal && !crowded))
-        labels.push_back({p, message_words(message), false, chosen});
-    }
-  }
-
- private:
-  Color color_of(const MessageView& message) const {
-    return is_client(message.from) || is_client(message.to) ? c_.t.ink : c_.t.term(message.term);
-  }
-
-  std::optional<std::size_t> road_of(const MessageView& message) {
-    // All clients of a node are drawn at the same point, so they share a lane.
-    const Ends ends{message.from.node, is_client(message.from), message.to.node,
-                    is_client(message.to)};
-    auto known = numbers_.find(ends);
-    if (known == numbers_.end()) {
-      auto way = way_of(c_, message.from, message.to);
-      if (!way) return std::nullopt;
-      if (c_.layout.bare) {
-        // The signs are large here, and would lie on the nodes at the lane's ends.
-        const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
-        const float end = std::min(0.3F, c_.layout.message_r / std::max(1.0F, length));
-        way = Lane{way->at(end), way->at(1 - end)};
-      }
-      known = numbers_.emplace(ends, roads_.size()).first;
-      roads_.push_back({*way, 0, {}, false});
-    }
-    Road& road = roads_[known->second];
-    ++road.messages;
-    road.color = color_of(message);
-    return known->second;
-  }
-
-  using Ends = std::tuple<NodeId, bool, NodeId, bool>;
-
-  const RingContext& c_;
-  std::vector<Road> roads_;
-  std::map<Ends, std::size_t> numbers_;  // indexes into roads_
-  std::vector<Flying> flying_;
-  const MessageView* newest_ = nullptr;
-};
-
-// Returns the fraction of its lane at which a lost message is drawn.
-float lost_share(sim::Loss why) {
-  switch (why) {
-    case sim::Loss::kCut:
-      return kCutShare - 0.05f;
-    case sim::Loss::kCutMeanwhile:
-    case sim::Loss::kReceiverDown:
-    case sim::Loss::kReceiverHalted:
-    case sim::Loss::kReceiverCrashed:
-      return 0.97f;
-    case sim::Loss::kOnTheWay:
-    case sim::Loss::kCopyOfEnded:
-    case sim::Loss::kCopyOfOpen:
-    case sim::Loss::kByHand:
-      break;
-  }
-  return kLostShare;
-}
-
-bool at_water(const RingContext& c, const LostMessage& lost) {
-  return !c.layout.islands.empty() &&
-         (lost.why == sim::Loss::kCut || lost.why == sim::Loss::kCutMeanwhile);
-}
-
-// Between two islands, only the newest lost message in each direction is drawn.
-bool is_newest(const RingContext& c, std::size_t place) {
-  const auto island = [&](const sim::Endpoint& end) {
-    const auto& all = c.layout.islands;
-    return std::find_if(all.begin(), all.end(),
-                        [&](const Island& one) { return holds(one.nodes, end.node); });
-  };
-  const LostMessage& lost = c.input.lost[place];
-  return std::none_of(c.input.lost.begin() + static_cast<std::ptrdiff_t>(place) + 1,
-                      c.input.lost.end(), [&](const LostMessage& later) {
-                        return at_water(c, later) && island(later.from) == island(lost.from) &&
-                               island(later.to) == island(lost.to);
-                      });
-}
-
-// True if the message was lost because its receiver had stopped, and that node is back.
-bool is_outdated(const RingContext& c, const LostMessage& lost) {
-  const sim::NodeView* receiver = c.view.node(lost.to.node);
-  if (receiver == nullptr || receiver->state == sim::NodeState::kDown ||
-      receiver->state == sim::NodeState::kHalted)
-    return false;
-  return lost.why == sim::Loss::kReceiverDown || lost.why == sim::Loss::kReceiverHalted ||
-         lost.why == sim::Loss::kReceiverCrashed;
-}
-
-// A cross on a node would say that the node has failed, and a lane may pass over a node. Returns
-// the free point that is nearest to the place of the loss, or nullopt if the lane has none.
-std::optional<Point> place_of_cross(const RingContext& c, const Lane& way, float share) {
-  const float clear = c.layout.r + c.layout.rim + c.layout.message_r;
-  const auto is_free = [&](Point p) {
-    return std::none_of(c.layout.places.begin(), c.layout.places.end(), [&](const auto& node) {
-      const sim::NodeView* view = c.view.node(node.first);
-      return view != nullptr && view->state != sim::NodeState::kDown &&
-             std::hypot(p.x - node.second.x, p.y - node.second.y) < clear;
-    });
-  };
-  constexpr int kSteps = 50;
-  for (int step = 0; step <= kSteps; ++step) {
-    const float away = static_cast<float>(step) / kSteps;
-    for (const float other : {share - away, share + away}) {
-      if (other >= 0 && other <= 1 && is_free(way.at(other))) return way.at(other);
-    }
-  }
-  return std::nullopt;
-}
-
-std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels) {
-  std::vector<Point> broken;
-  for (std::size_t i = 0; i < c.input.lost.size(); ++i) {
-    const LostMessage& lost = c.input.lost[i];
-    if ((at_water(c, lost) && !is_newest(c, i)) || is_outdated(c, lost)) continue;
-    const auto way = way_of(c, lost.from, lost.to);
-    const auto place = way ? place_of_cross(c, *way, lost_share(lost.why)) : std::nullopt;
-    if (!place) continue;
-    const Point p = *place;
-    MessageGlyph glyph{.type = lost.type, .term = lost.term, .r = c.layout.message_r, .lost = true};
-    glyph.answer = is_reply_type(lost.type) ? Answer::kYes : Answer::kRequest;
-    c.list.push_alpha(0.85f);
-    draw_message(c.pen(), p.x, p.y, glyph);
-    c.list.pop_alpha();
-    broken.push_back(p);
-    // The gap between the islands explains the loss. A bare ring has no room for an explanation.
-    if (at_water(c, lost) || c.layout.bare) continue;
-    const std::string why = words::loss_words(lost.why).text();
-    labels.push_back({p,
-                      lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)
-                                                       : tr("m{1} lost: {2}", lost.id, why),
-                      true, false});
-  }
-  return broken;
-}
-
-}  // namespace
-
-void draw_messages(const RingContext& c) {
-  std::vector<Label> labels;
-  const Traffic traffic(c);
-  // Draw the trails first, so that none is drawn over a message.
-  traffic.draw_ways();
-  std::vector<Box> wide;
-  traffic.draw_glyphs(labels, wide);
-  const std::vector<Point> broken = draw_broken(c, labels);
-  draw_held(c);
-  if (c.input.inbox) draw_inboxes(c);
-  LabelPlaces places(c);
-  // A label must not cover another message.
-  for (const HitRegion& region : c.hits) {
-    if (region.target.kind != Target::Kind::kMessage) continue;
-    places.keep_clear(
-        {region.a.x - region.reach, region.a.y - region.reach, 2 * region.reach, 2 * region.reach});
-  }
-  for (const Box& box : wide) places.keep_clear(box);
-  const float cross = c.layout.message_r + 2;
-  for (const Point p : broken) places.keep_clear({p.x - cross, p.y - cross, 2 * cross, 2 * cross});
-  const float clear = c.layout.message_r + 7;
-  for (const Label& label : labels) {
-    if (label.chosen) places.add(label.at, clear, label.words, c.t.ink, true);
-  }
-  std::size_t lost_shown = 0;
-  for (auto label = labels.rbegin(); label != labels.rend(); ++label) {
-    if (label->chosen) continue;
-    if (label->lost && ++lost_shown > 2) continue;
-    places.add(label->at, clear, label->words, label->lost ? c.t.danger : c.t.ink2, false);
+void draw_link_words(const RingContext& c) {
+  if (c.view.network_preset.empty()) name_loss_rates(c);
+  if (c.layout.bare) return;
+  name_cuts(c);
+  for (const sim::NodeView& node : c.view.nodes) {
+    const std::vector<Lane> lanes = heartbeat_lanes(c, node);
+    // Words read best along a level lane.
+    const auto level =
+        std::min_element(lanes.begin(), lanes.end(), [](const Lane& a, const Lane& b) {
+          return std::abs(a.to.y - a.from.y) < std::abs(b.to.y - b.from.y);
+        });
+    if (level != lanes.end())
+      write_at_lane(c, *level, tr("heartbeats"), {.size = 13, .color = c.t.ink3}, true);
   }
 }
 

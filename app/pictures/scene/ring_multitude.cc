@@ -34,7 +34,6 @@ bool is_multitude(const sim::ClusterView& view) { return view.nodes.size() > 40;
 RingLayout layout_multitude(const sim::ClusterView& view, Box stage) {
   RingLayout g;
   const float above = 60, below = 64, beside = 90;
-  g.figures = false;
   g.ry = std::max(40.0f, (stage.h - above - below) / 2);
   g.rx = std::clamp(stage.w / 2 - beside, 40.0f, 2 * g.ry);
   g.centre = {stage.x + stage.w / 2, stage.y + above + g.ry};

@@ -1,9 +1,14 @@
 // Declarations that the source files of the ring view share.
 #pragma once
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/ring_input.h"
 
 namespace scene {
+
+// Multiples of a node's radius: how far its rings reach, and how far a crown reaches upwards.
+inline constexpr float kRings = 1.36F, kCrown = 2.08F;
+// The room that a client needs with its words.
+inline constexpr float kClientWidth = 196, kClientHeight = 56;
 
 struct RingContext {
   const sim::ClusterView& view;
@@ -12,6 +17,8 @@ struct RingContext {
   const Theme& t;
   DisplayList& list;
   std::vector<HitRegion>& hits;
+  RingTexts& texts;
+  std::vector<Box>& taken;  // words and marks that later ones keep clear of
   Pen pen() const { return {list, t}; }
 };
 
@@ -21,8 +28,23 @@ std::vector<Point> ring_places(std::size_t n);
 // Draws a candidate's votes or a few words beside a node of a bare ring.
 void draw_bare_card(const RingContext& c, const sim::NodeView& node);
 
-// Returns the point at which the node's clients are drawn. It lies beside the node, above its card.
-Point client_place(const RingContext& c, NodeId node);
+// These move the nodes from their places in the ring to their islands. With cards, the nodes
+// shrink from the radius `largest` until they fit.
+void place_bare_islands(const std::vector<std::vector<NodeId>>& groups, Box area, RingLayout& g);
+void place_islands(const std::vector<std::vector<NodeId>>& groups, Box area, int largest,
+                   RingLayout& g);
+void draw_islands(const RingContext& c);
+// Draws each island's caption: whether it has a majority, and whom its leader hears.
+void draw_island_words(const RingContext& c);
+void set_radius(RingLayout& g, float r);
+
+// Draws the clients in their own room, and adds them to the texts.
+void draw_clients(const RingContext& c);
+// Returns the request whose client gets a line, or null.
+const sim::RequestView* followed_request(const RingContext& c);
+void draw_client_line(const RingContext& c);
+// The way from a client to a node. It bends around other nodes and their cards.
+Lane client_way(const RingContext& c, std::uint64_t client, NodeId node);
 // Returns the place of the node's client in a ring without cards, or nullopt if there is no room.
 std::optional<Box> bare_client_box(const RingContext& c, NodeId node);
 // Draws each client that waits for a node, or has just heard from it.
@@ -34,24 +56,16 @@ float side_of(Point a, Point b, Point p);
 // Returns the convex hull of circles around the nodes. Each circle has `corners` points.
 std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
                               int corners);
-// The baseline of the first line of text beside the node.
-float card_baseline(const RingContext& c, NodeId node);
-// Returns a text such as "2 requests wait".
-std::string waiting_words(std::size_t requests);
 bool on_left(const RingContext& c, NodeId node);
-// True if the node's card can reach down to `y` without covering the next node.
-bool has_room_down_to(const RingContext& c, NodeId node, float y);
 // True if the box lies on a node, on its rings or on its crown.
 bool covers_node(const RingContext& c, const Box& box);
-// True if there is no room for a card beside every node.
-bool crowded(const RingContext& c);
-// True if this node's card lies inside the ring.
-bool inner_card(const RingContext& c, NodeId node);
-// Draws the text beside a node. It shows the log entries from index `first` on.
-void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
-               std::uint64_t first);
-// The box of a card that lies inside the ring or below its node; nullopt for a card at the side.
-std::optional<Box> inner_words(const RingContext& c, const sim::NodeView& node);
+// True if the box lies on the stage, and covers no node and nothing that is taken.
+bool is_vacant(const RingContext& c, const Box& box);
+bool lies_in(const Box& inner, const Box& outer);
+// True if there are so many nodes that idle links and the word "follower" are left out.
+bool is_crowded(const sim::ClusterView& view);
+// Draws the text beside each node.
+void draw_cards(const RingContext& c);
 // Draws a badge on the node's lower rim if it runs the user's own program.
 void draw_yours(const RingContext& c, NodeId node);
 // Draws the node's disk on its rim if that disk has a fault.
@@ -63,6 +77,16 @@ RingLayout layout_multitude(const sim::ClusterView& view, Box stage);
 void draw_multitude(const RingContext& c);
 void draw_regions(const RingContext& c);
 void draw_links(const RingContext& c);
+// Names the cuts, the loss rates and the still heartbeats, where there is room.
+void draw_link_words(const RingContext& c);
+// True if still arrows stand for this node's heartbeats.
+bool has_still_heartbeats(const RingContext& c, NodeId node);
+// Draws the part of the lane between two shares of its length.
+void draw_lane(const RingContext& c, const Lane& way, float from, float to, const Paint& paint);
+void draw_arrowhead(const RingContext& c, const Lane& way, Color color);
+// Takes a vacant box of this size that lies on the lane or beside it, near `share`.
+std::optional<Box> take_place_at(const RingContext& c, const Lane& way, float share, Point size,
+                                 bool beside);
 // Highlights the nodes and links that a lesson points at.
 void draw_pointed(const RingContext& c);
 void draw_wall(const RingContext& c);

@@ -7,7 +7,7 @@ void draw_pointed(const RingContext& c) {
   // A node's highlight lies outside the rings that show its role. It ends before the node's card,
   // or in a bare ring before the picture's edge.
   const float width = ring.bare ? 4 : 5 * c.t.line;
-  const float outer = ring.bare ? 1.36F * ring.r + 5 : ring.r + ring.card_gap - 4;
+  const float outer = kRings * ring.r + (ring.bare ? 5.0F : 8.0F);
   for (const auto& [from, to] : c.input.pointed_links) {
     if (!ring.places.contains(from) || !ring.places.contains(to)) continue;
     const Lane way = lane(ring.places.at(from), ring.places.at(to), outer, ring.lane_offset);

@@ -8,12 +8,14 @@ raftarium_library(analysis
   entry_history.cc
   entry_lives.cc
   facts.cc
+  followers.cc
   island_verdict.cc
   majority.cc
   messages.cc
   moment.cc
   outlook.cc
   reach.cc
+  request_state.cc
   situation.cc
   stores.cc
   timers.cc

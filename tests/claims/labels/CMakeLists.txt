@@ -1,5 +1,6 @@
 raftarium_test(label_claims_tests
   class_labels.cc
+  client_labels.cc
   examples_test.cc
   glance.cc
   label_book.cc
@@ -8,6 +9,7 @@ raftarium_test(label_claims_tests
   node_labels.cc
   row_labels.cc
   stage_labels.cc
+  stage_test.cc
   step_labels.cc
   window_labels.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc

@@ -29,6 +29,7 @@ class Glance {
     std::uint64_t message = 0;
     std::vector<NodeId> island{};
     sim::Instant time{};
+    std::uint64_t request = 0;
   };
   Subject about;
 

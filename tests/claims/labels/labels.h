@@ -23,6 +23,8 @@ void read_log_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
 // The rows as they are drawn: snapshots, indexes, and the stores with their colours.
 void add_row_labels(LabelBook& book);
 void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
+// The words beside a client on the stage, and on its line. read_stage_labels() reads them.
+void add_client_labels(LabelBook& book);
 
 // The ring with its islands, the tape, and a page's sentences about the cluster.
 void add_stage_labels(LabelBook& book);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/scenario/parser.h"
+#include "raft/quorum.h"
 #include "tests/claims/labels/labels.h"
 
 namespace claims {
@@ -70,6 +72,123 @@ bool keeps_on_disk(const Said& s, Glance& g) {
   return kept.term == s.number(1) && kept.last + 1 - kept.first == s.number(2);
 }
 
+bool has_link_that(const Glance& g, NodeId from, NodeId to,
+                   const std::function<bool(sim::LinkView)>& fits) {
+  const std::vector<sim::LinkView> links = g.cluster.view().links;
+  return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+    return link.from.node == from && link.to.node == to && fits(link);
+  });
+}
+
+// Returns the running nodes whose messages reach this one, once no link is held.
+std::vector<NodeId> tried_speakers(const Glance& g, NodeId listener) {
+  return g.nodes_that([&](NodeId id) {
+    return g.node(id).runs() && has_link_that(g, id, listener, [](sim::LinkView link) {
+             link.held = false;
+             return trial::carries(link);
+           });
+  });
+}
+
+// A follower answers if it has done so lately, and the way there and back is still open.
+std::size_t count_answering(const Glance& g) {
+  const NodeId leader = g.about.node;
+  const sim::Duration lately = sim::ticks(g.cluster.view().node(leader)->options.election_tick);
+  const Event since =
+      g.record.since(leader, g.now, [](const NodeState& then) { return then.leads(); })
+          .value_or(g.now);
+  const auto answers = [&](NodeId id) {
+    const Fact* reply = g.record.last(since + 1, g.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kReceive && fact.node == leader && fact.from.node == id &&
+             fact.content && raft::is_reply(fact.content->type);
+    });
+    return reply != nullptr && reply->at + lately >= g.cluster.position().at && g.node(id).runs() &&
+           g.node(id).term == g.own().term && raft::is_member(g.own().members, id) &&
+           has_link_that(g, id, leader, trial::carries) &&
+           has_link_that(g, leader, id, trial::carries);
+  };
+  return g.nodes_that(answers).size();
+}
+
+bool counts_votes(const Said& s, Glance& g) {
+  const bool pre = g.own().role == sim::RoleName::kPreCandidate;
+  const auto has_granted = [&](NodeId id) {
+    return id == g.about.node || nullptr != g.record.last(0, g.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kReceive &&
+             fact.message_type == (pre ? "pre-vote-reply" : "vote-reply") && fact.from.node == id &&
+             fact.node == g.about.node && !fact.content->reject &&
+             fact.content->term.value == g.own().term + (pre ? 1 : 0);
+    });
+  };
+  // Each round of a pre-vote counts anew, although its term is the same.
+  const std::size_t granted = g.nodes_that(has_granted).size();
+  return pre == s.text(2).starts_with("pre-") &&
+         (pre ? s.number(1) <= granted : s.number(1) == granted) &&
+         s.number(3) == g.own().members.voters.size() / 2 + 1;
+}
+
+bool holds_request(Glance& g, bool stored) {
+  const std::vector<EntryName> entries = g.record.entries_of(*g.cluster.request(g.about.request));
+  return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
+    return g.record.holds(g.about.node, entry, g.now) &&
+           (stored || g.own().durable < entry.index || g.kept(g.about.node).last < entry.index);
+  });
+}
+
+void add_role_notes(LabelBook& book) {
+  for (const char* pattern : {"# followe@ answe@", "# answe@ it"})
+    book.claim("ring", pattern,
+               [](const Said& s, Glance& g) { return count_answering(g) == s.number(1); });
+  book.claim("ring", "no* answers", [](const Said&, Glance& g) { return count_answering(g) == 0; });
+  book.claim("ring", "# *, needs #", counts_votes);
+  book.claim("ring", "led term #", [](const Said& s, Glance& g) {
+    for (Event event = 0; event <= g.now; ++event) {
+      if (!lists(g.record.nodes(event), g.about.node)) continue;
+      const NodeState& then = g.record.node(g.about.node, event);
+      if (then.leads() && then.term == s.number(1)) return true;
+    }
+    return false;
+  });
+  book.claim("ring", "has a copy", [](const Said&, Glance& g) { return holds_request(g, true); });
+  for (const char* pattern : {"copy not stored yet", "not stored"})
+    book.claim("ring", pattern, [](const Said&, Glance& g) { return holds_request(g, false); });
+  book.claim("ring", "catches up", [](const Said&, Glance& g) {
+    const NodeId leader = g.record.leader(g.now);
+    return g.own().commit < g.node(leader).commit && lists(tried_partners(g, leader), g.about.node);
+  });
+  book.claim("ring", "is set to crash",
+             [](const Said&, Glance& g) { return g.cluster.view().node(g.about.node)->trap; });
+}
+
+void add_link_labels(LabelBook& book) {
+  const auto is_cut = [](const Glance& g, NodeId from, NodeId to) {
+    return has_link_that(g, from, to, [](const sim::LinkView& link) { return link.cut; });
+  };
+  book.claim("ring", "@ → @ is cut", [is_cut](const Said& s, Glance& g) {
+    return is_cut(g, s.node(1), s.node(2)) && !is_cut(g, s.node(2), s.node(1));
+  });
+  book.claim("ring", "@–@ is cut", [is_cut](const Said& s, Glance& g) {
+    return is_cut(g, s.node(1), s.node(2)) && is_cut(g, s.node(2), s.node(1));
+  });
+  book.claim("ring", "chunk # of #", [](const Said& s, Glance& g) {
+    return nullptr != g.record.last(0, g.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.chunk == s.number(1) &&
+             fact.chunks == s.number(2);
+    });
+  });
+  book.claim("ring", "heartbeats", [](const Said&, Glance& g) {
+    return !g.nodes_that([&g](NodeId id) {
+               return g.node(id).leads() && g.node(id).runs();
+             }).empty();
+  });
+  book.claim("ring", "+# clien@", [](const Said& s, Glance& g) {
+    std::set<std::uint64_t> clients;
+    for (std::uint64_t id = 1; id <= g.cluster.request_count(); ++id)
+      clients.insert(g.cluster.request(id)->client);
+    return clients.size() == 3 + s.number(1);
+  });
+}
+
 void add_ring_labels(LabelBook& book) {
   book.claim("island", "Majority", [](const Said&, Glance& g) {
     return g.is_broken() || g.can_act_undelayed(g.about.island);
@@ -79,10 +198,10 @@ void add_ring_labels(LabelBook& book) {
   book.claim("island", "No majority for @", [](const Said& s, Glance& g) {
     return lists(g.about.island, s.node(1)) && !g.can_act({s.node(1)});
   });
-  book.claim("island", "# out of #", counts_island);
-  book.claim("island", "*, # out of #", [&book](const Said& s, Glance& g) {
+  book.claim("island", "# of #", counts_island);
+  book.claim("island", "*, # of #", [&book](const Said& s, Glance& g) {
     return book.check("island", s.text(1), g) &&
-           book.check("island", s.text(2) + " out of " + s.text(3), g);
+           book.check("island", s.text(2) + " of " + s.text(3), g);
   });
   book.claim("island", "nobody can be elected",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
@@ -91,13 +210,15 @@ void add_ring_labels(LabelBook& book) {
   });
   book.claim("island", "@ leads term #",
              [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
-  book.claim("island", "@ still leads term #",
-             [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
-  book.claim("island", "and can commit nothing", [](const Said&, Glance& g) {
-    return !any_on_island(g, [&g](NodeId id) { return g.commits(id); });
+  book.claim("island", "@ can commit nothing", [](const Said& s, Glance& g) {
+    return g.node(s.node(1)).leads() && !g.commits(s.node(1));
   });
-  book.claim("ring", "leader of term #",
-             [](const Said& s, Glance& g) { return leads_term(g, g.about.node, s.number(1)); });
+  book.claim("island", "@ hears only *",
+             [](const Said& s, Glance& g) { return tried_speakers(g, s.node(1)) == s.nodes(2); });
+  book.claim("island", "@ hears nobody",
+             [](const Said& s, Glance& g) { return tried_speakers(g, s.node(1)).empty(); });
+  book.claim("ring", "leader",
+             [](const Said&, Glance& g) { return g.own().runs() && g.own().leads(); });
   book.claim("ring", "# of # voted for it", counts_voters_of_leader);
   book.claim("ring", "disk keeps term #, # @", keeps_on_disk);
   book.claim("ring", "m# lost*", was_dropped);
@@ -226,18 +347,33 @@ float label_distance(const scene::Box& text, scene::Point point) {
 void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const scene::Box& box) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
-  const scene::RingLayout layout =
-      presenting::draw_ring(
-          {list, scene::light_theme()}, stage.view(), stage.marks(),
-          {.box = box, .kind = presenting::RingKind::kSimple, .small = false, .labels = true})
-          .layout;
+  const presenting::DrawnRing ring =
+      presenting::draw_ring({list, scene::light_theme()}, stage.view(), stage.marks(),
+                            {.box = box,
+                             .kind = presenting::RingKind::kSimple,
+                             .small = false,
+                             .labels = true,
+                             .skipping = g.now % 2 == 0});
+  const scene::RingLayout& layout = ring.layout;
+  // The line and the copies are those of the oldest open request.
+  std::uint64_t oldest = 1;
+  while (oldest < g.cluster.request_count() &&
+         g.cluster.request(oldest)->outcome != sim::Outcome::kPending)
+    ++oldest;
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText) continue;
     const std::string text(list.text_of(shape));
     const auto nearer = [&shape](scene::Point a, scene::Point b) {
       return label_distance(shape.box, a) < label_distance(shape.box, b);
     };
-    if (!layout.islands.empty() && book.knows("island", text)) {
+    const scene::Point middle{shape.box.x + shape.box.w / 2, shape.box.y - 4};
+    const auto client = std::find_if(
+        ring.texts.clients.begin(), ring.texts.clients.end(),
+        [&](const auto& one) { return one.request != nullptr && one.box.contains(middle); });
+    if (client != ring.texts.clients.end()) {
+      g.about = {.request = client->request->id};
+      book.check("client", text, g);
+    } else if (!layout.islands.empty() && book.knows("island", text)) {
       g.about = {.island = std::min_element(layout.islands.begin(), layout.islands.end(),
                                             [&](const auto& a, const auto& b) {
                                               return nearer(a.words, b.words);
@@ -249,6 +385,7 @@ void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const
           std::min_element(layout.places.begin(), layout.places.end(),
                            [&](const auto& a, const auto& b) { return nearer(a.second, b.second); })
               ->first};
+      g.about.request = oldest;
       book.check("ring", text, g);
     }
   }
@@ -258,6 +395,9 @@ void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const
 
 void add_stage_labels(LabelBook& book) {
   add_ring_labels(book);
+  add_role_notes(book);
+  add_link_labels(book);
+  add_client_labels(book);
   add_cluster_sentences(book);
   add_tape_labels(book);
 }

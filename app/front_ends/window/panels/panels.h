@@ -60,9 +60,6 @@ void draw_dialogs(PanelContext& c);
 // Covers the window while it waits for the user's own core.
 void draw_waiting(const Gui& gui, const Waiting& waiting);
 
-// A bubble with a client's newest answer. It avoids the nodes and messages in `hits`.
-void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
-                        const std::vector<scene::HitRegion>& hits);
 // Returns true while the user drags a line across the ring. The caller must then not treat the
 // release as a click. `over` is the target under the mouse.
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,

@@ -2,10 +2,12 @@
 #include <cmath>
 #include <utility>
 
+#include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
@@ -91,9 +93,10 @@ StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
 
 presenting::RingKind ring_kind(const PanelContext& c) {
   using presenting::RingKind;
-  if (c.state.details) return RingKind::kDetails;
-  // Demo mode shows the sentence and the controls elsewhere.
-  return c.state.shown.has(Show::kDemo) || c.gui.picture ? RingKind::kAlone : RingKind::kSimple;
+  // Demo mode and the view Both have their words and controls outside the ring's box.
+  const bool alone =
+      c.state.shown.has(Show::kDemo) || c.gui.picture || c.state.stage_view == StageView::kBoth;
+  return alone ? RingKind::kAlone : RingKind::kSimple;
 }
 
 // A message that has arrived is no longer drawn, so its link stands for it.
@@ -104,7 +107,8 @@ scene::Target target_of_marked(const PanelContext& c) {
   return {.kind = scene::Target::Kind::kLink, .from = marked.from, .to = marked.to};
 }
 
-presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small) {
+presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small,
+                               const scene::Box& head) {
   const UiState& state = c.state;
   presenting::RingLook look{.box = box,
                             .kind = ring_kind(c),
@@ -116,7 +120,12 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .selected = state.selected,
                             .hovered = state.hovered,
                             .keyboard_focus = state.keyboard_focus,
-                            .motion = &c.motion};
+                            .motion = &c.motion,
+                            .skipping = state.skipping};
+  if (!state.shown.has(Show::kStep) && head.w > 0) {
+    look.request = state.headliner.headline().request;
+    if (look.kind == presenting::RingKind::kSimple) look.headline = head;
+  }
   if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
@@ -129,18 +138,43 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
   return look;
 }
 
+// The stage shortens a long request or answer, and the tooltip adds the verdict of the checks.
+Tip client_tip(const PanelContext& c, const sim::RequestView* request) {
+  const session::HistoryKnown* history = c.stage.marks().history;
+  if (request == nullptr || history == nullptr) return {tr("Click to see all requests"), "", ""};
+  const explain::Answer answer = explain::answer_of(c.view.requests, *request, *history);
+  std::string what = scene::client_words(c.view, *request).request;
+  if (request->outcome == sim::Outcome::kOk && sim::is_read(request->request.operation))
+    what += " → " + answer.value;
+  return {tr("{1}: {2}", "r" + std::to_string(request->id), what),
+          tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()), ""};
+}
+
+void touch_clients(PanelContext& c, Surface& s, const scene::RingTexts& texts) {
+  for (const scene::RingTexts::Client& client : texts.clients) {
+    const bool others = client.request == nullptr;
+    const std::string name =
+        others ? "stage.clients" : "client:c" + std::to_string(client.request->client);
+    const scene::Box square = scene::Box{client.at.x, client.at.y, 0, 0}.inset(-22);
+    const Touch touch = s.touch(name, others ? client.box : square, true, false);
+    if (touch.hovered) s.tip(name, touch, client_tip(c, client.request));
+    if (touch.clicked && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
+      c.state.stage_view = StageView::kHistory;
+  }
+}
+
 void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
-               std::vector<scene::HitRegion>& hits) {
+               std::vector<scene::HitRegion>& hits, const scene::Box& head = {}) {
   UiState& state = c.state;
   c.motion.now = ImGui::GetTime();
   c.motion.reduced = state.reduced_motion;
   presenting::DrawnRing ring =
-      presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small));
+      presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small, head));
   const scene::RingLayout& layout = ring.layout;
   hits = std::move(ring.hits);
-  draw_newest_answer(c, s, layout, hits);
 
   if (c.gui.picture) return;
+  touch_clients(c, s, ring.texts);
   const Touch touch = s.touch("stage", box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (cut_with_mouse(c, s, touch, layout, over)) return;
@@ -248,7 +282,7 @@ void draw_stage(PanelContext& c) {
   // History leaves room for one row of tabs by itself.
   if (shown == StageView::kHistory) draw_history(c, s, from(head.bottom() - (small ? 34 : 46)));
   if (boxes.has_ring)
-    draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits);
+    draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits, head);
   if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, hits);
   if (shown == StageView::kBoth) {
     const scene::Box& b = boxes.sequence;

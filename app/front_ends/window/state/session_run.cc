@@ -105,9 +105,9 @@ words::Narration SessionRun::words(const sim::Fact& fact) const {
 scene::Told SessionRun::told() const { return presenting::caption_of(session_, secrets()); }
 
 void SessionRun::show_on(presenting::Stage& stage) {
-  stage.show(
-      {view(), facts(), session_.milestones(), session_.violations(), session_.position().events},
-      covers(), presenting::pointed_by(lesson == nullptr ? nullptr : lesson->focus()));
+  stage.show({view(), facts(), session_.milestones(), session_.violations(),
+              session_.position().events, &session_.history_known()},
+             covers(), presenting::pointed_by(lesson == nullptr ? nullptr : lesson->focus()));
 }
 
 const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) const {

@@ -1,0 +1,47 @@
+#include "app/simulation/analysis/request_state.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "app/simulation/analysis/clients.h"
+#include "app/simulation/analysis/entries.h"
+#include "kv/command.h"
+
+namespace analysis {
+
+bool is_attempt_lost(const ClusterView& view, const sim::RequestView& request) {
+  if (request.outcome != sim::Outcome::kPending || request.backing_off ||
+      request.passage == sim::Passage::kSent || request.passage == sim::Passage::kArrived)
+    return false;
+  // The network may have made a copy.
+  const sim::Endpoint client{{}, request.client}, node{request.asked};
+  return std::none_of(view.messages.begin(), view.messages.end(), [&](const sim::MessageView& one) {
+    return (one.from == client && one.to == node) || (one.from == node && one.to == client);
+  });
+}
+
+float waited_share(const ClusterView& view, const sim::RequestView& request) {
+  const std::optional<Wait> wait = wait_of(view, request);
+  if (!wait || wait->until <= view.position.at) return 1;
+  std::uint64_t whole = (request.backing_off ? sim::ticks(1) : view.config.client_timeout).millis;
+  if (request.request.via != raft::kNoNode) whole = wait->until.millis - request.called.millis;
+  const std::uint64_t left = wait->until.millis - view.position.at.millis;
+  return 1 - static_cast<float>(left) / static_cast<float>(std::max(whole, left));
+}
+
+std::optional<EntryId> awaited_entry(const ClusterView& view, const sim::RequestView& request) {
+  constexpr std::uint64_t kLookedAt = 16;
+  const NodeView* node = view.node(request.asked);
+  if (node == nullptr || node->unknown.applied) return std::nullopt;
+  for (std::uint64_t i = 1; i <= kLookedAt; ++i) {
+    const raft::EntryPtr entry = entry_at(*node, raft::Index{node->applied.value + i});
+    if (entry == nullptr) break;
+    if (entry->data.empty()) continue;
+    const auto command = kv::decode(entry->data);
+    if (command && command->client == request.client && command->sequence == request.sequence)
+      return EntryId{entry->index, entry->term};
+  }
+  return std::nullopt;
+}
+
+}  // namespace analysis

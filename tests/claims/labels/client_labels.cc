@@ -1,0 +1,164 @@
+// Claims for the words beside a client. They rest on the facts, and on a copy of the run.
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include "tests/claims/labels/labels.h"
+
+namespace claims {
+namespace {
+
+const sim::RequestView& own_request(const Glance& g) { return *g.cluster.request(g.about.request); }
+
+// The latest fact of this kind about a message of the client since its call, or null.
+const Fact* client_fact(const Glance& g, FactKind kind, bool outgoing) {
+  const sim::RequestView& request = own_request(g);
+  return g.record.last(request.call_event, g.now, [&](const Fact& fact) {
+    return fact.kind == kind && (outgoing ? fact.from : fact.to).client == request.client;
+  });
+}
+
+bool has_asked(const Said& s, Glance& g) {
+  return own_request(g).outcome == sim::Outcome::kPending &&
+         client_fact(g, FactKind::kSend, true)->to.node == s.node(1);
+}
+
+bool is_since_asking(const Glance& g, const Fact* fact) {
+  return fact != nullptr && fact->id > client_fact(g, FactKind::kSend, true)->id;
+}
+
+bool has_heard_from(const Glance& g, NodeId node) {
+  const sim::RequestView& request = own_request(g);
+  return nullptr != g.record.last(request.call_event, g.now, [&](const Fact& fact) {
+    return fact.kind == FactKind::kReceive && fact.to.client == request.client &&
+           fact.from.node == node;
+  });
+}
+
+// Lets no answer through, and sees in which tick the client acts.
+bool acts_in(const Glance& g, std::uint64_t ticks, bool retries) {
+  sim::Cluster copy = g.cluster.clone();
+  const sim::Endpoint client{{}, own_request(g).client};
+  for (const NodeId node : g.record.nodes(g.now)) {
+    (void)copy.execute(sim::Cut{{node}, client, false});
+    (void)copy.execute(sim::Crash{node});
+  }
+  const sim::RequestView before = own_request(g);
+  const auto has_acted = [&] {
+    const sim::RequestView& now = *copy.request(before.id);
+    return retries ? now.timer != before.timer && now.request.via == raft::kNoNode
+                   : now.outcome == sim::Outcome::kUnknown;
+  };
+  if (ticks > 1) copy.run_until(copy.position().at + sim::ticks(ticks - 1));
+  if (has_acted()) return false;
+  copy.run_until(copy.position().at + sim::ticks(1));
+  return has_acted();
+}
+
+void add_waiting_labels(LabelBook& book) {
+  book.claim("client", "asked @", has_asked);
+  book.claim("client", "asked @, no answer", has_asked);
+  for (const char* pattern : {"@ refused", "@ said: not leader"}) {
+    book.claim("client", pattern, [](const Said& s, Glance& g) {
+      return has_asked(s, g) && is_since_asking(g, client_fact(g, FactKind::kReceive, false));
+    });
+  }
+  for (const bool retries : {true, false}) {
+    const std::string verb = retries ? "retries" : "gives up";
+    book.claim("client", verb + " in # ticks",
+               [retries](const Said& s, Glance& g) { return acts_in(g, s.number(1), retries); });
+    book.claim("client", verb + " within a tick",
+               [retries](const Said&, Glance& g) { return acts_in(g, 1, retries); });
+  }
+  book.claim("ring", "request lost", [](const Said&, Glance& g) {
+    const Fact* lost = client_fact(g, FactKind::kDrop, true);
+    const Fact* arrived = client_fact(g, FactKind::kReceive, true);
+    return is_since_asking(g, lost) &&
+           (arrived == nullptr ||
+            arrived->message != client_fact(g, FactKind::kSend, true)->message);
+  });
+  book.claim("ring", "answer lost", [](const Said&, Glance& g) {
+    return is_since_asking(g, client_fact(g, FactKind::kDrop, false));
+  });
+  book.claim("ring", "@ has crashed since", [](const Said& s, Glance& g) {
+    return has_asked(s, g) && is_since_asking(g, g.record.last(0, g.now, [&](const Fact& fact) {
+             return fact.kind == FactKind::kCrash && fact.node == s.node(1);
+           }));
+  });
+}
+
+void add_ending_labels(LabelBook& book) {
+  const auto ended = [](sim::Outcome outcome) {
+    return [outcome](const Said&, Glance& g) { return own_request(g).outcome == outcome; };
+  };
+  const auto refused = [](const char* reason) {
+    return [reason](const Said&, Glance& g) { return own_request(g).reason == reason; };
+  };
+  book.claim("client", "@ answered:", [](const Said& s, Glance& g) {
+    return own_request(g).outcome == sim::Outcome::kOk && has_heard_from(g, s.node(1));
+  });
+  book.claim("client", "@ answered: *", [&book](const Said& s, Glance& g) {
+    return has_heard_from(g, s.node(1)) && book.check("client", s.text(2), g);
+  });
+  book.claim("client", "@ refused:", [](const Said& s, Glance& g) {
+    return own_request(g).returned && own_request(g).outcome != sim::Outcome::kOk &&
+           has_heard_from(g, s.node(1));
+  });
+  book.claim("client", "gave up", ended(sim::Outcome::kUnknown));
+  book.claim("client", "outcome unknown", ended(sim::Outcome::kUnknown));
+  book.claim("client", "not taken into its log", ended(sim::Outcome::kDropped));
+  book.claim("client", "not the leader", refused("not-leader"));
+  book.claim("client", "the term is over", refused("stale-command"));
+  book.claim("client", "members changed", refused("epoch-not-match"));
+  book.claim("client", "the wrong node", refused("store-not-match"));
+  book.claim("client", "done", [](const Said&, Glance& g) {
+    const auto entries = g.record.entries_of(own_request(g));
+    return own_request(g).output != "false" &&
+           (g.is_broken() || std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
+              return g.record.commit(entry, g.now).has_value();
+            }));
+  });
+  book.claim("client", "nothing changed",
+             [](const Said&, Glance& g) { return own_request(g).output == "false"; });
+  book.claim("client", "commit #",
+             [](const Said& s, Glance& g) { return own_request(g).output == s.text(1); });
+  book.claim("client", "# ke@",
+             [](const Said& s, Glance& g) { return own_request(g).rows.size() == s.number(1); });
+  book.claim("client", "stale: r# had *", [](const Said& s, Glance& g) {
+    return g.cluster.request(s.number(1))->return_event <= own_request(g).call_event;
+  });
+  book.claim("client", "wrong",
+             [](const Said&, Glance& g) { return !g.record.violations().empty(); });
+  book.claim("client", "* is absent", [](const Said& s, Glance& g) {
+    return own_request(g).request.key == s.text(1) && own_request(g).has_output &&
+           !own_request(g).output;
+  });
+}
+
+}  // namespace
+
+void add_client_labels(LabelBook& book) {
+  book.states_nothing("client", {"client"});
+  book.claim("client", "c#", [](const Said& s, Glance& g) {
+    for (std::uint64_t id = g.about.request + 1; id <= g.cluster.request_count(); ++id) {
+      if (g.cluster.request(id)->client == s.number(1)) return false;
+    }
+    return own_request(g).client == s.number(1);
+  });
+  book.claim("client", "write *", [](const Said& s, Glance& g) {
+    return shows("put " + s.text(1), sim::describe(own_request(g).request));
+  });
+  book.claim("client", "read *", [](const Said& s, Glance& g) {
+    return shows("get " + s.text(1), sim::describe(own_request(g).request));
+  });
+  add_waiting_labels(book);
+  add_ending_labels(book);
+  // Another request, or a value that was read.
+  book.claim("client", "*", [](const Said& s, Glance& g) {
+    const sim::RequestView& request = own_request(g);
+    return shows(s.text(1), sim::describe(request.request)) ||
+           (request.output && shows(s.text(1), request.request.key + "=" + *request.output));
+  });
+}
+
+}  // namespace claims

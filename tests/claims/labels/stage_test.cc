@@ -1,0 +1,285 @@
+// The stage's picture in runs that once looked wrong: what it says, and that nothing is covered.
+#include "app/presenting/stage.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/palette.h"
+#include "app/presenting/pictures.h"
+#include "app/simulation/session/run_scenario.h"
+#include "tests/claims/labels/labels.h"
+#include "tests/claims/untidy.h"
+#include "tests/ui/harness.h"
+
+namespace claims {
+namespace {
+
+using testing::Contains;
+using testing::IsSupersetOf;
+using testing::Not;
+
+const std::string kStageRetry = R"(until leader n2 and converged
+put x 1
+until converged
+crash n2
+until leader any and converged
+put x 2
+tick 12
+)";
+const std::string kStageFaults = R"(set snapshot-chunk 8
+set snapshot-window 2
+until leader n2 and converged
+put x 1
+until converged
+crash n2
+until leader n3 and converged
+put y 2 via n3
+until converged
+partition {n5}
+put x 3 via n3
+tick 3
+put z 4 via n3
+tick 4
+compact n3 to 5
+tick 12
+cut n4->n3
+put y 5
+tick 3
+restart n2
+tick 2
+get x via n5
+tick 1.583
+)";
+const std::string kStageLed = "campaign n1\nuntil leader n1 and converged\ntick 5\n";
+
+session::Session stage_run(const std::string& text) {
+  return *session::Session::replay(run_of_text(text).recording, session::AtEnd{});
+}
+
+presenting::RingLook watch_look(float w = 1280, float h = 410) {
+  return {.box = {0, 0, w, h},
+          .kind = presenting::RingKind::kSimple,
+          .labels = true,
+          .headline = {0, 0, std::min(620.0F, w - 300), 98}};
+}
+
+struct StagePicture {
+  explicit StagePicture(session::Session& run, const presenting::RingLook& look = watch_look()) {
+    presenting::check_answers(run);
+    presenting::Stage stage;
+    stage.show(run);
+    ring = presenting::draw_ring({list, scene::light_theme()}, stage.view(), stage.marks(), look);
+    for (const scene::Shape& shape : list.shapes()) {
+      if (shape.kind == scene::ShapeKind::kText) texts.emplace_back(list.text_of(shape));
+    }
+  }
+
+  std::ptrdiff_t arrowheads(scene::Color color) const {
+    return std::count_if(list.shapes().begin(), list.shapes().end(),
+                         [&](const scene::Shape& shape) {
+                           return shape.kind == scene::ShapeKind::kPath && shape.count == 3 &&
+                                  shape.paint.fill == color;
+                         });
+  }
+
+  // Lists the words that lie under other words, a crown, a lost message or the headline, or off the
+  // stage.
+  std::string covered(const presenting::RingLook& look) const {
+    std::vector<scene::Box> taken{look.headline};
+    for (const scene::Shape& shape : list.shapes()) {
+      const bool crown = shape.paint.fill == scene::light_theme().crown;
+      const bool cross = shape.paint.stroke == scene::light_theme().danger.faded(0.85F);
+      for (std::size_t i = 0;
+           shape.kind == scene::ShapeKind::kPath && (crown || cross) && i < shape.count; ++i)
+        taken.push_back({list.points(shape)[i].x, list.points(shape)[i].y, 0.1F, 0.1F});
+    }
+    std::string found;
+    for (const scene::Shape& shape : list.shapes()) {
+      // A message in flight passes over anything with its bold figure.
+      if (shape.kind != scene::ShapeKind::kText || shape.count < 2 || shape.style.weight == 700)
+        continue;
+      const float h = 0.7F * shape.style.size;
+      const scene::Box box{shape.box.x + 1, shape.box.y - h, shape.box.w - 2, h};
+      if (overlaps_any(box, taken) || !look.box.contains({box.x, box.y}) ||
+          !look.box.contains({box.right(), box.bottom()}))
+        found += std::string(list.text_of(shape)) + "|";
+      taken.push_back(box);
+    }
+    return found;
+  }
+
+  scene::RoughMeasure measure;
+  scene::DisplayList list{measure};
+  presenting::DrawnRing ring;
+  std::vector<std::string> texts;
+};
+
+// Returns the words at the end of the run, after their claims are checked.
+std::vector<std::string> true_words(const std::string& text) {
+  const Run played = run_of_text(text);
+  session::Session run = *session::Session::replay(played.recording, session::AtEnd{});
+  const StagePicture picture(run, watch_look(1440, 560));
+  const Record record(played.recording);
+  Glance glance(record, run.cluster(), run.cluster());
+  LabelBook book;
+  add_stage_labels(book);
+  presenting::Stage stage;
+  stage.show(run);
+  read_stage_labels(book, glance, stage);
+  EXPECT_THAT(book.take_false_claims(), testing::IsEmpty()) << text;
+  return picture.texts;
+}
+
+TEST(StagePictures, AClientShowsItsRequestAndItsTimer) {
+  EXPECT_THAT(true_words(kStageRetry),
+              IsSupersetOf({"c1", "write x=2", "asked n2, no answer", "retries in 8 ticks",
+                            "request lost", "led term 1", "3 followers answer"}));
+}
+
+TEST(StagePictures, ALostRequestStaysWithItsClient) {
+  EXPECT_THAT(true_words("until leader n2 and converged\ncrash n5\nput x 1 via n5\ntick 3\nrestart "
+                         "n5\ntick 100\n"),
+              IsSupersetOf({"asked n5, no answer", "gives up in 97 ticks", "request lost"}));
+  const std::string waits = kStageLed + "partition {n1}\nput x 1 via n1\ntick 3\n";
+  EXPECT_THAT(true_words(waits), IsSupersetOf({"asked n1", "has a copy"}));
+  EXPECT_THAT(true_words(waits + "crash n1\nrestart n1\ntick 1\n"),
+              Contains("n1 has crashed since"));
+  EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
+}
+
+TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
+  const std::string written = kStageLed + "put x 1\ntick 30\n";
+  EXPECT_THAT(true_words(written), IsSupersetOf({"write x=1", "n1 answered:", "done"}));
+  EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("done")));
+  EXPECT_THAT(true_words(written + "get x\nget y\ndelete z\ntick 9\n"),
+              IsSupersetOf({"x=1", "y is absent", "nothing changed"}));
+  EXPECT_THAT(
+      true_words(written + "partition {n5}\nput x 2\ntick 6\nget x via n5 read=local\ntick 3\n"),
+      IsSupersetOf({"n5 answered: x=1", "stale: r2 had written 2"}));
+}
+
+TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
+  EXPECT_THAT(true_words(kStageFaults),
+              IsSupersetOf({"n4 → n3 is cut", "n3 hears only n1 and n2", "catches up", "has a copy",
+                            "chunk 3 of 3", "1 vote, needs 3", "n5 refused:", "not the leader"}));
+  session::Session run =
+      stage_run(kStageLed + "partition {n5}\ncut n1->n2\ncut n2->n1\ncut n3->n4\n");
+  const StagePicture picture(run);
+  EXPECT_EQ(picture.arrowheads(scene::light_theme().danger), 3);
+  EXPECT_EQ(picture.arrowheads(scene::light_theme().control), 1);
+}
+
+TEST(StagePictures, TheThreeClientsThatWaitedLongestAreShown) {
+  std::string text = kStageLed + "put a 1 as c9\ntick 6\ncrash n1\n";
+  for (const char* client : {"7", "5", "6", "1", "2", "3", "4"})
+    text += std::string("put x 1 as c") + client + "\n";
+  EXPECT_THAT(true_words(text + "tick 3\n"), IsSupersetOf({"c5", "c6", "c7", "+5 clients"}));
+  ui::Harness window(stage_run(text), 1280, 720);
+  presenting::RingLook look = watch_look();
+  look.request = 8;
+  EXPECT_THAT(StagePicture(window.session(), look).texts, Contains("c4"));
+  ASSERT_TRUE(window.click("stage.clients"));
+  EXPECT_EQ(window.state().stage_view, ui::StageView::kHistory);
+}
+
+TEST(StagePictures, HeartbeatsStandStillInASkip) {
+  session::Session run = stage_run(kStageRetry);
+  presenting::RingLook look = watch_look();
+  for (const bool skipping : {false, true}) {
+    look.skipping = skipping;
+    const StagePicture picture(run, look);
+    const scene::Theme& t = scene::light_theme();
+    EXPECT_EQ(picture.arrowheads(t.term_line({2}).faded(0.75F).over(t.canvas)), skipping ? 3 : 0);
+    EXPECT_EQ(std::none_of(picture.ring.hits.begin(), picture.ring.hits.end(),
+                           [](const auto& hit) { return hit.target.message != 0; }),
+              skipping);
+  }
+}
+
+TEST(StagePictures, NineNodesAreSmallAndDropTheWordFollower) {
+  session::Session run = stage_run("nodes 9\n" + kStageLed);
+  const StagePicture picture(run);
+  EXPECT_EQ(picture.ring.layout.r, 26);
+  EXPECT_THAT(picture.texts, testing::AllOf(Contains("leader"), Not(Contains("follower"))));
+}
+
+void expect_nothing_covered(session::Session& run, const std::string& name) {
+  for (const presenting::RingLook& look :
+       {watch_look(), watch_look(880, 410), watch_look(1064, 560), watch_look(1024, 340),
+        watch_look(684, 440)})
+    EXPECT_EQ(StagePicture(run, look).covered(look), "") << look.box.w << ": " << name;
+}
+
+TEST(StagePictures, NoCrownAndNoLostMessageCoversALabel) {
+  for (const char* rest :
+       {"campaign n3\ntick 4\ncrash n2\n", "campaign n2\ntick 4\npartition {n1 n2}\ncrash n1\n",
+        "partition {n1 n2}\ncrash n2\nput x 1\n", "link n1->n3 loss=1/1\nlink n1->n2 loss=1/2\n"}) {
+    session::Session run = stage_run(kStageLed + rest);
+    for (int i = 0; i < 6; ++i) {
+      run.tick({700});
+      expect_nothing_covered(run, rest);
+    }
+  }
+}
+
+TEST(StagePictures, AreTrueAndUncoveredInUntidyRuns) {
+  LabelBook book;
+  add_stage_labels(book);
+  for (const std::uint64_t seed : seeds_to_play(12)) {
+    const auto played = run_of_seed(seed);
+    const Record record(played.recording);
+    session::Session run = *session::Session::replay(played.recording, session::AtEnd{});
+    const sim::Cluster last = run.cluster().clone();
+    for (std::uint64_t part = 1; part <= 6; ++part) {
+      sim::Position at;
+      at.events = record.end() * part / 6;
+      at.at = record.time_of(at.events);
+      ASSERT_TRUE(run.seek(session::AtPosition{at}));
+      const std::string name =
+          "seed " + std::to_string(seed) + ", event " + std::to_string(at.events);
+      expect_nothing_covered(run, name);
+      Glance glance(record, run.cluster(), last);
+      presenting::Stage stage;
+      stage.show(run);
+      read_stage_labels(book, glance, stage);
+      EXPECT_THAT(book.take_false_claims(), testing::IsEmpty()) << name;
+    }
+  }
+}
+
+TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
+  for (const bool pane : {false, true}) {
+    ui::Harness window(
+        stage_run(kStageLed + "hold n2->n1\nput x 1\nput y 1\ntick 3\ncampaign n4\ntick 0.3\n"),
+        1280, 720);
+    window.state().inbox = true;
+    window.state().playing = false;
+    window.state().pane_open = pane;
+    window.frame(3);
+    EXPECT_TRUE(window.draws("heartbeat-reply"));
+    for (const ui::Fonts::Drawn& one : window.drawn())
+      EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…"))
+          << one.text;
+    EXPECT_THAT(window.words_over_words("###stage"), testing::IsEmpty());
+  }
+}
+
+TEST(StagePictures, TheLightThemeHasTheColoursOfTheClassPicture) {
+  const scene::Theme& theme = scene::light_theme();
+  const class_picture::Palette& palette = class_picture::palette_for(theme);
+  for (std::size_t i = 0; i < theme.terms.size(); ++i)
+    EXPECT_EQ(theme.terms[i], palette.terms[i].fill);
+  session::Session run = stage_run(kStageLed);
+  const StagePicture picture(run);
+  EXPECT_TRUE(
+      std::any_of(picture.list.shapes().begin(), picture.list.shapes().end(),
+                  [&](const scene::Shape& shape) { return shape.paint.fill == palette.crown; }));
+}
+
+}  // namespace
+}  // namespace claims
