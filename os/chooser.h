@@ -18,6 +18,7 @@ struct FileQuestion {
   std::vector<std::string> endings;  // their extensions, without the dot
   std::string all;                   // what the filter for all files is called
   std::uint64_t window = 0;          // the native_window() that the dialog belongs to; 0: none
+  bool for_folder = false;           // the user chooses a folder, and `saving` is false
 };
 
 struct FileAnswer {

@@ -20,6 +20,8 @@ struct ByteRange {
 };
 // Returns false if a writer locks a part of the range. Without lock support it returns true.
 bool lock_for_reading(int file, ByteRange range);
+// The same, but readers are in the way too. REQUIRES: the file is open for writing.
+bool lock_for_writing(int file, ByteRange range);
 void unlock(int file, ByteRange range);
 bool is_locked_by_writer(int file, ByteRange range);
 

@@ -15,11 +15,13 @@ raftarium_core_library(storage
   node_store_open.cc
   node_store_snapshot.cc
   plain_database.cc
+  plain_update.cc
   rot.cc
   schema.cc
   sim_disk.cc
   sim_vfs.cc
   spares.cc
   sqlite.cc
+  stored_database.cc
   ${locks})
 target_link_libraries(${library} PUBLIC Raftarium::kv Raftarium::raft PRIVATE SQLite3::SQLite3)

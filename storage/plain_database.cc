@@ -7,17 +7,13 @@
 #include "raft/quorum.h"
 #include "storage/database_check.h"
 #include "storage/node_store.h"
+#include "storage/plain_update.h"
 #include "storage/schema.h"
 #include "storage/sim_vfs.h"
 #include "storage/sqlite.h"
 
 namespace storage {
 namespace {
-
-// The bytes of a file that SQLite locks (see its "File Locking And Concurrency"). A writer locks
-// the reserved byte, then the pending byte while readers finish, and then all shared bytes.
-constexpr os::ByteRange kPendingByte{0x40000000}, kReservedByte{kPendingByte.first + 1},
-    kSharedBytes{kPendingByte.first + 2, 510};
 
 constexpr int kTries = 25;
 constexpr unsigned kRetryPauseMillis = 20;

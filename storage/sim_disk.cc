@@ -79,6 +79,7 @@ void SimDisk::complete_epoch() {
     lied_.reset();
   } else if (!lied_) {
     lied_ = std::move(epochs_.front());
+    may_be_damaged_ = true;
   }
   epochs_.pop_front();
   lies_.erase(lies_.begin());
@@ -96,6 +97,7 @@ void SimDisk::close_epoch() {
 }
 
 void SimDisk::forget_unsynced() {
+  may_be_damaged_ = true;
   platter_ = epochs_.empty() ? durable_ : epochs_.back();
   open_changes_ = false;
 }
@@ -291,6 +293,7 @@ DiskStatus SimDisk::write(const Handle& handle, std::uint64_t offset, std::strin
   const DiskStatus room = admit_growth(size, std::max(size, offset + bytes.size()));
   if (room != DiskStatus::kOk) return room;
   if (fails(faults_.misdirects)) {
+    may_be_damaged_ = true;
     const std::uint64_t chunks = file->body->chunk_count();
     if (chunks < 2) return DiskStatus::kOk;
     const std::uint64_t number = offset / kChunkBytes;
@@ -399,7 +402,7 @@ bool SimDisk::rot(const Rot& rot) {
     flip_in(*image, kRotFile, *place, kRotMask);
   }
   if (found) rots_.push_back(rot);
-  harmed_ = harmed_ || found;
+  may_be_damaged_ = may_be_damaged_ || found;
   return found;
 }
 

@@ -126,6 +126,8 @@ class SimDisk {
   std::uint64_t pending_epochs() const { return epochs_.size(); }
   // True if a sync said that something is durable, and the disk does not hold it.
   bool has_lied() const { return lied_.has_value(); }
+  // True if a fault has ever changed or dropped bytes in a way that a journal cannot undo.
+  bool may_be_damaged() const { return may_be_damaged_; }
   // True if something was written since the last sync.
   bool has_unsynced_writes() const { return open_changes_; }
   // The oldest pending epoch becomes durable. REQUIRES: pending_epochs() > 0.
@@ -144,12 +146,7 @@ class SimDisk {
   // Returns a copy of the disk with only its durable content.
   SimDisk read_image() const;
 
-  void set_faults(const DiskFaults& faults) {
-    faults_ = faults;
-    harmed_ = harmed_ || faults.lie || faults.misdirects || faults.syncs;
-  }
-  // True if a fault may have destroyed stored data, now or earlier.
-  bool was_harmed() const { return harmed_; }
+  void set_faults(const DiskFaults& faults) { faults_ = faults; }
   const DiskFaults& faults() const { return faults_; }
   bool powered_off() const { return powered_off_; }
 
@@ -262,7 +259,7 @@ class SimDisk {
   // operator== ignores these three. begin_transaction() resets random_.
   raft::Rng random_;
   CrashedChunks crashed_;  // only for display
-  bool harmed_ = false;    // likewise
+  bool may_be_damaged_ = false;
 };
 
 }  // namespace storage

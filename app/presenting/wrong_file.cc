@@ -7,6 +7,7 @@
 #include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
+#include "os/system.h"
 
 namespace presenting {
 namespace {
@@ -70,6 +71,9 @@ std::string advice_for(const RecognisedFile& file, const FileTaker& taker) {
     return tr("raftarium run --record OUT.raftrec makes a recording of it");
   if (file.kind == FileKind::kRecording && takes(taker, FileKind::kTrace))
     return tr("raftarium export --trace OUT.jsonl makes a trace of it");
+  if (file.kind == FileKind::kDatabase && takes(taker, FileKind::kFolder) &&
+      takes(taker, FileKind::kRecording))
+    return tr("give it the folder that has n1.sqlite, n2.sqlite and so on");
   const std::string_view command = words_for(file.kind).command;
   return command.empty() ? "" : tr("raftarium {1} reads it", command);
 }
@@ -104,10 +108,13 @@ std::string other_file(const std::string& path, const std::string& error, const 
 }  // namespace
 
 FileTaker window_as_taker() {
-  return {tr("the window"),
-          {FileKind::kRecording, FileKind::kScenario, FileKind::kTrace, FileKind::kLesson,
-           FileKind::kPuzzle, FileKind::kPlaylist, FileKind::kDrawnLogs, FileKind::kInteraction},
-          FileKind::kRecording};
+  FileTaker window{
+      tr("the window"),
+      {FileKind::kRecording, FileKind::kScenario, FileKind::kTrace, FileKind::kLesson,
+       FileKind::kPuzzle, FileKind::kPlaylist, FileKind::kDrawnLogs, FileKind::kInteraction},
+      FileKind::kRecording};
+  if (!os::kWebAssembly) window.kinds.push_back(FileKind::kFolder);
+  return window;
 }
 
 WrongFile wrong_file(const std::string& path, const FileTaker& taker) {

@@ -23,6 +23,10 @@ std::string start_of(const FileQuestion& question) {
 }
 
 Words zenity_words(const FileQuestion& question) {
+  if (question.for_folder) {
+    return {"zenity", "--file-selection", "--directory", "--title=" + question.title,
+            "--filename=" + start_of(question)};
+  }
   Words words = {"zenity",
                  "--file-selection",
                  "--title=" + question.title,
@@ -34,6 +38,8 @@ Words zenity_words(const FileQuestion& question) {
 }
 
 Words kdialog_words(const FileQuestion& question) {
+  if (question.for_folder)
+    return {"kdialog", "--title", question.title, "--getexistingdirectory", start_of(question)};
   return {"kdialog",
           "--title",
           question.title,
@@ -44,8 +50,9 @@ Words kdialog_words(const FileQuestion& question) {
 
 // Passes names as arguments and not in the script, so that they cannot run as code.
 Words osascript_words(const FileQuestion& question) {
-  const std::string choose =
+  std::string choose =
       question.saving ? "choose file name default name (item 3 of argv)" : "choose file";
+  if (question.for_folder) choose = "choose folder";
   return {"osascript",
           "-e",
           "on run argv",

@@ -55,6 +55,8 @@ int open_file_to_lock(const std::string& path) {
 
 bool lock_for_reading(int file, ByteRange range) { return set_lock(file, lock_of(F_RDLCK, range)); }
 
+bool lock_for_writing(int file, ByteRange range) { return set_lock(file, lock_of(F_WRLCK, range)); }
+
 void unlock(int file, ByteRange range) { set_lock(file, lock_of(F_UNLCK, range)); }
 
 bool is_locked_by_writer(int file, ByteRange range) {

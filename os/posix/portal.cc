@@ -56,6 +56,9 @@ class Arguments {
   void number(dbus_uint32_t value) {
     DBUS(message_iter_append_basic)(&at_, DBUS_TYPE_UINT32, &value);
   }
+  void truth(dbus_bool_t value) {
+    DBUS(message_iter_append_basic)(&at_, DBUS_TYPE_BOOLEAN, &value);
+  }
   void path_as_bytes(const std::string& value) {
     within(DBUS_TYPE_ARRAY, "y", [&](Arguments& bytes) {
       const char* const chars = value.c_str();
@@ -99,6 +102,8 @@ void add_filter(Arguments& filters, const std::string& name,
 void add_options(Arguments& options, const FileQuestion& question) {
   options.option("current_folder", "ay",
                  [&](Arguments& value) { value.path_as_bytes(question.folder); });
+  if (question.for_folder)
+    return options.option("directory", "b", [](Arguments& value) { value.truth(1); });
   if (question.saving)
     options.option("current_name", "s", [&](Arguments& value) { value.text(question.name); });
   std::vector<std::string> patterns;

@@ -17,10 +17,11 @@ void describe(IFileDialog& dialog, const FileQuestion& question) {
     patterns += (patterns.empty() ? "*." : ";*.") + ending;
   const std::wstring kind = wide(question.kind), files = wide(patterns), all = wide(question.all);
   const COMDLG_FILTERSPEC filters[] = {{kind.c_str(), files.c_str()}, {all.c_str(), L"*.*"}};
-  dialog.SetFileTypes(2, filters);
+  if (!question.for_folder) dialog.SetFileTypes(2, filters);
   dialog.SetTitle(wide(question.title).c_str());
   FILEOPENDIALOGOPTIONS options = 0;
   dialog.GetOptions(&options);
+  if (question.for_folder) options |= FOS_PICKFOLDERS;
   dialog.SetOptions(options | FOS_FORCEFILESYSTEM | FOS_NOCHANGEDIR);
   if (question.saving) dialog.SetFileName(wide(question.name).c_str());
   if (question.saving && !question.endings.empty())

@@ -64,6 +64,10 @@ int open_file_to_lock(const std::string& path) { return open_shared(path, OPEN_E
 
 bool lock_for_reading(int file, ByteRange range) { return try_lock(file, range, 0); }
 
+bool lock_for_writing(int file, ByteRange range) {
+  return try_lock(file, range, LOCKFILE_EXCLUSIVE_LOCK);
+}
+
 void unlock(int file, ByteRange range) {
   ::UnlockFile(locked_handle(file), range.first, 0, range.size, 0);
 }

@@ -52,6 +52,23 @@ class DiskTest(CliCase):
             self.assertEqual({k.decode(): v.decode() for k, v in rows.items()}, node["kv"])
             database.close()
 
+    def test_shot_boots_from_a_folder_and_leaves_it_alone(self):
+        folder, picture = self.path("files"), self.path("out.png")
+        self.state("run", self.write("a.scenario", "tick 40\nput x 1\ntick 20\n"), "--disk", "files", folder)
+
+        def files():
+            return {entry.name: entry.stat().st_mtime_ns for entry in os.scandir(folder)}
+
+        before = files()
+        result = self.run_cli("shot", folder, "--at", "tick:30", "--size", "800x600", picture)
+        if "this build" in result.err:
+            self.skipTest(result.err)
+        self.assertEqual((result.exit, result.err, files()), (0, "", before))
+        self.assertTrue(os.path.exists(picture))
+        self.check(1, "--at takes tick:N", "shot", folder, "--at", "bookmark:a", picture)
+        self.check(1, "give it the folder", "shot", os.path.join(folder, "n1.sqlite"), picture)
+        self.check(2, "n1.sqlite: is missing", "shot", self.folder.name, picture)
+
     def test_boot(self):
         record, folder = self.extract()
         before = self.state("replay", record)

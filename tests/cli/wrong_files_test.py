@@ -32,7 +32,7 @@ COMMANDS = [
     ("diff r.raftrec @", RECORDING, None),
     ("link @", RUN, "folder"),
     ("core calls @", RUN, "folder"),
-    ("shot @ out.png", RUN + " t.jsonl l.md z.md i.txt", "folder h.jsonl"),
+    ("shot @ out.png", RUN + " t.jsonl l.md z.md i.txt folder", "h.jsonl"),
     ("export @ --json out.json", RUN + " l.md y.playlist", " ".join(set(KINDS) - {"z.md"})),
     ("export @ --article out.html", "l.md z.md", "folder"),
     ("lesson play @ --text", "l.md z.md", NO_TEXT),

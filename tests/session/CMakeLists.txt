@@ -8,6 +8,7 @@ raftarium_test(session_tests child_test.cc
   file_test.cc
   growing_recording_test.cc
   journal_test.cc
+  kept_folder_test.cc
   limits_test.cc
   link_test.cc
   mistakes_test.cc

@@ -79,6 +79,7 @@ raftarium_test(ui_together_test
   mistaken_input_test.cc
   random_keeping_test.cc
   random_test.cc
+  kept_folder_test.cc
   restartable.cc
   same_marks_test.cc
   same_moment.cc

@@ -396,10 +396,11 @@ TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
   };
   const std::string history =
       R"({"client":1,"op":"put","key":"x","value":"1","call":1,"return":2,"ok":true})";
-  EXPECT_EQ(error_for("h.jsonl", history),
-            ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
-            "lesson, a puzzle, a playlist, a drawing of logs or an interaction test of etcd; "
-            "raftarium check reads it");
+  EXPECT_EQ(
+      error_for("h.jsonl", history),
+      ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
+      "lesson, a puzzle, a playlist, a drawing of logs, an interaction test of etcd or a folder; "
+      "raftarium check reads it");
   EXPECT_EQ(error_for("run.txt", "nodes 3\ntick 5\n"),
             ": is a scenario; give it a name that ends in .scenario");
   EXPECT_EQ(error_for("logs.txt", "n1: 1 1 2\nn2: 1 1\n"),

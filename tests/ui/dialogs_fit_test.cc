@@ -56,6 +56,8 @@ TEST(DialogFits, Exercises) { expect_dialog_fits(Dialog::kExercises); }
 TEST(DialogFits, Branches) { expect_dialog_fits(Dialog::kBranches); }
 TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }
+TEST(DialogFits, KeepFolder) { expect_dialog_fits(Dialog::kKeepFolder); }
+TEST(DialogFits, OfferFolder) { expect_dialog_fits(Dialog::kOfferFolder); }
 TEST(DialogFits, HandIn) { expect_dialog_fits(Dialog::kHandIn); }
 TEST(DialogFits, Link) { expect_dialog_fits(Dialog::kLink); }
 TEST(DialogFits, Room) { expect_dialog_fits(Dialog::kRoom); }

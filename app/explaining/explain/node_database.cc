@@ -120,7 +120,7 @@ void NodeDatabase::read_file() {
     return;
   }
   file_ = *std::move(file);
-  const bool suspect = image_->was_harmed() || node().damage;
+  const bool suspect = image_->may_be_damaged() || node().damage;
   stored_ = suspect ? file_->checked_state() : file_->state();
 }
 

@@ -6,6 +6,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/folder_boot.h"
 #include "app/support/characters/json_writer.h"
 #include "storage/database_check.h"
 
@@ -91,12 +92,10 @@ Result<Exit> disk_boot_command(const Arguments& arguments) {
   RunReport report(arguments);
   RAFT_TRY(report.check_options(folder));
   RAFT_TRY(report.begin());
-  RAFT_TRY_ASSIGN(auto images, or_file_error(session::read_disk_images(folder)));
   sim::ClusterConfig config;
   config.seed = seed.value_or(config.seed);
-  config.nodes = images.size();
-  auto session = session::Session::start(config, std::move(images));
-  if (!session) return fail(Exit::kFile, folder + ": " + session.error().message);
+  auto session = session::boot_folder(folder, config);
+  if (!session) return fail(Exit::kFile, session.error());
   RAFT_TRY(or_file_error(report.follow(*session)));
   session->set_listener(&report);
   const bool converged = patience == 0 || run_until_converged(*session, patience);

@@ -1,9 +1,12 @@
 // The command that opens the window, and raftarium shot, which draws the window into a file.
+#include <filesystem>
+
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/session/folder_boot.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 
@@ -14,6 +17,20 @@ namespace {
   // An interaction file (.txt) is shown as a trace, too.
   const std::string ending = files::ending_of(path);
   return ending == ".jsonl" || ending == ".txt";
+}
+
+[[maybe_unused]] bool names_folder(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_directory(path, ignored);
+}
+
+[[maybe_unused]] Opened open_run_or_folder(const std::string& path, const session::Target& target,
+                                           const std::string& core) {
+  if (!names_folder(path)) return open_run(path, target, core);
+  auto booted = session::boot_folder(path, {}, target, core);
+  if (booted) return {*std::move(booted), Exit::kOk};
+  const bool usage = booted.error().code == Code::kInvalidArgument;
+  return {std::nullopt, fail(usage ? Exit::kUsage : Exit::kFile, booted.error())};
 }
 
 }  // namespace
@@ -75,7 +92,7 @@ Result<Exit> shot_command(const Arguments& arguments) {
   }
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (is_trace(file)) return exit_of(ui::render_trace_png(file, target, options, out));
-  Opened opened = open_run(file, target, arguments.value("--core").value_or(""));
+  Opened opened = open_run_or_folder(file, target, arguments.value("--core").value_or(""));
   if (!opened.session) return opened.exit;
   return exit_of(ui::render_window_png(*opened.session, options, out), opened.exit);
 }
@@ -104,7 +121,7 @@ Result<Exit> window_command(const Arguments& arguments) {
     if (is_lesson) return fail(Exit::kUsage, "a lesson begins at its first step: no --at");
     // Try the file and the position first, so that an error ends the program before a window opens.
     if (!is_trace(*file)) {
-      const Opened probe = open_run(*file, target, core);
+      const Opened probe = open_run_or_folder(*file, target, core);
       if (!probe.session) return probe.exit;
     }
   }

@@ -38,7 +38,7 @@ std::vector<Takes> table_of_inputs() {
       {"diff", {kRecording}, kUnknown, 2},
       {"link", {kRecording, kScenario}, kScenario},
       {"core calls", {kRecording, kScenario}, kScenario},
-      {"shot", {kRecording, kScenario, kTrace, kLesson, kPuzzle, kInteraction}, kScenario},
+      {"shot", {kRecording, kScenario, kTrace, kLesson, kPuzzle, kInteraction, kFolder}, kScenario},
       {"export", {kLesson}, kUnknown, 1, "--article"},
       {"export", {kRecording, kScenario, kLesson, kPlaylist}, kRecording},
       {"lesson play", {kLesson, kPuzzle}},

@@ -327,8 +327,9 @@ constexpr std::array kExportOptions = {
 };
 
 constexpr std::array kCommands = {
-    CommandSpec{"", "[FILE]",
-                "open the window, optionally with a scenario, a recording, a lesson or a trace",
+    CommandSpec{"", "[FILE|FOLDER]",
+                "open the window, optionally with a scenario, recording, lesson, trace or folder "
+                "of databases",
                 "raftarium leader_crash.scenario", kWindowOptions, 0, 1, window_command},
     CommandSpec{"run", "FILE.scenario", "play a scenario and print what happens",
                 "raftarium run leader_crash.scenario --record crash.raftrec", kRunOptions, 1, 1,
@@ -359,7 +360,7 @@ constexpr std::array kCommands = {
                 "raftarium recover", kRecoverOptions, 0, 0, recover_command},
     CommandSpec{"link", "FILE.raftrec", "make a link that opens a run at a given moment",
                 "raftarium link crash.raftrec --at tick:30", kLinkOptions, 1, 1, link_command},
-    CommandSpec{"shot", "FILE OUT.png", "draw a picture of the window, without a display",
+    CommandSpec{"shot", "FILE|FOLDER OUT.png", "draw a picture of the window, without a display",
                 "raftarium shot crash.raftrec --at tick:30 --size 1280x800 crash.png", kShotOptions,
                 2, 2, shot_command},
     CommandSpec{"export", "FILE.raftrec|FILE.scenario|LESSON|PLAYLIST --FORMAT OUT",
@@ -546,7 +547,7 @@ std::span<const std::pair<Exit, std::string_view>> exit_codes() { return kExitCo
 std::string general_help() {
   std::string out =
       "Raftarium: a cluster of Raft nodes in a glass tank\n\n"
-      "usage: raftarium [FILE]             open the window\n"
+      "usage: raftarium [FILE|FOLDER]      open the window\n"
       "       raftarium COMMAND [...]      see raftarium COMMAND --help\n";
   for (const CommandSpec& command : kCommands) {
     for (const Group& group : kGroups) {

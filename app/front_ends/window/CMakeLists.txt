@@ -51,6 +51,7 @@ raftarium_library(ui
   panels/console.cc
   panels/context_menu.cc
   panels/cutting.cc
+  panels/databases_foot.cc
   panels/demo.cc
   panels/dialog_box.cc
   panels/header.cc
@@ -82,6 +83,7 @@ raftarium_library(ui
   state/file_dialog.cc
   state/files.cc
   state/folder.cc
+  state/keeping.cc
   state/layout.cc
   state/leaving.cc
   state/manual_pages.cc
@@ -90,6 +92,7 @@ raftarium_library(ui
   state/playback.cc
   state/program.cc
   state/puzzle_run.cc
+  state/recent.cc
   state/reworded_offers.cc
   state/session_run.cc
   state/settings.cc

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/app.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <random>
 #include <utility>
 
@@ -13,6 +14,7 @@
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/presenting/wrong_file.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/session/link.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -126,6 +128,7 @@ std::string App::title() {
 }
 
 void App::begin_first_start(bool bare) {
+  if (bare && files_.open_start_folder()) return mention_spares(leaving_, state_);
   explain::play_first_election(session_);
   state_.playing = true;
   if (bare && find_spares(leaving_, state_)) {
@@ -155,6 +158,11 @@ Status App::open_file(const std::string& path, const session::Target& at, const 
 
 Status App::open_by_name(const std::string& path, const session::Target& at,
                          const std::string& core) {
+  std::error_code ignored;
+  if (!kInBrowser && !session::is_link(path) &&
+      (path.ends_with('/') || std::filesystem::is_directory(path, ignored)))
+    return files_.open_folder(path, at, core);
+  if (files_.offer_folder_of(path)) return ok();
   const std::string ending = files::ending_of(path);
   if (ending == ".scenario") return files_.open_scenario(path, at, core);
   if (ending == ".jsonl") return files_.open_trace(path, at);
@@ -180,6 +188,7 @@ void App::practise(std::uint64_t level) {
 }
 
 void App::open_by_hand(const std::string& path) {
+  if (files_.offer_folder_of(path)) return;
   // A story does not replace the run.
   if (state_.shown.has(Show::kStory) && files::names_lesson(path) && !files::is_stream(path) &&
       !Puzzling::takes(path))

@@ -4,6 +4,7 @@
 #include "app/front_ends/window/actions/debugging.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/simulation/session/link.h"
@@ -95,6 +96,10 @@ struct Handler {
   void operator()(const SaveFile& ask) {
     DialogState& dialog = app.state().dialog;
     dialog.path = ask.path;
+    if (dialog.writing == Writing::kFolder) {
+      app.state().kept.typed = ask.path;
+      return show_dialog(app.state(), Dialog::kKeepFolder);
+    }
     if (!name_fits(dialog.writing, ask.path)) {
       dialog.open = Dialog::kSave;
       dialog.fresh = true;  // the field takes the keyboard again
@@ -134,13 +139,18 @@ struct Handler {
       case Writing::kSlides:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.slides().begin(ask.path));
+      case Writing::kFolder:
+        return;
       case Writing::kDatabase:
         dialog.open = Dialog::kSave;
         return close_dialog_if(app.state(), app.files().save_database(dialog.database, ask.path));
     }
   }
+  void operator()(const KeepFolder& ask) { app.files().keeping().keep(ask.path, ask.replace); }
+  void operator()(const StopKeeping&) { app.files().stop_keeping(); }
   void operator()(const BrowseFor& ask) {
     UiState& state = app.state();
+    if (ask.what == Writing::kFolder) return ask_which_folder(state, state.kept.typed);
     const bool exports = ask.what == Writing::kExport;
     const std::string ending = exports ? state.exporting.ending() : ".json";
     const std::string& typed = exports ? state.exporting.path : state.dialog.path;

@@ -6,6 +6,7 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
@@ -37,6 +38,21 @@ void ask_for_file(App& app) {
   if (pick_file()) return;
   app.leaving().stay();
   ask_which_file(app.state(), "");
+}
+
+std::string why_nothing_recent(App& app) {
+  if (kInBrowser) return why_not_here();
+  return app.state().recent.empty() ? tr("You have not opened or saved a run yet") : "";
+}
+
+void ask_where_to_keep(App& app) {
+  app.leaving().stay();
+  app.files().keeping().ask();
+}
+
+std::string why_no_keeping(App& app) {
+  if (app.state().in_browser) return tr("A browser cannot keep a folder");
+  return app.files().set_aside() != nullptr ? tr("Go back to your own run first") : "";
 }
 
 void ask_what_to_export(App& app) {

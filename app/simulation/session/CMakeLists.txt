@@ -12,6 +12,9 @@ raftarium_library(session
   disk_images.cc
   execute.cc
   fact_window.cc
+  folder_boot.cc
+  folder_keeper.cc
+  folder_writer.cc
   growing_recording.cc
   halts.cc
   history_follower.cc
@@ -21,6 +24,7 @@ raftarium_library(session
   link_file.cc
   milestones.cc
   narration.cc
+  next_set.cc
   own_program.cc
   printed.cc
   record_file.cc
@@ -30,6 +34,7 @@ raftarium_library(session
   recording_name.cc
   recording_write.cc
   replay.cc
+  run_end.cc
   run_scenario.cc
   scenario_text.cc
   session.cc
@@ -37,6 +42,7 @@ raftarium_library(session
   session_marks.cc
   session_seek.cc
   state_json.cc
+  stored_set.cc
   target.cc
   timeline.cc
   trail.cc

@@ -5,6 +5,9 @@
 #include <set>
 
 #include "app/simulation/cluster/config.h"
+#include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/folder_writer.h"
+#include "app/simulation/session/next_set.h"
 #include "app/support/files/whole_file.h"
 #include "kv/command.h"
 #include "os/paths.h"
@@ -15,10 +18,6 @@
 
 namespace session {
 namespace {
-
-std::string file_of(const std::string& folder, std::size_t node) {
-  return os::text_of(std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite"));
-}
 
 // As in any history, each write with an unknown outcome gets a client of its own.
 constexpr std::uint64_t kNextUnknownClient = 1'000'000;
@@ -74,12 +73,17 @@ Result<std::string> read_settled(const std::string& file, std::uint64_t limit) {
 
 }  // namespace
 
+std::string database_path(const std::string& folder, std::size_t node) {
+  return os::text_of(std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite"));
+}
+
 Result<std::string> read_database(const std::string& file) {
   RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
   return read_settled(file, storage::kMaxDatabaseBytes);
 }
 
 Status write_database(const std::string& file, std::string_view bytes) {
+  if (const auto folder = folder_of_database(file)) RAFT_TRY(finish_next_set(*folder));
   RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
   return files::write_file(file, bytes);
 }
@@ -95,18 +99,20 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
   }
   // Lock the folder. A database that a run is writing could be read half old and half new.
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(folder));
+  RAFT_TRY_ASSIGN(std::optional<DiskImages> next, read_next_set(folder));
+  if (next) return *std::move(next);
   DiskImages images;
   std::size_t missing = 0;  // the first node without a file
   std::uint64_t bytes = 0;
   for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
-    const std::string file = file_of(folder, node);
+    const std::string file = database_path(folder, node);
     const auto status = std::filesystem::symlink_status(file, error);
     if (status.type() == std::filesystem::file_type::not_found) {
       if (missing == 0) missing = node;
       continue;
     }
     if (missing != 0) {
-      return Error{Code::kNotFound, file_of(folder, missing) + ": is missing, though " +
+      return Error{Code::kNotFound, database_path(folder, missing) + ": is missing, though " +
                                         raft::node_name({node}) + ".sqlite is there"};
     }
     if (status.type() == std::filesystem::file_type::symlink) {
@@ -123,7 +129,7 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
     images.push_back(std::move(image));
   }
   if (images.empty()) {
-    return Error{Code::kNotFound, file_of(folder, 1) +
+    return Error{Code::kNotFound, database_path(folder, 1) +
                                       ": is missing; expected n1.sqlite, "
                                       "n2.sqlite and so on, one for each node"};
   }

@@ -13,8 +13,11 @@
 
 namespace session {
 
-// Reads n1.sqlite, n2.sqlite and so on; there must be at least one. Does not follow symbolic links
-// or check the content. Errors: kNotFound or kIo, naming the file.
+// Returns the path of the node's file, such as FOLDER/n1.sqlite.
+std::string database_path(const std::string& folder, std::size_t node);
+
+// Reads n1.sqlite, n2.sqlite and so on, or their next_set.h; there must be at least one. Does not
+// follow symbolic links or check the content. Errors: kNotFound or kIo, naming the file.
 Result<DiskImages> read_disk_images(const std::string& folder);
 
 // Reads or writes one whole database. Errors: those of read_file() and write_file(), and

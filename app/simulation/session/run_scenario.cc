@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/folder_writer.h"
 #include "app/simulation/session/link_file.h"
 #include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
@@ -46,6 +47,7 @@ Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_vi
 // lost its database still counts if another database lists it as a member. Returns 0 if there are
 // no databases.
 Result<std::uint64_t> nodes_on_files(const std::string& directory) {
+  RAFT_TRY(finish_next_set(directory));
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(directory));
   const auto file = [&](std::uint64_t id) {
     return std::filesystem::path(directory) / storage::NodeStore::file_name({id});

@@ -29,10 +29,12 @@ struct UiState;
 enum class Action : std::uint8_t {
   kNewRun,
   kOpen,
+  kRecent,
   kExamples,
   kRecover,
   kSave,
   kSaveAs,
+  kKeepFolder,
   kExport,
   kShortFilm,
   kCopyLink,
@@ -202,6 +204,7 @@ enum class Menu : std::uint8_t {
   kLesson,
   kHelp,
   // The submenus.
+  kRecent,
   kGoTo,
   kMode,
   kMoreViews,

@@ -14,6 +14,8 @@ os::FileQuestion question_of(const DialogState& dialog) {
   question.title = choosing_title(dialog);
   question.folder = proposed.folder;
   question.all = tr("All files");
+  question.for_folder = chooses_folder(dialog);
+  if (question.for_folder) return question;
   question.saving = dialog.open == Dialog::kSave;
   if (question.saving) {
     question.name = proposed.rest;
@@ -21,8 +23,8 @@ os::FileQuestion question_of(const DialogState& dialog) {
     question.endings = {dialog.ending.substr(1)};
   } else {
     question.kind = tr("Runs, traces and lessons");
-    question.endings = {"raftrec",    "scenario", "jsonl",    "md",
-                        "raftlesson", "playlist", "raftlogs", "txt"};
+    question.endings = {"raftrec",  "scenario", "jsonl", "md",    "raftlesson",
+                        "playlist", "raftlogs", "txt",   "sqlite"};
   }
   return question;
 }
@@ -55,6 +57,7 @@ std::optional<Request> Choosing::follow() {
   if (answer.kind == os::FileAnswer::Kind::kFailed) return std::nullopt;
   dialog.path = answer.path;
   if (dialog.open == Dialog::kOpen) return OpenFile{answer.path};
+  if (chooses_folder(dialog)) return SaveFile{answer.path};
   // The desktop's dialog has confirmed overwriting only for the name as typed. If we add an
   // extension, we must ask the user ourselves.
   const std::string whole = with_ending(answer.path, dialog.ending);

@@ -93,6 +93,11 @@ struct SaveFile {
   std::string path;
   bool may_overwrite = false;
 };
+struct KeepFolder {
+  std::string path;
+  bool replace = false;  // the user has agreed to replace the databases there
+};
+struct StopKeeping {};
 // The user's answer to whether unsaved work should be saved before it is dropped.
 struct LeaveWork {
   bool save = false;
@@ -188,7 +193,7 @@ using AnyRequest =
                  OpenDownloads, PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore,
                  ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom,
                  GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
-                 AnswerProblem, CloseProblem, ChangeMark, InStory>;
+                 AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

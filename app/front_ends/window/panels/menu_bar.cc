@@ -9,6 +9,8 @@
 #include <variant>
 #include <vector>
 
+#include "app/support/characters/shortened.h"
+
 namespace ui {
 namespace {
 
@@ -23,7 +25,8 @@ constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
                                 {Menu::kHelp, tr_later("Help"), "menu.help"}};
 
 // Each with the action that opens it.
-constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kGoTo, Action::kGoTo},
+constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kRecent, Action::kRecent},
+                                                 {Menu::kGoTo, Action::kGoTo},
                                                  {Menu::kMode, Action::kMode},
                                                  {Menu::kMoreViews, Action::kMoreViews},
                                                  {Menu::kLanguageAndSize, Action::kLanguageAndSize},
@@ -50,8 +53,24 @@ bool is_in_menu_now(const ActionInfo& row, const Shown& shown) {
   return window == nullptr || !window->within || shown.has(*window->within);
 }
 
+// Each name is followed by that of its folder, which tells equal names apart.
+void draw_recent_menu(PanelContext& c, const char* id, std::string_view title) {
+  constexpr std::size_t kMostNameBytes = 40, kMostFolderBytes = 20;
+  std::vector<MenuItem> items;
+  for (const std::string& path : c.state.recent) {
+    const std::string above = split_path(path.substr(0, path.size() - 1)).folder;
+    items.push_back({.name = "menu.recent:" + std::to_string(items.size()),
+                     .label = characters::shortened(path.substr(above.size()), kMostNameBytes),
+                     .key = characters::shortened(
+                         split_path(above.substr(0, above.size() - 1)).rest, kMostFolderBytes)});
+  }
+  const int chosen = menu(c.gui, id, c.state.menu_at, tr(title), items, MenuPlace::kBelow);
+  if (chosen >= 0) c.out.emplace_back(OpenFile{c.state.recent[static_cast<std::size_t>(chosen)]});
+}
+
 void draw_menu(PanelContext& c, Menu which, const char* id, std::string_view title) {
   if (!ImGui::IsPopupOpen(id)) return;
+  if (which == Menu::kRecent) return draw_recent_menu(c, id, title);
   std::vector<MenuItem> items;
   std::vector<Action> actions;
   for (const ActionInfo& row : action_table()) {

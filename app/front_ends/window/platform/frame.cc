@@ -1,6 +1,7 @@
 #include "app/front_ends/window/platform/frame.h"
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 
 namespace ui {
@@ -21,6 +22,7 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
   if (app_.state().dialog.on_desktop || app_.state().presenter.room) return kProgress;
   if (const PuzzleRun* puzzle = app_.puzzling().puzzle(); puzzle != nullptr && puzzle->searches())
     return kProgress;
+  if (app_.files().keeping().busy()) return kProgress;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().shown.has(Show::kNotes)) return kClock;

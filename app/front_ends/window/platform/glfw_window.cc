@@ -19,6 +19,7 @@
 #include "app/front_ends/window/platform/screen.h"
 #include "app/front_ends/window/platform/second_window.h"
 #include "app/front_ends/window/platform/x_keyboard.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
@@ -268,6 +269,7 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     if (seen) {
       pixels = pixels_of(window);
     } else if (!pace.in_lecture()) {
+      app.files().keeping().pulse(app.files().own_run(), false);
       glfwWaitEventsTimeout(0.2);
       continue;
     }
@@ -446,7 +448,10 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();
   if (!journal) app.state().notice = journal.error().message;
   if (!bare && app.state().notice.empty()) mention_spares(app.leaving(), app.state());
-  return show(app, kept.settings);
+  const int exit_code = show(app, kept.settings);
+  const std::string unkept = app.files().keeping().finish(app.files().own_run());
+  if (!unkept.empty()) fail(unkept);
+  return exit_code;
 }
 
 }  // namespace ui

@@ -22,6 +22,7 @@ void begin_choosing(UiState& state, Dialog which, const std::string& proposed) {
 }
 
 Dialog dialog_that_writes(Writing what) {
+  if (what == Writing::kFolder) return Dialog::kKeepFolder;
   if (what == Writing::kExport) return Dialog::kExport;
   if (what == Writing::kAnswers) return Dialog::kHandIn;
   return what == Writing::kExercises || what == Writing::kKey ? Dialog::kExercises : Dialog::kNone;
@@ -31,6 +32,7 @@ Dialog dialog_that_writes(Writing what) {
 
 std::string choosing_title(const DialogState& dialog) {
   if (dialog.open == Dialog::kOpen) return tr("Open");
+  if (dialog.writing == Writing::kFolder) return tr("Choose a folder");
   if (dialog.writing == Writing::kExport) return tr("Share");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
   if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
@@ -52,6 +54,16 @@ void ask_where_to_write(UiState& state, Writing what, const std::string& propose
   const std::string ending = files::ending_of(proposed);
   state.dialog.ending = ending.size() > 1 ? ending : ".raftrec";
   begin_choosing(state, Dialog::kSave, proposed);
+}
+
+void ask_which_folder(UiState& state, const std::string& proposed) {
+  state.dialog.writing = Writing::kFolder;
+  state.dialog.ending.clear();
+  begin_choosing(state, Dialog::kSave, split_path(meant_path(proposed)).folder);
+}
+
+bool chooses_folder(const DialogState& dialog) {
+  return dialog.open == Dialog::kSave && dialog.writing == Writing::kFolder;
 }
 
 void give_up_choosing(UiState& state) {

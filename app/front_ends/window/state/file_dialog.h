@@ -10,6 +10,8 @@ namespace ui {
 // `proposed` is the initial path. A bare file name is placed in the last used folder.
 void ask_which_file(UiState& state, const std::string& proposed);
 void ask_where_to_write(UiState& state, Writing what, const std::string& proposed);
+void ask_which_folder(UiState& state, const std::string& proposed);
+bool chooses_folder(const DialogState& dialog);
 std::string choosing_title(const DialogState& dialog);
 // Closes the file dialog, and returns to the dialog that opened it, if any.
 void give_up_choosing(UiState& state);

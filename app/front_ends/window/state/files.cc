@@ -6,10 +6,13 @@
 
 #include "app/checking/explore/interaction_trace.h"
 #include "app/front_ends/window/state/built_in_texts.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/run_scenario.h"
@@ -31,7 +34,11 @@ struct Files::Aside {
 };
 
 Files::Files(session::Session& session, UiState& state, Playback& playback, Leaving& leaving)
-    : Work(state, leaving, Writing::kRun), session_(session), state_(state), playback_(playback) {}
+    : Work(state, leaving, Writing::kRun),
+      session_(session),
+      state_(state),
+      playback_(playback),
+      keeping_(std::make_unique<Keeping>(state)) {}
 
 Files::~Files() = default;
 
@@ -65,8 +72,13 @@ const session::Session* Files::set_aside() const {
   return aside_ == nullptr ? nullptr : &aside_->session;
 }
 
+const session::Session& Files::own_run() const {
+  return aside_ == nullptr ? session_ : aside_->session;
+}
+
 void Files::begin(session::Session run) {
   come_back();
+  keeping_->leave(session_);
   if (leaves_) leaves_();
   session_ = std::move(run);
   playback_.begin();
@@ -99,7 +111,55 @@ Status Files::start(std::uint64_t seed, std::uint64_t nodes,
 Status Files::open_scenario(const std::string& path, const session::Target& at,
                             const std::string& core) {
   RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
-  return begin_scenario(text, path, at, core);
+  RAFT_TRY(begin_scenario(text, path, at, core));
+  note_recent(state_.recent, path);
+  return ok();
+}
+
+Status Files::open_folder(const std::string& path, const session::Target& at,
+                          const std::string& core) {
+  Keeping::Own own = keeping_->before_boot(own_run(), path);
+  const sim::ClusterConfig config =
+      core.empty() ? sim::with_visible_applying({}) : sim::ClusterConfig();
+  RAFT_TRY_ASSIGN(session::Session booted, session::boot_folder(path, config, at, core));
+  RAFT_TRY(check_program(booted));
+  begin(std::move(booted));
+  state_.file.clear();
+  state_.opened = split_path(own.folder).rest;
+  state_.playing = std::holds_alternative<session::AtEnd>(at);
+  state_.notice = tr("The folder changes only if you keep it: see the File menu");
+  note_recent(state_.recent, path);
+  keeping_->adopt(std::move(own));
+  return ok();
+}
+
+bool Files::open_start_folder() {
+  const std::string folder = state_.kept.start;
+  if (folder.empty()) return false;
+  if (const Status opened = open_folder(folder, session::AtEnd{}); !opened) {
+    state_.notice = tr("This is a new cluster. {1}", opened.error().message);
+    // Another window will free the folder. Any other error would come back at each start.
+    if (opened.error().code != Code::kUnavailable) state_.kept.start.clear();
+    return false;
+  }
+  state_.notice.clear();
+  state_.pane_open = false;
+  keeping_->keep(folder);
+  return true;
+}
+
+bool Files::offer_folder_of(const std::string& path) {
+  const std::optional<std::string> folder = session::folder_of_database(path);
+  if (!folder || state_.in_browser) return false;
+  state_.dialog.path = *folder;
+  show_dialog(state_, Dialog::kOfferFolder);
+  return true;
+}
+
+void Files::stop_keeping() {
+  if (state_.kept.start == state_.kept.folder) state_.kept.start.clear();
+  if (state_.dialog.open == Dialog::kKeepFolder) state_.dialog.open = Dialog::kNone;
+  keeping_->stop(own_run());
 }
 
 Status Files::begin_scenario(std::string_view text, const std::string& name,
@@ -166,6 +226,7 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   // Ctrl+S must not write to a link, or overwrite a recording that was only partly replayed.
   state_.file = !whole || session::is_link(path) ? "" : path;
   if (!state_.file.empty()) remember(path);
+  note_recent(state_.recent, path);
   return ok();
 }
 
@@ -188,6 +249,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
   const auto& remarks = trace.report().remarks;
   const std::string remark = remarks.empty() ? "" : tr("remark: {1}", remarks.front());
   come_back();
+  keeping_->leave(session_);
   playback_.begin(std::move(trace));
   settle();
   state_.file = path;
@@ -209,6 +271,7 @@ Status Files::save(const std::string& path) {
   RAFT_TRY(session_.save(path));
   hand_over(path);
   remember(path);
+  note_recent(state_.recent, path);
   forgive();
   state_.file = path;
   return ok();
@@ -262,6 +325,7 @@ void Files::keep(session::Journal* journal) {
 }
 
 void Files::pulse() {
+  keeping_->pulse(own_run(), state_.playing);
   if (journal_ == nullptr) return;
   describe_journal();
   const auto now = std::chrono::steady_clock::now();

@@ -22,6 +22,7 @@ class Journal;
 
 namespace ui {
 
+class Keeping;
 class Playback;
 
 class Files final : public Work {
@@ -48,6 +49,14 @@ class Files final : public Work {
   // Like open_scenario(), but takes the text. `name` is used in error messages.
   Status play_scenario(const std::string& text, const std::string& name,
                        const std::string& core = {});
+  // Boots a cluster from the folder's databases, and writes nothing there.
+  Status open_folder(const std::string& path, const session::Target& at,
+                     const std::string& core = {});
+  // Opens and keeps the folder that the user has chosen to start from. Returns false if there is
+  // none, or if it does not open. A notice then says why.
+  bool open_start_folder();
+  // If `path` is a node's database, asks whether to open its folder, and returns true.
+  bool offer_folder_of(const std::string& path);
   // Opens a file of example_files().
   Status open_example(const std::string& name);
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
@@ -68,6 +77,13 @@ class Files final : public Work {
   // Returns the run that waits, or null.
   const session::Session* set_aside() const;
 
+  // Returns the user's run, whether it is shown or waits.
+  const session::Session& own_run() const;
+
+  // A folder is kept until the user stops that, or until the run is replaced.
+  Keeping& keeping() { return *keeping_; }
+  void stop_keeping();
+
   // Returns true if the user's run has unsaved changes.
   bool unsaved() const;
   // Marks the run as saved without writing it.
@@ -84,7 +100,7 @@ class Files final : public Work {
 
   // Records this session and all later ones in `journal`, which the caller owns.
   void keep(session::Journal* journal);
-  void pulse();  // call once per frame; updates the journal
+  void pulse();  // call once per frame; updates the journal and the kept folder
 
  private:
   std::string first_file_name() const override { return "run.raftrec"; }
@@ -99,6 +115,7 @@ class Files final : public Work {
   std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
   std::function<void()> leaves_;
   std::function<bool()> restorable_;
+  std::unique_ptr<Keeping> keeping_;
   struct Aside;
   std::unique_ptr<Aside> aside_;
   session::Journal* journal_ = nullptr;

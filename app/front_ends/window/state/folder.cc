@@ -42,6 +42,7 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::str
   if (ending == ".jsonl") return FileKind::kTrace;
   if (ending == ".txt" && drives_cores(entry.path())) return FileKind::kInteraction;
   if (ending == drawn::kSavedEnding) return FileKind::kDrawing;
+  if (ending == ".sqlite") return FileKind::kDatabase;
   if (ending == ".playlist") return FileKind::kPlaylist;
   if (ending == ".raftlesson") return FileKind::kLesson;
   if (ending == ".md" && head_of(entry.path()).starts_with("---")) return FileKind::kLesson;

@@ -16,6 +16,7 @@ enum class FileKind : std::uint8_t {
   kPlaylist,
   kInteraction,
   kDrawing,
+  kDatabase,
   kOther  // any other file with the same extension as the file being saved
 };
 

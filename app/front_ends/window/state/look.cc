@@ -147,6 +147,8 @@ void Look::adopt(const Settings& settings) {
   state_.details = settings.details;
   state_.legend = settings.legend;
   state_.folder = settings.folder;
+  state_.kept.start = settings.start_folder;
+  state_.recent = settings.recent;
   state_.page_address = settings.page;
   state_.core.started = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
@@ -164,6 +166,8 @@ Settings Look::settings() const {
   out.details = state_.details;
   out.legend = state_.legend;
   out.folder = state_.folder;
+  out.start_folder = state_.kept.start;
+  out.recent = state_.recent;
   out.page = state_.page_address;
   out.core = state_.core.started;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));

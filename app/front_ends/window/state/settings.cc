@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/window.h"
 #include "app/pictures/scene/theme.h"
 #include "app/support/characters/meant.h"
@@ -43,6 +44,12 @@ bool read_text(std::string_view text, std::string& out) {
   return true;
 }
 
+bool read_recent(std::string_view path, std::vector<std::string>& out) {
+  const bool known = std::find(out.begin(), out.end(), path) != out.end();
+  if (!path.empty() && !known && out.size() < kMostRecent) out.emplace_back(path);
+  return true;
+}
+
 // Returns false if the value is invalid for the key.
 bool read_value(std::string_view section, std::string_view key, std::string_view value,
                 Settings& out) {
@@ -62,6 +69,8 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   if (is("panes", "right")) return read_number(value, 280, 1200, out.pane_width);
   if (is("panes", "logs")) return read_number(value, 120, 1200, out.logs_height);
   if (is("files", "folder")) return read_text(value, out.folder);
+  if (is("files", "start-from")) return read_text(value, out.start_folder);
+  if (is("files", "recent")) return read_recent(value, out.recent);
   if (is("links", "page")) return read_text(value, out.page);
   if (is("core", "command")) return read_text(value, out.core);
   return true;  // an unknown key may come from a newer version
@@ -76,6 +85,16 @@ bool is_one_line(std::string_view text) {
     at += one.bytes;
   }
   return true;
+}
+
+std::string path_settings(const Settings& settings) {
+  std::string out;
+  const auto add = [&](const char* key, const std::string& path) {
+    if (!path.empty() && is_one_line(path)) out += std::string("\n") + key + " = " + path;
+  };
+  add("start-from", settings.start_folder);
+  for (const std::string& path : settings.recent) add("recent", path);
+  return out;
 }
 
 void load(const std::string& path, LoadedSettings& loaded) {
@@ -143,7 +162,8 @@ std::string print_settings(const Settings& settings) {
          "\n\n[panes]\nright = " + std::to_string(settings.pane_width) +
          "\nlogs = " + std::to_string(settings.logs_height) +
          "\n\n[files]\nfolder = " + (is_one_line(settings.folder) ? settings.folder : "") +
-         "\n\n[links]\npage = " + settings.page + "\n\n[core]\ncommand = " + settings.core + "\n";
+         path_settings(settings) + "\n\n[links]\npage = " + settings.page +
+         "\n\n[core]\ncommand = " + settings.core + "\n";
   return out;
 }
 

@@ -25,6 +25,8 @@ struct Settings {
   // The last program that the user started as the nodes' Raft core. It only prefills the dialog's
   // field, and is never started automatically.
   std::string core;
+  std::string start_folder;         // the kept folder that the window starts from; empty: none
+  std::vector<std::string> recent;  // see recent.h
 
   bool operator==(const Settings&) const = default;
 };

@@ -18,6 +18,7 @@
 #include "app/explaining/step/stop_kinds.h"
 #include "app/export/format.h"
 #include "app/front_ends/window/state/folder.h"
+#include "app/front_ends/window/state/kept_folder.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/pages.h"
 #include "app/front_ends/window/state/shown.h"
@@ -44,6 +45,8 @@ enum class Dialog : std::uint8_t {
   kOverwrite,
   kUnsaved,
   kRecover,
+  kKeepFolder,
+  kOfferFolder,
   kExport,
   kKeys,
   kPalette,
@@ -235,6 +238,7 @@ enum class Writing : std::uint8_t {
   kAnswers,
   kTallies,
   kDatabase,
+  kFolder,  // for the kept databases
   kExercises,
   kKey,
   kSlides,
@@ -364,6 +368,8 @@ struct UiState {
   ExportState exporting;
   SearchState search;
   CoreState core;
+  KeptFolder kept;
+  std::vector<std::string> recent;  // see recent.h; the newest is first
   check::Property check_chosen = check::Property::kElectionSafety;
   bool checks_all = false;          // also list the properties that hold
   std::size_t unexpected_seen = 0;  // how many violations have triggered `alarm`

@@ -8,6 +8,7 @@ target_sources(ui PRIVATE
   export.cc
   file_dialog.cc
   hand_in.cc
+  keep_folder.cc
   keys_dialog.cc
   link_dialog.cc
   manual.cc

@@ -10,6 +10,8 @@ void draw_file_dialog(PanelContext& c, DialogBox& box);
 void draw_overwrite(PanelContext& c, DialogBox& box);
 void draw_unsaved(PanelContext& c, DialogBox& box);
 void draw_recover(PanelContext& c, DialogBox& box);
+void draw_keep_folder(PanelContext& c, DialogBox& box);
+void draw_offer_folder(PanelContext& c, DialogBox& box);
 void draw_export(PanelContext& c, DialogBox& box);
 void draw_keys(PanelContext& c, DialogBox& box);
 void draw_palette(PanelContext& c, DialogBox& box);

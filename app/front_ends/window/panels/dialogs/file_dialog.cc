@@ -7,6 +7,7 @@
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/simulation/session/folder_boot.h"
 #include "app/support/files/text_file.h"
 #include "os/paths.h"
 
@@ -36,6 +37,8 @@ const char* kind_name(FileKind kind) {
       return tr_later("playlist");
     case FileKind::kDrawing:
       return tr_later("drawing");
+    case FileKind::kDatabase:
+      return tr_later("database");
     case FileKind::kOther:
       return tr_later("file");
   }
@@ -56,6 +59,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
   if (!above.empty()) rows.push_back({"..", above, FileKind::kFolder});
   for (const FolderEntry& entry : that_go_on(dialog.entries, begun)) {
     const bool folder = entry.kind == FileKind::kFolder;
+    if (!folder && chooses_folder(dialog)) continue;
     if (!folder && !dialog.ending.empty() && files::ending_of(entry.name) != dialog.ending)
       continue;
     const std::string slash = folder ? "/" : "";
@@ -122,6 +126,24 @@ void take_path(PanelContext& c, const std::string& path) {
   }
 }
 
+// A click in the list goes into a folder. Enter in the field can also mean the folder itself.
+void take_typed_path(PanelContext& c) {
+  const DialogState& dialog = c.state.dialog;
+  const std::string path = meant_path(dialog.path);
+  if (chooses_folder(dialog)) {
+    c.out.emplace_back(SaveFile{os::absolute(path)});
+  } else if (dialog.open == Dialog::kOpen && session::has_databases(path)) {
+    c.out.emplace_back(OpenFile{path});
+  } else {
+    take_path(c, path);
+  }
+}
+
+std::string file_dialog_verb(const DialogState& dialog) {
+  if (dialog.open == Dialog::kOpen) return tr("Open");
+  return chooses_folder(dialog) ? tr("Choose") : tr("Save");
+}
+
 // Draws the list. Returns the path of the row selected with the arrow keys, or "".
 std::string draw_file_list(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
@@ -144,7 +166,9 @@ std::string draw_file_list(PanelContext& c, DialogBox& box) {
 
 void draw_waiting_for_desktop(DialogState& dialog, DialogBox& box) {
   dialog.fresh = false;
-  box.paragraph(tr("Choose the file in your desktop's dialog."), box.type().soft);
+  box.paragraph(chooses_folder(dialog) ? tr("Choose the folder in your desktop's dialog.")
+                                       : tr("Choose the file in your desktop's dialog."),
+                box.type().soft);
   box.foot({.left = piece::button("dialog.here", {.label = tr("Choose here instead")}, [&] {
               dialog.on_desktop = false;
               propose(dialog, dialog.path);
@@ -158,7 +182,7 @@ Piece examples_button(const PanelContext& c) {
 // The text above the field. A long folder path is shortened from the left.
 std::string hint_of(const DialogState& dialog, const Column& box) {
   if (dialog.open == Dialog::kOpen)
-    return tr("Recording, scenario, trace, lesson, playlist or drawing");
+    return tr("Recording, scenario, trace, lesson, playlist, drawing or folder of databases");
   if (kInBrowser) return tr("File to write");
   const std::string folder = os::absolute(split_path(meant_path(dialog.path)).folder);
   std::string words = tr("In the folder {1}", folder);
@@ -192,10 +216,11 @@ void draw_file_dialog(PanelContext& c, DialogBox& box) {
   const std::string row = kInBrowser ? "" : draw_file_list(c, box);
   box.error();
   const bool opens = dialog.open == Dialog::kOpen;
-  box.foot({.yes = opens ? tr("Open") : tr("Save"),
+  box.foot({.yes = file_dialog_verb(dialog),
             .on_yes = enter,
             .left = opens ? examples_button(c) : piece::none()});
-  if (entered) take_path(c, row.empty() ? meant_path(dialog.path) : row);
+  if (entered && row.empty()) take_typed_path(c);
+  if (entered && !row.empty()) take_path(c, row);
 }
 
 void draw_overwrite(PanelContext& c, DialogBox& box) {

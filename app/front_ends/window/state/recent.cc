@@ -1,0 +1,27 @@
+#include "app/front_ends/window/state/recent.h"
+
+#include <filesystem>
+
+#include "os/paths.h"
+#include "os/system.h"
+
+namespace ui {
+
+std::string usual_path(const std::string& path) {
+  std::string whole = os::resolved(path);
+  if (whole.empty()) whole = os::absolute(path);
+  if (whole.ends_with('/') && !os::is_top_folder(whole)) whole.pop_back();
+  return whole;
+}
+
+void note_recent(std::vector<std::string>& recent, const std::string& path) {
+  std::error_code ignored;
+  const bool folder = std::filesystem::is_directory(path, ignored);
+  if (os::kWebAssembly || !(folder || std::filesystem::is_regular_file(path, ignored))) return;
+  const std::string entry = usual_path(path) + (folder ? "/" : "");
+  std::erase(recent, entry);
+  recent.insert(recent.begin(), entry);
+  if (recent.size() > kMostRecent) recent.pop_back();
+}
+
+}  // namespace ui

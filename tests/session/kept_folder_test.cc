@@ -1,0 +1,292 @@
+// A kept folder: its writer, the thread around that, and the runs that boot from it.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <set>
+#include <string>
+#include <thread>
+
+#include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/folder_keeper.h"
+#include "app/simulation/session/next_set.h"
+#include "app/simulation/session/stored_set.h"
+#include "app/support/files/scratch_folder.h"
+#include "app/support/files/whole_file.h"
+#include "storage/node_store.h"
+#include "storage/sim_vfs.h"
+#include "storage/sqlite.h"
+#include "tests/session/session_test.h"
+
+namespace session {
+namespace {
+
+class KeptFolderTest : public testing::Test {
+ protected:
+  static void play(Session& run, std::initializer_list<std::string> lines) {
+    for (const std::string& line : lines) {
+      const Status done = run.execute(statement(line));
+      ASSERT_TRUE(done) << done.error().message;
+    }
+  }
+  static Session run_with(const std::string& value, int nodes = 3) {
+    return finished_run("nodes " + std::to_string(nodes) + "\ncampaign n1\ntick 5\nput x " + value +
+                        "\ntick 8\nexpect result r1 = ok\n");
+  }
+  // What the nodes themselves would read, without any code of the keeper.
+  static DiskImages databases_of(const Session& run) {
+    DiskImages images;
+    for (const auto& node : run.cluster().nodes_view().nodes)
+      images.push_back(*run.cluster().database(node.id));
+    return images;
+  }
+  static std::size_t hash_without_counters(const DiskImages& images) {
+    std::string all;
+    for (std::string image : images) all += image.replace(24, 4, 4, 0).replace(92, 4, 4, 0);
+    return std::hash<std::string>()(all);
+  }
+  static std::size_t set_in(const std::string& place) {
+    const Result<DiskImages> images = read_disk_images(place);
+    EXPECT_TRUE(images) << images.error().message;
+    return images ? hash_without_counters(*images) : 0;
+  }
+  static std::string read_x(const std::string& place) {
+    Result<Session> run = boot_folder(place);
+    if (!run) return run.error().message;
+    play(*run, {"until leader any within 200", "get x", "tick 60", "expect linearizable"});
+    EXPECT_TRUE(run->violations().empty());
+    return run->view().requests[0].output.value_or("nothing");
+  }
+  static FolderKeeper::Report settled(const FolderKeeper& keeper) {
+    while (keeper.report().writing) std::this_thread::yield();
+    return keeper.report();
+  }
+  // Returns a folder with the files that a kill would leave now.
+  std::string killed() const {
+    const std::string copy = scratch.path() + "/killed";
+    std::filesystem::remove_all(copy);
+    std::filesystem::copy(folder, copy);
+    return copy;
+  }
+  void fill(const DiskImages& images) const {
+    std::filesystem::remove_all(folder);
+    ASSERT_FALSE(FolderWriter::open(folder)->write(images));
+  }
+  storage::Connection tool() const {
+    return *storage::Connection::open(folder + "/n2.sqlite", storage::kSystemVfsName, false);
+  }
+  static constexpr const char* kValueOfX = "SELECT CAST(value AS INTEGER) FROM kv";
+
+  files::ScratchFolder scratch = *files::ScratchFolder::make("kept", testing::TempDir());
+  std::string folder = scratch.path() + "/cluster";
+};
+
+TEST_F(KeptFolderTest, AKillAtEveryStepLeavesTheOldSetOrTheNewOne) {
+  // Files appear, grow, shrink and go.
+  const std::vector<DiskImages> sets = {databases_of(run_with("1")),
+                                        databases_of(run_with(std::string(9000, 'v'), 4)),
+                                        databases_of(run_with("3", 2))};
+  std::vector<std::size_t> seen;
+  auto writer = FolderWriter::open(folder, [&] {
+    const std::string left = killed();
+    seen.push_back(has_databases(left) ? set_in(left) : 0);
+    if (seen.back() == 0) return 0;
+    EXPECT_TRUE(finish_next_set(left));
+    EXPECT_FALSE(std::filesystem::exists(next_set_path(left)));
+    EXPECT_EQ(set_in(left), seen.back());
+    return 0;
+  });
+  std::size_t old = 0;
+  for (const DiskImages& set : sets) {
+    seen.clear();
+    ASSERT_FALSE(writer->write(set));
+    EXPECT_GT(seen.size(), 12u);
+    seen.push_back(set_in(killed()));
+    seen.erase(std::unique(seen.begin(), seen.end()), seen.end());
+    EXPECT_EQ(seen, (std::vector{old, hash_without_counters(set)}));
+    old = seen.back();
+    EXPECT_EQ(std::distance(std::filesystem::directory_iterator(folder), {}), std::ssize(set));
+  }
+}
+
+TEST_F(KeptFolderTest, AFullDiskAtEveryStepLosesNothingAndTheNextWriteWorks) {
+  const DiskImages old = databases_of(run_with("1", 2)),
+                   next = databases_of(run_with(std::string(9000, 'v')));
+  std::set<std::size_t> seen;
+  for (int full_at = 0;; ++full_at) {
+    fill(old);
+    int steps = 0;
+    auto writer = FolderWriter::open(folder, [&] { return steps++ == full_at ? ENOSPC : 0; });
+    const FolderWriter::Problem problem = writer->write(next);
+    if (steps <= full_at) break;
+    ASSERT_TRUE(problem) << full_at;
+    EXPECT_EQ(problem->english(), "The folder's disk is full. Free some space.");
+    seen.insert(set_in(killed()));
+    ASSERT_FALSE(writer->write(next));
+    EXPECT_EQ(set_in(killed()), hash_without_counters(next));
+  }
+  EXPECT_EQ(seen, (std::set{hash_without_counters(old), hash_without_counters(next)}));
+}
+
+TEST_F(KeptFolderTest, ARunOnFilesContinuesFromTheWholeSet) {
+  fill(databases_of(run_with("1")));
+  const auto stop = [&] { return std::filesystem::exists(next_set_path(folder)) ? EIO : 0; };
+  ASSERT_TRUE(FolderWriter::open(folder, stop)->write(databases_of(run_with("2"))));
+  RunOptions options;
+  options.disk_directory = folder;
+  ASSERT_EQ(run_scenario_text("tick 60\nappend x 3\ntick 30\n", "test", options).exit, Exit::kOk);
+  EXPECT_EQ(read_x(folder), "23");
+}
+
+TEST_F(KeptFolderTest, ADamagedOrNewerNextSetIsRefused) {
+  fill(databases_of(run_with("1")));
+  for (const char* text :
+       {"", "raftarium-set 1\n", "raftarium-set 1 5\nabcd", "raftarium-set 1 -1\n",
+        "raftarium-set 1 2\nabc", "raftarium-set 1 2x\nab"}) {
+    std::ofstream(next_set_path(folder)) << text;
+    EXPECT_NE(read_x(folder).find("next-set: is damaged"), std::string::npos) << text;
+  }
+  std::ofstream(next_set_path(folder)) << "raftarium-set 12 1\na";
+  EXPECT_EQ(boot_folder(folder).error().code, Code::kVersion);
+}
+
+TEST_F(KeptFolderTest, AToolThatStaysOpenSeesEachSet) {
+  auto writer = FolderWriter::open(folder);
+  ASSERT_FALSE(writer->write(databases_of(run_with("1"))));
+  storage::Connection reader = tool();
+  EXPECT_EQ(*reader.query_number(kValueOfX), 1u);
+  // This run has made the same number of transactions.
+  ASSERT_FALSE(writer->write(databases_of(run_with("2"))));
+  EXPECT_EQ(*reader.query_number(kValueOfX), 2u);
+}
+
+TEST_F(KeptFolderTest, DatabasesOfOthersStay) {
+  const DiskImages next = databases_of(run_with("2"));
+  fill(databases_of(run_with("1")));
+  const std::string backup = scratch.path() + "/backup.sqlite";
+  std::filesystem::create_hard_link(folder + "/n1.sqlite", backup);
+  const std::string before = *files::read_file(backup, 1 << 20);
+  auto writer = FolderWriter::open(folder);
+  for (const std::string name : {"n2.sqlite", "n7.sqlite"}) {
+    std::ofstream(folder + "/" + name) << "mine";
+    EXPECT_EQ(writer->write(next).value().english(),
+              "Another program has changed " + name + ". Move it out of the folder.");
+    EXPECT_EQ(*files::read_file(folder + "/" + name, 1 << 20), "mine");
+    std::filesystem::remove(folder + "/" + name);
+    EXPECT_FALSE(writer->write(next));
+  }
+  EXPECT_TRUE(*files::read_file(backup, 1 << 20) == before);
+}
+
+TEST_F(KeptFolderTest, TheSetOfEveryEventIsSoundAndHasEachAnsweredWrite) {
+  Session run = run_with("1"), untouched = run_with("1");
+  StoredSetCopier copier;
+  for (Session* one : {&run, &untouched}) play(*one, {"crash n3 at=before-sync", "put x 2"});
+  std::set<std::string> values;
+  for (int event = 0; event < 60; ++event) {
+    run.step_event();
+    untouched.step_event();
+    const StoredSet before = copier.set();
+    ASSERT_EQ(copier.copy(run.cluster()).english(), "");
+    // An entry is in the file as soon as the node may acknowledge it, and no earlier.
+    const Session booted = *Session::start(run.cluster().config(), images_of(copier.set()));
+    for (const sim::NodeView& node : run.view().nodes)
+      EXPECT_EQ(booted.cluster().nodes_view().node(node.id)->last, node.durable) << event;
+    if (copier.set() == before) continue;
+    fill(images_of(copier.set()));
+    const std::string value = read_x(folder);
+    EXPECT_TRUE(value == "2" || !run.view().requests[1].returned);
+    values.insert(value);
+  }
+  EXPECT_EQ(values, (std::set<std::string>{"1", "2"}));
+  EXPECT_EQ(run.cluster().digest(), untouched.cluster().digest());
+}
+
+TEST_F(KeptFolderTest, AFaultLeavesTheLastSoundSet) {
+  const std::string damaged = "The database of n2 is damaged.";
+  for (const auto& [fault, sentence] : std::vector<std::pair<std::string, std::string>>{
+           {"disk n2 rot log 2", damaged},
+           {"disk n2 rot kv big", damaged},
+           {"disk n2 misdirect always", damaged},
+           {"disk n2 lie", "The disk of n2 has not stored what it promised."},
+           {"crash n2 lose=disk", "n2 has lost its database."}}) {
+    SCOPED_TRACE(fault);
+    std::filesystem::remove_all(folder);
+    Session run = run_with("1");
+    // Only a fault makes the keeper check so large a database.
+    play(run, {"put big " + std::string(50000, 'v'), "tick 8"});
+    const sim::Position sound = run.position();
+    FolderKeeper keeper(folder, {});
+    keeper.follow(run);
+    play(run, {fault, "put x 2", "tick 8"});
+    keeper.follow(run);
+    EXPECT_EQ(settled(keeper).unsound.english(), sentence);
+    EXPECT_EQ(read_x(killed()), "1");
+    ASSERT_TRUE(run.seek(AtPosition{sound}));
+    play(run, {"put x 3", "tick 8"});
+    keeper.follow(run);
+    EXPECT_EQ(settled(keeper).unsound.english(), "");
+    EXPECT_EQ(read_x(killed()), "3");
+  }
+}
+
+TEST_F(KeptFolderTest, FollowsTheEndOfARunThatWasOpenedEarlier) {
+  const Session whole = run_with("1");
+  const Session run = *Session::replay(whole.recording(), AtEvent{3});
+  FolderKeeper keeper(folder, {});
+  int calls = 0;
+  for (; !keeper.has_followed(run); ++calls) keeper.follow(run, 10);
+  EXPECT_GT(calls, 5);
+  keeper.wait();
+  EXPECT_EQ(set_in(folder), hash_without_counters(databases_of(whole)));
+}
+
+TEST_F(KeptFolderTest, ChangedMembersComeBack) {
+  Session run = run_with("1");
+  play(run, {"change +n5", "tick 20", "change -n2", "tick 20", "put x 2", "tick 30"});
+  FolderKeeper(folder, {}).follow(run);
+  EXPECT_EQ(read_x(folder), "2");
+  EXPECT_EQ(*boot_folder(folder, {}, AtTick{{100'000}})->view().members(), *run.view().members());
+}
+
+TEST_F(KeptFolderTest, ABootedRunIsLikeAnyOtherAndItsClientsAreNew) {
+  fill(databases_of(run_with("1")));
+  std::string expected = "1";
+  for (const std::string more : {"a", "b"}) {
+    Session run = *boot_folder(folder);
+    // c1 has a session in the databases, and its first request there was another one.
+    play(run, {"tick 40", "append x " + more + " as c1", "tick 30", "expect linearizable"});
+    const std::string file = scratch.path() + "/run.raftrec";
+    ASSERT_TRUE(run.save(file));
+    std::filesystem::remove_all(folder);
+    Session again = *Session::open(file);
+    EXPECT_EQ(again.cluster().digest(), run.cluster().digest());
+    ASSERT_TRUE(again.seek(AtEvent{0}));
+    EXPECT_EQ(again.view().nodes[0].rows->at("x").value, expected);
+    FolderKeeper(folder, {}).follow(again);
+    EXPECT_EQ(read_x(folder), expected += more);
+  }
+}
+
+TEST_F(KeptFolderTest, DatabasesOfSchema2And3OpenAndStay) {
+  DiskImages images = databases_of(run_with("1"));
+  storage::SimDisk disk;
+  disk.put_file(storage::NodeStore::kFileName, images[1]);
+  kv::LogWrite write;
+  write.core_disk = std::make_shared<const std::string>("of an own core");
+  ASSERT_TRUE((*storage::NodeStore::open(disk, {}))->write_log(write));
+  images[1] = *disk.contents(storage::NodeStore::kFileName);
+  fill(images);
+  Session run = *boot_folder(folder);
+  play(run, {"tick 40", "append x 2", "tick 30"});
+  FolderKeeper(folder, contents_of_folder(folder)).follow(run);
+  EXPECT_EQ(*tool().query_number("PRAGMA user_version"), 3u);
+  EXPECT_EQ(read_x(folder), "12");
+}
+
+}  // namespace
+}  // namespace session

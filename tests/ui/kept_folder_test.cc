@@ -1,0 +1,248 @@
+// Keeping the databases in a folder, opening such a folder, and File > Open recent.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <string>
+#include <thread>
+
+#include "app/front_ends/window/state/keeping.h"
+#include "app/front_ends/window/state/recent.h"
+#include "app/front_ends/window/state/settings.h"
+#include "app/simulation/session/folder_boot.h"
+#include "tests/ui/restartable.h"
+
+namespace ui {
+namespace {
+
+class KeptFolderInWindow : public testing::Test {
+ protected:
+  Harness& h() { return window.h(); }
+  UiState& state() { return window.state(); }
+  Keeping& keeping() { return window.app().files().keeping(); }
+  void until(const std::function<bool()>& holds) {
+    ASSERT_TRUE(h().frames_until(3000, [&] {
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+      return holds();
+    })) << state().notice;
+    h().frame(2);
+  }
+  void rest() {
+    h().settle();
+    h().frame();
+    until([&] { return !keeping().busy(); });
+  }
+  void write(const std::string& value) {
+    state().playing = false;
+    window.app().commands().run({"until leader any within 99", "put x " + value, "tick 15"});
+    ASSERT_EQ(state().console.error, "");
+  }
+  void keep() {
+    window.app().perform(Action::kKeepFolder);
+    h().frame(3);
+    ASSERT_TRUE(h().click("dialog.yes"));
+    rest();
+  }
+  void open(const std::string& path) {
+    window.app().files().forgive();
+    window.app().open_by_hand(path);
+    h().frame(3);
+  }
+  static std::string x_of(const sim::ClusterView& view) {
+    const kv::Rows& rows = *view.nodes.front().rows;
+    return rows.contains("x") ? rows.at("x").value : "nothing";
+  }
+  std::string x_in_folder() const {
+    const std::string copy = window.folder() + "copy";
+    std::filesystem::remove_all(copy);
+    std::filesystem::copy(folder, copy);
+    auto run = session::boot_folder(copy);
+    return run ? x_of(run->view()) : run.error().message;
+  }
+  void SetUp() override {
+    state().welcome_open = false;
+    write("1");
+  }
+  void TearDown() override { disk_hangs = false; }
+
+  std::atomic<bool> disk_hangs = false;
+  std::atomic<int> disk_error = 0, disk_calls = 0;
+  Restartable window{"kept_folder"};
+  std::string folder = usual_path(window.folder() + "my-cluster");
+};
+
+TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
+  h().key('P', true);
+  h().frame(2);
+  h().type("sqlite");
+  h().key(key::kEnter);
+  h().frame(3);
+  ASSERT_EQ(state().dialog.open, Dialog::kKeepFolder);
+  h().key(key::kEnter);
+  rest();
+  EXPECT_EQ(state().dialog.open, Dialog::kNone);
+  EXPECT_EQ(x_in_folder(), "1");
+  write("2");
+  window.app().perform(Action::kToStart);
+  rest();
+  EXPECT_EQ(x_of(h().view()), "nothing");
+  EXPECT_EQ(x_in_folder(), "2");
+  write("3");
+  rest();
+  EXPECT_EQ(x_in_folder(), "3");
+  window.app().playback().open_branch(0);
+  rest();
+  EXPECT_EQ(x_in_folder(), "2");
+}
+
+TEST_F(KeptFolderInWindow, FramesGoOnWhileTheDiskHangsOrIsFull) {
+  keeping().watch_steps([this] {
+    ++disk_calls;
+    while (disk_hangs) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    return disk_error.load();
+  });
+  keep();
+  disk_error = ENOSPC;
+  write("2");
+  until([&] { return !state().kept.trouble.empty(); });
+  EXPECT_EQ(state().notice,
+            "The folder's disk is full. Free some space. The folder is not up to date.");
+  disk_error = 0;
+  rest();
+  EXPECT_TRUE(state().kept.trouble.empty());
+  EXPECT_EQ(x_in_folder(), "2");
+
+  disk_hangs = true;
+  disk_calls = 0;
+  write("3");
+  state().playing = true;
+  until([&] { return disk_calls > 0; });
+  write("4");
+  ASSERT_TRUE(window.app().files().start(2, 3));
+  h().frame(3);
+  EXPECT_EQ(x_in_folder(), "2");
+  disk_hangs = false;
+  rest();
+  EXPECT_EQ(x_in_folder(), "4");
+}
+
+TEST_F(KeptFolderInWindow, AnotherRunReplacesTheDatabasesOnlyAfterAQuestion) {
+  keep();
+  ASSERT_TRUE(window.app().files().start(2, 3));
+  write("2");
+  keep();
+  ASSERT_EQ(state().kept.occupied, folder);
+  h().key(key::kEnter);
+  rest();
+  EXPECT_EQ(x_in_folder(), "1");
+  ASSERT_TRUE(h().click("dialog.yes"));
+  rest();
+  EXPECT_EQ(x_in_folder(), "2");
+  EXPECT_FALSE(std::filesystem::exists(folder + "/n4.sqlite"));
+}
+
+TEST_F(KeptFolderInWindow, ADatabaseOffersItsFolderWhichChangesOnlyOnceItIsKept) {
+  keep();
+  const session::FolderContents before = session::contents_of_folder(folder);
+  open(folder + "/n2.sqlite");
+  ASSERT_EQ(state().dialog.open, Dialog::kOfferFolder);
+  ASSERT_TRUE(h().click("dialog.yes"));
+  EXPECT_EQ(state().opened, "my-cluster");
+  EXPECT_EQ(x_of(h().view()), "1");
+  write("2");
+  rest();
+  EXPECT_EQ(session::contents_of_folder(folder), before);
+  keep();
+  EXPECT_EQ(x_in_folder(), "2");
+  // The journal has the databases too.
+  const sim::Digest digest = h().session().cluster().digest();
+  window.restart();
+  std::filesystem::remove_all(folder);
+  ASSERT_EQ(state().dialog.spares.size(), 1u);
+  ASSERT_TRUE(window.app().files().recover(state().dialog.spares.front().path));
+  EXPECT_EQ(h().session().cluster().digest(), digest);
+}
+
+TEST_F(KeptFolderInWindow, ASecondWindowIsToldAndKeepsItsRun) {
+  const auto first = session::FolderWriter::open(folder);
+  keep();
+  EXPECT_TRUE(state().dialog.error.starts_with("Another window or run uses this folder."));
+  window.app().perform(Action::kEscape);
+  open(folder);
+  EXPECT_TRUE(state().notice.starts_with(folder + ": is in use")) << state().notice;
+  EXPECT_EQ(x_of(h().view()), "1");
+  EXPECT_TRUE(std::filesystem::is_empty(folder));
+}
+
+TEST_F(KeptFolderInWindow, TheNextStartGoesOnUntilTheUserStops) {
+  keep();
+  std::vector<std::string> remarks;
+  const Settings saved =
+      parse_settings(print_settings(window.app().look().settings()), {}, remarks);
+  window.restart();
+  window.app().perform(Action::kEscape);
+  window.app().look().adopt(saved);
+  window.app().begin_first_start();
+  EXPECT_EQ(x_of(h().view()), "1");
+  EXPECT_EQ(state().recent, std::vector{folder + "/"});
+  write("2");
+  rest();
+  window.app().perform(Action::kKeepFolder);
+  h().frame(3);
+  ASSERT_TRUE(h().click("keep.stop"));
+  write("3");
+  rest();
+  EXPECT_EQ(x_in_folder(), "2");
+  EXPECT_EQ(window.app().look().settings().start_folder, "");
+  keep();  // they are this run's own, so nobody is asked
+  EXPECT_EQ(x_in_folder(), "3");
+}
+
+TEST_F(KeptFolderInWindow, TheFileDialogChoosesAndOpensAFolder) {
+  window.app().perform(Action::kKeepFolder);
+  h().frame(3);
+  ASSERT_TRUE(h().click("keep.start") && h().click("dialog.browse"));
+  h().frame(4);
+  h().type("other");
+  h().key(key::kEnter);
+  h().frame(3);
+  ASSERT_TRUE(h().click("dialog.yes"));
+  rest();
+  EXPECT_EQ(state().kept.folder, usual_path(window.folder() + "other"));
+  EXPECT_EQ(state().kept.start, "");
+  ASSERT_TRUE(window.app().files().start(2, 3));
+  h().key('O', true);
+  h().frame(4);
+  h().type("other");
+  h().key(key::kEnter);
+  EXPECT_EQ(x_of(h().view()), "1");
+}
+
+TEST_F(KeptFolderInWindow, FileListsRecentRunsScenariosAndFolders) {
+  EXPECT_NE(window.app().why_off(Action::kRecent), "");
+  keep();
+  ASSERT_TRUE(window.app().files().save(window.folder() + "a.raftrec"));
+  std::ofstream(window.folder() + "b.scenario") << "tick\n";
+  open(window.folder() + "b.scenario");
+  open(window.folder() + "missing.scenario");
+  for (const char* oldest : {"my-cluster", "a.raftrec", "b.scenario"}) {
+    ASSERT_TRUE(h().click("menu:File") && h().click("file.recent"));
+    h().frame(2);
+    EXPECT_TRUE(h().draws("my-cluster/") && !h().has("menu.recent:3"));
+    ASSERT_TRUE(h().click("menu.recent:2"));
+    EXPECT_EQ(state().opened, oldest);
+  }
+}
+
+TEST_F(KeptFolderInWindow, ABrowserKeepsNoFolder) {
+  state().in_browser = true;
+  EXPECT_EQ(window.app().why_off(Action::kKeepFolder), "A browser cannot keep a folder");
+}
+
+}  // namespace
+}  // namespace ui
