@@ -79,6 +79,30 @@ TEST(Compare, ShowsBothAtTheSameTickAndWhereTheyPart) {
   EXPECT_TRUE(h.has("stage"));
 }
 
+TEST(Compare, ShowsEachBranchsStoresAndCountsOneEvent) {
+  session::Session session = started();
+  ASSERT_TRUE(session.act(sim::Campaign{{1}}));
+  const sim::Position fork = session.position();
+  for (const char* line : {"put x 1", "put x 2"}) {
+    ASSERT_TRUE(session.seek(session::AtPosition{fork}));
+    ASSERT_TRUE(session.execute(*scenario::parse_statement(line, "test")));
+    session.tick(sim::ticks(30));
+  }
+  Harness h(std::move(session));
+  h.key('V');
+  ASSERT_TRUE(found(h));
+  h.settle();
+  int ones = 0, twos = 0, singular = 0;
+  for (const Fonts::Drawn& one : h.drawn()) {
+    ones += one.pane == "###compare_logs" && one.text == "x=1";
+    twos += one.pane == "###compare_logs" && one.text == "x=2";
+    singular += one.text.starts_with("The same for 1 event,");
+  }
+  EXPECT_EQ(ones, 10) << "five logs and five stores";
+  EXPECT_EQ(twos, 10);
+  EXPECT_EQ(singular, 1);
+}
+
 TEST(Compare, ByMouse) {
   Harness h(two_futures());
   h.frame(2);

@@ -100,6 +100,19 @@ TEST(Rows, OfManyKeysTheRequestedAndTheDifferingAreShown) {
   EXPECT_EQ(DrawnRows(run).layout.store, DrawnRows(fresh).layout.store);
 }
 
+TEST(Rows, StoresThatAppliedOtherEntriesDiffer) {
+  session::Session run = led_by_n1("put x 1\ntick 6\n");
+  sim::ClusterView view = run.view();
+  const kv::Rows other = {{"x", {"9", {2}}}};
+  view.nodes[3].rows = &other;
+  DrawnRows rows(run);
+  rows.list.clear();
+  rows.layout = presenting::draw_logs({rows.list, rows.t}, view, {},
+                                      {.box = {0, 0, 1440, 120}, .merges = true});
+  EXPECT_EQ(rows.store(2), "x=1 differs");
+  EXPECT_EQ(rows.store(4), "x=9 differs");
+}
+
 TEST(Rows, AStoreGivesNoHiddenAnswerAway) {
   session::Session run = led_by_n1("put x 1\ntick 6\n");
   for (const auto what :

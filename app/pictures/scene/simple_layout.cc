@@ -121,8 +121,8 @@ void place_indexes(const sim::ClusterView& view, float width, SimpleLogsLayout& 
                                      [](const sim::NodeView& node) { return !node.unknown.disk; });
   g.cards_end = g.commit = g.applied = g.store = g.right;
   if (g.place == StorePlace::kBelow) {
-    const float each = last_index(view) < 100 ? 62 : 78;
-    g.commit = g.cards + each / 2 - 2;
+    const float each = last_index(view) < 100 ? 68 : 84;
+    g.commit = g.cards + each / 2 - 3;
     g.applied = g.commit + each;
     if (has_store) g.store = g.applied + each / 2 + 4;
   } else if (g.place == StorePlace::kBeside) {
@@ -174,7 +174,7 @@ void place_columns(const sim::ClusterView& view, const SimpleLogsInput& input,
 float size_rows(float pitch, SimpleLogsLayout& g) {
   const bool below = g.place == StorePlace::kBelow;
   pitch = std::clamp(pitch - (below ? kStoreLine : 0), 12.0F, 42.0F);
-  const float gap = pitch <= kLowRow ? 2 : std::max(4.0F, pitch - 34);
+  const float gap = pitch <= kLowRow ? 2 : std::max(4.0F, pitch - (below ? 28.0F : 34.0F));
   g.cell_h = pitch - gap;
   g.store_h = below ? kStoreLine - 2 : g.cell_h;
   return gap;

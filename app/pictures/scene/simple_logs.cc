@@ -267,7 +267,7 @@ void SimpleDrawing::entries(const sim::NodeView& node, const SimpleRow& row) {
   for (std::size_t i = 0; i < layout.columns.size(); ++i) {
     const SimpleColumn& column = layout.columns[i];
     if (std::max(column.first, node.first.value) > std::min(column.last, node.last.value)) continue;
-    if (column.folded) {
+    if (column.first < column.last) {
       block(node, column, row);
       continue;
     }
@@ -355,7 +355,7 @@ void SimpleDrawing::progress(const SimpleRow& row) {
   for (const sim::ProgressView& peer : marker->progress) {
     if (peer.node != row.node) continue;
     const float y = row.y + layout.cell_h + 4.5F, match = middle(peer.progress.match);
-    draw_match_mark(pen, match, y, 3.2F);
+    if (peer.progress.match.value > 0) draw_match_mark(pen, match, y, 3.2F);
     draw_next_mark(pen, std::max(middle(peer.progress.next), match + 9), y + 0.5F,
                    kind_of_next(peer.progress.state), 4);
     see(LogMark::kMatch);

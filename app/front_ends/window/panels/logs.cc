@@ -204,7 +204,7 @@ void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting
   const bool in_snapshot =
       column != nullptr && s.mouse().x < scene::edge_after(g.columns, node.first.value - 1);
   const bool in_log = column != nullptr && column->first <= node.last.value;
-  if (in_log && column->folded && !in_snapshot) {
+  if (in_log && column->first < column->last && !in_snapshot) {
     s.tip("logs.folded", touch,
           {scene::agree_on(c.view, *column)
                ? tr("Entries {1} to {2}, on which all agree", column->first, column->last)
