@@ -9,6 +9,9 @@ namespace presenting {
 
 using words::tr;
 
+// Buttons are offered in each frame, so they look at no more requests than this.
+constexpr std::size_t kMostRequestsSearched = 200;
+
 bool is_stopped(const sim::NodeView& node) {
   return node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
 }
@@ -64,8 +67,48 @@ std::vector<Offer> Offers::cut_or_connect() const {
 sim::Request next_write(const sim::ClusterView& view) {
   sim::Request put;
   put.key = "x";
-  put.value = std::to_string(view.requests.size() + 1);
+  // In a short run, the reads between the writes leave no gaps in the values.
+  std::size_t before = view.requests.size();
+  if (before <= kMostRequestsSearched) {
+    for (const sim::RequestView& one : view.requests) {
+      if (!sim::is_write(one.request.operation)) --before;
+    }
+  }
+  put.value = std::to_string(before + 1);
   return put;
+}
+
+sim::Request next_read(const sim::ClusterView& view) {
+  sim::Request get;
+  get.operation = sim::Operation::kGet;
+  get.key = "x";
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.rows != nullptr && !node.rows->empty()) get.key = node.rows->begin()->first;
+  }
+  const std::size_t count = view.requests.size();
+  for (std::size_t back = 1; back <= std::min(count, kMostRequestsSearched); ++back) {
+    const sim::RequestView& one = view.requests[count - back];
+    if (!sim::is_write(one.request.operation) || one.client >= sim::kFirstWorkloadClient) continue;
+    get.key = one.request.key;
+    break;
+  }
+  return get;
+}
+
+sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node) {
+  // `partition` restores all links among the other nodes.
+  for (const sim::LinkView& link : view.links) {
+    if (link.cut && link.from.node != node && link.to.node != node)
+      return sim::Cut{{node}, {}, true};
+  }
+  return sim::Partition{{{node}}};
+}
+
+Offer compaction(const sim::ClusterView& view) {
+  const sim::NodeView* const leader = view.node(view.leader);
+  const bool runs = leader != nullptr && why_idle(*leader).empty();
+  return {sim::Compact{view.leader}, tr("Compact"),
+          runs ? "" : tr("Only a running leader can compact the logs")};
 }
 
 bool can_heal(const sim::ClusterView& view) {

@@ -44,6 +44,12 @@ class Offers {
 
 // A write whose value differs from those that this function has made before.
 sim::Request next_write(const sim::ClusterView& view);
+// A read of the key that the user wrote last, or else of a key in a store.
+sim::Request next_read(const sim::ClusterView& view);
+// Cuts the node off from all others, and restores no link.
+sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node);
+// Only the leader can propose a compaction. Each node compacts when it applies that entry.
+Offer compaction(const sim::ClusterView& view);
 // True if a link is cut or held.
 bool can_heal(const sim::ClusterView& view);
 

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -29,43 +30,71 @@ QuickOffer quick_write(const sim::ClusterView& view, raft::NodeId chosen) {
   return {"write", tr("Write"), tr("A client writes a key at {1}", scene::node_label(chosen)), put};
 }
 
-// With no node selected, a second click restarts the node that the first click crashed.
-QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
-  const auto stopped = std::find_if(view.nodes.begin(), view.nodes.end(), is_stopped);
-  const sim::NodeView& node = view.node(chosen) == nullptr && stopped != view.nodes.end()
-                                  ? *stopped
-                                  : *usual_node(view, chosen);
-  const std::string name = scene::node_label(node.id);
-  const Offer offer = Offers(node, view).crash_or_restart();
-  if (offer.repairs)
-    return {"crash", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
-            offer.command};
-  return {"crash", tr("Crash {1}", name),
-          tr("{1} stops, and loses what its disk has not stored", name), offer.command};
+QuickOffer quick_read(const sim::ClusterView& view, raft::NodeId chosen) {
+  sim::Request get = next_read(view);
+  if (!acts_as_leader(view.node(chosen))) {
+    return {"read", tr("Read"),
+            tr("A client reads a key. It may ask other nodes before it finds a leader"), get};
+  }
+  get.via = chosen;
+  return {"read", tr("Read"), tr("A client reads a key at {1}", scene::node_label(chosen)), get};
 }
 
-QuickOffer quick_partition(const sim::ClusterView& view, raft::NodeId chosen, bool heals) {
-  if (heals)
-    return {"partition", tr("Heal"), tr("Restore all links and release held messages"),
-            sim::Heal{}};
+// Of the nodes that have stopped, or else of those that have not, returns the chosen one, the
+// leader, or the first. Returns no node if there is none.
+raft::NodeId quick_target(const sim::ClusterView& view, raft::NodeId chosen, bool stopped) {
+  for (const sim::NodeView* node : {view.node(chosen), view.node(view.leader)}) {
+    if (node != nullptr && is_stopped(*node) == stopped) return node->id;
+  }
+  for (const sim::NodeView& node : view.nodes) {
+    if (is_stopped(node) == stopped) return node.id;
+  }
+  return raft::kNoNode;
+}
+
+QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
+  const raft::NodeId node = quick_target(view, chosen, false);
+  if (node == raft::kNoNode) return {"crash", tr("Crash"), tr("No node is running"), {}};
+  const std::string name = scene::node_label(node);
+  return {"crash", tr("Crash {1}", name),
+          tr("{1} stops, and loses what its disk has not stored", name), sim::Crash{node}};
+}
+
+QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
+  const raft::NodeId node = quick_target(view, chosen, true);
+  if (node == raft::kNoNode) return {};
+  const std::string name = scene::node_label(node);
+  return {"restart", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
+          sim::Restart{node}};
+}
+
+QuickOffer quick_partition(const sim::ClusterView& view, raft::NodeId chosen) {
   if (view.nodes.size() < 2)
     return {"partition", tr("Partition"), tr("A single node has no links to cut"), {}};
-  const sim::NodeView& node = *usual_node(view, chosen);
-  return {"partition", tr("Partition"),
-          tr("Cut {1} off from all others", scene::node_label(node.id)),
-          sim::Partition{{{node.id}}}};
+  const raft::NodeId node =
+      view.node(chosen) != nullptr ? chosen : quick_target(view, chosen, false);
+  if (node == raft::kNoNode) return {"partition", tr("Partition"), tr("No node is running"), {}};
+  const std::string name = scene::node_label(node);
+  for (const sim::NodeView& other : view.nodes) {
+    if (other.id == node || analysis::are_apart(view, node, other.id)) continue;
+    return {"partition", tr("Partition"), tr("Cut {1} off from all others", name),
+            cut_off(view, node)};
+  }
+  return {
+      "partition", tr("Partition"), tr("{1} is cut off already. Choose another node", name), {}};
 }
 
-// Only a leader can propose a compaction.
-QuickOffer quick_compact(const sim::ClusterView& view, raft::NodeId chosen) {
-  const sim::NodeView* const node =
-      view.node(acts_as_leader(view.node(chosen)) ? chosen : view.leader);
-  if (!acts_as_leader(node))
-    return {"compact", tr("Compact"), tr("Only a running leader can compact the logs"), {}};
-  return {
-      "compact", tr("Compact"),
-      tr("{1} proposes to replace the applied entries by a snapshot", scene::node_label(node->id)),
-      sim::Compact{node->id}};
+QuickOffer quick_heal() {
+  return {"heal", tr("Heal"), tr("Restore all links and release held messages"), sim::Heal{}};
+}
+
+QuickOffer quick_compact(const sim::ClusterView& view) {
+  const Offer offer = compaction(view);
+  if (!offer.possible()) return {"compact", offer.label, offer.why_not, {}};
+  return {"compact", offer.label,
+          tr("{1} proposes to replace the applied entries by a snapshot",
+             scene::node_label(view.leader)),
+          offer.command};
 }
 
 }  // namespace
@@ -76,17 +105,27 @@ const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chose
   return view.nodes.empty() ? nullptr : &view.nodes.front();
 }
 
-std::array<QuickOffer, 4> quick_offers(const sim::ClusterView& view, raft::NodeId chosen) {
-  return {quick_write(view, chosen), quick_crash(view, chosen),
-          quick_partition(view, chosen, can_heal(view)), quick_compact(view, chosen)};
+BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
+  return {quick_write(view, chosen),
+          quick_read(view, chosen),
+          quick_crash(view, chosen),
+          quick_partition(view, chosen),
+          quick_compact(view),
+          quick_restart(view, chosen),
+          can_heal(view) ? quick_heal() : QuickOffer{}};
 }
 
 std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,
                                          const std::vector<std::string>& names) {
   const bool cut = std::any_of(view.links.begin(), view.links.end(),
                                [](const sim::LinkView& link) { return link.cut; });
-  std::array offers = {quick_write(view, view.leader), quick_crash(view, {}),
-                       quick_partition(view, {}, cut), quick_compact(view, {})};
+  const QuickOffer restart = quick_restart(view, {});
+  std::array offers = {quick_write(view, view.leader),
+                       restart.command ? restart : quick_crash(view, {}),
+                       cut ? quick_heal() : quick_partition(view, {}), quick_compact(view)};
+  // A button keeps its name when it repairs.
+  offers[1].name = "crash";
+  offers[2].name = "partition";
   for (QuickOffer& offer : offers) {
     offer.label = lesson::with_names(offer.label, names);
     offer.what = lesson::with_names(offer.what, names);
@@ -103,7 +142,7 @@ std::vector<QuickOffer> node_offers(const sim::ClusterView& view, const sim::Nod
                                   crash.repairs ? tr("Restart {1}", name) : tr("Crash {1}", name),
                                   "", crash.command}};
   if (view.nodes.size() > 1)
-    all.push_back({"cut-off-node", tr("Cut {1} off", name), "", sim::Partition{{{node.id}}}});
+    all.push_back({"cut-off-node", tr("Cut {1} off", name), "", cut_off(view, node.id)});
   if (const Offer write = offers.write(); write.possible())
     all.push_back({"write-at-node", tr("Write at {1}", name), "", write.command});
   return all;

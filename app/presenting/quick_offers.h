@@ -1,5 +1,5 @@
-// Write, Crash, Partition and Compact: the four actions that need no chosen node. Watch, the
-// lecturer's screen and a room's desk have a button for each.
+// Write, Read, Crash, Partition and Compact: the actions that need no chosen node. Watch, the
+// lecturer's screen and a room's desk have buttons for them.
 #pragma once
 
 #include <array>
@@ -22,9 +22,14 @@ struct QuickOffer {
 // Returns the chosen node, else the leader, else the first node, or null if there is no node.
 const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
 
+// The buttons of the window's bar. `restart` and `heal` have a command only when they are needed.
+struct BarOffers {
+  QuickOffer write, read, crash, partition, compact, restart, heal;
+};
 // REQUIRES: the view has a node.
-std::array<QuickOffer, 4> quick_offers(const sim::ClusterView& view, raft::NodeId chosen);
-// The same in a lecture, where the class sees only cut links, and may have `names` for the nodes.
+BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen);
+// A lecture has four buttons: Restart and Heal take the places of Crash and Partition. The class
+// sees only cut links, and may have `names` for the nodes.
 std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,
                                          const std::vector<std::string>& names);
 // What a lecturer's click on a node offers.

@@ -51,6 +51,46 @@ TEST(Tape, NamesTheLeaderOfATerm) {
   EXPECT_TRUE(named);
 }
 
+// Returns the box of this text on the tape, or an empty box.
+Box text_on_tape(const TapeInput& input, std::string_view text) {
+  const RoughMeasure measure;
+  DisplayList list(measure);
+  build_tape(input, dark_theme(), list);
+  for (const Shape& shape : list.shapes()) {
+    if (shape.kind == ShapeKind::kText && list.text_of(shape) == text) return shape.box;
+  }
+  return {};
+}
+
+TEST(Tape, AWriteTakesOnlyTheRoomThatFaultsLeave) {
+  TapeInput input;
+  input.box = {24, 0, 1200, 72};
+  input.now = {35000};
+  input.events = {{.at = {10000}, .text = "x=1", .put = true},
+                  {{11000}, TapeMark::kCrash, {2}},
+                  {.at = {12000}, .text = "x=2", .put = true},
+                  {.at = {30000}, .text = "delete x"}};
+  const TapeScale scale = tape_scale(input);
+  EXPECT_NEAR(text_on_tape(input, "write x=1").right(), scale.x_of({10000}) - 11, 1);
+  EXPECT_GT(text_on_tape(input, "n2 crashes").w, 0);
+  EXPECT_EQ(text_on_tape(input, "write x=2").w, 0);
+  EXPECT_NEAR(text_on_tape(input, "delete x").x, scale.x_of({30000}) + 11, 1);
+}
+
+TEST(Tape, LooksAheadToTheAwaitedTimer) {
+  TapeInput input;
+  input.box = {24, 0, 1200, 72};
+  input.now = {35000};
+  input.awaited = TapeAwaited{{45000}, "c1 tries n3"};
+  EXPECT_NEAR(text_on_tape(input, "c1 tries n3").x, tape_scale(input).x_of({45000}) + 11, 1);
+  input.tip = {36000};
+  EXPECT_EQ(text_on_tape(input, "c1 tries n3").w, 0);
+  input.now = input.tip;
+  input.awaited->at = {10'000'000};
+  EXPECT_EQ(tape_scale(input).span, 40000u);
+  EXPECT_GT(text_on_tape(input, "c1 tries n3 →").w, 0);
+}
+
 TEST(Tape, OnlyWhatNobodyLedIsHatched) {
   TapeInput input;
   input.box = {24, 0, 1872, 72};

@@ -52,21 +52,24 @@ TEST_F(QuickRow, EachWriteIsAnotherValue) {
   for (const sim::NodeView& node : h.view().nodes) EXPECT_EQ(node.applied.value, 3u);
 }
 
-TEST_F(QuickRow, CrashTakesTheLeaderAndTheNextClickBringsItBack) {
+TEST_F(QuickRow, CrashTakesTheLeaderAndRestartBringsItBack) {
+  EXPECT_FALSE(h.has("quick.restart") || h.has("quick.heal"));
   const std::string first = leader();
   EXPECT_TRUE(h.draws("Crash " + first));
   EXPECT_EQ(press("quick.crash"), "crash " + first);
   pass(40);
   ASSERT_NE(leader(), first);
   EXPECT_TRUE(h.draws("Restart " + first));
-  EXPECT_EQ(press("quick.crash"), "restart " + first);
+  EXPECT_EQ(press("quick.restart"), "restart " + first);
+  EXPECT_FALSE(h.has("quick.restart"));
 }
 
 TEST_F(QuickRow, TheChosenNodeComesBeforeTheLeader) {
   const std::string name = scene::node_label(follower());
   ASSERT_TRUE(h.click("node:" + name));
   EXPECT_EQ(press("quick.partition"), "partition {" + name + "}");
-  EXPECT_EQ(press("quick.partition"), "heal");
+  EXPECT_FALSE(h.enabled("quick.partition"));
+  EXPECT_EQ(press("quick.heal"), "heal");
   EXPECT_EQ(press("quick.crash"), "crash " + name);
   // It could only refuse these two.
   EXPECT_EQ(press("quick.write"), "put x 1");
@@ -97,7 +100,7 @@ TEST_F(QuickRow, TheTipOfWriteAgreesWithWhereTheWriteGoes) {
   do {
     press("quick.crash");
     pass(40);
-    press("quick.crash");
+    press("quick.restart");
   } while (h.view().leader.value == 1);
   EXPECT_TRUE(shows_tip("A client writes a key. It may ask other nodes"));
   press("quick.write");
@@ -108,6 +111,109 @@ TEST_F(QuickRow, TheTipOfWriteAgreesWithWhereTheWriteGoes) {
   EXPECT_TRUE(shows_tip("A client writes a key at " + leader()));
   press("quick.write");
   EXPECT_EQ(h.view().requests[1].asked, h.view().leader);
+}
+
+TEST_F(QuickRow, ReadGetsWhatTheMenuOfWriteWrote) {
+  ASSERT_TRUE(h.click("quick.write.more"));
+  h.frame(3);
+  h.type("two words");
+  h.key(key::kTab, false, true);
+  h.frame(3);
+  h.type("name");
+  ASSERT_TRUE(h.click("request.ask:" + leader()));
+  const std::string line = "put name \"two words\" via " + leader();
+  EXPECT_TRUE(h.draws(line));
+  EXPECT_EQ(press("request.send"), line);
+  EXPECT_FALSE(h.has("request.send"));
+  pass(8);
+  EXPECT_EQ(press("quick.read"), "get name");
+  pass(8);
+  EXPECT_EQ(h.view().requests[1].output, "two words");
+  EXPECT_EQ(press("quick.write"), "put x 2");
+}
+
+TEST_F(QuickRow, EachKindOfReadDoesWhatItsMenuSays) {
+  const raft::NodeId old = follower();
+  press("quick.write");
+  pass(8);
+  ASSERT_TRUE(h.session().act(sim::Partition{{{old}}}));
+  press("quick.write");
+  pass(8);
+  for (const std::string mode : {"index", "lease", "log", "local"}) {
+    const std::string node = mode == "local" ? scene::node_label(old) : leader();
+    const std::uint64_t last = h.view().node(h.view().leader)->last.value;
+    ASSERT_TRUE(h.click("quick.read.more"));
+    ASSERT_TRUE(h.click("request.ask:" + node));
+    ASSERT_TRUE(h.click("request.read:" + mode));
+    EXPECT_EQ(h.enabled("request.send"), mode != "lease");
+    EXPECT_EQ(h.click("request.check_quorum"), mode == "lease");
+    EXPECT_EQ(press("request.send"), "get x read=" + mode + " via " + node);
+    pass(6);
+    EXPECT_EQ(h.view().requests[h.view().requests.size() - 1].output, mode == "local" ? "1" : "2");
+    EXPECT_EQ(h.view().node(h.view().leader)->last.value > last, mode == "log");
+  }
+}
+
+TEST_F(QuickRow, AMenuSendsOnEnterAndClosesWithoutSendingOtherwise) {
+  for (const std::string way : {"escape", "quick.write.more", "tick", "enter"}) {
+    ASSERT_TRUE(h.click("quick.write.more"));
+    h.frame(3);
+    ASSERT_TRUE(h.has("request.send")) << way;
+    if (!h.click(way)) h.key(way == "enter" ? key::kEnter : key::kEscape);
+    h.frame(2);
+    EXPECT_FALSE(h.has("request.send")) << way;
+    EXPECT_EQ(h.view().requests.size(), way == "enter" ? 1u : 0u);
+  }
+}
+
+TEST_F(QuickRow, TimePassesAsTheSpeedSays) {
+  pass(6);
+  EXPECT_TRUE(h.draws("2 s per tick"));
+  ASSERT_TRUE(h.click("speed"));
+  ASSERT_TRUE(h.click("speed:6"));
+  EXPECT_TRUE(h.draws("5 ticks/s"));
+  const sim::Instant before = h.view().position.at;
+  h.state().playing = true;
+  h.frame(60);
+  EXPECT_NEAR(static_cast<double>((h.view().position.at - before).millis), 5000, 200);
+}
+
+TEST_F(QuickRow, CuttingOffANodeRestoresNoLink) {
+  ASSERT_TRUE(h.session().act(sim::Cut{{{4}}, {{5}}, false}));
+  for (const int code : {key::k1 + 0, int{'X'}, key::k1 + 2, int{'X'}}) h.key(code);
+  for (const sim::LinkView& link : h.view().links) {
+    const std::uint64_t from = link.from.node.value, to = link.to.node.value;
+    EXPECT_EQ(link.cut, from == 1 || to == 1 || from == 3 || to == 3 || (from == 4 && to == 5));
+  }
+  h.key(key::k1 + 1);
+  EXPECT_EQ(press("quick.partition"), "cut n2 *");
+}
+
+TEST_F(QuickRow, CompactInAFollowersMenuAsksTheLeader) {
+  press("quick.write");
+  pass(8);
+  ASSERT_TRUE(h.right_click("node:" + scene::node_label(follower())));
+  EXPECT_EQ(press("node.compact"), "compact " + leader());
+  pass(8);
+  EXPECT_GT(h.view().node(follower())->first.value, 1u);
+}
+
+TEST_F(QuickRow, ThePaletteFindsAnActionByItsOtherWords) {
+  const auto find = [&](const std::string& word) {
+    h.key(key::kEscape);
+    h.key('P', true);
+    h.frame(3);
+    enter(word);
+  };
+  find("export");
+  EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
+  find("snapshot");
+  EXPECT_EQ(h.state().console.echo, "compact " + leader());
+  find("sqlite");
+  EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
+  EXPECT_TRUE(h.state().dialog.path.ends_with("n1.sqlite"));
+  find("propose");
+  EXPECT_TRUE(h.state().console.active);
 }
 
 TEST_F(QuickRow, CompactNeedsALeader) {
@@ -180,6 +286,15 @@ TEST(QuickRowSizes, ItIsWholeAndCoversNoWord) {
       EXPECT_LT(last->max.x, size.x);
       EXPECT_EQ(h.words_over_words("###time"), std::vector<std::string>{}) << size.x;
       EXPECT_EQ(h.words_over_words("###logs"), std::vector<std::string>{}) << size.x;
+      for (const char* name : {"quick.partition", "quick.crash", "quick.read.more"})
+        ASSERT_TRUE(h.click(name)) << name << size.x;
+      for (const char* name : {"quick.restart", "quick.heal", "request.key", "request.send"}) {
+        const auto place = h.app().gui().widgets.find(name);
+        ASSERT_TRUE(place) << name << size.x;
+        EXPECT_LT(place->max.x, size.x);
+      }
+      for (const char* pane : {"###time", "###request"})
+        EXPECT_EQ(h.words_over_words(pane), std::vector<std::string>{}) << size.x;
     }
   }
 }

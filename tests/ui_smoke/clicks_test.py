@@ -55,7 +55,7 @@ def partition(window):
 
 
 def heal(window):
-    press(window, "partition", "heal")
+    press(window, "heal", "heal")
     tick_until(window, "one leader", lambda dump: [one["role"] for one in dump["state"]["nodes"]].count("leader") == 1)
 
 
@@ -68,7 +68,7 @@ def crash(window):
 
 def restart(window):
     down = next(one["id"] for one in window.state()["nodes"] if one["status"] == "down")
-    press(window, "crash", f"restart n{down}")
+    press(window, "restart", f"restart n{down}")
     tick_until(window, "all to have applied all",
                lambda dump: all(one["applied"] == node(dump, leader(dump))["last"] for one in dump["state"]["nodes"]))
 

@@ -8,6 +8,7 @@
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/support/characters/shortened.h"
 
 namespace explain {
 
@@ -89,22 +90,40 @@ constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
     {session::MilestoneKind::kSnapshotInstalled, scene::TapeMark::kSnapshotInstalled},
     {session::MilestoneKind::kRetry, scene::TapeMark::kRetry}};
 
-// Returns the node that the command separates from all others, if it does only that.
-raft::NodeId node_cut_off(const std::string& line) {
-  const auto command = scenario::parse_command(line);
-  const auto* const partition = command ? std::get_if<sim::Partition>(&*command) : nullptr;
-  if (partition == nullptr || partition->groups.size() > 2) return raft::kNoNode;
-  for (const std::vector<raft::NodeId>& group : partition->groups) {
-    if (group.size() == 1) return group.front();
+// Names the node that the command separates from all others, or the one link that it cuts.
+void describe_cut(const sim::Command& command, scene::TapeEvent& event) {
+  if (const auto* const cut = std::get_if<sim::Cut>(&command)) {
+    const bool isolates = cut->both && cut->to == sim::Endpoint{};
+    if (cut->from.node == raft::kNoNode || (cut->to.node == raft::kNoNode && !isolates)) return;
+    event.node = cut->from.node;
+    event.peer = cut->to.node;
+    event.one_way = !cut->both;
   }
-  return raft::kNoNode;
+  const auto* const partition = std::get_if<sim::Partition>(&command);
+  if (partition == nullptr || partition->groups.size() > 2) return;
+  for (const std::vector<raft::NodeId>& group : partition->groups) {
+    if (group.size() == 1 && event.node == raft::kNoNode) event.node = group.front();
+  }
+}
+
+scene::TapeEvent command_event(const session::Milestone& milestone, scene::TapeMark mark) {
+  constexpr std::size_t kLongestWrite = 20;
+  scene::TapeEvent event{milestone.at.at, mark};
+  const auto command = scenario::parse_command(milestone.text);
+  if (!command) return event;
+  describe_cut(*command, event);
+  if (const auto* const write = std::get_if<sim::Request>(&*command)) {
+    event.put = write->operation == sim::Operation::kPut;
+    event.text = characters::shortened(
+        event.put ? write->key + "=" + write->value : sim::describe(*write), kLongestWrite);
+  }
+  return event;
 }
 
 scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark mark) {
   using scene::TapeMark;
   const sim::Instant at = milestone.at.at;
-  if (mark == TapeMark::kWrite) return {at, mark};
-  if (mark == TapeMark::kCut) return {at, mark, node_cut_off(milestone.text)};
+  if (mark == TapeMark::kWrite || mark == TapeMark::kCut) return command_event(milestone, mark);
   return {at, mark, mark == TapeMark::kSnapshotSent ? milestone.peer : milestone.node,
           milestone.text, milestone.repair};
 }

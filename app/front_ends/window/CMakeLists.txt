@@ -45,6 +45,7 @@ raftarium_library(ui
   learning/missing_time.cc
   learning/puzzling.cc
   panels/answer_look.cc
+  panels/bar.cc
   panels/class_view.cc
   panels/step_stage.cc
   panels/comparison.cc
@@ -61,6 +62,7 @@ raftarium_library(ui
   panels/own_sentence.cc
   panels/panel_context.cc
   panels/quick_row.cc
+  panels/request_menu.cc
   panels/sequence.cc
   panels/splitters.cc
   panels/stage.cc

@@ -15,7 +15,15 @@ using words::tr;
 
 namespace {
 
-constexpr float kLaneTop = 22, kLaneHeight = 22;
+float band_height(const TapeInput& input) { return input.form == TapeForm::kFull ? 22 : 18; }
+
+// The baseline of the words on a band whose upper edge is at `y`.
+float band_baseline(const TapeInput& input, float y) { return y + band_height(input) / 2 + 4.5F; }
+
+// In the past, the tape shows what has happened instead of what is awaited.
+bool looks_ahead(const TapeInput& input) {
+  return input.awaited && input.tip <= input.now && input.now < input.awaited->at;
+}
 
 void draw_hatching(const Pen& pen, Box box) {
   if (box.w <= 0) return;
@@ -66,6 +74,11 @@ TapeScale tape_scale(const TapeInput& input) {
   for (const KeptBranch& branch : input.kept) end = std::max(end, branch.tip.millis);
   while (static_cast<double>(span) < static_cast<double>(end - input.start.millis) * 1.04)
     span = span / 2 * 3;
+  // It grows by one more step for the awaited timer. A far timer must not squeeze the run.
+  if (looks_ahead(input)) {
+    const std::uint64_t wanted = (input.awaited->at - input.start).millis;
+    if (wanted > span && wanted <= span / 2 * 3) span = span / 2 * 3;
+  }
   scale.span = span;
   scale.start = input.start;
   return scale;
@@ -75,7 +88,7 @@ Box kept_lane(const TapeInput& input, std::size_t i) {
   const TapeScale scale = tape_scale(input);
   const KeptBranch& branch = input.kept[i];
   const float from = scale.x_of(branch.fork);
-  const float y = input.box.y + kTapeHeight + static_cast<float>(i) * kKeptLane;
+  const float y = input.box.y + tape_height(input.form) + static_cast<float>(i) * kKeptLane;
   return {from, y, std::max(10.0f, scale.x_of(branch.tip) - from), kKeptLane};
 }
 
@@ -112,7 +125,7 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   const auto hatch_until = [&](float from) {
     if (from - free >= 1) {
       const float left = std::max(scale.x0, free - 4), right = std::min(end, from + 4);
-      draw_hatching(pen, {left, y, right - left, kLaneHeight});
+      draw_hatching(pen, {left, y, right - left, band_height(input)});
     }
   };
   for (const TapeBand& band : input.bands) {
@@ -136,21 +149,21 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     paint.width *= 0.8f;
     const float w = std::max(1.0f, to - from);
     if (w < 3) paint.stroke = {};
-    pen.list.rect({from, y, w, kLaneHeight}, std::min(4.0f, w / 2), paint);
-    hatch_term(pen, {from, y, w, kLaneHeight}, band.term, TermGround::kFilled);
+    pen.list.rect({from, y, w, band_height(input)}, std::min(4.0f, w / 2), paint);
+    hatch_term(pen, {from, y, w, band_height(input)}, band.term, TermGround::kFilled);
     if (w < 20) continue;
     const std::string number = term_text(band.term);
     const Style style{.size = 13, .color = pen.t.on_term(band.term), .weight = 600};
     for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {
       if (pen.list.width(label, style) > w - 14) continue;
-      pen.list.text(from + 8, y + 15.5F, label, style);
+      pen.list.text(from + 8, band_baseline(input, y), label, style);
       break;
     }
   }
 }
 
-void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
+void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
   const std::uint64_t step = axis_step(scale);
   const std::uint64_t first = (scale.start.millis + step - 1) / step * step;
   for (std::uint64_t at = first; at <= scale.start.millis + scale.span; at += step) {
@@ -158,7 +171,7 @@ void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
     const std::string label = std::to_string(at / 1000);
     if (x + pen.list.width(label, {.size = 13, .face = Face::kMono}) / 2 <= scale.x1 + 6) {
       pen.list.text(
-          x, y + kLaneHeight + 16, label,
+          x, y + band_height(input) + 16, label,
           {.size = 13, .color = pen.t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle});
     }
   }
@@ -171,10 +184,33 @@ void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale,
     if (event.mark != TapeMark::kWrite) continue;
     const float x = scale.x_of(event.at);
     if (x - last < 1) continue;
-    pen.list.line({x, y + kLaneHeight - 5}, {x, y + kLaneHeight},
+    pen.list.line({x, y + band_height(input) - 5}, {x, y + band_height(input)},
                   {.stroke = pen.t.canvas, .width = 2});
     last = x;
   }
+}
+
+// Draws dots up to the awaited timer, or up to the tape's end if the timer is further away.
+void draw_awaited(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
+  constexpr float kPitch = 6, kBeside = 11;
+  const Style style{.size = 13, .color = pen.t.ink2};
+  const float now = scale.x_of(input.now), middle = y + band_height(input) / 2;
+  const bool in_sight = scale.x_of(input.awaited->at) <= scale.x1;
+  const float x = std::min(scale.x_of(input.awaited->at), scale.x1);
+  const std::string label = input.awaited->words + (in_sight ? "" : " →");
+  const float wide = pen.list.width(label, style);
+  if (in_sight)
+    pen.list.rect({x - 4.5F, middle - 4.5F, 9, 9}, 2, {.stroke = pen.t.ink, .width = 1.4F});
+  float last = x - 9;
+  if (x + kBeside + wide <= scale.x1) {
+    pen.list.text(x + kBeside, band_baseline(input, y), label, style);
+  } else if (now + 2 * kBeside + wide <= x) {
+    pen.list.text(x - kBeside - wide, band_baseline(input, y), label, style);
+    last -= wide + 8;
+  }
+  // Count from the timer, so that the dots stand still while the playhead moves.
+  for (float dot = last; dot > now + kPitch; dot -= kPitch)
+    pen.list.rect({dot - 1, middle - 1, 2, 2}, 0, {.fill = pen.t.ink2});
 }
 
 }  // namespace
@@ -182,11 +218,12 @@ void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale,
 void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
   const Pen pen{list, theme};
   const TapeScale scale = tape_scale(input);
-  const float y = input.box.y + kLaneTop, x0 = scale.x0, x1 = scale.x1;
+  const float y = input.box.y + (input.form == TapeForm::kFull ? 22.0F : 20.0F), x0 = scale.x0,
+              x1 = scale.x1;
   list.text_within(input.box.x, y + 16, input.name, 80,
                    {.size = 13, .color = theme.ink, .weight = 600});
   const std::size_t lanes = std::min(input.kept.size(), kMostKeptLanes);
-  list.rect({x0 - 6, y - 2, x1 - x0 + 12, kLaneHeight + 4}, 5, {.fill = theme.sunken});
+  list.rect({x0 - 6, y - 2, x1 - x0 + 12, band_height(input) + 4}, 5, {.fill = theme.sunken});
   const float now = scale.x_of(input.now);
   const float tip = scale.x_of(std::max(input.now, input.tip));
   const float known = scale.x_of(std::max(input.now, input.known));
@@ -196,27 +233,30 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
     const Style style{.size = 13, .color = theme.ink2};
     const float w = list.width(tr("nobody leads yet"), style) + 20;
     const float x = (x0 + now - w) / 2;
-    list.rect({x, y + 2, w, kLaneHeight - 4}, 4, {.fill = theme.panel});
-    list.text(x + 10, y + 15.5F, tr("nobody leads yet"), style);
+    list.rect({x, y + 2, w, band_height(input) - 4}, 4, {.fill = theme.panel});
+    list.text(x + 10, band_baseline(input, y), tr("nobody leads yet"), style);
   }
 
-  draw_axis(pen, scale, y);
+  if (input.form != TapeForm::kBare) draw_axis(pen, input, scale, y);
+  if (looks_ahead(input)) draw_awaited(pen, input, scale, y);
   draw_writes(pen, input, scale, y);
   draw_tape_marks(pen, input, scale, y);
-  for (std::size_t i = lanes; i-- > 0;) draw_kept(pen, input, i, y + kLaneHeight);
+  for (std::size_t i = lanes; i-- > 0;) draw_kept(pen, input, i, y + band_height(input));
   if (input.kept.size() > lanes) {
-    list.text(x1, input.box.y + kTapeHeight + static_cast<float>(lanes) * kKeptLane - 4,
+    list.text(x1, input.box.y + tape_height(input.form) + static_cast<float>(lanes) * kKeptLane - 4,
               tr("and {1} more", input.kept.size() - lanes),
               {.size = 12, .color = theme.ink2, .anchor = Anchor::kEnd});
   }
   if (tip - now >= 1) {
     // Dim the part of the recording that lies after the current time.
-    list.rect({now, y - 2, tip - now, kLaneHeight + 4}, 0, {.fill = theme.panel.faded(0.55f)});
-    list.line({tip, y - 2}, {tip, y + kLaneHeight + 2}, {.stroke = theme.ink2, .width = 2});
+    list.rect({now, y - 2, tip - now, band_height(input) + 4}, 0,
+              {.fill = theme.panel.faded(0.55f)});
+    list.line({tip, y - 2}, {tip, y + band_height(input) + 2}, {.stroke = theme.ink2, .width = 2});
   }
-  if (input.differs) draw_not_equal(pen, scale.x_of(*input.differs), y + kLaneHeight / 2, 9, true);
+  if (input.differs)
+    draw_not_equal(pen, scale.x_of(*input.differs), y + band_height(input) / 2, 9, true);
   if (!input.playhead) return;
-  list.line({now, y - 4}, {now, y + kLaneHeight + 4}, {.stroke = theme.accent, .width = 2});
+  list.line({now, y - 4}, {now, y + band_height(input) + 4}, {.stroke = theme.accent, .width = 2});
   list.path({{now - 6, y - 7}, {now + 6, y - 7}, {now + 6, y - 2}, {now, y + 4}, {now - 6, y - 2}},
             true, {.fill = theme.accent});
 }

@@ -43,8 +43,17 @@ struct TapeEvent {
   sim::Instant at;
   TapeMark mark = TapeMark::kWrite;
   raft::NodeId node{};        // the node that its words name, if any
-  std::string text{};         // of a bookmark, a caption or a stop; a broken property; a client
+  std::string text{};         // of a bookmark, a caption or a stop; a property; a client; a write
   analysis::Repair repair{};  // of a kHeal
+  raft::NodeId peer{};        // of a kCut of one link: the node at its other end
+  bool one_way = false;       // that link is cut only from `node` to `peer`
+  bool put = false;           // of a kWrite: `text` is only the key and the value, such as "x=1"
+};
+
+// The timer that the cluster waits for. A dotted line leads there from the end of the run.
+struct TapeAwaited {
+  sim::Instant at;
+  std::string words;  // such as "c1 tries n3"
 };
 
 // A branch other than the current one. It is drawn as a thin lane from its fork to its end.
@@ -56,6 +65,13 @@ struct KeptBranch {
 inline constexpr std::size_t kMostKeptLanes = 3;
 inline constexpr float kTapeHeight = 62;  // without those lanes
 inline constexpr float kKeptLane = 18;    // the height of a lane, with the gap to the next
+
+// The window's bar has a slim tape. In a low window it is bare: the axis has no numbers.
+enum class TapeForm : std::uint8_t { kFull, kSlim, kBare };
+constexpr float tape_height(TapeForm form) {
+  if (form == TapeForm::kFull) return kTapeHeight;
+  return form == TapeForm::kSlim ? 56 : 44;
+}
 
 struct TapeInput {
   Box box;                      // includes the marks, the axis, and the label at the left
@@ -73,6 +89,8 @@ struct TapeInput {
   std::optional<sim::Instant> differs;  // the first difference from the compared run
   std::optional<std::size_t> compared;  // the index in `kept` of the compared branch
   sim::Instant tip;                     // the end of the branch; not before `now`
+  std::optional<TapeAwaited> awaited{};
+  TapeForm form = TapeForm::kFull;
 };
 
 // Converts time to scene units, and back.

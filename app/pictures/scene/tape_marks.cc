@@ -1,6 +1,7 @@
 #include "app/pictures/scene/tape_marks.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/simulation/analysis/reach.h"
 #include "app/support/words/server_names.h"
@@ -35,6 +36,9 @@ std::string mark_words(const TapeEvent& event) {
     case TapeMark::kHalt:
       return tr("{1} halts", node);
     case TapeMark::kCut:
+      if (event.peer != raft::kNoNode)
+        return tr(event.one_way ? "{1} → {2} is cut" : "{1} – {2} is cut", node,
+                  words::short_name(event.peer));
       return event.node == raft::kNoNode ? tr("links cut") : tr("{1} is cut off", node);
     case TapeMark::kHeal:
       return repair_label(event.repair);
@@ -47,6 +51,7 @@ std::string mark_words(const TapeEvent& event) {
     case TapeMark::kRetry:
       return tr("{1} tries again", event.text);
     case TapeMark::kWrite:
+      return event.put ? tr("write {1}", event.text) : event.text;
     case TapeMark::kBookmark:
     case TapeMark::kViolation:
     case TapeMark::kStop:
@@ -56,10 +61,14 @@ std::string mark_words(const TapeEvent& event) {
   return event.text;
 }
 
+// The stretches of the row of marks that signs and words have taken, each from left to right.
+using TakenStretches = std::vector<std::pair<float, float>>;
+
 // Each mark's words stand at its right if they fit there, or else at its left.
-void draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks, const TapeScale& scale,
-                     float baseline) {
+TakenStretches draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks,
+                               const TapeScale& scale, float baseline) {
   constexpr float kBeside = kSignWidth / 2 + 3, kApart = 6, kLeastRoom = 30, kWidest = 200;
+  TakenStretches stretches;
   const Style style{.size = 13, .color = pen.t.ink2};
   float taken = scale.x0 - kBeside;
   for (std::size_t i = 0; i < marks.size(); ++i) {
@@ -67,15 +76,46 @@ void draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks, const
     const float end = i + 1 < marks.size() ? marks[i + 1].x - kBeside - kApart : scale.x1;
     const float right = end - x - kBeside, left = x - kBeside - taken;
     taken = x + kBeside + kApart;
+    stretches.emplace_back(x - kSignWidth / 2, x + kSignWidth / 2);
     if (std::max(left, right) < kLeastRoom) continue;
     const std::string text =
         shortened(pen.list.measure(), mark_words(*marks[i].event), kWidest, style);
     const float wide = pen.list.width(text, style);
     if (wide <= right) {
       taken = pen.list.text(x + kBeside, baseline, text, style) + kApart;
+      stretches.back().second = taken;
     } else if (wide <= left) {
       pen.list.text(x - kBeside - wide, baseline, text, style);
+      stretches.back().first = x - kBeside - wide - kApart;
     }
+  }
+  return stretches;
+}
+
+// The newest writes get the room that the other marks have left. Each also has a notch in the band.
+void draw_write_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                      TakenStretches taken) {
+  constexpr float kBeside = 11, kHalf = 6, kApart = 8;
+  constexpr std::size_t kMostWrites = 12;
+  const Style style{.size = 13, .color = pen.t.ink2};
+  const auto take = [&](float from, float to) {
+    if (from < scale.x0 - kBeside || to > scale.x1 + kBeside) return false;
+    for (const auto& [left, right] : taken) {
+      if (left < to && from < right) return false;
+    }
+    taken.emplace_back(from, to);
+    return true;
+  };
+  std::size_t writes = 0;
+  for (auto event = input.events.rbegin(); event != input.events.rend(); ++event) {
+    if (event->mark != TapeMark::kWrite || event->at < scale.start) continue;
+    if (++writes > kMostWrites) return;
+    const std::string text = mark_words(*event);
+    const float x = scale.x_of(event->at), wide = kBeside + pen.list.width(text, style);
+    const bool right = take(x - kHalf, x + wide + kApart);
+    if (!right && !take(x - wide - kApart, x + kHalf)) continue;
+    draw_tape_sign(pen, x, y, TapeMark::kWrite);
+    pen.list.text(right ? x + kBeside : x - wide, y + 4.5F, text, style);
   }
 }
 
@@ -144,18 +184,20 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
       list.rect({x - 6, y - 6, 12, 9}, 2, {.fill = pen.t.ink});
       return list.path({{x - 3, y + 2}, {x + 2, y + 2}, {x - 3, y + 7}}, true, {.fill = pen.t.ink});
     case TapeMark::kWrite:
-      return;
+      return list.rect({x - 4.5F, y - 4.5F, 9, 9}, 2.5F, {.fill = pen.t.ink});
   }
 }
 
 void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float band) {
-  const float y = band - 14;
+  const float y = band - (input.form == TapeForm::kFull ? 14.0F : 12.0F);
   const std::vector<PlacedMark> marks = place_marks(input, scale);
   for (const PlacedMark& mark : marks) {
     pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
     draw_tape_sign(pen, mark.x, y, mark.event->mark);
   }
-  draw_mark_words(pen, marks, scale, y + 4.5F);
+  TakenStretches taken = draw_mark_words(pen, marks, scale, y + 4.5F);
+  // Step's stops have nearly the same sign.
+  if (input.stops.empty()) draw_write_marks(pen, input, scale, y, std::move(taken));
 }
 
 }  // namespace scene

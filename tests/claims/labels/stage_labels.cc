@@ -327,6 +327,28 @@ void add_tape_labels(LabelBook& book) {
   book.claim("tape", "@ halts", does(FactKind::kHalt));
   book.claim("tape", "@ installs", does(FactKind::kSnapshot));
   book.claim("tape", "@ is cut off", is_cut_off_at_mark);
+  const auto cuts = [](bool both) {
+    return [both](const Said& s, Glance& g) {
+      return changes_links_at_mark(g, [&](const CutLinks&, const CutLinks& after) {
+        const auto has = [&after](sim::Endpoint from, sim::Endpoint to) {
+          return std::count(after.begin(), after.end(), std::pair(from, to)) > 0;
+        };
+        return has(s.endpoint(1), s.endpoint(2)) && (!both || has(s.endpoint(2), s.endpoint(1)));
+      });
+    };
+  };
+  book.claim("tape", "@ → @ is cut", cuts(false));
+  book.claim("tape", "@ – @ is cut", cuts(true));
+  book.claim("tape", "write *", [](const Said& s, Glance& g) {
+    const std::string shown = s.text(1).substr(0, s.text(1).find("…"));
+    for (std::uint64_t id = 1; id <= g.cluster.request_count(); ++id) {
+      const auto one = g.cluster.request(id);
+      if (one->called == g.about.time && one->request.operation == sim::Operation::kPut &&
+          (one->request.key + "=" + one->request.value).starts_with(shown))
+        return true;
+    }
+    return false;
+  });
   book.claim("tape", "@ tries again", [](const Said& s, Glance& g) {
     return happens_at_mark(g, [&](const Fact& fact) {
       return fact.kind == FactKind::kSend && fact.from == s.endpoint(1);

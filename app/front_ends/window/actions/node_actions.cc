@@ -71,8 +71,12 @@ sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node) {
   return command;
 }
 
-MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView&) {
-  return sim::Partition{{{node.id}}};
+MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView& view) {
+  return presenting::cut_off(view, node.id);
+}
+
+MaybeCommand compact_logs(const sim::NodeView&, const sim::ClusterView& view) {
+  return presenting::compaction(view).command;
 }
 
 MaybeCommand fire_timer(const sim::NodeView& node, const sim::ClusterView&) {
@@ -112,13 +116,13 @@ std::string why_not_running(const sim::NodeView& node, const sim::ClusterView&) 
   return presenting::why_not_running(node);
 }
 
-std::string why_idle(const sim::NodeView& node, const sim::ClusterView&) {
-  return presenting::why_idle(node);
-}
-
 std::string why_no_direct_call(const sim::NodeView& node, const sim::ClusterView& view) {
   const std::string call = why_no_call(view);
-  return call.empty() ? why_idle(node, view) : call;
+  return call.empty() ? presenting::why_idle(node) : call;
+}
+
+std::string why_no_compaction(const sim::NodeView&, const sim::ClusterView& view) {
+  return presenting::compaction(view).why_not;
 }
 
 std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view) {
@@ -169,7 +173,7 @@ std::string why_no_room(const sim::NodeView&, const sim::ClusterView& view) {
 }
 
 std::string why_no_entry(const sim::NodeView& node, const sim::ClusterView& view) {
-  return rot_entry(node, view) ? "" : tr("{1} has no durable entry", node_label(node.id));
+  return rot_entry(node, view) ? "" : tr("{1} has no entry on disk", node_label(node.id));
 }
 
 std::string why_no_key(const sim::NodeView& node, const sim::ClusterView& view) {

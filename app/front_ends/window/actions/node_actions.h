@@ -50,6 +50,7 @@ MaybeCommand offered(const sim::NodeView& node, const sim::ClusterView& view) {
   return (Offers(node, view).*offer)().command;
 }
 MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand compact_logs(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand fire_timer(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand read_index(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand rot_entry(const sim::NodeView& node, const sim::ClusterView& view);
@@ -63,9 +64,9 @@ std::string why_not_offered(const sim::NodeView& node, const sim::ClusterView& v
   return (Offers(node, view).*offer)().why_not;
 }
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView& view);
-std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view);
 // For actions that need a node that is up and runs the built-in core.
 std::string why_no_direct_call(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_compaction(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_follows_nobody(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_no_transfer(const sim::NodeView& node, const sim::ClusterView& view);

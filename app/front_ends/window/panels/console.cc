@@ -101,13 +101,12 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
 }
 
-// Returns the text for an empty console. It lists more commands while the console has the focus.
+// Returns the text for an empty console that has the focus.
 std::string console_hint(Surface& s, bool active, float room) {
-  const std::string all =
-      active ? tr("put KEY VALUE, get KEY, crash n2, …   Tab completes, Esc leaves")
-             : tr("put x 1      Tab completes, Up recalls");
+  if (!active) return "";
+  const std::string all = tr("put KEY VALUE, get KEY, crash n2, …   Tab completes, Esc leaves");
   if (s.list().width(all, {.size = 15, .face = scene::Face::kMono}) <= room) return all;
-  return active ? tr("put KEY VALUE") : "put x 1";
+  return tr("put KEY VALUE");
 }
 
 // Shows an error above the input line, if there is no room beside the line.
@@ -169,6 +168,9 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   s.list().text(box.x + 10, box.y + 20, ">",
                 {.size = 14, .color = t.ink3, .face = scene::Face::kMono});
   if (active && !wrong) draw_help(c, s, box);
+  if (note.empty() && console.text.empty() && options.hint.empty())
+    s.list().text_within(box.x + 28, box.y + 20, tr("Type a command"), box.w - 36,
+                         {.size = 13, .color = t.ink3});
   if (note.empty()) return;
   const bool line = !wrong && c.state.notice.empty();
   const scene::Style style{.size = 13,

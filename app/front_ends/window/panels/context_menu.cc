@@ -68,9 +68,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   page_entries(b, page, node, view);
   b.separator();
   // This menu entry makes up a new value to write, so the user does not have to type one.
-  sim::Request put;
-  put.key = "x";
-  put.value = std::to_string(view.requests.size() + 1);
+  sim::Request put = presenting::next_write(view);
   put.via = node.id;
   const std::string name = scene::node_label(node.id), why_off = why_not_running(node, view);
   b.add("node.write", tr("Write {1} through it", "x=" + put.value), "", put, why_off);

@@ -59,6 +59,7 @@ void draw_tape(PanelContext& c) {
   Pane s(c.gui, "###demo_tape", c.layout.time, t.canvas);
   scene::TapeInput input = c.tape.input;
   input.kept.clear();
+  input.form = scene::TapeForm::kFull;
   input.name = tr(c.state.playing ? "playing" : "stopped");
   input.box = {24, 4, s.w() - 48, 60};
   scene::build_tape(input, t, s.list());

@@ -51,9 +51,6 @@ void draw_time(PanelContext& c);
 void touch_tape_marks(PanelContext& c, Surface& s, const scene::TapeScale& scale);
 // Opens the dialog that edits the bookmark or caption, or that adds one.
 void ask_for_mark(UiState& state, std::optional<session::Mark> mark);
-// Draws the buttons Write, Crash, Partition and Compact, or those of Step. Returns their right
-// edge.
-float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 void draw_splitters(PanelContext& c);
 void draw_context_menu(PanelContext& c);
 void draw_dialogs(PanelContext& c);

@@ -1,11 +1,15 @@
-// Write, Crash, Partition, Compact: a row of buttons beside or above the time controls. Each
-// works without a selected node. In Step, the buttons for stops take their place.
+// Write, Read, Crash, Partition, Compact, Restart and Heal: a row of buttons beside or above the
+// time controls. Each works without a selected node. In Step, the buttons for stops take their
+// place.
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <vector>
 
 #include "app/front_ends/window/actions/stepping.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/bar.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/offers.h"
 #include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
 
@@ -41,36 +45,110 @@ float draw_step_buttons(PanelContext& c, Surface& s, const scene::Box& room, flo
   return x - between;
 }
 
+struct QuickButton {
+  const presenting::QuickOffer* offer = nullptr;
+  float label_width = 0;
+  bool begins_group = false;
+
+  // Returns null unless the button sends a request, and so has a menu.
+  const sim::Request* request() const {
+    return offer->command ? std::get_if<sim::Request>(&*offer->command) : nullptr;
+  }
+};
+
+// The room around the labels. `ease` is 1 in a wide window, and falls to 0 in the narrowest.
+struct QuickSpacing {
+  float ease = 1;
+
+  float padding() const { return 6 + 20 * ease; }
+  float arrow() const { return 16 + 9 * ease; }
+  float gap(const QuickButton& next) const { return 2 + (next.begins_group ? 22.0F : 4.0F) * ease; }
+  float width(const std::vector<QuickButton>& buttons) const {
+    float sum = -gap(buttons.front());
+    for (const QuickButton& one : buttons)
+      sum += gap(one) + one.label_width + padding() + (one.request() != nullptr ? arrow() : 0);
+    return sum;
+  }
+};
+
+std::vector<QuickButton> quick_buttons(PanelContext& c, Surface& s,
+                                       const presenting::BarOffers& offers, float room) {
+  // A button keeps its width when it names another node, so that its neighbours stay put.
+  const QuickButton crash{&offers.crash, bar_label_width(s, tr("Crash {1}", "n0")), true},
+      restart{&offers.restart, bar_label_width(s, tr("Restart {1}", "n0")), true};
+  const auto plain = [&s](const presenting::QuickOffer& offer, bool begins_group = false) {
+    return QuickButton{&offer, bar_label_width(s, offer.label), begins_group};
+  };
+  std::vector<QuickButton> all = {plain(offers.write), plain(offers.read), crash,
+                                  plain(offers.partition), plain(offers.compact)};
+  if (offers.restart.command) all.push_back(restart);
+  if (offers.heal.command) all.push_back(plain(offers.heal, !offers.restart.command));
+  if (QuickSpacing{0}.width(all) <= room) return all;
+  // On a phone, Restart and Heal take the places of Crash and Partition.
+  const sim::NodeView* const chosen = c.view.node(c.state.selected_node());
+  const bool restarts =
+      offers.restart.command && (chosen == nullptr || presenting::is_stopped(*chosen));
+  return {plain(offers.write), plain(offers.read), restarts ? restart : crash,
+          plain(offers.heal.command ? offers.heal : offers.partition), plain(offers.compact)};
+}
+
+// Draws the arrow at the right end of the button `whole`. Its menu begins with the button's
+// request.
+void draw_menu_arrow(PanelContext& c, Surface& s, const std::string& name, const scene::Box& whole,
+                     float width, const sim::Request& request) {
+  RequestMenu& form = c.state.request_menu;
+  const scene::Box box{whole.right() - width, whole.y, width, whole.h};
+  const bool open = form.open == request.operation && form.frame + 1 == ImGui::GetFrameCount();
+  const bool clicked = bar_part(
+      s, name, box,
+      {.kind = open ? ButtonKind::kChosen : ButtonKind::kPlain,
+       .tip = {sim::is_read(request.operation) ? tr("Choose the key, the node and the kind of read")
+                                               : tr("Choose the key, the value and the node")}});
+  s.list().line({box.x, box.y}, {box.x, box.bottom()},
+                {.stroke = s.t().control.faded(0.45F), .width = 1});
+  draw_bar_arrow(s, {box.x + box.w / 2, box.y + box.h / 2}, BarArrow::kDown);
+  if (open == clicked) return;
+  form.frame = ImGui::GetFrameCount();
+  form.button = {whole.x + c.layout.time.x, whole.y + c.layout.time.y, whole.w, whole.h};
+  form.fresh = clicked;
+  if (open) return;
+  form.open = request.operation;
+  form.key = request.key;
+  form.value = request.value;
+  form.via = request.via;
+}
+
 }  // namespace
 
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
-  constexpr float kBetween = 6;
   if (c.view.nodes.empty()) return room.x;
-  if (c.state.shown.has(Show::kStep)) return draw_step_buttons(c, s, room, kBetween);
-  const raft::NodeId chosen = c.state.selected_node();
-  const std::array actions = presenting::quick_offers(c.view, chosen);
-  // Each button is as wide as its longest label, so the buttons stay put when a label changes.
-  const auto widest = [&](const std::string& one, const std::string& other) {
-    return std::max(button_width(s, one, ""), button_width(s, other, ""));
-  };
-  const std::array<float, 4> widths = {
-      button_width(s, tr("Write"), ""), widest(tr("Crash {1}", "n0"), tr("Restart {1}", "n0")),
-      widest(tr("Partition"), tr("Heal")), button_width(s, tr("Compact"), "")};
-  const float shrink =
-      std::min(1.0f, (room.w - 3 * kBetween) / (widths[0] + widths[1] + widths[2] + widths[3]));
-  float x = room.x;
-  for (std::size_t i = 0; i < actions.size(); ++i) {
-    const presenting::QuickOffer& action = actions[i];
-    ButtonOptions options{.label = action.label, .kind = ButtonKind::kQuiet};
-    options.enabled = action.command.has_value();
-    options.tip = {action.what, action.command ? scenario::print(*action.command) : "", ""};
-    const scene::Box box{x, room.y, widths[i] * shrink, room.h};
-    s.list().rect(box, 6, {.fill = s.t().raised, .stroke = s.t().divider, .width = 1});
-    if (button(s, std::string("quick.") + action.name, box, options) && action.command)
-      c.out.emplace_back(*action.command);
-    x = box.right() + kBetween;
+  if (c.state.shown.has(Show::kStep)) return draw_step_buttons(c, s, room, 6);
+  const presenting::BarOffers offers = presenting::bar_offers(c.view, c.state.selected_node());
+  const std::vector<QuickButton> buttons = quick_buttons(c, s, offers, room.w);
+  const float least = QuickSpacing{0}.width(buttons), most = QuickSpacing{1}.width(buttons);
+  const QuickSpacing spacing{std::clamp((room.w - least) / (most - least), 0.0F, 1.0F)};
+  float x = room.x - spacing.gap(buttons.front());
+  for (const QuickButton& one : buttons) {
+    const presenting::QuickOffer& offer = *one.offer;
+    const float gap = spacing.gap(one), arrow = one.request() != nullptr ? spacing.arrow() : 0;
+    if (gap > 12) draw_bar_divider(s, {std::round(x + gap / 2) + 0.5F, room.y + room.h / 2});
+    const scene::Box part{std::round(x + gap), room.y,
+                          std::floor(one.label_width + spacing.padding()), room.h};
+    const scene::Box whole{part.x, part.y, part.w + arrow, part.h};
+    const std::string name = std::string("quick.") + offer.name;
+    draw_bar_frame(s, whole);
+    const ButtonOptions options{
+        .label = offer.label,
+        .enabled = offer.command.has_value(),
+        .tip = {offer.what, offer.command ? scenario::print(*offer.command) : ""}};
+    if (bar_part(s, name, part, options) && offer.command) {
+      c.out.emplace_back(*offer.command);
+      c.state.request_menu.open.reset();
+    }
+    if (arrow > 0) draw_menu_arrow(c, s, name + ".more", whole, arrow, *one.request());
+    x = whole.right();
   }
-  return x - kBetween;
+  return x;
 }
 
 }  // namespace ui

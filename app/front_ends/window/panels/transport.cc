@@ -3,7 +3,7 @@
 
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/bar.h"
 #include "app/pictures/scene/tape.h"
 #include "app/simulation/session/session.h"
 
@@ -66,93 +66,108 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 
-// The buttons for back, play, one event and one tick. Returns their right edge.
+std::string event_words(const PanelContext& c) {
+  return tr(c.run.speech().place, scene::grouped(c.view.position.events));
+}
+
+// The buttons for play, one tick, and one event back or forward. Returns their right edge.
 float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
-  const struct {
-    Action action;
-    scene::Icon icon;
-    const char* name;
-    bool primary;
-  } buttons[] = {{Action::kEventBack, scene::Icon::kStepBack, "event_back", false},
-                 {Action::kPlayPause, c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay,
-                  "play", true},
-                 {Action::kOneEvent, scene::Icon::kStep, "event", false},
-                 {Action::kOneTick, scene::Icon::kTick, "tick", false}};
-  for (const auto& b : buttons) {
-    const float w = b.primary ? 44 : 34;
-    ButtonOptions options;
-    options.icon = &b.icon;
-    options.kind = b.primary ? ButtonKind::kPrimary : ButtonKind::kPlain;
-    options.tip = tip_for(b.action);
-    if (button(s, b.name, {x, cy - 15, w, 30}, options)) c.out.emplace_back(b.action);
-    x += w + 6;
-  }
-  return x;
+  constexpr float kArrow = 23;
+  const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
+  const scene::Box play{x, cy - 15, 44, 30};
+  if (button(s, "play", play,
+             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = tip_for(Action::kPlayPause)}))
+    c.out.emplace_back(Action::kPlayPause);
+
+  const scene::Box tick{play.right() + 6, play.y, std::round(bar_label_width(s, tr("Tick"))) + 26,
+                        30};
+  draw_bar_frame(s, tick);
+  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = tip_for(Action::kOneTick)}))
+    c.out.emplace_back(Action::kOneTick);
+
+  const scene::Box back{tick.right() + 6, play.y, kArrow, 30};
+  const scene::Box event{back.right(), play.y,
+                         std::round(bar_label_width(s, tr("Event"))) + kArrow + 6, 30};
+  draw_bar_frame(s, {back.x, back.y, back.w + event.w, back.h});
+  if (bar_part(s, "event_back", back, {.tip = tip_for(Action::kEventBack)}))
+    c.out.emplace_back(Action::kEventBack);
+  Tip tip = tip_for(Action::kOneEvent);
+  tip.rule = event_words(c);
+  if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(Action::kOneEvent);
+  s.list().text(event.x + 3, cy + 5, tr("Event"), {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {back.x + 13, cy}, BarArrow::kLeft);
+  draw_bar_arrow(s, {event.right() - 13, cy}, BarArrow::kRight);
+  return event.right();
 }
 
-// Shows how fast time passes, and whether the simulation keeps up.
+std::string speed_words(int speed) {
+  const double ticks = kSpeeds[static_cast<std::size_t>(speed)].factor * kTicksPerSecond;
+  if (ticks < 1.5) return tr("{1} s per tick", std::to_string(std::lround(1 / ticks)));
+  return tr("{1} ticks/s", scene::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
+}
+
+// Shows how fast time passes, and whether the simulation keeps up. A click lists the speeds.
 float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
-  const scene::Theme& t = s.t();
+  constexpr const char* kMenu = "menu.speed_list";
   UiState& state = c.state;
-  s.list().text(x, cy + 5, tr("speed"), {.size = 13, .color = t.ink2});
-  const float slide = c.layout.w < 380 ? 40 : c.layout.w < 1500 ? 64 : 110;
-  const float steps = static_cast<float>(kSpeeds.size() - 1);
-  const float value =
-      slider(s, "speed", x + 50, cy, slide, static_cast<float>(state.speed) / steps);
-  state.speed = std::clamp(static_cast<int>(std::lround(value * steps)), 0,
-                           static_cast<int>(kSpeeds.size()) - 1);
-  x += slide + 68;
-  const scene::Style mono{
-      .size = 14, .color = state.slowed ? t.warn : t.ink, .face = scene::Face::kMono};
-  s.list().text(x, cy + 5,
-                state.skipping
-                    ? tr("faster")
-                    : std::string(kSpeeds[static_cast<std::size_t>(state.speed)].label) + "×",
-                mono);
-  const Touch speed = s.touch("speed.value", {x - 4, cy - 14, 54, 28}, true, false);
-  s.tip("speed.value", speed,
-        {tr("Speed {1}: at 1, ten ticks pass in a second",
-            kSpeeds[static_cast<std::size_t>(state.speed)].label),
-         state.slowed
-             ? tr("The simulation cannot keep pace: time passes more slowly")
-             : tr("Time passes faster while nobody leads, unless you choose a speed below 1/20"),
-         ""});
-  x += 62;
+  const scene::Style style{.size = 13, .color = state.slowed ? s.t().warn : s.t().ink2};
+  const std::string label = speed_words(state.speed);
+  // The usual speeds take the same room, so that the buttons beside them stay put.
+  const float wide = std::max(s.list().width(label, style), s.list().width(speed_words(0), style));
+  const scene::Box box{x, cy - 15, std::round(wide) + 26, 30};
+  const Tip tip{tr("Choose how fast time passes") + " [" + key_of(info(Action::kSlower)) + " " +
+                    key_of(info(Action::kFaster)) + "]",
+                state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : ""};
+  if (bar_part(s, "speed", box, {.tip = tip})) ImGui::OpenPopup(kMenu);
+  const float end = s.list().text(x + 6, cy + 4.6F, label, style);
   if (state.slowed) {
-    scene::draw_warning(s.pen(), x - 4, cy, 0.9f, t.warn, false);
-    x += 16;
+    scene::draw_warning(s.pen(), end + 11, cy, 0.8F, s.t().warn, false);
+  } else {
+    draw_bar_arrow(s, {end + 10, cy}, BarArrow::kDown);
   }
-  return x;
+  if (!ImGui::IsPopupOpen(kMenu)) return box.right();
+  std::vector<MenuItem> items;
+  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i)
+    items.push_back({.name = "speed:" + std::to_string(i),
+                     .label = speed_words(i),
+                     .checked = i == state.speed});
+  const float height = 30 * static_cast<float>(items.size()) + 24;
+  const int chosen = menu(c.gui, kMenu, s.at(x, box.y - height), "", items);
+  if (chosen >= 0) state.speed = chosen;
+  return box.right();
 }
 
-// Draws the current position in the run at the right edge. Returns the width of that text.
+// Draws the position in the run at the right edge, where it matters: in the past, in Step, in a
+// trace and under All details. Returns the width that it takes.
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
-  const bool past = c.tape.input.now < c.tape.input.tip;
+  const bool past = c.tape.input.now < c.tape.input.tip, steps = c.state.shown.has(Show::kStep);
   const session::Session* const session = c.run.session();
-  const std::string event =
-      past && c.state.shown.has(Show::kStep) && session != nullptr
-          ? tr("event {1} of {2}", scene::grouped(c.view.position.events),
-               scene::grouped(session->tip().events))
-      : past ? tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
-                  sim::short_text({c.tape.input.tip.millis}))
-             : tr(c.run.speech().place, scene::grouped(c.view.position.events));
-  const float event_w = s.list().width(event, {.size = 14});
-  if (!c.layout.narrow)
-    s.list().text(s.w() - pad, cy + 5, event,
-                  {.size = 14,
-                   .color = past ? t.warn : t.ink2,
-                   .weight = past ? 600 : 400,
-                   .anchor = scene::Anchor::kEnd});
+  // Mark the whole pane while it shows the past.
+  if (past) s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
+  if (c.layout.narrow || !(past || steps || c.state.details || session == nullptr)) return 0;
+  std::string place = event_words(c);
+  if (past && steps && session != nullptr) {
+    place = tr("event {1} of {2}", scene::grouped(c.view.position.events),
+               scene::grouped(session->tip().events));
+  } else if (past) {
+    place = tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
+               sim::short_text({c.tape.input.tip.millis}));
+  }
+  const scene::Style style{.size = 13,
+                           .color = past ? t.warn : t.ink2,
+                           .weight = past ? 600 : 400,
+                           .anchor = scene::Anchor::kEnd};
+  // The least width keeps the bar still while the digits change.
+  const float wide = std::max(s.list().width(place, style), past ? 136.0F : 84.0F);
+  s.list().text(s.w() - pad, cy + 5, place, style);
   if (past) {
-    // Mark the whole pane while it shows the past.
-    s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
-    s.tip("past", s.touch("past", {s.w() - pad - event_w, cy - 14, event_w, 28}),
+    s.tip("past", s.touch("past", {s.w() - pad - wide, cy - 14, wide, 28}),
           {tr("This is the past"),
            tr("Acting here makes a new branch, and the old future is kept. End goes to the tip."),
            ""});
   }
-  return event_w;
+  return wide + 12;
 }
 
 // Draws the run's other branches below the tape (the timeline of the open branch).
@@ -218,23 +233,20 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
   return tip;
 }
 
-}  // namespace
-
-void draw_time(PanelContext& c) {
+void draw_bar_and_tape(PanelContext& c) {
+  constexpr float kLeastConsole = 190;
   Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
   const scene::Theme& t = s.t();
-  const bool small = c.layout.small;
-  const float pad = c.layout.tabbed ? 16 : 24, cy = c.layout.quick_above + (small ? 23.0f : 24.0f);
+  const float pad = pane_margin(c.layout), cy = c.layout.quick_above + 24;
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
 
-  float x = draw_steps(c, s, pad, cy) + 14;
-  x = draw_speed(c, s, x, cy);
-  s.list().line({x, cy - 12}, {x, cy + 12}, {.stroke = t.divider, .width = 1});
-  x += 14;
-  if (c.layout.quick_beside) x = draw_quick_row(c, s, {x, cy - 15, s.w() - x, 30}) + 14;
-  if (c.layout.quick_above > 0) draw_quick_row(c, s, {pad, 8, s.w() - 2 * pad, 30});
-  const float event_w = draw_moment(c, s, pad, cy);
-  const float right = c.layout.narrow ? s.w() - pad : s.w() - pad - std::max(event_w, 90.0f) - 18;
+  const float right = s.w() - pad - draw_moment(c, s, pad, cy);
+  float x = draw_speed(c, s, draw_steps(c, s, pad, cy) + 6, cy) + 14;
+  if (c.layout.quick_beside) {
+    draw_bar_divider(s, {x - 12.5F, cy});
+    x = draw_quick_row(c, s, {x, cy - 15, right - kLeastConsole - x, 30}) + 16;
+  }
+  if (c.layout.quick_above > 0) draw_quick_row(c, s, {pad, 9, s.w() - 2 * pad, 30});
   const scene::Box line{x, cy - 15, right - x, 30};
   if (const auto lines = c.run.lines(); lines && line.w > 60) {
     draw_lines(c, s, *lines, line);
@@ -243,11 +255,14 @@ void draw_time(PanelContext& c) {
   }
 
   scene::TapeInput& input = c.tape.input;
-  input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad, scene::kTapeHeight};
+  input.form = tape_form(c.layout.h);
+  input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad - 6,
+               scene::tape_height(input.form)};
   scene::build_tape(input, t, s.list());
   const scene::TapeScale scale = scene::tape_scale(input);
   touch_tape_marks(c, s, scale);
-  const Touch tape = s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, 50});
+  const Touch tape =
+      s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, input.box.h});
   const bool adds = tape.right_clicked && c.why_off(Action::kCaption).empty();
   if (adds) ask_for_mark(c.state, std::nullopt);
   if (tape.held || adds) {
@@ -258,6 +273,13 @@ void draw_time(PanelContext& c) {
   draw_impossible_start(c, s, pad);
   draw_rules(c, s, pad);
   if (tape.hovered || tape.focused) s.tip("tape", tape, tape_tip(c, scale, s.mouse().x));
+}
+
+}  // namespace
+
+void draw_time(PanelContext& c) {
+  draw_bar_and_tape(c);
+  draw_request_menu(c);
 }
 
 }  // namespace ui

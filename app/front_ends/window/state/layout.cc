@@ -120,8 +120,9 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   // Leave out the row of quick actions when charts or a lesson need the height.
   if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson)
     l.quick_above = kQuickRow;
-  const float time_h = kAboveTape + scene::kTapeHeight + (wishes.footnote ? 20.0F : 4.0F) +
-                       l.quick_above + static_cast<float>(wishes.lanes) * scene::kKeptLane;
+  const float time_h = kAboveTape + scene::tape_height(tape_form(h)) +
+                       (wishes.footnote ? 20.0F : 2.0F) + l.quick_above +
+                       static_cast<float>(wishes.lanes) * scene::kKeptLane;
   l.header = {0, 0, w, kHead};
   if (wishes.banner) l.banner = {0, kHead, w, kBanner};
   const float top = kHead + l.banner.h;

@@ -74,7 +74,10 @@ inline constexpr float kLeastUpright = 360;
 inline bool is_upright(float w, float h) { return h > 1.2f * w; }
 
 // The height of the row of buttons above the tape.
-inline constexpr float kAboveTape = 46;
+inline constexpr float kAboveTape = 42;
+inline scene::TapeForm tape_form(float window_height) {
+  return window_height < 720 ? scene::TapeForm::kBare : scene::TapeForm::kSlim;
+}
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes);
 

@@ -25,6 +25,7 @@
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
 #include "app/presenting/headliner.h"
+#include "app/simulation/cluster/command.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"
@@ -96,6 +97,7 @@ inline constexpr double kTicksPerSecond = 10;
 struct ConsoleState {
   std::string text;
   std::string error;  // why the last line failed
+  std::string offer;  // the line that the error offers instead; Tab puts it into the field
   std::string echo;   // the scenario line of the last action
   std::vector<std::string> history;
   std::size_t recalled = 0;             // index in `history`; history.size() for a new line
@@ -107,6 +109,17 @@ struct ConsoleState {
   std::size_t nodes = 0;           // the cluster's size, for completion
   std::optional<std::string> put;  // replaces the field's text in the next frame
   bool active = false;
+};
+
+// The menus behind the arrows of Write and Read.
+struct RequestMenu {
+  std::optional<sim::Operation> open;
+  int frame = 0;       // the last frame in which its button was there
+  bool fresh = false;  // it was opened in this frame
+  scene::Box button;   // in the window
+  std::string key, value;
+  raft::NodeId via;  // no node: the client chooses
+  sim::ReadMode read = sim::ReadMode::kIndex;
 };
 
 struct LogsState {
@@ -360,6 +373,7 @@ struct UiState {
   bool context_asked = false;
   std::optional<Menu> menu_asked;  // a submenu to open
   ConsoleState console;
+  RequestMenu request_menu;
   LogsState logs;
   StageView stage_view = StageView::kRing;
   SequenceState sequence;

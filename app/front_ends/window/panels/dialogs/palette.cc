@@ -4,9 +4,11 @@
 
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
+#include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "raft/node_name.h"
 
 namespace ui {
 namespace {
@@ -15,7 +17,10 @@ struct Item {
   std::string label;
   Request request;
   std::string line{}, key{}, why_off{};
-  std::string also{};  // the English label, which is searched too
+  std::string also{};       // the English label, which is searched too
+  std::string about{};      // its name and tooltip. What matches only here is listed last
+  raft::NodeId database{};  // if set, the item saves this node's database instead
+  int rank = 0;
 };
 
 std::string lowered(std::string text) {
@@ -34,12 +39,28 @@ bool fits(const std::string& hay, const std::string& query) {
   return true;
 }
 
+std::string database_name(raft::NodeId node) { return raft::node_name(node) + ".sqlite"; }
+
+// Returns how well the item matches: 0 if it does not, and more for an earlier place in the list.
+int palette_rank(const Item& item, const std::string& query) {
+  const std::string names = lowered(item.label + " " + item.line + " " + item.also);
+  if (names.starts_with(query)) return 6;
+  // An action comes before a lesson that only has the word in its title.
+  if (fits(names, query)) return std::holds_alternative<OpenFile>(item.request) ? 2 : 5;
+  const std::string about = lowered(item.about);
+  if (!fits(names + " " + about, query)) return 0;
+  if (!item.why_off.empty()) return 1;
+  return fits(about.substr(0, about.find(' ')), query) ? 4 : 3;
+}
+
 std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   std::vector<Item> all;
   for (const ActionInfo& row : action_table()) {
     if (row.action == Action::kPalette || row.action == Action::kEscape) continue;
     all.push_back({tr(row.label), row.action, c.line_of(row.action), key_of(row),
-                   c.why_off(row.action), std::string(row.label)});
+                   c.why_off(row.action), std::string(row.label),
+                   std::string(row.name) + " " + tr(row.what) + " " + std::string(row.what) + " " +
+                       std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();
   for (const sim::NodeView& node : c.view.nodes) {
@@ -51,6 +72,17 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
       if (command) all.push_back({named_label(*action, node), *command, scenario::print(*command)});
     }
   }
+  if (can_act && !c.view.nodes.empty() && !c.state.shown.hides_run()) {
+    const sim::Command read = presenting::next_read(c.view);
+    all.push_back({tr("Read a key"), read, scenario::print(read), "", "", "Read a key"});
+    for (const sim::NodeView& node : c.view.nodes) {
+      if (node.unknown.disk || node.unknown.store) continue;
+      all.push_back({.label = tr("Save {1}…", database_name(node.id)),
+                     .request = Action::kEscape,
+                     .about = "database disk export",
+                     .database = node.id});
+    }
+  }
   for (const LessonEntry& entry : c.lessons) {
     all.push_back({entry.number.empty() ? tr("Lesson: {1}", entry.title)
                                         : tr("Lesson {1}: {2}", entry.number, entry.title),
@@ -59,12 +91,11 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   const std::string query = lowered(text.substr(0, 200));
   std::vector<Item> out;
   for (Item& item : all) {
-    if (fits(lowered(item.label + " " + item.line + " " + item.also), query))
-      out.push_back(std::move(item));
+    item.rank = palette_rank(item, query);
+    if (item.rank > 0) out.push_back(std::move(item));
   }
-  std::stable_sort(out.begin(), out.end(), [&](const Item& a, const Item& b) {
-    return (lowered(a.label).rfind(query, 0) == 0) > (lowered(b.label).rfind(query, 0) == 0);
-  });
+  std::stable_sort(out.begin(), out.end(),
+                   [](const Item& a, const Item& b) { return a.rank > b.rank; });
   if (can_act && query.find_first_not_of(' ') != std::string::npos) {
     const scenario::ParsedLine parsed = scenario::parse_line(text, "palette");
     if (!parsed.error && parsed.statement)
@@ -79,7 +110,9 @@ void run(PanelContext& c, const Item& item) {
     return;
   }
   c.state.dialog.open = Dialog::kNone;
-  c.out.push_back(item.request);
+  if (item.database == raft::kNoNode) return c.out.push_back(item.request);
+  c.state.dialog.database = item.database;
+  ask_where_to_write(c.state, Writing::kDatabase, database_name(item.database));
 }
 
 void draw_palette_row(Column& row, const Item& item) {

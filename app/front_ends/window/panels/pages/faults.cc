@@ -16,10 +16,10 @@ namespace ui {
 namespace {
 
 // A partition that cuts off the selected node, or else the largest minority with the leader in it.
-std::optional<sim::Partition> split_of(const PanelContext& c) {
+std::optional<sim::Command> split_of(const PanelContext& c) {
   if (c.view.nodes.size() < 2) return std::nullopt;
   if (c.state.selected.kind == scene::Target::Kind::kNode)
-    return sim::Partition{{{c.state.selected.node}}};
+    return presenting::cut_off(c.view, c.state.selected.node);
   std::vector<raft::NodeId> minority;
   const std::size_t count = c.view.nodes.size(), some = std::max<std::size_t>(1, (count - 1) / 2);
   std::size_t at = 0;
