@@ -74,7 +74,7 @@ bool has_line(const Lines& lines, std::string_view begin) {
 bool reads_as_scenario(const Lines& lines) {
   const auto looked = std::min<std::ptrdiff_t>(std::ssize(lines), 20);
   const auto good = std::count_if(lines.begin(), lines.begin() + looked, [](std::string_view line) {
-    return scenario::parse_line(line).statement.has_value();
+    return !scenario::parse_words(line, nullptr).statements.empty();
   });
   return 2 * good >= looked;
 }

@@ -309,7 +309,7 @@ class Texts(CliCase):
         for command, name, text, exit_code, words in (
                 (["run"], "a.scenario", "put x “a”\n", 1, ":1:7: a curly quote “ (U+201C)"),
                 (["run"], "a.scenario", "cut n1–>n2\n", 1, ":1:7: a dash – (U+2013)"),
-                (["run"], "a.scenario", "CRASH N1\n", 1, "did you mean crash?"),
+                (["run"], "a.scenario", "CRSH N1\n", 1, "try: crash n1"),
                 (["run"], "a.scenario", "My first try\n", 1, ":1:1: expected a command"),
                 (["run"], "a.scenario", b"say \"caf\xe9\"\n", 1, ":1:9: this byte is not UTF-8"),
                 (["interact"], "a.txt", "add-nodes\u00a01\n----\n", 1, "line 1: column 10 has a no-break space (U+00A0)"),
@@ -319,7 +319,7 @@ class Texts(CliCase):
                 (["check"], "a.edn", "{:process 0, :type :invoke, :f :write, :value “a”}", 2, "a curly quote “ (U+201C)"),
                 (["view", "--rules", "{}"], "a.rules", "role role=“x” : a\n", 2, "line 1: column 11 has a curly quote"),
                 (["run"], "a.scenario", "put x 'a b'\n", 1, "put a text between two \""),
-                (["run"], "a.scenario", "set N2 sync-latency 1\n", 1, ":1:5: did you mean n2?"),
+                (["run"], "a.scenario", "set N2 sync-latncy 1\n", 1, ":1:1: there is no option 'sync-latncy'"),
                 (["run"], "a.scenario", "\u200etick\n", 1, ":1:1: a mark of direction (U+200E)"),
                 (["run"], "a.scenario", "say \"a\"\v\n", 1, ":1:8: a control character"),
                 (["check"], "a.jsonl", '{"ok":True}\n', 2, "column 7 has the word True, JSON has true"),

@@ -5,7 +5,7 @@ raftarium_test(scenario_tests
   print_test.cc
   script_test.cc
   LIBS scenario)
-raftarium_test(every_word_tests every_word_test.cc LIBS session)
+raftarium_test(every_word_tests every_word_test.cc spelling_test.cc LIBS session)
 
 # Each scenario states its expectations itself; the program plays them.
 file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/scenarios/*.scenario)

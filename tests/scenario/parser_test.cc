@@ -122,7 +122,7 @@ TEST(Parser, NamesTheErrorAndItsPlace) {
            Case{"  crash", "f:7:8: expected the node to crash, n1 to n9, here, the line ends"},
            Case{"crash n0", "f:7:7: expected the node to crash, n1 to n9, here, found 'n0'"},
            Case{"crash n10", "f:7:7: expected the node to crash, n1 to n9, here, found 'n10'"},
-           Case{"crash n1 n2", "f:7:10: expected at=… or lose=… or the end here, found 'n2'"},
+           Case{"crash n1 c2", "f:7:10: expected at=… or lose=… or the end here, found 'c2'"},
            Case{"crash n1 lose=all", "f:7:15: expected unsynced, nothing or disk"},
            Case{"crash n1 at=soon",
                 "f:7:13: expected now, before-sync, after-sync, mid-apply, snapshot-chunk:K or "
@@ -187,7 +187,9 @@ TEST(Parser, NamesTheErrorAndItsPlace) {
                 "term=T, conf-ver=V, store=nX; found 'read='"},
            Case{"get x read=fast", "f:7:12: expected index, log, lease or local"},
            Case{"put x 1 as n1", "f:7:12: expected a client, such as c1, here, found 'n1'"},
-           Case{"say hello", "f:7:5: expected a text in quotes here, found 'hello'"},
+           Case{"say", "f:7:4: expected a text in quotes here, the line ends"},
+           Case{"kill 1 lose=all", "f:7:13: expected unsynced, nothing or disk"},
+           Case{"crash leader", "f:7:1: expected one node by its name here, as in: crash n1"},
            Case{"say \"a\" \"b\"", "f:7:9: expected the end of the line here, found \"b\""},
            Case{"never leader any", "f:7:17: expected and, or, or for N here, the line ends"},
            Case{"until leader any for 5",
@@ -204,27 +206,6 @@ TEST(Parser, NamesTheErrorAndItsPlace) {
        }) {
     EXPECT_EQ(parsed(c.line), c.error) << c.line;
   }
-}
-
-TEST(Parser, NamesTheWordThatWasMeant) {
-  struct Case {
-    std::string_view line;
-    std::string_view end;  // of the error
-  };
-  for (const Case& c : {
-           Case{"PUT x 1", "did you mean put? (found 'PUT')"},
-           Case{"crash N1", "found 'N1'; did you mean n1?"},
-           Case{"cut n1→n2", "found 'n1→n2'; did you mean n1->n2?"},
-           Case{"expect commit n1 ≥ 2", "found '≥'; did you mean >=?"},
-           Case{"put x 1 VIA n1", "; did you mean via?"},
-           Case{"clients 2 think=1…5", "; did you mean think=1..5?"},
-           Case{"expect LEADER any", "; did you mean leader?"},
-       }) {
-    const std::string error = parsed(c.line);
-    EXPECT_TRUE(error.ends_with(c.end)) << error;
-  }
-  // Small letters do not make it right.
-  EXPECT_EQ(parsed("crash X1").find("did you mean"), std::string::npos);
 }
 
 TEST(Parser, SaysWhatIsForTheConsole) {

@@ -12,6 +12,7 @@ raftarium_test(ui_test
   choosing_test.cc
   classroom_test.cc
   compare_test.cc
+  console_words_test.cc
   contrast_test.cc
   cover_test.cc
   cutting_test.cc

@@ -10,6 +10,7 @@
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/presenting/caption.h"
+#include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
@@ -61,10 +62,15 @@ Result<std::unique_ptr<FreePlay>> FreePlay::begin(const scene::TextMeasure& meas
 }
 
 Status FreePlay::execute(std::string_view line) {
-  const scenario::ParsedLine parsed = scenario::parse_line(line);
-  if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+  const scenario::ParsedWords parsed = scenario::parse_words(line, &session_.view());
+  if (parsed.error) {
+    return Error{Code::kInvalidArgument,
+                 parsed.error->message + "; try: " + scenario::offer_for(line, &session_.view())};
+  }
   first_ = false;
-  return parsed.statement ? session_.execute(*parsed.statement) : ok();
+  for (const scenario::Statement& statement : parsed.statements)
+    RAFT_TRY(session_.execute(statement));
+  return ok();
 }
 
 Status FreePlay::run(std::string_view lines) {

@@ -17,6 +17,7 @@ raftarium_library(ui
   actions/choosing.cc
   actions/commands.cc
   actions/completion.cc
+  actions/console_words.cc
   actions/drawing_file.cc
   actions/exercising.cc
   actions/experimenting.cc

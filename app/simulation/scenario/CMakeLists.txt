@@ -1,9 +1,11 @@
 raftarium_library(scenario
   PRECOMPILED app/simulation/scenario/syntax.h
+  advice.cc
   commands.cc
   cursor.cc
   impossible.cc
   lexer.cc
+  other_words.cc
   parser.cc
   predicate.cc
   predicate_evaluate.cc
@@ -12,6 +14,7 @@ raftarium_library(scenario
   predicate_print.cc
   print.cc
   script.cc
+  spelling.cc
   statement.cc
   syntax_boot.cc
   syntax_conditions.cc

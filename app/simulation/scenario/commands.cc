@@ -305,7 +305,7 @@ constexpr std::array kCommandTable = {
                 "[lose=unsynced|nothing|disk]",
                 "a node loses power"},
                syntax_of<read_crash, print_crash>()},
-    CommandRow{{"sync", "sync nX", "a node's oldest write becomes durable"},
+    CommandRow{{"sync", "sync nX", "a node's oldest write is stored on its disk"},
                about_node<sim::Sync>("the node whose disk shall store something")},
     CommandRow{{"restart", "restart nX", "a node starts from its disk"},
                about_node<sim::Restart>("the node to restart")},

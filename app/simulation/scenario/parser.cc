@@ -2,22 +2,22 @@
 
 #include <algorithm>
 
+#include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/commands.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/scenario/spelling.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/shortened.h"
-#include "app/support/characters/unicode.h"
 
 namespace scenario {
 namespace {
 
 std::string unknown_command(std::string_view word) {
-  std::vector<std::string_view> words;
-  for (const CommandRow& row : command_table()) words.push_back(row.help.word);
-  const std::string_view near = nearest_word(characters::as_meant(word), words);
+  const std::string near = mistyped_verb(characters::as_meant(word));
   if (near.empty()) return "expected a command, such as tick, put, crash or expect";
-  return "expected a command; did you mean " + std::string(near) + "?";
+  return "expected a command; did you mean " + near + "?";
 }
 
 What parse_what(Cursor& cursor) {
@@ -42,30 +42,32 @@ What parse_what(Cursor& cursor) {
   return Tick{};
 }
 
-// Returns a hint such as "; did you mean n1?" if writing the word in lower-case ASCII fixes it.
-std::string did_you_mean(std::string_view line, const LexedLine& lexed, const SyntaxError& error) {
-  constexpr std::string_view kWords = "; did you mean ";
-  const auto token =
-      std::find_if(lexed.tokens.rbegin(), lexed.tokens.rend(),
-                   [&error](const Token& one) { return one.column <= error.column; });
-  if (token == lexed.tokens.rend() || token->kind != TokenKind::kWord) return {};
-  if (error.message.find(kWords.substr(1)) != std::string::npos) return {};
-  const std::string meant = characters::as_meant(token->text);
-  if (meant == token->text) return {};
-  std::size_t at = 0;
-  for (std::uint64_t column = 1; column < token->column; ++column) {
-    at += characters::bytes_at(line, at).size();
+// Moves an error of the respelled line to the same word of the line as it was written.
+SyntaxError at_written_word(SyntaxError error, const LexedLine& usual, const LexedLine& written) {
+  const Token* wrong = nullptr;
+  for (const Token& token : usual.tokens) {
+    if (token.column <= error.column && error.column < usual.end_column) wrong = &token;
   }
-  const std::string other =
-      std::string(line.substr(0, at)) + meant + std::string(line.substr(at + token->text.size()));
-  // This counts bytes as columns. That is safe: if `meant` is not ASCII, it fails to parse anyway.
-  const std::uint64_t end = token->column + meant.size();
-  const LexedLine again = lex(other);
-  if (again.error && again.error->column < end) return {};
-  Cursor cursor(again);
-  (void)parse_what(cursor);
-  if (cursor.error() && cursor.error()->column < end) return {};
-  return std::string(kWords) + meant + "?";
+  const std::uint64_t inside = wrong == nullptr ? 0 : error.column - wrong->column;
+  error.column = wrong == nullptr ? written.end_column : 1;
+  for (const Token& token : written.tokens) {
+    if (wrong != nullptr && characters::as_meant(token.text) == characters::as_meant(wrong->text))
+      error.column = token.column + inside;
+  }
+  return error;
+}
+
+bool have_same_words(const LexedLine& one, const LexedLine& other) {
+  return std::equal(one.tokens.begin(), one.tokens.end(), other.tokens.begin(), other.tokens.end(),
+                    [](const Token& a, const Token& b) { return a.text == b.text; });
+}
+
+// Any two words parse after `set`, but `set pre-vote true` would fail when it runs.
+bool sets_no_option(const Statement& statement) {
+  const auto* const set = std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement.what));
+  if (set == nullptr) return false;
+  sim::ClusterConfig config;
+  return !sim::set_option(config, raft::kNoNode, set->key, set->value);
 }
 
 ParsedLine parse_lexed(const LexedLine& lexed, std::string_view file, std::uint64_t line_number) {
@@ -93,13 +95,59 @@ std::string Place::text() const {
   return file + ":" + std::to_string(line) + ":" + std::to_string(column);
 }
 
-ParsedLine parse_line(std::string_view line, std::string_view file, std::uint64_t line_number) {
+ParsedLine parse_as_written(std::string_view line) { return parse_lexed(lex(line), "console", 1); }
+
+ParsedWords parse_words(std::string_view line, const sim::ClusterView* view, std::string_view file,
+                        std::uint64_t line_number) {
   const LexedLine lexed = lex(line);
-  ParsedLine parsed = parse_lexed(lexed, file, line_number);
-  if (parsed.error && !lexed.error) {
-    parsed.error->message += did_you_mean(line, lexed, *parsed.error);
+  ParsedLine exact = parse_lexed(lexed, file, line_number);
+  ParsedWords written{.error = exact.error};
+  if (exact.statement) written.statements.push_back(*std::move(exact.statement));
+  if (!written.error && (written.statements.empty() || !sets_no_option(written.statements.front())))
+    return written;
+  const Spelling spelling = usual_spelling(line, view);
+  if (spelling.lines.empty() || lexed.tokens.empty()) return written;
+  const std::uint64_t column = lexed.tokens.front().column;
+  if (!spelling.doubt.empty()) return {.error = SyntaxError{column, spelling.doubt}};
+  ParsedWords out;
+  for (const std::string& one : spelling.lines) {
+    const LexedLine usual = lex(one);
+    ParsedLine parsed = parse_lexed(usual, file, line_number);
+    if (!parsed.statement) {
+      if (!parsed.error || parsed.error->column == 1 || lexed.error ||
+          have_same_words(usual, lexed))
+        return written;
+      return {.error = at_written_word(*parsed.error, usual, lexed)};
+    }
+    parsed.statement->place.column = column;
+    out.statements.push_back(*std::move(parsed.statement));
   }
-  return parsed;
+  if (spelling.needs_cluster) {
+    out.statements.resize(1);
+    out.statements.front().unresolved = characters::shown_part(line);
+  }
+  return out;
+}
+
+Result<std::vector<Statement>> resolve(const Statement& statement, const sim::ClusterView& view) {
+  ParsedWords parsed = parse_words(statement.unresolved, &view);
+  if (parsed.error) {
+    return Error{Code::kUnavailable, statement.place.text() + ": " + parsed.error->message +
+                                         "; try: " + offer_for(statement.unresolved, &view)};
+  }
+  for (Statement& one : parsed.statements) one.place = statement.place;
+  return std::move(parsed.statements);
+}
+
+ParsedLine parse_line(std::string_view line, std::string_view file, std::uint64_t line_number) {
+  ParsedWords parsed = parse_words(line, nullptr, file, line_number);
+  if (parsed.statements.empty()) return {std::nullopt, std::move(parsed.error)};
+  Statement& first = parsed.statements.front();
+  if (parsed.statements.size() == 1 && first.unresolved.empty())
+    return {std::move(first), std::nullopt};
+  return {std::nullopt,
+          SyntaxError{first.place.column, "expected one node by its name here, as in: " +
+                                              print(Statement{first.what, {}})}};
 }
 
 Result<Statement> parse_statement(std::string_view line, std::string_view file,

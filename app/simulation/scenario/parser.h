@@ -19,8 +19,22 @@ struct ParsedLine {
   std::optional<Statement> statement;
   std::optional<SyntaxError> error;  // if set, there is no statement
 };
+// Takes only the usual spelling.
+ParsedLine parse_as_written(std::string_view line);
+// Also takes people's words (spelling.h), if they make one statement that is the same in every run.
 ParsedLine parse_line(std::string_view line, std::string_view file = "console",
                       std::uint64_t line_number = 1);
+
+// Takes all of people's words. `crash n1 n2` gives two statements. `leader` and `all` are looked up
+// in `view`; if that is null, such a line gives one statement that is still unresolved.
+struct ParsedWords {
+  std::vector<Statement> statements{};
+  std::optional<SyntaxError> error{};  // if set, there is no statement
+};
+ParsedWords parse_words(std::string_view line, const sim::ClusterView* view,
+                        std::string_view file = "console", std::uint64_t line_number = 1);
+// Returns what the statement's unresolved line means now. Errors: kUnavailable, with its place.
+Result<std::vector<Statement>> resolve(const Statement& statement, const sim::ClusterView& view);
 
 // Like parse_line(), but a line without a statement is an error.
 Result<Statement> parse_statement(std::string_view line, std::string_view file = "console",

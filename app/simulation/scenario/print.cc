@@ -25,6 +25,8 @@ std::string print(const sim::Endpoint& endpoint) {
 
 std::string print(const sim::Command& command) { return print_line(command); }
 
-std::string print(const Statement& statement) { return print_line(statement.what); }
+std::string print(const Statement& statement) {
+  return statement.unresolved.empty() ? print_line(statement.what) : statement.unresolved;
+}
 
 }  // namespace scenario

@@ -4,7 +4,9 @@
 #include <set>
 
 #include "app/simulation/cluster/config.h"
+#include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
 #include "raft/node_name.h"
 
 namespace scenario {
@@ -55,10 +57,23 @@ class ScriptParser {
     if (line.size() > kMostLineBytes) {
       return error_at({file_, number, 1}, "the line is longer than 16 MiB");
     }
-    ParsedLine parsed = parse_line(line, file_, number);
-    if (parsed.error) return error_at({file_, number, parsed.error->column}, parsed.error->message);
-    if (!parsed.statement) return ok();
-    Statement& statement = *parsed.statement;
+    ParsedWords parsed = parse_words(line, nullptr, file_, number);
+    if (parsed.error) {
+      const std::string& message = parsed.error->message;
+      return error_at(
+          {file_, number, parsed.error->column},
+          message + (message.ends_with('?') ? "" : "; try: " + offer_for(line, nullptr)));
+    }
+    for (Statement& statement : parsed.statements) RAFT_TRY(take_statement(statement));
+    return ok();
+  }
+
+  Status take_statement(Statement& statement) {
+    if (!statement.unresolved.empty()) {
+      RAFT_TRY(close_header());
+      script_.statements.push_back(std::move(statement));
+      return ok();
+    }
     if (const auto* seed = std::get_if<Seed>(&statement.what)) {
       script_.config.seed = seed->seed;
       return header_line(statement.place, "seed");
@@ -144,8 +159,9 @@ class ScriptParser {
   static Status check_option(sim::ClusterConfig& config, const sim::SetOption& set,
                              const Place& place, std::uint64_t last_node = 0) {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
-    if (!status) return error_at(place, status.error().message);
-    return ok();
+    if (status) return ok();
+    return error_at(
+        place, status.error().message + "; try: " + offer_for(print(sim::Command(set)), nullptr));
   }
 
   std::string file_;

@@ -1,6 +1,7 @@
 // Runs statements on a session: commands, time control and expectations.
 #include <algorithm>
 
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session_state.h"
 #include "raft/node_name.h"
@@ -180,6 +181,11 @@ struct Executor {
 }  // namespace
 
 Status Session::execute(const scenario::Statement& statement) {
+  if (!statement.unresolved.empty()) {
+    RAFT_TRY_ASSIGN(const auto resolved, scenario::resolve(statement, view()));
+    for (const scenario::Statement& one : resolved) RAFT_TRY(execute(one));
+    return ok();
+  }
   if (state_->listener) state_->listener->on_begin(statement, position());
   const Status status = std::visit(Executor{*this, position().at}, statement.what);
   if (state_->listener) state_->listener->on_done(statement, position(), status.has_value());

@@ -77,6 +77,7 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
 std::string idle_check(const std::vector<scenario::Statement>& statements,
                        const sim::ClusterView& cluster) {
   for (const scenario::Statement& statement : statements) {
+    if (!statement.unresolved.empty()) continue;
     std::optional<std::string> why;
     if (const auto* never = std::get_if<scenario::Never>(&statement.what)) {
       why = scenario::why_never(never->predicate, true, &cluster);

@@ -41,6 +41,8 @@ class Run {
   // Plays the statements, and stops early if an `until` times out. Errors name file and line.
   Status play(const std::vector<scenario::Statement>& statements) {
     for (const scenario::Statement& statement : statements) {
+      if (!statement.unresolved.empty())
+        return failure(statement.place.text() + ": a slider needs the name of a node, such as n1");
       const Result<bool> goes_on =
           std::visit([this](const auto& what) { return carry_out(what); }, statement.what);
       if (!goes_on) return failure(statement.place.text() + ": " + goes_on.error().message);

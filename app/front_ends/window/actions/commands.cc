@@ -3,15 +3,15 @@
 #include <algorithm>
 
 #include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/analysis/changes.h"
-#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
-#include "app/support/characters/meant.h"
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 
@@ -23,15 +23,12 @@ std::uint64_t newest_fact(const ShownRun& run) {
   return run.facts().empty() ? 0 : run.facts().back().id;
 }
 
-// If the line is `compact` or `compact to N`, which name no node, inserts the leader's name.
-// Returns nullopt if the line needs a leader and there is none.
-std::optional<std::string> with_leader_named(const std::string& line,
-                                             const sim::ClusterView& view) {
-  constexpr std::string_view kCompact = "compact";
-  const std::string words = characters::as_meant(characters::shown_part(line));
-  if (words != kCompact && !words.starts_with("compact to ")) return line;
-  if (view.leader == raft::kNoNode) return std::nullopt;
-  return scenario::print(sim::Compact{view.leader}) + words.substr(kCompact.size());
+// `put x, 1` and `get x?` are valid, but their keys may not be the ones that the user meant.
+std::string odd_key_remark(const sim::Command& command) {
+  const auto* const request = std::get_if<sim::Request>(&command);
+  if (request == nullptr || request->key.find_first_of(",=?") == std::string::npos) return "";
+  return tr("The key is {1}, with its punctuation",
+            scenario::in_quotes(characters::shortened(request->key, 40)));
 }
 
 }  // namespace
@@ -66,6 +63,7 @@ void Commands::act(const sim::Command& command) {
   const std::uint64_t before = newest_fact(run);
   const Status done = run.act(command);
   state_.console.echo = scenario::print(command);
+  state_.console.offer.clear();
   state_.console.error = done ? "" : done.error().message;
   if (!done) {
     state_.core.asked = lacks_program(run.session());
@@ -91,88 +89,62 @@ void Commands::run_line(const std::string& line) {
   ConsoleState& console = state_.console;
   state_.notice.clear();
   console.error.clear();
+  console.offer.clear();
   console.echo.clear();
   if (line.find_first_not_of(" \t") == std::string::npos) return;
   if (console.history.empty() || console.history.back() != line) console.history.push_back(line);
   console.recalled = console.history.size();
-  if (go_back(line) || ask(line)) return;
-  if (line == "help" || line == "?") {
-    state_.dialog.open = Dialog::kKeys;
-    state_.dialog.fresh = true;
-    state_.console.text.clear();
-    return;
-  }
-  const std::optional<std::string> whole = with_leader_named(line, playback_.run().view());
-  if (!whole) {
-    console.error = tr("there is no leader that could compact: name a node, as in compact n1");
-    return;
-  }
-  const scenario::ParsedLine parsed = scenario::parse_line(*whole, "console");
-  if (parsed.error) {
-    console.error = tr("column {1}: {2}", parsed.error->column, parsed.error->message);
-    return;
-  }
-  if (!parsed.statement) return;
+  if (!run_console_words(line)) run_statements(line);
+  if (console.error.empty()) console.text.clear();
+}
+
+void Commands::run_statements(const std::string& line) {
+  ConsoleState& console = state_.console;
+  Run& run = playback_.run();
+  const auto refuse = [&](std::string why) {
+    console.error = std::move(why);
+    // A puzzle allows only its own moves.
+    if (why_not().empty() && !state_.shown.has(Show::kPuzzle))
+      console.offer = scenario::offer_for(line, &run.view());
+  };
+  scenario::ParsedWords parsed = scenario::parse_words(line, &run.view());
+  if (parsed.error)
+    return refuse(tr("column {1}: {2}", parsed.error->column, parsed.error->message));
+  if (parsed.statements.empty()) return;
   console.error = why_not();
   if (!console.error.empty()) return;
   playback_.make_way();
   if (before_) before_();
-  Run& run = playback_.run();
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());
   const std::uint64_t before = newest_fact(run);
-  // Pause, so that the user sees the moment at which `until` stops.
-  if (std::holds_alternative<scenario::Until>(parsed.statement->what)) state_.playing = false;
-  const Status done = run.execute(*parsed.statement);
-  if (!done) {
-    console.error = done.error().message;
-    // The prefix "console:1:1: " is useless in the console.
-    const std::string place = parsed.statement->place.text() + ": ";
-    if (console.error.starts_with(place)) console.error.erase(0, place.size());
-    state_.core.asked = lacks_program(run.session());
-    return;
+  for (scenario::Statement& statement : parsed.statements) {
+    auto* const command = std::get_if<sim::Command>(&statement.what);
+    auto* const compact = std::get_if<sim::Compact>(command);
+    if (compact != nullptr && compact->node == raft::kNoNode) {
+      compact->node = run.view().leader;
+      if (compact->node == raft::kNoNode)
+        return refuse(tr("there is no leader that could compact: name a node, as in compact n1"));
+    }
+    // Pause, so that the user sees the moment at which `until` stops.
+    if (std::holds_alternative<scenario::Until>(statement.what)) state_.playing = false;
+    const std::string usual = scenario::print(statement);
+    if (const Status done = run.execute(statement); !done) {
+      std::string why = done.error().message;
+      // The prefix "console:1:1: " is useless in the console.
+      const std::string place = statement.place.text() + ": ";
+      if (why.starts_with(place)) why.erase(0, place.size());
+      state_.core.asked = lacks_program(run.session());
+      return refuse(scenario::parse_as_written(line).statement ? why : usual + ": " + why);
+    }
+    console.echo += (console.echo.empty() ? "" : " · ") + usual;
+    // After `tick` or `until`, a refusal may have nothing to do with this line.
+    if (command == nullptr) continue;
+    state_.notice = refusal_since(before);
+    if (state_.notice.empty()) state_.notice = odd_key_remark(*command);
   }
   changes.note(run.view());
-  // After `tick` or `until`, a refusal may have nothing to do with this line.
-  if (std::holds_alternative<sim::Command>(parsed.statement->what))
-    state_.notice = refusal_since(before);
-  console.echo = *whole;
-  console.text.clear();
   state_.welcome_open = false;
-}
-
-bool Commands::ask(const std::string& line) {
-  const scenario::LexedLine words = scenario::lex(line);
-  if (!scenario::Cursor(words).next_is("why")) return false;
-  const Result<why::Question> question = why::parse_question(line);
-  const Status asked = question ? asking_.ask(*question) : question.error();
-  if (!asked) {
-    state_.console.error = asked.error().message;
-    return true;
-  }
-  state_.console.echo = line;
-  state_.console.text.clear();
-  return true;
-}
-
-bool Commands::go_back(const std::string& line) {
-  const std::size_t word = line.find_first_not_of(" \t");
-  if (word == std::string::npos || line.compare(word, 4, "back") != 0) return false;
-  std::string count = line.substr(word + 4);
-  if (!count.empty() && count[0] != ' ' && count[0] != '\t') return false;
-  count.erase(0, count.find_first_not_of(" \t"));
-  count.erase(count.find_last_not_of(" \t") + 1);
-  const auto events = count.empty() ? std::optional<std::uint64_t>(1) : scenario::to_number(count);
-  if (!events) {
-    state_.console.error =
-        tr("column {1}: {2}", 6, "expected a number of events, found '" + count + "'");
-    return true;
-  }
-  const std::uint64_t now = playback_.run().view().position.events;
-  playback_.go_to(session::AtEvent{now - std::min(now, *events)});
-  state_.console.echo = line;
-  state_.console.text.clear();
-  return true;
 }
 
 }  // namespace ui

@@ -2,6 +2,7 @@
 // console's line.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 
 namespace ui {
 
+enum class Action : std::uint8_t;
 class Asking;
 class Playback;
 struct UiState;
@@ -22,6 +24,8 @@ class Commands {
       : state_(state), playback_(playback), asking_(asking) {}
   // Sets a callback that is called just before each command or statement.
   void watch(std::function<void()> before) { before_ = std::move(before); }
+  // Sets the callback for lines that stand for an action of the window, such as `undo`.
+  void perform_with(std::function<void(Action)> perform) { perform_ = std::move(perform); }
   void act(const sim::Command& command);
   // Runs the lines in order, and stops at the first one that fails.
   void run(const std::vector<std::string>& lines);
@@ -31,14 +35,22 @@ class Commands {
 
  private:
   void run_line(const std::string& line);
-  bool go_back(const std::string& line);  // handles `back [N]`; false for any other line
-  bool ask(const std::string& line);      // handles `why QUESTION`; false for any other line
+  void run_statements(const std::string& line);
+  // These are in console_words.cc. They handle the lines that only the console has, and return
+  // false for any other line.
+  bool run_console_words(const std::string& line);
+  bool go_back(const std::vector<std::string>& typed);
+  bool ask(const std::string& line, const std::vector<std::string>& typed);
+  bool help(const std::vector<std::string>& typed);
+  bool show(const std::vector<std::string>& typed);
+  bool press(const std::vector<std::string>& typed);
   std::string refusal_since(std::uint64_t before) const;
 
   UiState& state_;
   Playback& playback_;
   Asking& asking_;
   std::function<void()> before_;
+  std::function<void(Action)> perform_;
 };
 
 }  // namespace ui

@@ -27,6 +27,11 @@ int edit(ImGuiInputTextCallbackData* data) {
     console.caret = text_before_caret(*data).size();
   }
   if (data->EventFlag == ImGuiInputTextFlags_CallbackCompletion) {
+    if (!console.offer.empty()) {
+      replace_text(*data, std::exchange(console.offer, ""));
+      console.error.clear();
+      return 0;
+    }
     const std::string before = text_before_caret(*data);
     insert_text(*data, complete(before, console.nodes).rest_of(before));
     return 0;
@@ -63,6 +68,12 @@ bool paste_lines(PanelContext& c) {
   return true;
 }
 
+// The place of a text above the console. It reaches further left if the console is short.
+scene::Box box_above(const scene::Box& console, float height) {
+  const float w = std::max(console.w, std::min(480.0F, console.right() - 8));
+  return {console.right() - w, console.y - height - 8, w, height};
+}
+
 // Shows the command's syntax above the line.
 void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const ConsoleState& console = c.state.console;
@@ -76,7 +87,7 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const bool words = help.candidates.size() > 1 || help.usage.empty();
   const float h =
       (help.usage.empty() ? 0.0f : 42.0f) + (words && !help.candidates.empty() ? 22.0f : 0.0f) + 14;
-  const scene::Box pane{box.x, box.y - h - 8, box.w, h};
+  const scene::Box pane = box_above(box, h);
   draw_floating(pen, pane, 6);
   float y = pane.y + 22;
   if (!help.usage.empty()) {
@@ -109,19 +120,33 @@ std::string console_hint(Surface& s, bool active, float room) {
   return tr("put KEY VALUE");
 }
 
-// Shows an error above the input line, if there is no room beside the line.
+// Shows an error or a notice above the input line, and below it the line that is offered instead.
 void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::string& words,
                 const scene::Style& style) {
-  constexpr float kLead = 18;
+  constexpr float kLead = 18, kOffer = 26;
   constexpr std::size_t kMost = 4;
-  std::vector<std::string> lines = wrapped(*c.gui.fonts, words, box.w - 28, style);
-  lines.resize(std::min(lines.size(), kMost));
+  const std::string& offer = c.state.console.offer;
+  const scene::Theme& t = s.t();
+  std::vector<std::string> lines = wrapped(*c.gui.fonts, words, box_above(box, 0).w - 40, style);
+  if (lines.size() > kMost) {
+    lines.resize(kMost);
+    lines.back() += " …";
+  }
   scene::DisplayList list(*c.gui.fonts);
-  const float h = kLead * static_cast<float>(lines.size()) + 16;
-  const scene::Box pane{box.x, box.y - h - 8, box.w, h};
-  draw_floating({list, s.t()}, pane, 6);
+  const scene::Box pane =
+      box_above(box, kLead * static_cast<float>(lines.size()) + 16 + (offer.empty() ? 0 : kOffer));
+  draw_floating({list, t}, pane, 6);
   for (std::size_t i = 0; i < lines.size(); ++i)
     list.text(pane.x + 14, pane.y + 22 + kLead * static_cast<float>(i), lines[i], style);
+  if (!offer.empty()) {
+    const float y = pane.bottom() - 13;
+    const float x = list.text(pane.x + 14, y, tr("Try:"), {.size = 13, .color = t.ink2}) + 8;
+    list.text_within(x, y, offer, pane.right() - 50 - x,
+                     with_face({.size = 14, .color = t.ink, .face = scene::Face::kMono}, offer));
+    list.text(
+        pane.right() - 14, y, "Tab",
+        {.size = 13, .color = t.ink3, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd});
+  }
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
 }
 
@@ -152,7 +177,12 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.user = &console;
   options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
                   ImGuiInputTextFlags_CallbackCompletion;
+  const std::string before = console.text;
   const bool entered = input(s, "console", field, console.text, options);
+  // Once the user types on, Tab completes again.
+  const bool edited =
+      console.text != before && !console.history.empty() && console.text != console.history.back();
+  if (!wrong || edited) console.offer.clear();
   if (entered) c.out.emplace_back(RunLines{{console.text}});
   // Keep the focus for the next line, except before a class, where the keys belong to the lecture.
   console.focus = entered && !c.state.shown.has(Show::kDemo) && !c.layout.notes;
@@ -182,8 +212,9 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
           : s.list().width(console.text.substr(0, 400), {.size = 15, .face = scene::Face::kMono}) +
                 46;
   const float room = box.w - typed - 14;
-  if (wrong && active && s.list().width(note, style) > room)
-    return draw_above(c, s, box, note, style);
+  const bool fits = console.offer.empty() && s.list().width(note, style) <= room;
+  if (active && !fits && (wrong || console.text.empty())) return draw_above(c, s, box, note, style);
+  if (!console.offer.empty()) note = tr("Try:") + " " + console.offer + " · " + note;
   if (room < 40) return;
   const std::string shown = scene::shortened(s.list().measure(), note, room, style);
   const float w = s.list().width(shown, style);

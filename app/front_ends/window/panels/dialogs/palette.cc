@@ -6,6 +6,7 @@
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "raft/node_name.h"
@@ -89,16 +90,18 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
                    OpenFile{entry.path}});
   }
   const std::string query = lowered(text.substr(0, 200));
+  // "kill" also finds what "crash" finds.
+  const std::string usual = scenario::usual_verb(query).text;
   std::vector<Item> out;
   for (Item& item : all) {
-    item.rank = palette_rank(item, query);
+    item.rank =
+        std::max(2 * palette_rank(item, query), usual == query ? 0 : palette_rank(item, usual));
     if (item.rank > 0) out.push_back(std::move(item));
   }
   std::stable_sort(out.begin(), out.end(),
                    [](const Item& a, const Item& b) { return a.rank > b.rank; });
   if (can_act && query.find_first_not_of(' ') != std::string::npos) {
-    const scenario::ParsedLine parsed = scenario::parse_line(text, "palette");
-    if (!parsed.error && parsed.statement)
+    if (!scenario::parse_words(text, &c.view).statements.empty())
       out.push_back({tr("Run this line"), RunLines{{text}}, text});
   }
   return out;

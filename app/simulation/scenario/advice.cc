@@ -1,0 +1,224 @@
+#include "app/simulation/scenario/advice.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/other_words.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/scenario/spelling.h"
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/meant.h"
+#include "raft/node_name.h"
+
+namespace scenario {
+namespace {
+
+// `@` stands for a node to which the command applies, `%` for a new node, and `$` for a message.
+constexpr const char* kExampleLines[] = {"seed 42",
+                                         "nodes 3",
+                                         "rules 7",
+                                         "disk-images databases",
+                                         "boot n1 log=1,1",
+                                         "set pre-vote on",
+                                         "network wan",
+                                         "tick 5",
+                                         "step 1",
+                                         "never halted @ for 10",
+                                         "until leader any",
+                                         "put x 1",
+                                         "get x",
+                                         "delete x",
+                                         "scan a z",
+                                         "cas x 1 2",
+                                         "append x 1",
+                                         "clients 3",
+                                         "campaign @",
+                                         "transfer @",
+                                         "forget-leader @",
+                                         "compact",
+                                         "crash @",
+                                         "sync @",
+                                         "restart @",
+                                         "pause @",
+                                         "resume @",
+                                         "clock @ 3/2",
+                                         "timer @ 1",
+                                         "partition {@}",
+                                         "links only n1-n2",
+                                         "cut n1 n2",
+                                         "mend n1 n2",
+                                         "heal",
+                                         "link n1->n2 delay=2",
+                                         "hold n1->n2",
+                                         "release n1->n2",
+                                         "deliver $",
+                                         "drop $",
+                                         "dup $",
+                                         "delay $ 5",
+                                         "disk @ full",
+                                         "mistake vote-twice on",
+                                         "change +%",
+                                         "read-index @",
+                                         "bookmark \"here\"",
+                                         "say \"Watch n1\"",
+                                         "expect term @ >= 0",
+                                         "back 1"};
+
+bool can_set(const sim::SetOption& set, const sim::ClusterView* view) {
+  sim::ClusterConfig config = view == nullptr ? sim::ClusterConfig() : view->config;
+  return sim::set_option(config, set.node, set.key, set.value, sim::kMaxNodes).has_value();
+}
+
+// True if the line's nodes and messages exist, and the command applies to them.
+bool names_what_is_there(const std::string& line, const sim::ClusterView& view) {
+  const std::string verb = line.substr(0, line.find(' '));
+  for (std::size_t at = 1; at < line.size(); ++at) {
+    const auto id = to_node(line.substr(at, 2));
+    if (!id || line[at - 1] == '+' || line[at - 1] == '~') continue;
+    if (view.node(*id) == nullptr || !applies_to(verb, *view.node(*id))) return false;
+  }
+  if (is_listed(verb, "deliver drop dup delay"))
+    return line == example_of(verb, &view) && !view.messages.empty();
+  if (is_listed(verb, "cut mend")) return view.nodes.size() > 1;
+  if (verb == "step")
+    return std::any_of(view.nodes.begin(), view.nodes.end(),
+                       [](const sim::NodeView& node) { return node.state == sim::NodeState::kUp; });
+  if (!is_listed(verb, "transfer compact change"))
+    return !is_listed(verb, "seed nodes rules disk-images boot");
+  const sim::NodeView* const leader = view.node(view.leader);
+  return leader != nullptr && leader->state == sim::NodeState::kUp;
+}
+
+bool is_worth_offering(const std::string& line, const sim::ClusterView* view) {
+  const std::optional<Statement> statement = parse_as_written(line).statement;
+  if (!statement) return false;
+  const auto* const set = std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what));
+  if (set != nullptr && !can_set(*set, view)) return false;
+  if (view == nullptr) return true;
+  // Nobody knows what a wait will bring, unless its condition holds already.
+  if (const auto* until = std::get_if<Until>(&statement->what))
+    return evaluate(until->predicate, *view);
+  if (const auto* expect = std::get_if<Expect>(&statement->what))
+    return evaluate(expect->predicate, *view);
+  return names_what_is_there(line, *view);
+}
+
+// `set` with a key that is nearly an option means that option. With any other key it means `put`.
+void add_option_guesses(LineWords words, const sim::ClusterView* view, LineWords& guesses) {
+  if (words.size() < 2) return;
+  if (words.size() == 2) words.emplace_back("1");
+  const std::size_t at = words.size() - 2;
+  const std::string key = characters::as_meant(words[at]), value = words.back();
+  const std::string write = "put " + line_of_words(words, 1);
+  if (value == "lease") guesses.emplace_back("set check-quorum on");
+  if (is_listed(key, "seed nodes network clients")) guesses.push_back(key + " " + value);
+  const std::string stem = key.substr(0, key.find_first_of("-_"));
+  const auto options =
+      sim::option_values(view == nullptr ? sim::ClusterConfig() : view->config, {});
+  for (const bool by_stem : {false, true}) {
+    for (const sim::OptionValue& option : options) {
+      const bool near = by_stem ? stem.size() > 3 && option.key.find(stem) != std::string::npos
+                                : key.size() > 3 && !nearest_word(key, {option.key}).empty();
+      if (!near) continue;
+      words[at] = option.key;
+      guesses.push_back(line_of_words(words));
+      guesses.push_back("set " + option.key + " " + option.value);
+    }
+  }
+  guesses.push_back(write);
+}
+
+// Returns what a line that is still wrong in the usual spelling may mean. The likeliest is first.
+LineWords guesses_for(const LineWords& words, const sim::ClusterView* view) {
+  const std::string line = line_of_words(words), &verb = words.front();
+  LineWords guesses;
+  if (verb == "set") add_option_guesses(words, view, guesses);
+  if (words.size() == 1 || verb == "set") return guesses;
+  const bool parses = parse_as_written(line).statement.has_value();
+  if (parses && line.ends_with("read=lease")) guesses.emplace_back("set check-quorum on");
+  if (verb == "restart") guesses.push_back("resume " + words[1]);
+  if (verb == "resume") guesses.push_back("restart " + words[1]);
+  if (parses) return guesses;
+  if (is_listed(verb, "put append") && words.size() > 3 &&
+      line.find_first_of("=\"") == std::string::npos && !is_listed(words[3], "via as"))
+    guesses.push_back(verb + " " + words[1] + " " +
+                      printed_value(line_of_words(words, words[2] == "to" ? 3 : 2)));
+  if (is_listed(verb, "tick step"))
+    guesses.push_back(verb + " " + words[1].substr(0, words[1].find_first_not_of("0123456789.")));
+  if (is_listed(verb, "hold release link") && words.size() == 3)
+    guesses.push_back(verb + " " + words[1] + "->" + words[2]);
+  for (const char* end : {" 1", " on", " full", " delay=2", "->*", "->* delay=2"})
+    guesses.push_back(line + end);
+  for (LineWords fewer = words; fewer.size() > 2;) {
+    fewer.pop_back();
+    guesses.push_back(line_of_words(fewer));
+  }
+  return guesses;
+}
+
+// Returns the line as the printer writes it, or "" if it does not parse.
+std::string as_printed(const std::string& line) {
+  const std::optional<Statement> statement = parse_as_written(line).statement;
+  return statement ? print(*statement) : "";
+}
+
+}  // namespace
+
+std::string example_of(std::string_view verb, const sim::ClusterView* view) {
+  std::string line;
+  for (const std::string_view example : kExampleLines) {
+    if (example.substr(0, example.find(' ')) == verb) line = example;
+  }
+  const std::size_t gap = line.find_first_of("@%$");
+  if (gap == std::string::npos) return line;
+  if (line[gap] == '$') {
+    const bool any = view != nullptr && !view->messages.empty();
+    return line.replace(gap, 1, "m" + std::to_string(any ? view->messages.back().id : 1));
+  }
+  raft::NodeId chosen{line[gap] == '%' ? 6U : 1U};
+  for (raft::NodeId id{sim::kMaxNodes}; view != nullptr && id != raft::kNoNode; --id.value) {
+    const sim::NodeView* const node = view->node(id);
+    if (id == view->leader && is_listed(verb, "campaign transfer forget-leader")) continue;
+    if (line[gap] == '%' ? node == nullptr : node != nullptr && applies_to(verb, *node))
+      chosen = id;
+  }
+  return line.replace(gap, 1, raft::node_name(chosen));
+}
+
+std::string offer_for(std::string_view line, const sim::ClusterView* view) {
+  Spelling spelling = usual_spelling(line, view);
+  // Without a doubt, the line in this spelling is the one that has failed.
+  const std::string failed = spelling.doubt.empty() && spelling.lines.size() == 1
+                                 ? as_printed(spelling.lines.front())
+                                 : "";
+  if (spelling.lines.empty()) spelling = usual_spelling(line.substr(0, line.find(' ')), view);
+  LineWords words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
+  if (!words.empty() && example_of(words.front(), view).empty()) {
+    words.front() = mistyped_verb(words.front());
+    spelling = usual_spelling(words.front().empty() ? "" : line_of_words(words), view);
+    words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
+  }
+  if (words.empty()) return "put x 1";
+  const auto fits = [&](const std::string& one) {
+    return is_worth_offering(one, view) && as_printed(one) != failed;
+  };
+  for (const LineWords& guesses : {spelling.lines, guesses_for(words, view)}) {
+    for (const std::string& guess : guesses) {
+      if (fits(guess)) return as_printed(guess);
+    }
+  }
+  const std::string& verb = words.front();
+  // Only a node that has crashed can restart, and only a paused one can resume.
+  std::string first = "restart";
+  if (is_listed(verb, "restart resume")) first = verb == "restart" ? "crash" : "pause";
+  for (const std::string& other :
+       {example_of(verb, view), first + " " + words.back(), example_of(first, view)}) {
+    if (fits(other)) return other;
+  }
+  return "tick 10";
+}
+
+}  // namespace scenario
