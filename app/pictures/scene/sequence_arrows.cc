@@ -35,8 +35,12 @@ class SequenceArrows {
         const Transit* transit = traffic_.find(send);
         if (transit == nullptr) continue;
         if (transit->matters() && transit->sent >= c_.from && transit->sent <= c_.to) ++important;
-        if (transit->end == 0 && !c_.in.all && !is_selected(*transit))
-          draw_unplanned(*transit, sign.centre().x, false);
+        if (transit->end != 0 || c_.in.all || is_selected(*transit)) continue;
+        // The line of a paused node explains the messages that wait there.
+        const sim::MessageView* flight = in_flight(transit->message);
+        const bool is_due = flight != nullptr && flight->due;
+        if (!is_due || *flight->due >= c_.in.view.position.at || transit->is_of_client())
+          draw_unplanned(*transit, sign.centre().x, !is_due);
       }
     }
     for (const SequencePlan::Arrow& arrow : c_.plan.arrows) {

@@ -19,8 +19,8 @@ double millis_between(sim::Instant from, sim::Instant to) {
 std::vector<std::string> halves_of_label(const std::string& text) {
   std::size_t best = 0;
   const auto longer_half = [&](std::size_t at) { return std::max(at, text.size() - at); };
-  for (std::size_t at = 0; at < text.find_last_not_of("0123456789"); ++at) {
-    if (at == text.size()) break;
+  const std::size_t end = std::min(text.size(), text.find_last_not_of("0123456789"));
+  for (std::size_t at = 0; at < end; ++at) {
     if (text[at] == ' ' && longer_half(at) < longer_half(best)) best = at;
   }
   if (best == 0) return {text};

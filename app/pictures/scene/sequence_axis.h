@@ -11,7 +11,7 @@
 
 namespace scene {
 
-inline constexpr float kLeastStopGap = 14, kSequenceFoldWidth = 84, kStopTextSize = 13;
+inline constexpr float kLeastStopGap = 17, kSequenceFoldWidth = 84, kStopTextSize = 13;
 inline constexpr sim::Duration kLongestUnfolded = sim::ticks(3);
 
 class SequenceAxis {

@@ -20,7 +20,7 @@ void draw_fold_words(const SequenceCanvas& c, const Box& band,
   if (blank != std::string::npos) lines.push_back(what.substr(blank + 1));
   // The words stand between the last two lifelines, or else one line in each gap.
   const SequenceFrame& g = c.g;
-  const bool together = g.node_gap >= 56;
+  const bool together = g.node_gap >= 16 * static_cast<float>(lines.size()) + 6;
   const float step = together ? 16 : std::max(16.0F, g.node_gap);
   float y = g.first_node + g.node_gap * (static_cast<float>(g.nodes.size()) - 1.5F) -
             step * static_cast<float>(lines.size() - 1) / (together ? 2.0F : 1.0F);

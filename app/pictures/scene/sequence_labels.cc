@@ -238,6 +238,7 @@ void LabelWriter::add_request(const sim::Requests& requests) {
   const sim::RequestView& asked = requests[static_cast<std::size_t>(fact_.message - 1)];
   const auto* ending = std::get_if<sim::Ending>(&fact_.detail);
   if (ending == nullptr) {
+    row_.may_retry = asked.request.via == raft::kNoNode;
     row_.needs_leader = asked.request.read != sim::ReadMode::kLocal &&
                         asked.request.operation != sim::Operation::kReadIndex;
     say(StopLook::kCall, stop_words_of_call(asked.request));
@@ -270,9 +271,10 @@ void LabelWriter::add_send(const Transit& transit) {
     const raft::Term term = row_.broadcast.key != 0 ? transit.term : raft::Term{};
     say(StopLook::kCampaign, stop_words_of_asking(transit.type != "vote", term));
   } else if (transit.from.client != 0) {
-    const bool follows_hint = stop != nullptr && handling_.arrival != 0;
-    if (follows_hint) here().label.clear();
-    if (follows_hint) say(StopLook::kCall, phrase("tries {1}", transit.to.node));
+    if (stop != nullptr && handling_.arrival != 0) {  // the client follows a hint
+      here().label.clear();
+      say(StopLook::kCall, phrase("tries {1}", transit.to.node));
+    }
   } else if (transit.to.client != 0 && fact_.role == raft::Role::kLeader) {
     if (row_.applied_in == key_ && stop == nullptr) say(StopLook::kPlain, row_.applied);
   } else if (transit.to.client != 0 && stop != nullptr && transit.request != 0 &&
@@ -313,7 +315,7 @@ void LabelWriter::add_fact(const sim::Requests& requests) {
     case FactKind::kRequest:
       return add_request(requests);
     case FactKind::kReceive:
-      if (!before_.waits || transit == nullptr || !transit->matters()) break;
+      if (!before_.waits || !row_.may_retry || transit == nullptr || !transit->matters()) break;
       say(StopLook::kAnswer, phrase("keeps trying"));
       if (std::holds_alternative<sim::AsksAgain>(fact_.detail)) add_refusal_of_client();
       break;

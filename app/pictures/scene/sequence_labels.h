@@ -25,7 +25,7 @@ struct LabelMemory {
     std::map<raft::Index, raft::EntryPtr> uncommitted;  // a leader's own entries
     StopKey applied_in = 0;
     words::Phrase applied;
-    bool needs_leader = true;  // of a client's open request
+    bool needs_leader = true, may_retry = true;  // of a client's open request
   };
   bool is_trace = false;
   std::map<sim::Endpoint, Row> rows;

@@ -36,7 +36,12 @@ class SequencePlanner {
     // Where arrows are this dense, no detour is free.
     is_careful_ = !g_.is_overview() && 3 * ways_outside_ < ways_.size() + 12;
     for (const Way& way : ways_) plan_.arrows.push_back(route(way));
-    if (is_careful_) dodge_arrows();
+    if (is_careful_) {
+      // The arrows of a broadcast look best from one point, so the marks give way first.
+      dodge_arrows();
+      moves_ends_ = true;
+      for (std::size_t i = 0; i < ways_.size(); ++i) plan_.arrows[i] = route(ways_[i]);
+    }
     add_captions(measure);
     return std::move(plan_);
   }
@@ -122,11 +127,11 @@ class SequencePlanner {
     };
     SequencePlan::Arrow best{way.transit, port(a, 0, side), port(b, 0, -side)};
     obstacles_.clear();
-    for (std::size_t i = 0; is_careful_ && i < plan_.signs.size(); ++i) {
+    for (std::size_t i = 0; moves_ends_ && i < plan_.signs.size(); ++i) {
       const Sign& other = plan_.signs[i];
       if (other.box.right() > a.box.x && other.box.x < b.box.right() && other.stop != a.stop &&
           other.stop != b.stop)
-        obstacles_.push_back(other.box.inset(-3));
+        obstacles_.push_back(other.box.inset(-1));
     }
     constexpr float kShares[] = {0, -0.2F, 0.2F, -0.4F, 0.4F};
     std::ptrdiff_t fewest = PTRDIFF_MAX;
@@ -160,12 +165,12 @@ class SequencePlanner {
   // Moves a small mark off a foreign arrow, if its neighbours leave room for that.
   void dodge_arrows() {
     std::vector<Sign>& signs = plan_.signs;
-    const float gap = (kLeastStopGap - 4) * g_.size();
+    const float gap = 10 * g_.size();
     for (std::size_t i = 1; i + 1 < signs.size(); ++i) {
       Sign& sign = signs[i];
       if (sign.has_words || sign.stop->row.node == raft::kNoNode) continue;
       if (!is_crossed(sign.box.inset(-2), first_ + i)) continue;
-      for (const float shift : {4.0F, -4.0F, 8.0F, -8.0F, 12.0F, -12.0F, 18.0F}) {
+      for (const float shift : {3.0F, -3.0F, 7.0F, -7.0F, 12.0F, -12.0F, 19.0F, -19.0F, 26.0F}) {
         const float x = sign.centre().x + shift;
         if (x < signs[i - 1].centre().x + gap || x > signs[i + 1].centre().x - gap) continue;
         const Box moved{sign.box.x + shift, sign.box.y, sign.box.w, sign.box.h};
@@ -195,7 +200,7 @@ class SequencePlanner {
     std::optional<Box> over_arrow;
     for (const float dx : {0.0F, w / 2 + 4, -w / 2 - 4, w / 4, -w / 4, -w / 2 - 12, w / 2 + 12}) {
       for (const float dy : {away, -away}) {
-        if (only_above && dy > 0) continue;
+        if ((only_above && dy > 0) || (g_.is_overview() && dx != 0)) continue;
         const Box box{c.x + dx - w / 2 - 2, c.y + dy - 7.5F, w + 4, 15};
         if (box.x < g_.plot.x || box.right() > g_.plot.right() || box.bottom() > g_.plot.bottom() ||
             overlaps_any(box, taken_))
@@ -214,7 +219,7 @@ class SequencePlanner {
 
   void add_captions(const TextMeasure& measure) {
     // Quiet time may be folded, and a fold has words of its own.
-    for (std::size_t i = first_; i <= end_; ++i) {
+    for (std::size_t i = first_; i <= end_ && g_.scale > 0.35; ++i) {
       const SequenceStop& before = stops_.all()[i - 1];
       if (stops_.all()[i].at <= before.at + kLongestUnfolded) continue;
       taken_.push_back({g_.x_of(before.edge + 8), g_.first_node - g_.node_gap / 2,
@@ -222,7 +227,8 @@ class SequencePlanner {
     }
     if (g_.is_overview()) return add_overview_captions(measure);
     for (const Sign& sign : plan_.signs) {
-      if (sign.stop->has_row()) taken_.push_back(sign.box);
+      const Box line_of_command{sign.centre().x, g_.first_node, 1, g_.plot.h};
+      taken_.push_back(sign.stop->has_row() ? sign.box : line_of_command);
     }
     for (const bool needed : {true, false}) {
       for (const Sign& sign : plan_.signs) {
@@ -258,7 +264,7 @@ class SequencePlanner {
   std::size_t first_ = 0, end_ = 0;  // the stops that have signs
   std::vector<Way> ways_;            // one for each arrow
   std::size_t ways_outside_ = 0;
-  bool is_careful_ = false;
+  bool is_careful_ = false, moves_ends_ = false;
   std::vector<Box> obstacles_, taken_;
 };
 

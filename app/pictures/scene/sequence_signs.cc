@@ -49,7 +49,7 @@ void draw_stop_sign(const SequenceCanvas& c, const SequencePlan::Sign& sign) {
   const SequenceStop& stop = *sign.stop;
   const Pen& pen = c.pen;
   const Point at = sign.centre();
-  if (sign.box.right() < c.g.plot.x || sign.box.x > c.g.plot.right()) return;
+  if (!c.shows(at.x)) return;
   HitRegion region{stop.target, true, at, at, sign.box.h / 2 + 1};
   if (!stop.has_row()) {
     const Color color = stop.look == StopLook::kFault ? pen.t.danger : pen.t.ink2;
@@ -66,7 +66,7 @@ void draw_stop_sign(const SequenceCanvas& c, const SequencePlan::Sign& sign) {
     draw_sequence_mark(pen, stop.look, at, sign.box.w / 2, pen.t.term_line(stop.term));
     pen.list.pop_alpha();
   }
-  if (stop.target.kind != Target::Kind::kNone && c.shows(at.x)) c.hits.push_back(region);
+  if (stop.target.kind != Target::Kind::kNone) c.hits.push_back(region);
 }
 
 void draw_stop_caption(const SequenceCanvas& c, const SequencePlan::Caption& caption) {
