@@ -83,7 +83,7 @@ void fit_ellipse(const std::vector<Point>& units, Box area, RingLayout& g) {
   }
   // In a narrow area, the cards lie above and below their nodes.
   const bool narrow = area.w < 480;
-  const float card = narrow ? 20 : std::min(140.0F, 0.21F * area.w), rings = kRings * g.r;
+  const float card = narrow ? 20 : std::min(230.0F, 0.2F * area.w), rings = kRings * g.r;
   const float bottom = area.bottom() - rings - (narrow ? 40.0F : 10.0F);
   const auto is_covered = [&](Point unit) {
     const Point p = on_ellipse(g, unit);

@@ -49,9 +49,11 @@ bool acts_in(const Glance& g, std::uint64_t ticks, bool retries) {
     return retries ? now.timer != before.timer && now.request.via == raft::kNoNode
                    : now.outcome == sim::Outcome::kUnknown;
   };
-  if (ticks > 1) copy.run_until(copy.position().at + sim::ticks(ticks - 1));
+  // run_until() stops before the events of its instant.
+  const sim::Instant start = copy.position().at + sim::Duration{1};
+  if (ticks > 1) copy.run_until(start + sim::ticks(ticks - 1));
   if (has_acted()) return false;
-  copy.run_until(copy.position().at + sim::ticks(1));
+  copy.run_until(start + sim::ticks(ticks));
   return has_acted();
 }
 

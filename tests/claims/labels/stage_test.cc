@@ -20,7 +20,6 @@ namespace claims {
 namespace {
 
 using testing::Contains;
-using testing::IsSupersetOf;
 using testing::Not;
 
 const std::string kStageRetry = R"(until leader n2 and converged
@@ -56,6 +55,11 @@ get x via n5
 tick 1.583
 )";
 const std::string kStageLed = "campaign n1\nuntil leader n1 and converged\ntick 5\n";
+
+template <class... Texts>
+auto has_all(const Texts*... texts) {
+  return testing::AllOf(Contains(texts)...);
+}
 
 session::Session stage_run(const std::string& text) {
   return *session::Session::replay(run_of_text(text).recording, session::AtEnd{});
@@ -131,22 +135,22 @@ std::vector<std::string> true_words(const std::string& text) {
   presenting::Stage stage;
   stage.show(run);
   read_stage_labels(book, glance, stage);
-  EXPECT_THAT(book.take_false_claims(), testing::IsEmpty()) << text;
+  EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{}) << text;
   return picture.texts;
 }
 
 TEST(StagePictures, AClientShowsItsRequestAndItsTimer) {
   EXPECT_THAT(true_words(kStageRetry),
-              IsSupersetOf({"c1", "write x=2", "asked n2, no answer", "retries in 8 ticks",
-                            "request lost", "led term 1", "3 followers answer"}));
+              has_all("c1", "write x=2", "asked n2, no answer", "retries in 8 ticks",
+                      "request lost", "led term 1", "3 followers answer"));
 }
 
 TEST(StagePictures, ALostRequestStaysWithItsClient) {
   EXPECT_THAT(true_words("until leader n2 and converged\ncrash n5\nput x 1 via n5\ntick 3\nrestart "
                          "n5\ntick 100\n"),
-              IsSupersetOf({"asked n5, no answer", "gives up in 97 ticks", "request lost"}));
+              has_all("asked n5, no answer", "gives up in 97 ticks", "request lost"));
   const std::string waits = kStageLed + "partition {n1}\nput x 1 via n1\ntick 3\n";
-  EXPECT_THAT(true_words(waits), IsSupersetOf({"asked n1", "has a copy"}));
+  EXPECT_THAT(true_words(waits), has_all("asked n1", "has a copy"));
   EXPECT_THAT(true_words(waits + "crash n1\nrestart n1\ntick 1\n"),
               Contains("n1 has crashed since"));
   EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
@@ -154,19 +158,19 @@ TEST(StagePictures, ALostRequestStaysWithItsClient) {
 
 TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
   const std::string written = kStageLed + "put x 1\ntick 30\n";
-  EXPECT_THAT(true_words(written), IsSupersetOf({"write x=1", "n1 answered:", "done"}));
+  EXPECT_THAT(true_words(written), has_all("write x=1", "n1 answered:", "done"));
   EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("done")));
   EXPECT_THAT(true_words(written + "get x\nget y\ndelete z\ntick 9\n"),
-              IsSupersetOf({"x=1", "y is absent", "nothing changed"}));
+              has_all("x=1", "y is absent", "nothing changed"));
   EXPECT_THAT(
       true_words(written + "partition {n5}\nput x 2\ntick 6\nget x via n5 read=local\ntick 3\n"),
-      IsSupersetOf({"n5 answered: x=1", "stale: r2 had written 2"}));
+      has_all("n5 answered: x=1", "stale: r2 had written 2"));
 }
 
 TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
   EXPECT_THAT(true_words(kStageFaults),
-              IsSupersetOf({"n4 → n3 is cut", "n3 hears only n1 and n2", "catches up", "has a copy",
-                            "chunk 3 of 3", "1 vote, needs 3", "n5 refused:", "not the leader"}));
+              has_all("n4 → n3 is cut", "n3 hears only n1 and n2", "catches up", "has a copy",
+                      "chunk 3 of 3", "1 vote, needs 3", "n5 refused:", "not the leader"));
   session::Session run =
       stage_run(kStageLed + "partition {n5}\ncut n1->n2\ncut n2->n1\ncut n3->n4\n");
   const StagePicture picture(run);
@@ -178,7 +182,7 @@ TEST(StagePictures, TheThreeClientsThatWaitedLongestAreShown) {
   std::string text = kStageLed + "put a 1 as c9\ntick 6\ncrash n1\n";
   for (const char* client : {"7", "5", "6", "1", "2", "3", "4"})
     text += std::string("put x 1 as c") + client + "\n";
-  EXPECT_THAT(true_words(text + "tick 3\n"), IsSupersetOf({"c5", "c6", "c7", "+5 clients"}));
+  EXPECT_THAT(true_words(text + "tick 3\n"), has_all("c5", "c6", "c7", "+5 clients"));
   ui::Harness window(stage_run(text), 1280, 720);
   presenting::RingLook look = watch_look();
   look.request = 8;
@@ -247,7 +251,7 @@ TEST(StagePictures, AreTrueAndUncoveredInUntidyRuns) {
       presenting::Stage stage;
       stage.show(run);
       read_stage_labels(book, glance, stage);
-      EXPECT_THAT(book.take_false_claims(), testing::IsEmpty()) << name;
+      EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{}) << name;
     }
   }
 }
@@ -265,7 +269,7 @@ TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
     for (const ui::Fonts::Drawn& one : window.drawn())
       EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…"))
           << one.text;
-    EXPECT_THAT(window.words_over_words("###stage"), testing::IsEmpty());
+    EXPECT_EQ(window.words_over_words("###stage"), std::vector<std::string>{});
   }
 }
 
