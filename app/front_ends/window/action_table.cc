@@ -606,7 +606,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
     {Action::kHeartbeatReplies, Menu::kMoreViews, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},
-    {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Mark the leader's match and next index below each log", "Commit, applied, durable, match and next.",
+    {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Mark the leader's match and next index below each log", "The dot is the match index, and the triangle is the next index.",
      OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }, .use = Use::kRun}},
     {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
      OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }, .use = Use::kRun}},

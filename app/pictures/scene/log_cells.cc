@@ -211,53 +211,6 @@ void draw_covered(const Pen& pen, Box box) {
                 {.size = size, .color = pen.t.ink2, .weight = 600, .anchor = Anchor::kMiddle});
 }
 
-void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
-                const sim::NodeView* leader, std::uint64_t first, std::uint64_t count, float w,
-                float h) {
-  DisplayList& list = pen.list;
-  if (node.unknown.last.is_covered())
-    return draw_covered(pen, {x, y, static_cast<float>(count) * (w + 2) - 2, h});
-  for (std::uint64_t i = 0; i < count; ++i) {
-    const float cx = x + static_cast<float>(i) * (w + 2);
-    const CellView cell = cell_view(node, first + i, leader);
-    const Color c = pen.t.term(cell.term);
-    const Box box{cx, y, w, h}, inner = box.inset(1);
-    const Paint outline = pen.stroked(c, 1.6f);
-    switch (cell.state) {
-      case CellState::kMissing:
-        list.circle(cx + w / 2, y + h / 2, 1.3f * pen.t.line, {.fill = pen.t.control.faded(0.7f)});
-        break;
-      case CellState::kCompacted:
-        list.rect(box.inset(0.5f), 2, pen.stroked(c, 1.2f));
-        for (const float f : {0.3f, 0.7f})
-          list.line({cx + 4, y + h * f}, {cx + w - 4, y + h * f}, pen.stroked(c, 1.4f));
-        break;
-      case CellState::kConflict:
-        list.rect(inner, 2, outline.with_fill(tinge(c, pen.t.canvas)));
-        list.line({cx + 3, y + h - 3}, {cx + w - 3, y + 3}, pen.stroked(pen.t.danger, 2));
-        break;
-      case CellState::kUnsynced:
-        draw_unsynced(list, inner, 2, outline);
-        break;
-      case CellState::kDurable:
-        list.rect(inner, 2, outline.with_fill(tinge(c, pen.t.canvas)));
-        break;
-      case CellState::kHeld:
-        list.rect(inner, 2, outline.with_fill(pen.t.canvas));
-        break;
-      case CellState::kCommitted:
-      case CellState::kApplied:
-        list.rect(box.inset(0.5f), 2, pen.filled(c));
-        if (cell.state == CellState::kApplied) {
-          list.rect({cx + w * 0.25f, y + h - 4.5f, w * 0.5f, 2}, 0,
-                    {.fill = pen.t.on_term(cell.term)});
-        }
-        break;
-    }
-    if (cell.state != CellState::kCompacted) hatch_cell(pen, inner, cell);
-  }
-}
-
 DiskLook disk_look(const sim::NodeView& node) {
   switch (node.disk_fault) {
     case sim::DiskFaultKind::kOk:

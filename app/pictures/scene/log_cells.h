@@ -45,11 +45,6 @@ std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.
 void draw_covered(const Pen& pen, Box box);
 
-// Draws `count` entries of a node's log from index `first` on, as small cells without numbers.
-void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
-                const sim::NodeView* leader, std::uint64_t first, std::uint64_t count, float cell_w,
-                float cell_h);
-
 enum class DiskLook : std::uint8_t { kOk, kFull, kError, kLies };
 DiskLook disk_look(const sim::NodeView& node);
 // Draws a disk as a cylinder that is filled to `level` (0 to 1). (x, y) is the top left corner.

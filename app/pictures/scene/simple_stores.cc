@@ -188,7 +188,9 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
   const std::string note = store_note(view, node, worst);
   words.color = color_of_age(t, worst, true);
   if (note.empty() || end + pen.list.width(note, words) > g.right) return end;
-  return pen.list.text(end + 9, base, note, words);
+  end = pen.list.text(end + 9, base, note, words);
+  // The log's note would mostly repeat that the node is behind.
+  return node.state == sim::NodeState::kDown ? end : g.right;
 }
 
 }  // namespace scene

@@ -9,7 +9,7 @@ namespace scene {
 void place_keys(const sim::ClusterView& view, SimpleLogsLayout& layout);
 
 void draw_store_heads(const Pen& pen, const SimpleLogsLayout& layout);
-// Returns the right end of what it has drawn.
+// Returns where the room for the log's note begins.
 float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleLogsInput& input,
                      const SimpleLogsLayout& layout, const SimpleRow& row);
 

@@ -55,7 +55,8 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
       .kind = presenting::RingKind::kAlone,
       .labels = true,
       .heartbeat_replies = c.state.heartbeat_replies,
-      .differences = &all};
+      .differences = &all,
+      .request = headline.request};
   if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
   if (c.compare->first()) look.differs_first = c.compare->first()->node;
   const presenting::Marks marks{.lost = explain::lost_messages(side.facts, side.view.position.at)};
