@@ -3,10 +3,11 @@ raftarium_test(explain_tests
   forecast_test.cc
   headliner_test.cc
   node_page_test.cc
+  idle_skip_test.cc
   pace_test.cc
   printed_log_test.cc
   simple_view_test.cc
   trace_unknown_test.cc
   truth_test.cc
   wire_fields_test.cc
-  LIBS explain presenting raft_wire protobuf::libprotobuf)
+  LIBS claims explain presenting raft_wire protobuf::libprotobuf)

@@ -156,12 +156,17 @@ Headline waiting_headline(const ClusterView& view, const RequestView& request) {
     return {phrase("{1} waits: a message between {2} and {3} is held", name, client, node->id),
             {retry_words(view, request)}};
   }
+  const NodeView* leader = view.node(view.leader);
+  // The client goes round and round, and the reason stays the same.
+  if (leader != nullptr && leader->transferee != raft::kNoNode &&
+      request.attempts > request.timeouts + 1 && !sim::is_read(request.request.operation))
+    return {phrase("{1} waits: {2} is handing over to {3}", name, leader->id, leader->transferee),
+            {phrase("a leader takes no writes until its transfer ends or times out")}};
   const bool is_answered = flight != nullptr && flight->to.client != 0;
   if (is_answered && !flight->refusal)
     return {phrase("{2} answers {1}", name, node->id),
             {phrase("the answer is on its way to {1}", client)}};
   if (out.first.empty() && flight == nullptr) return waiting_at_node(view, request, *node, name);
-  const NodeView* leader = view.node(view.leader);
   if (leader != nullptr && leader != node && request.request.via == raft::kNoNode)
     out.next.push_back(phrase("the client does not know that {1} leads now", leader->id));
   if (is_answered) {

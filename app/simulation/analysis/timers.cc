@@ -68,8 +68,9 @@ bool is_working_leader(const ClusterView& view, const NodeView& node) {
 }
 
 bool can_serve_clients(const ClusterView& view) {
-  return std::any_of(view.nodes.begin(), view.nodes.end(),
-                     [&](const NodeView& node) { return is_working_leader(view, node); });
+  return std::any_of(view.nodes.begin(), view.nodes.end(), [&](const NodeView& node) {
+    return is_working_leader(view, node) && node.transferee == raft::kNoNode;
+  });
 }
 
 bool confirms_a_read(const ClusterView& view, const NodeView& leader) {

@@ -257,6 +257,10 @@ void add_client_claims(Book<H>& book) {
                                              fact.node == s.node(2);
                                     });
   });
+  book.claim("{1} waits: {2} is handing over to {3}", [](S s, H& h) {
+    return h.request->outcome == sim::Outcome::kPending &&
+           h.node(s.node(2)).transferee == s.node(3);
+  });
   book.claim("{1} is on its way to {2}", [](S s, H& h) {
     return has_flight(h, [&](const auto& one) { return one.to.node == s.node(2) && one.due; });
   });
@@ -470,6 +474,7 @@ void add_situation_claims(Book<H>& book) {
                        "a leader steps down when it hears of a newer term",
                        "a node answers only after its disk has stored the change",
                        "a node asks for votes when its election timer runs out",
+                       "a leader takes no writes until its transfer ends or times out",
                        "a pre-vote changes no term",
                        "before a read, a leader makes sure that it is up to date",
                        "deliver the held messages, or release them",
