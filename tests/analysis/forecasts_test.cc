@@ -92,7 +92,9 @@ TEST(AnalysisForecasts, TheAwaitedTimerFires) {
   std::set<AwaitedTimer::Kind> seen;
   at_untidy_moments([&](const ClusterView& view, const Future& future) {
     const AwaitedTimer timer = awaited_timer(view);
-    if (timer.kind == kNone || timer.kind == kLeaderCheck || timer.by > future.end) return;
+    if (timer.kind == kNone || timer.kind == kNotKnown || timer.kind == kLeaderCheck ||
+        timer.by > future.end)
+      return;
     seen.insert(timer.kind);
     const Fact* fired = future.first([&](const Fact& fact) {
       if (fact.node != timer.owner.node || fact.client != timer.owner.client) return false;

@@ -24,10 +24,11 @@ std::string progress_in(const sim::ClusterView& view) {
   return text;
 }
 
-// Chance and held messages make waits that no timer foretells.
+// Chance, slow links and held messages make waits that no timer foretells.
 bool has_unsure_link(const sim::ClusterView& view) {
-  return std::any_of(view.links.begin(), view.links.end(),
-                     [](const auto& link) { return link.held || link.quality.loss.numerator > 0; });
+  return std::any_of(view.links.begin(), view.links.end(), [](const auto& link) {
+    return link.held || link.quality.delay.high > sim::ticks(2) || link.quality.loss.numerator > 0;
+  });
 }
 
 // Returns the seconds that were spent on skips.
@@ -60,6 +61,12 @@ TEST(IdleSkip, HidesNoProgressAndLeavesNoLongWaitInUntidyRuns) {
   for (const std::uint64_t seed : claims::seeds_to_play(claims::untidy_plots().size()))
     skipped += expect_only_idle_time_skipped(claims::untidy_run(seed));
   EXPECT_GT(skipped, 0);
+}
+
+// 50: a transfer hangs. 77 and 184: a client shuns the leader, whose answer was lost.
+TEST(IdleSkip, SkipsTheRetriesOfSeedsThatFoundFaults) {
+  for (const std::uint64_t seed : {50U, 77U, 184U})
+    EXPECT_GT(expect_only_idle_time_skipped(claims::untidy_run(seed)), 0);
 }
 
 TEST(IdleSkip, WorksForOwnCoresWhetherTheyReportTimersOrNot) {

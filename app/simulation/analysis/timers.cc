@@ -73,6 +73,15 @@ bool can_serve_clients(const ClusterView& view) {
   });
 }
 
+// After a timeout, a client shuns the silent node for a while, even if all others name it.
+bool shuns_leader(const ClusterView& view, const sim::RequestView& request) {
+  constexpr sim::Duration kTimeToFindIt = sim::ticks(4);
+  const NodeView *leader = view.node(view.leader), *asked = view.node(request.asked);
+  return request.timeouts > 0 && request.attempts > request.timeouts + 1 && leader != nullptr &&
+         asked != nullptr && asked != leader && is_up(*asked) && asked->leader == leader->id &&
+         leader->role_since + kTimeToFindIt < view.position.at;
+}
+
 bool confirms_a_read(const ClusterView& view, const NodeView& leader) {
   const auto waits_here = [&](std::uint64_t id) {
     const sim::RequestView& request = view.requests[id - 1];
@@ -110,7 +119,7 @@ bool client_traffic_matters(const ClusterView& view, const sim::MessageView& mes
     if (request.client != (is_answer ? message.to : message.from).client) continue;
     const bool was_never_refused = request.attempts == request.timeouts + 1;
     return request.attempts == 1 || (is_answer && (!message.refusal || was_never_refused)) ||
-           can_serve_clients(view);
+           (can_serve_clients(view) && !shuns_leader(view, request));
   }
   return false;
 }
@@ -224,6 +233,12 @@ AwaitedTimer awaited_timer(const ClusterView& view, bool was_idle) {
   }
   for (const std::uint64_t id : view.open_requests) {
     const sim::RequestView& request = view.requests[id - 1];
+    if (shuns_leader(view, request) && timer_helps_client(view, request)) {
+      keep_earlier_timer(first, {AwaitedTimer::Kind::kNotKnown,
+                                 {{}, request.client},
+                                 view.position.at + view.config.client_timeout});
+      continue;
+    }
     const sim::Instant until = wait_of(view, request)->until;
     if ((first.kind == AwaitedTimer::Kind::kNone || until < first.by) &&
         timer_helps_client(view, request))
