@@ -44,6 +44,8 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   reader.act("skip");
   reader.wait(8);
   EXPECT_EQ(reader.view().requests.back().outcome, sim::Outcome::kOk);
+  EXPECT_TRUE(reader.shows("note", ": x=2"));
+  EXPECT_EQ(reader.drawn("c1"), 1U);
 }
 
 TEST(FreePlay, TimeStopsWhileASheetIsOpenAndTheSheetOffersWhatIsPossible) {

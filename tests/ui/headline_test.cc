@@ -35,6 +35,7 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
   h.state().playing = true;
   ASSERT_TRUE(within_seconds(h, 2, [&] { return h.has("skip.off"); }));
   EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
+  EXPECT_TRUE(h.draws("c1 tries n3"));
   ASSERT_TRUE(h.click("skip.off"));
   const auto is_answered = [&] { return h.view().open_requests.empty(); };
   EXPECT_FALSE(within_seconds(h, 8, is_answered));

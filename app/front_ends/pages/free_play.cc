@@ -4,12 +4,14 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/presenting/caption.h"
+#include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
@@ -47,6 +49,27 @@ std::string go_on_html(const progress::Learnt& learnt) {
 
 std::string headline(const std::string& what, const std::string& more) {
   return text_in("h2", "", what) + text_in("p", "", more);
+}
+
+// The newest store in one line. The logs show the store of each node.
+std::string newest_store_html(const sim::ClusterView& view) {
+  const sim::NodeView* node = analysis::newest_store(view);
+  if (node == nullptr) return "";
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader != nullptr && leader->applied == node->applied) node = leader;
+  const auto brief = [](const std::string& text) {
+    return explain::whole_or(text, words::Phrase::as_is("…")).text();
+  };
+  std::string rows;
+  std::size_t left = node->rows->size();
+  for (const std::string& key : analysis::keys_to_show(view, 3)) {
+    const kv::Row* row = analysis::stored_row(*node, key);
+    if (row == nullptr) continue;
+    rows += (rows.empty() ? "" : " ") + brief(key) + "=" + brief(row->value);
+    --left;
+  }
+  if (left > 0) rows += " +" + std::to_string(left);
+  return rows.empty() ? "" : escaped(tr("Store of {1}: {2}", node_label(node->id), rows));
 }
 
 }  // namespace
@@ -209,7 +232,9 @@ std::string FreePlay::note_html() {
     return escaped(tr("Skipping idle time")) + button({"skip", "", tr("Turn off"), "skip"});
   if (!skips_idle_ && skip_.timer(session_).by > session_.position().at + sim::ticks(2))
     return button({"skip", "", tr("Skip idle time"), "skip"});
-  return canvas_.note();
+  // In the cluster, the client shows its own answer.
+  return logs_ || !violations_so_far(session_).empty() ? canvas_.note()
+                                                       : newest_store_html(session_.view());
 }
 
 std::string FreePlay::words_html() {

@@ -151,7 +151,7 @@ std::string description(ui::App& app) {
   now += sentence(told.what) + sentence(told.why);
   if (const explain::Headline& headline = app.state().headliner.headline();
       headline.topic != explain::HeadlineTopic::kEvent && !app.state().shown.has(ui::Show::kStep) &&
-      !ui::has_audience(app.state()))
+      !ui::has_audience(app.state()) && !app.state().shown.has(ui::Show::kComparison))
     now += sentence(headline.first);
   for (const std::string& text : {app.state().console.error, app.state().notice})
     if (!text.empty()) now += " " + text;

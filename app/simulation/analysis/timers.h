@@ -21,7 +21,7 @@ sim::Instant next_heartbeat(const NodeView& leader);
 struct AwaitedTimer {
   enum class Kind : std::uint8_t {
     kNone,      // a message that matters is on its way, or no timer can help
-    kNotKnown,  // an election timer that an own core does not report; `by` is a guess
+    kNotKnown,  // a timer that the view lacks, such as an own core's; `by` is a guess
     kElection,
     kHeartbeat,    // it will tell a follower what it has missed
     kLeaderCheck,  // a leader checks its quorum, or gives up a transfer

@@ -6,6 +6,7 @@
 #include <limits>
 #include "app/checking/drawn/occurrence.h"
 #include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/timer_words.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"
@@ -228,6 +229,15 @@ void Playback::lay_tape() {
     tape.update(so_far, now, now, std::nullopt);
   } else {
     tape.update(run().milestones(), now, futures.tip, futures.known);
+  }
+  tape.input.awaited.reset();
+  if (plays_freely() && !session_.in_past()) {
+    // The short waits of a healthy cluster would only flicker.
+    const analysis::AwaitedTimer& timer = readings_.skip.timer(session_);
+    const bool is_long = state_.skipping || timer.by > now + sim::Duration{1500};
+    const words::Phrase label =
+        is_long ? explain::timer_words(session_.view(), timer) : words::Phrase();
+    if (!label.empty()) tape.input.awaited = {timer.by, label.text()};
   }
   tape.input.captions.clear();
   // A lesson's captions could tell what is still to come.
