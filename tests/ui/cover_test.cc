@@ -53,7 +53,7 @@ TEST_F(CoverTest, AVoteIsAQuestionMarkUntilTheAnswer) {
   open("", "vote n2");
   EXPECT_EQ(h.app().view().node({2})->vote.value, 0u);
   EXPECT_EQ(h.view().node({2})->vote.value, 1u) << "the run itself is as it was";
-  EXPECT_EQ(count("?"), 1 + 7) << "the vote, and the disk's column, which foretells a crash";
+  EXPECT_EQ(count("?"), 1 + 7 + 2) << "the vote, the column On disk, and two tables";
   ASSERT_TRUE(h.click("node.decisions"));
   EXPECT_FALSE(h.draws("n2 grants n1 its vote"));
   answer();

@@ -111,7 +111,12 @@ TEST(RightPane, OnlyANodeThatIsBehindOffersThatQuestion) {
 }
 
 TEST(RightPane, ALeaderSaysHowLongAgoAFollowerAnswered) {
-  Harness h(run_for_pane("put x 1\nuntil match n1 n3 = 2\ncrash n3\ntick 3.5\n"));
+  Harness h(run_for_pane("put x 1\nuntil match n1 n3 = 2\ncrash n3\ntick 2\n"));
+  sim::Instant last;
+  for (const sim::Fact& fact : h.session().facts()) {
+    if (fact.kind == sim::FactKind::kReceive && fact.from.node.value == 3) last = fact.at;
+  }
+  h.session().run_until(last + sim::Duration{3500});
   h.key('1');
   EXPECT_TRUE(h.draws("last answer"));
   EXPECT_TRUE(h.draws("3.5 ticks ago"));

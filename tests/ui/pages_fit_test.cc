@@ -122,7 +122,7 @@ TEST(PageFits, Disk) {
 }
 
 TEST(PageFits, Requests) {
-  for (const std::string scenario : {std::string(kBusy), std::string("tick 1\n")})
+  for (const std::string& scenario : {std::string(kBusy), std::string("tick 1\n")})
     expect_page_fits(running(scenario), Page::kNode, "###stage",
                      [](Harness& h) { open_requests(h.state()); });
 }

@@ -37,11 +37,11 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
     const bool mark = std::find(marked.begin(), marked.end(), fact.id) != marked.end();
     const std::string which = fact.message != 0 && fact.kind != sim::FactKind::kRequest
                                   ? "m" + std::to_string(fact.message)
-                                  : scene::grouped(fact.event);
+                                  : tr("event {1}", scene::grouped(fact.event));
     const auto texts = [&](Column& beside) {
       beside.caption(what, mark ? colored(type.heading, page.theme().danger) : type.heading,
                      sim::screen_text(fact.at), type.small_code);
-      beside.caption(reason.empty() ? words.rule : reason, type.small, which, type.small_code);
+      beside.caption(reason.empty() ? words.rule : reason, type.small, which, type.faint);
     };
     const Piece sign = drawing::fact_sign(c, &fact);
     const Touch touch =

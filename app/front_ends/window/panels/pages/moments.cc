@@ -73,8 +73,8 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
   }
   head.gap(Gap::kSmall);
   head.line({piece::joined(nodes), piece::fill(),
-             piece::text(lists_events(c) ? scene::grouped(c.events.lines().size()) : "",
-                         head.type().small_code)});
+             piece::text(lists_events(c) ? tr("{1} listed", scene::grouped(c.events.lines().size())) : "",
+                         head.type().faint)});
   draw_kinds_menu(c);
 }
 
@@ -86,13 +86,12 @@ void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
       .chosen =
           c.state.selected.kind == scene::Target::Kind::kFact && c.state.selected.fact == line.id,
       .focusable = false,
-      .tip = {line.what, line.why.empty() ? tr("event {1}", event) : line.why, line.rule},
+      .tip = {line.what, line.why, tr("event {1}", event)},
       .padding = Gap::kTight};
   const auto texts = [&](Column& beside) {
     beside.caption(line.what, type.body, sim::screen_text(line.at), type.small_code);
-    const bool cites =
-        c.state.event_filter.group == explain::EventGroup::kDecisions && !line.rule.empty();
-    beside.caption(line.why, type.small, cites ? line.rule : event, type.small_code);
+    // The sample text keeps an empty line as high as the others.
+    beside.line({piece::text(line.why, type.small), piece::fill(), piece::label(line.rule, type.faint, "")});
   };
   const Touch touch = row.item("event:" + std::to_string(line.id), options, [&](Column& item) {
     item.between({drawing::fact_sign(c, fact)}, texts);

@@ -35,8 +35,7 @@ void draw_databases_foot(PanelContext& c, Column& page, raft::NodeId node) {
 Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
   if (!c.asking->why_not().empty() || c.run.covers().any()) return piece::none();
   const auto offer = [&](std::string label, why::Asks asks) {
-    return drawing::chip("node.why", {.label = std::move(label)},
-                         c.sends(why::Question{asks, node.id}));
+    return drawing::title_button("node.why", std::move(label), c.sends(why::Question{asks, node.id}));
   };
   const raft::Index commit = analysis::committed_index(c.view);
   const analysis::EntryId newest{commit, analysis::committed_term(c.view, commit)};
@@ -63,6 +62,8 @@ void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
 }
 
 Tip value_tip(const explain::NodeValue& value, const sim::NodeView& node) {
+  if (value.unsynced && value.field == NodeField::kCommit)
+    return {tr("Only in memory"), tr("Raft need not store the commit index: a leader sends it again"), "fig. 2"};
   if (value.unsynced)
     return {tr("Only in memory"),
             tr("The synced file has another value, so a crash may lose this one")};
@@ -140,10 +141,14 @@ bool draw_node_fold(PanelContext& c, Column& page, const std::string& name, cons
                     const std::string& aside) {
   std::set<std::string>& unfolded = c.state.node_page.unfolded;
   const bool open = unfolded.contains(name);
-  if (drawing::draw_fold_title(page, "node.fold:" + name, open, title, aside) &&
-      unfolded.erase(name) == 0)
+  if (!drawing::draw_fold_title(page, "node.fold:" + name, open, title, aside)) return open;
+  if (open) {
+    unfolded.erase(name);
+  } else {
     unfolded.insert(name);
-  return open;
+    drawing::scroll_here(page);
+  }
+  return !open;
 }
 
 void draw_selected(PanelContext& c, const scene::Box& box) {

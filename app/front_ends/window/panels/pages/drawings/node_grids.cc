@@ -1,6 +1,8 @@
 #include "app/front_ends/window/panels/pages/drawings/node_grids.h"
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 namespace ui::drawing {
 namespace {
@@ -30,7 +32,7 @@ void draw_grid_value(Column& page, const scene::Box& room, const explain::NodeVa
 
 // Where a column begins, as a share of the line.
 float column_start(const explain::DatabaseTable& table, std::size_t column) {
-  constexpr float kLog[] = {0, 0.24f, 0.46f}, kKeys[] = {0, 0.34f, 0.82f},
+  constexpr float kLog[] = {0, 0.3f, 0.52f}, kKeys[] = {0, 0.3f, 0.8f},
                   kTurned[] = {0, 0.48f, 0.74f};
   if (column >= table.columns.size()) return 1;
   if (table.turned) return kTurned[column];
@@ -73,6 +75,14 @@ std::vector<scene::Box> draw_value_grid(Column& page, const std::vector<explain:
     y += kRow;
   }
   return rows;
+}
+
+Piece title_button(std::string name, std::string label, Callback on_click) {
+  Piece out = piece::button(std::move(name), {.label = label}, std::move(on_click));
+  out.measure = [label = std::move(label)](Surface& s, float room) {
+    return scene::Point{button_width(s, label, "") - (room < 320 ? 14.0f : 2.0f), 28};
+  };
+  return out;
 }
 
 bool draw_fold_title(Column& page, const std::string& name, bool open, const Piece& title,

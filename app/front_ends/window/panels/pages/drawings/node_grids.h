@@ -18,6 +18,8 @@ struct ValueGrid {
 std::vector<scene::Box> draw_value_grid(Column& page, const std::vector<explain::NodeValue>& values,
                                         const ValueGrid& grid);
 
+// A button that is no higher than the page's title, so the page does not move when it appears.
+Piece title_button(std::string name, std::string label, Callback on_click);
 // Returns true on a click.
 bool draw_fold_title(Column& page, const std::string& name, bool open, const Piece& title,
                      const std::string& aside);

@@ -53,7 +53,7 @@ float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, bool
       s.touch(std::string("tab:") + info(tab.page).title, {at.x - 4, at.y - 8, w + 8, 32});
   const scene::Color ink = on || touch.hovered ? t.ink : t.ink2;
   s.list().text(at.x, at.y + 12, word, {.size = size, .color = ink, .weight = on ? 600 : 400});
-  if (on) s.list().rect({at.x, at.y + 24, w, 2 * t.line}, 0, {.fill = t.accent});
+  if (on) s.list().rect({at.x, at.y + 23, w, 2 * t.line}, 0, {.fill = t.accent});
   if (touch.clicked) chosen = tab.page;
   return at.x + w;
 }
@@ -72,7 +72,7 @@ void draw_faults_tab(Surface& s, const scene::Box& box, Page& chosen) {
   const bool on = chosen == Page::kFaults;
   scene::draw_icon(s.pen(), scene::Icon::kFault, box.x + box.w / 2, box.y + box.h / 2,
                    on ? t.ink : t.ink3, 0.9f);
-  if (on) s.list().rect({box.x + 3, box.y + 31, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
+  if (on) s.list().rect({box.x + 3, box.y + 30, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
 }
 
 void draw_close_button(Surface& s, const scene::Box& box, bool& open) {
