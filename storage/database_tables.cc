@@ -45,7 +45,8 @@ Result<std::unique_ptr<DatabaseTables>> DatabaseTables::open(const SimDisk& disk
   RAFT_TRY_ASSIGN(opened.version, opened.connection->query_number("PRAGMA user_version"));
   if (opened.disk.file(NodeStore::kFileName)->size() == 0) return none;
   RAFT_TRY(check_version(opened.version));
-  RAFT_TRY(opened.connection->execute("PRAGMA cell_size_check=ON"));
+  // One transaction serves all reads, so SQLite locks the file and looks for a journal only once.
+  RAFT_TRY(opened.connection->execute("PRAGMA cell_size_check=ON; BEGIN"));
   return out;
 }
 

@@ -20,7 +20,7 @@ struct NodePageOfN2 {
   void look() { database.look_at(run.cluster(), {2}); }
   // Memory, then disk. Brackets stand for a dashed outline.
   std::string value(NodeField field) {
-    for (const NodeValue& one : node_values(*run.view().node({2}), &database)) {
+    for (const NodeValue& one : node_values(run.view(), *run.view().node({2}), &database)) {
       if (one.field == field)
         return (one.unsynced ? "[" + one.memory.text + "]" : one.memory.text) + " " + one.disk.text;
     }
@@ -59,6 +59,13 @@ TEST(NodePage, NamesTheTermOfAnEntryThatIsReplacedOnlyInMemory) {
       "disk n2 lie\nheal\nuntil log n2 = 1:1 2:2 3:3\n");
   EXPECT_EQ(page.value(NodeField::kLast), "[3:3] 3:2");
   EXPECT_EQ(page.table(TableKind::kLog), "1 1 no-op;2 2 no-op;3 2 x=1;[3 3 no-op]");
+}
+
+TEST(NodePage, CountsDownToTheHeartbeatByTheLeadersClock) {
+  NodePageOfN2 page(
+      "set heartbeat-tick 3\ncampaign n2\ntick 5\nclock n2 1/2\n"
+      "until in-flight heartbeat n2->n1 = 0\nuntil in-flight heartbeat n2->n1 = 1\ntick 1.5\n");
+  EXPECT_EQ(page.value(NodeField::kTimer), "4.5 ticks not stored");
 }
 
 TEST(NodePage, ANodeThatIsDownHasOnlyItsDisk) {
@@ -122,7 +129,8 @@ TEST(NodePage, ReadsAgainOnlyWhenTheSyncedFileHasChanged) {
 
 TEST(NodePage, CountsALongTableOnlyOnRequest) {
   std::string writes;
-  for (int i = 100; i < 230; ++i) writes += "put k" + std::to_string(i) + " v\n";
+  for (int i = 100; i < 230; ++i)
+    writes += "put k" + std::to_string(i) + " a-value-that-takes-some-room\n";
   NodePageOfN2 page(writes + "tick 60\n");
   EXPECT_EQ(rows_words(page.database.tables(false).at(1)), "over 100 rows");
   const DatabaseTable keys = page.database.tables(true).at(1);

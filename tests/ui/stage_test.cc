@@ -278,7 +278,7 @@ TEST(Demo, ShowsTheClassPictureOrTheRingAndAClickerGoesThroughBookmarks) {
   ASSERT_TRUE(h.click("demo.parts"));
   EXPECT_TRUE(h.has("demo.tape"));
   EXPECT_FALSE(h.has("console"));
-  EXPECT_FALSE(h.has("tab:Store"));
+  EXPECT_FALSE(h.has("tab:Node"));
   EXPECT_TRUE(h.has("node:n1"));
   EXPECT_EQ(h.state().demo.title, "a leader");
   h.key(key::kPageUp);

@@ -138,6 +138,8 @@ Synced NodeDatabase::synced() const {
 
 const std::vector<DatabaseTable>& NodeDatabase::tables(bool exact) {
   constexpr std::uint64_t kMostCounted = 100;
+  constexpr std::uint64_t kBytesQuicklyCounted = 8 * storage::kChunkBytes;
+  exact = exact || bytes() <= kBytesQuicklyCounted;
   const auto rough = [](const DatabaseTable& table) { return table.more; };
   if (exact && std::any_of(tables_.begin(), tables_.end(), rough)) tables_.clear();
   if (file_ == nullptr || !tables_.empty()) return tables_;

@@ -6,6 +6,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/timers.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -57,25 +58,27 @@ class ValueList {
   const NodeDatabase* database_;
 };
 
-void add_timer_value(ValueList& list, const sim::NodeView& node, float tick_share) {
-  if (!node.timer || node.role != sim::RoleName::kLeader) {
+void add_timer_value(ValueList& list, const sim::ClusterView& view, const sim::NodeView& node) {
+  if (node.role != sim::RoleName::kLeader) {
     const raft::Timer timer = node.timer.value_or(raft::Timer{});
     return list.add_volatile(NodeField::kTimer, tr("election timer"),
                              std::to_string(timer.elapsed) + "/" + std::to_string(timer.limit),
                              !node.timer);
   }
   constexpr std::uint64_t kTick = sim::ticks(1).millis, kTenth = kTick / 10;
-  const std::uint64_t beat = node.options.heartbeat_tick;
-  std::uint64_t left = (beat - std::min(beat, node.heartbeat_elapsed)) * kTick;
-  left -= std::min(left, static_cast<std::uint64_t>(tick_share * kTick));
+  // An own core, a traced node and a paused one do not say when their next heartbeat is due.
+  const bool known = view.config.program == nullptr && node.next_tick != sim::Instant{};
+  const sim::Instant now = view.position.at;
+  const std::uint64_t left =
+      known ? std::max(now, analysis::next_heartbeat(node)).millis - now.millis : 0;
   list.add_volatile(NodeField::kTimer, tr("heartbeat in"),
-                    tr("{1}.{2} ticks", left / kTick, left % kTick / kTenth), {});
+                    tr("{1}.{2} ticks", left / kTick, left % kTick / kTenth), !known);
 }
 
 }  // namespace
 
-std::vector<NodeValue> node_values(const sim::NodeView& node, const NodeDatabase* database,
-                                   float tick_share) {
+std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::NodeView& node,
+                                   const NodeDatabase* database) {
   const bool readable = database != nullptr && database->stored();
   const storage::StoredState disk = readable ? *database->stored() : storage::StoredState{};
   const sim::Unknown& unknown = node.unknown;
@@ -103,7 +106,7 @@ std::vector<NodeValue> node_values(const sim::NodeView& node, const NodeDatabase
                   unknown.applied);
   list.add_volatile(NodeField::kLeader, tr("leader"), scene::node_label(node.leader),
                     unknown.leader);
-  add_timer_value(list, node, tick_share);
+  add_timer_value(list, view, node);
   return std::move(list.values);
 }
 

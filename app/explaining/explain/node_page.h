@@ -33,10 +33,9 @@ struct NodeValue {
   bool unsynced = false;  // the disk has another value
 };
 
-// `database` is null for a trace, which has no disks. `tick_share` is the part of the node's
-// current tick that has passed.
-std::vector<NodeValue> node_values(const sim::NodeView& node, const NodeDatabase* database,
-                                   float tick_share = 0);
+// `database` is null for a trace, which has no disks.
+std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::NodeView& node,
+                                   const NodeDatabase* database);
 
 // For example, "follower of n3".
 std::string node_standing(const sim::NodeView& node);

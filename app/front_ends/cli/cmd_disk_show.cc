@@ -40,11 +40,12 @@ void print_shown_cells(const ShownCells& cells, bool unsynced = false) {
   print_one_line(unsynced ? line + "  (not synced)" : line);
 }
 
-void print_node_page(const sim::NodeView& node, explain::NodeDatabase& database) {
+void print_node_page(const sim::ClusterView& view, const sim::NodeView& node,
+                     explain::NodeDatabase& database) {
   const std::string name = raft::node_name(node.id);
   print_line(name + ", " + explain::node_standing(node));
   print_shown_cells({"", "in memory", "on disk"});
-  for (const explain::NodeValue& value : explain::node_values(node, &database))
+  for (const explain::NodeValue& value : explain::node_values(view, node, &database))
     print_shown_cells({value.label, value.memory.text, value.disk.text}, value.unsynced);
   print_line(name + ".sqlite: " + std::to_string(database.bytes()) + " bytes, " +
              explain::synced_words(database));
@@ -92,7 +93,8 @@ Result<Exit> disk_show_command(const Arguments& arguments) {
   const Opened opened = open_run(file, target);
   if (!opened.session) return opened.exit;
   const sim::Cluster& cluster = opened.session->cluster();
-  const sim::NodeView* node = cluster.nodes_view().node(id);
+  const sim::ClusterView view = cluster.view();
+  const sim::NodeView* node = view.node(id);
   if (node == nullptr)
     return fail(Exit::kUsage, file + ": there is no node " + raft::node_name(id));
   explain::NodeDatabase database;
@@ -100,7 +102,7 @@ Result<Exit> disk_show_command(const Arguments& arguments) {
   if (arguments.has("--json")) {
     print_line(node_page_json(database).text());
   } else {
-    print_node_page(*node, database);
+    print_node_page(view, *node, database);
   }
   return Exit::kOk;
 }

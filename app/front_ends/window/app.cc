@@ -331,8 +331,9 @@ void App::draw_panels() {
   const bool list = state_.shown.has_list();
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
-  wishes.page = state_.page != Page::kNode || !state_.node_page.whole.empty() || state_.node_page.unfolded.contains("disk") || state_.selected.kind != scene::Target::Kind::kNone ||
-                asking_.open() != nullptr;
+  wishes.page = state_.page != Page::kNode || !state_.node_page.whole.empty() ||
+                state_.node_page.unfolded.contains("disk") ||
+                state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   wishes.rows = scene::rows_heights(view().nodes.size(), analysis::islands_of(view()).size(),
                                     stage.marks().gone, state_.details);

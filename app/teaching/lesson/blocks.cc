@@ -376,7 +376,7 @@ Focus read_focus(const Block& block, std::vector<Complaint>& complaints) {
   }
   if (focus.source.find_first_not_of(" \t\n,") == std::string::npos) {
     complaints.emplace_back(
-        block.line, "a focus says what to look at: node n3, link n3->n1, log 4, panel inspector");
+        block.line, "a focus says what to look at: node n3, link n3->n1, log 4, panel node");
   }
   return focus;
 }

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -87,8 +88,19 @@ void add_node_labels(LabelBook& book) {
     return timer && timer->elapsed == s.number(1) && timer->limit == s.number(2);
   });
   book.claim("node", "heartbeat in | @ ticks | not stored", [](const Said& s, Glance& g) {
-    const auto beat = g.cluster.nodes_view().node(g.about.node)->options.heartbeat_tick;
-    return g.own().leads() && s.tick(1).millis <= sim::ticks(beat).millis;
+    const NodeId id = g.about.node;
+    const sim::Instant due = g.cluster.position().at + sim::Duration{s.tick(1).millis};
+    Trial copy(g.cluster);
+    const auto is_beat = [&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.node == id && fact.message_type == "heartbeat" &&
+             fact.at >= due;
+    };
+    if (copy.play_until(is_beat, sim::Duration{s.tick(1).millis + 101})) return true;
+    // The leader may step down first, or have nobody to send to.
+    return copy.node(id).role != sim::RoleName::kLeader || copy.node(id).progress.empty();
+  });
+  book.claim("node", "heartbeat in | – | not stored", [](const Said&, Glance& g) {
+    return !g.own().runs() || g.cluster.config().program != nullptr;
   });
   book.claim("pane", "follower of @", [](const Said& s, Glance& g) {
     return g.own().runs() && g.own().role == sim::RoleName::kFollower &&

@@ -194,7 +194,7 @@ bool Commands::show(const LineWords& typed) {
   } else if (node != raft::kNoNode) {
     state_.selected = scene::Target::of_node(node);
     state_.pane_open = true;
-    state_.page = Page::kInspector;
+    state_.page = Page::kNode;
     console.echo = "show " + raft::node_name(node);
   } else if (logs) {
     state_.logs_open = state_.logs.wanted = true;

@@ -159,7 +159,7 @@ void touch_clients(PanelContext& c, Surface& s, const scene::RingTexts& texts) {
     const Touch touch = s.touch(name, others ? client.box : square, true, false);
     if (touch.hovered) s.tip(name, touch, client_tip(c, client.request));
     if (touch.clicked && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
-      c.state.stage_view = StageView::kHistory;
+      open_requests(c.state);
   }
 }
 

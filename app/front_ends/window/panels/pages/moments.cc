@@ -72,9 +72,10 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
         [&filter, id = node.id] { filter.text = explain::with_node_toggled(filter.text, id); }));
   }
   head.gap(Gap::kSmall);
-  head.line({piece::joined(nodes), piece::fill(),
-             piece::text(lists_events(c) ? tr("{1} listed", scene::grouped(c.events.lines().size())) : "",
-                         head.type().faint)});
+  head.line(
+      {piece::joined(nodes), piece::fill(),
+       piece::text(lists_events(c) ? tr("{1} listed", scene::grouped(c.events.lines().size())) : "",
+                   head.type().faint)});
   draw_kinds_menu(c);
 }
 
@@ -82,16 +83,16 @@ void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
   const Type& type = row.type();
   const sim::Fact* fact = analysis::find_fact(c.run.facts(), line.id);
   const std::string event = scene::grouped(line.event);
-  const ItemOptions options{
-      .chosen =
-          c.state.selected.kind == scene::Target::Kind::kFact && c.state.selected.fact == line.id,
-      .focusable = false,
-      .tip = {line.what, line.why, tr("event {1}", event)},
-      .padding = Gap::kTight};
+  const ItemOptions options{.chosen = c.state.selected.kind == scene::Target::Kind::kFact &&
+                                      c.state.selected.fact == line.id,
+                            .focusable = false,
+                            .tip = {line.what, line.why, tr("event {1}", event)},
+                            .padding = Gap::kTight};
   const auto texts = [&](Column& beside) {
     beside.caption(line.what, type.body, sim::screen_text(line.at), type.small_code);
     // The sample text keeps an empty line as high as the others.
-    beside.line({piece::text(line.why, type.small), piece::fill(), piece::label(line.rule, type.faint, "")});
+    beside.line({piece::text(line.why, type.small), piece::fill(),
+                 piece::label(line.rule, type.faint, "")});
   };
   const Touch touch = row.item("event:" + std::to_string(line.id), options, [&](Column& item) {
     item.between({drawing::fact_sign(c, fact)}, texts);

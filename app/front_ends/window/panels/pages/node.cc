@@ -6,14 +6,13 @@
 
 #include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/panels/databases_foot.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/node_grids.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/front_ends/window/state/file_dialog.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/quick_offers.h"
-#include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
 
 namespace ui {
@@ -21,21 +20,12 @@ namespace {
 
 using explain::NodeField;
 
-void draw_databases_foot(PanelContext& c, Column& page, raft::NodeId node) {
-  page.line({piece::button(
-      "disk.save",
-      {.label = tr("Save the database…"), .tip = {tr("An SQLite file, as this node sees it now")}},
-      [&c, node] {
-        c.state.dialog.database = node;
-        ask_where_to_write(c.state, Writing::kDatabase, scene::node_label(node) + ".sqlite");
-      })});
-}
-
 // The question that the node's state raises, if it raises one.
 Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
   if (!c.asking->why_not().empty() || c.run.covers().any()) return piece::none();
   const auto offer = [&](std::string label, why::Asks asks) {
-    return drawing::title_button("node.why", std::move(label), c.sends(why::Question{asks, node.id}));
+    return drawing::title_button("node.why", std::move(label),
+                                 c.sends(why::Question{asks, node.id}));
   };
   const raft::Index commit = analysis::committed_index(c.view);
   const analysis::EntryId newest{commit, analysis::committed_term(c.view, commit)};
@@ -63,7 +53,8 @@ void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
 
 Tip value_tip(const explain::NodeValue& value, const sim::NodeView& node) {
   if (value.unsynced && value.field == NodeField::kCommit)
-    return {tr("Only in memory"), tr("Raft need not store the commit index: a leader sends it again"), "fig. 2"};
+    return {tr("Only in memory"),
+            tr("Raft need not store the commit index: a leader sends it again"), "fig. 2"};
   if (value.unsynced)
     return {tr("Only in memory"),
             tr("The synced file has another value, so a crash may lose this one")};
@@ -76,10 +67,7 @@ Tip value_tip(const explain::NodeValue& value, const sim::NodeView& node) {
 
 void draw_node_values(const PanelContext& c, Column& page, const sim::NodeView& node,
                       const explain::NodeDatabase* database) {
-  const auto& shares = c.stage.marks().tick_share;
-  const auto share = shares.find(node.id);
-  const std::vector<explain::NodeValue> values =
-      explain::node_values(node, database, share == shares.end() ? 0 : share->second);
+  const std::vector<explain::NodeValue> values = explain::node_values(c.view, node, database);
   drawing::ValueGrid grid{.has_disk = database != nullptr};
   for (const auto& change : c.changes.changed()) {
     if (change.node != node.id) continue;
