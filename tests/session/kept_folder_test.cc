@@ -206,6 +206,30 @@ TEST_F(KeptFolderTest, TheSetOfEveryEventIsSoundAndHasEachAnsweredWrite) {
   EXPECT_EQ(run.cluster().digest(), untouched.cluster().digest());
 }
 
+TEST_F(KeptFolderTest, ClustersBootFromTheMiddleOfSnapshotsCrashesAndChanges) {
+  Session run = run_with("1");
+  play(run, {"set apply-latency 0.5", "set sync-latency 0.4", "set log-gc-count 3",
+             "set snapshot-chunk 16"});
+  StoredSetCopier copier;
+  for (const char* line :
+       {"crash n3", "compact n1", "restart n3", "change +n4", "tick 3", "crash n2 at=mid-apply",
+        "partition {n1} {n2 n3 n4}", "restart n2", "heal"}) {
+    SCOPED_TRACE(line);
+    play(run, {line});
+    for (int moment = 0; moment < 4; ++moment) {
+      play(run, {"append x a", "tick 1.37"});
+      ASSERT_EQ(copier.copy(run.cluster()).english(), "");
+      fill(images_of(copier.set()));
+      std::size_t answered = 0;
+      for (const sim::RequestView& request : run.view().requests)
+        answered += request.outcome == sim::Outcome::kOk ? 1 : 0;
+      const std::string value = read_x(folder);
+      EXPECT_TRUE(value.starts_with("1" + std::string(answered - 1, 'a'))) << value;
+      EXPECT_LE(value.size(), run.view().requests.size());
+    }
+  }
+}
+
 TEST_F(KeptFolderTest, AFaultLeavesTheLastSoundSet) {
   const std::string damaged = "The database of n2 is damaged.";
   for (const auto& [fault, sentence] : std::vector<std::pair<std::string, std::string>>{

@@ -140,7 +140,8 @@ TEST_F(KeptFolderInWindow, AnotherRunReplacesTheDatabasesOnlyAfterAQuestion) {
   h().key(key::kEnter);
   rest();
   EXPECT_EQ(x_in_folder(), "1");
-  ASSERT_TRUE(h().click("dialog.yes"));
+  keep();
+  ASSERT_TRUE(h().click("keep.replace"));
   rest();
   EXPECT_EQ(x_in_folder(), "2");
   EXPECT_FALSE(std::filesystem::exists(folder + "/n4.sqlite"));

@@ -80,7 +80,7 @@ void Keeping::hear_keeper() {
   } else if (asks) {
     asked_about_ = {keeper_->folder(), report.contents};
     kept.occupied = keeper_->folder();
-    state_.dialog.fresh = true;  // no button has the keyboard, so Enter does not answer
+    state_.dialog.fresh = true;
   } else {
     state_.notice = words::tr("{1} has other databases, so nothing was written", keeper_->folder());
   }

@@ -31,13 +31,16 @@ void draw_occupied_folder(PanelContext& c, DialogBox& box) {
   box.paragraph(tr("This folder has other databases. Replace them? Their data would be lost."),
                 box.type().soft);
   box.error();
-  box.foot({.yes = tr("Replace"),
-            .on_yes = c.sends(KeepFolder{kept.occupied, true}),
-            .dangerous = true,
-            .left = piece::button("keep.other", {.label = tr("Another folder")}, [&] {
-              kept.occupied.clear();
-              c.state.dialog.fresh = true;
-            })});
+  const Callback choose_again = [&] {
+    kept.occupied.clear();
+    c.state.dialog.fresh = true;
+  };
+  // Replace is at the left, where a double click on Keep cannot reach it.
+  box.foot(
+      {.yes = tr("Another folder"),
+       .on_yes = choose_again,
+       .left = piece::button("keep.replace", {.label = tr("Replace"), .kind = ButtonKind::kDanger},
+                             c.sends(KeepFolder{kept.occupied, true}))});
 }
 
 std::string what_keeping_does(const sim::ClusterView& view) {
