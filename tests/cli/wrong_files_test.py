@@ -19,7 +19,7 @@ RECORDING, RUN = "r.raftrec link.url", "r.raftrec link.url s.scenario"
 NO_TEXT = "r.raftrec f.pdf w.html folder"
 # The command with @ for the file, the files that it takes, and those others for which it exits with 2 and not with 1. None: all.
 COMMANDS = [
-    ("@", RUN + " t.jsonl l.md z.md y.playlist i.txt d.txt", None),
+    ("@", RUN + " t.jsonl l.md z.md y.playlist i.txt d.txt folder", None),
     ("run @", "s.scenario", "folder"),
     ("run more.scenario --onto @", RECORDING, None),
     ("replay @", RECORDING, None),

@@ -100,6 +100,33 @@ TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
   EXPECT_EQ(x_in_folder(), "2");
 }
 
+TEST_F(KeptFolderInWindow, TheNodePageSaysWhatTheFolderHas) {
+  open_table(state(), {2}, "kv");
+  h().frame(3);
+  EXPECT_TRUE(h().draws("The databases are on simulated disks."));
+  ASSERT_TRUE(h().click("disk.keep"));
+  h().frame(3);
+  ASSERT_TRUE(h().click("dialog.yes"));
+  rest();
+  EXPECT_TRUE(h().draws("The databases are kept in my-cluster."));
+  window.app().perform(Action::kToStart);
+  rest();
+  EXPECT_TRUE(h().draws("my-cluster has the databases of the run's end."));
+  EXPECT_EQ(x_in_folder(), "1");
+  window.app().perform(Action::kToTip);
+  rest();
+  window.app().commands().run({"disk n2 rot log 2"});
+  write("2");
+  rest();
+  EXPECT_EQ(state().notice,
+            "The database of n2 is damaged. The folder keeps the last sound databases.");
+  EXPECT_FALSE(h().draws("The databases are kept in my-cluster."));
+  EXPECT_EQ(x_in_folder(), "1");
+  ASSERT_TRUE(h().click("disk.stop_keeping"));
+  rest();
+  EXPECT_TRUE(h().has("disk.keep"));
+}
+
 TEST_F(KeptFolderInWindow, FramesGoOnWhileTheDiskHangsOrIsFull) {
   keeping().watch_steps([this] {
     ++disk_calls;
