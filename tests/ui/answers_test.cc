@@ -88,7 +88,6 @@ TEST(AnswersPage, EveryRowIsThereOnceItIsInSight) {
 
 TEST(AnswersPage, InALittleRoomReasonsAreInTooltipsToo) {
   Harness h(stale(), 1024, 768);
-  h.show_details();  // else the newest answer stands at its node, too
   open_requests(h.state());
   h.frame(2);
   EXPECT_TRUE(h.draws("stale"));

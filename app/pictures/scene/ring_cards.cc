@@ -8,7 +8,7 @@
 #include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/nodes.h"
-#include "app/simulation/analysis/request_state.h"
+#include "app/simulation/analysis/situation.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
@@ -255,8 +255,10 @@ void draw_disk_fault(const RingContext& c, const sim::NodeView& node) {
 
 void draw_cards(const RingContext& c) {
   const sim::RequestView* request = followed_request(c);
-  const auto awaited =
-      request == nullptr ? std::nullopt : analysis::awaited_entry(c.view, *request);
+  const sim::NodeView* asked = request == nullptr ? nullptr : c.view.node(request->asked);
+  const auto awaited = asked == nullptr || asked->unknown.commit
+                           ? std::nullopt
+                           : analysis::uncommitted_entry_of(*asked, *request);
   // Followers have least to say, so they take the room that is left.
   for (const bool followers : {false, true}) {
     for (const sim::NodeView& node : c.view.nodes) {

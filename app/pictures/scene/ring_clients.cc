@@ -120,7 +120,12 @@ int obstacles_on(const RingContext& c, const Lane& way, int enough) {
   for (int i = 1; i <= kSamples && weight < enough; ++i) {
     const Point p = way.at(static_cast<float>(i) / kSamples);
     const Box spot = Box{p.x, p.y, 0, 0}.inset(i == kSamples ? 0 : -5);
-    if (covers_node(c, spot) || !lies_in(spot, c.input.stage)) weight += 6;
+    const auto is_near = [&](const auto& node) {
+      return std::abs(node.second.x - p.x) < kRings * c.layout.r + 5 &&
+             std::abs(node.second.y - p.y) < kCrown * c.layout.r + 5;
+    };
+    const bool close = std::any_of(c.layout.places.begin(), c.layout.places.end(), is_near);
+    if ((close && covers_node(c, spot)) || !lies_in(spot, c.input.stage)) weight += 6;
     if (overlaps_any(spot, c.layout.reserved)) weight += 2;
     for (const RingTexts::Card& card : c.texts.cards)
       weight += card.box.inset(-4).contains(p) ? 1 : 0;

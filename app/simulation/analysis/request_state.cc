@@ -2,10 +2,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "app/simulation/analysis/clients.h"
-#include "app/simulation/analysis/entries.h"
-#include "kv/command.h"
 
 namespace analysis {
 
@@ -27,21 +26,6 @@ float waited_share(const ClusterView& view, const sim::RequestView& request) {
   if (request.request.via != raft::kNoNode) whole = wait->until.millis - request.called.millis;
   const std::uint64_t left = wait->until.millis - view.position.at.millis;
   return 1 - static_cast<float>(left) / static_cast<float>(std::max(whole, left));
-}
-
-std::optional<EntryId> awaited_entry(const ClusterView& view, const sim::RequestView& request) {
-  constexpr std::uint64_t kLookedAt = 16;
-  const NodeView* node = view.node(request.asked);
-  if (node == nullptr || node->unknown.applied) return std::nullopt;
-  for (std::uint64_t i = 1; i <= kLookedAt; ++i) {
-    const raft::EntryPtr entry = entry_at(*node, raft::Index{node->applied.value + i});
-    if (entry == nullptr) break;
-    if (entry->data.empty()) continue;
-    const auto command = kv::decode(entry->data);
-    if (command && command->client == request.client && command->sequence == request.sequence)
-      return EntryId{entry->index, entry->term};
-  }
-  return std::nullopt;
 }
 
 }  // namespace analysis

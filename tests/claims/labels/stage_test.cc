@@ -236,6 +236,7 @@ TEST(StagePictures, AreTrueAndUncoveredInUntidyRuns) {
   add_stage_labels(book);
   for (const std::uint64_t seed : seeds_to_play(12)) {
     const auto played = run_of_seed(seed);
+    keep_scenario(played, seed);
     const Record record(played.recording);
     session::Session run = *session::Session::replay(played.recording, session::AtEnd{});
     const sim::Cluster last = run.cluster().clone();

@@ -73,13 +73,13 @@ LogPlaces places_of(Surface& s, const step::LogState& log, float width) {
 void draw_log_card(Surface& s, const scene::Box& box, const raft::Entry& entry,
                    const step::LogState& log) {
   const scene::Pen pen = s.pen();
-  const scene::Color color = s.t().term(entry.term);
+  const scene::Color color = s.t().term(entry.term), edge = s.t().term_line(entry.term);
   const bool committed = log.committed && entry.index <= *log.committed;
   const bool unstable = log.stabled && entry.index > *log.stabled;
   s.list().rect(box.inset(1), 4,
                 committed  ? pen.filled(color)
-                : unstable ? pen.dashed(color, 2, 5, 3.5F)
-                           : pen.stroked(color, 2).with_fill(color.faded(0.16F).over(s.t().panel)));
+                : unstable ? pen.dashed(edge, 2, 5, 3.5F)
+                           : pen.stroked(edge, 2).with_fill(color.faded(0.16F).over(s.t().panel)));
   const scene::Style style{.size = 13,
                            .color = committed ? s.t().on_term(entry.term) : s.t().ink,
                            .face = scene::Face::kMono};
