@@ -1,6 +1,7 @@
 #include "app/simulation/scenario/advice.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 #include <vector>
 
@@ -72,6 +73,15 @@ bool can_set(const sim::SetOption& set, const sim::ClusterView* view) {
   return sim::set_option(config, set.node, set.key, set.value, sim::kMaxNodes).has_value();
 }
 
+// Returns the id of a message that is still on its link, or 0.
+std::uint64_t message_under_way(const sim::ClusterView* view) {
+  if (view == nullptr) return 0;
+  for (const sim::MessageView& message : view->messages) {
+    if (!message.at_receiver) return message.id;
+  }
+  return 0;
+}
+
 // True if the line's nodes and messages exist, and the command applies to them.
 bool names_what_is_there(const std::string& line, const sim::ClusterView& view) {
   const std::string verb = line.substr(0, line.find(' '));
@@ -79,10 +89,11 @@ bool names_what_is_there(const std::string& line, const sim::ClusterView& view) 
     const auto id = to_node(line.substr(at, 2));
     if (!id || line[at - 1] == '+' || line[at - 1] == '~') continue;
     if (view.node(*id) == nullptr || !applies_to(verb, *view.node(*id))) return false;
+    if (verb == "sync" && view.node(*id)->durable >= view.node(*id)->last) return false;
   }
   if (is_listed(verb, "deliver drop dup delay"))
-    return line == example_of(verb, &view) && !view.messages.empty();
-  if (is_listed(verb, "cut mend")) return view.nodes.size() > 1;
+    return line == example_of(verb, &view) && message_under_way(&view) != 0;
+  if (is_listed(verb, "cut mend hold release link")) return view.nodes.size() > 1;
   if (verb == "step")
     return std::any_of(view.nodes.begin(), view.nodes.end(),
                        [](const sim::NodeView& node) { return node.state == sim::NodeState::kUp; });
@@ -98,6 +109,12 @@ bool is_worth_offering(const std::string& line, const sim::ClusterView* view) {
   const auto* const set = std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what));
   if (set != nullptr && !can_set(*set, view)) return false;
   if (view == nullptr) return true;
+  if (const auto* compact =
+          std::get_if<sim::Compact>(std::get_if<sim::Command>(&statement->what))) {
+    const sim::NodeView* const leader = view->node(view->leader);
+    if (leader == nullptr || compact->to > leader->applied.value) return false;
+    if (compact->node != raft::kNoNode && compact->node != leader->id) return false;
+  }
   // Nobody knows what a wait will bring, unless its condition holds already.
   if (const auto* until = std::get_if<Until>(&statement->what))
     return evaluate(until->predicate, *view);
@@ -174,10 +191,9 @@ std::string example_of(std::string_view verb, const sim::ClusterView* view) {
   }
   const std::size_t gap = line.find_first_of("@%$");
   if (gap == std::string::npos) return line;
-  if (line[gap] == '$') {
-    const bool any = view != nullptr && !view->messages.empty();
-    return line.replace(gap, 1, "m" + std::to_string(any ? view->messages.back().id : 1));
-  }
+  if (line[gap] == '$')
+    return line.replace(gap, 1,
+                        "m" + std::to_string(std::max<std::uint64_t>(message_under_way(view), 1)));
   raft::NodeId chosen{line[gap] == '%' ? 6U : 1U};
   for (raft::NodeId id{sim::kMaxNodes}; view != nullptr && id != raft::kNoNode; --id.value) {
     const sim::NodeView* const node = view->node(id);

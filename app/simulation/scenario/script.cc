@@ -5,6 +5,7 @@
 
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/advice.h"
+#include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "raft/node_name.h"
@@ -60,9 +61,10 @@ class ScriptParser {
     ParsedWords parsed = parse_words(line, nullptr, file_, number);
     if (parsed.error) {
       const std::string& message = parsed.error->message;
-      return error_at(
-          {file_, number, parsed.error->column},
-          message + (message.ends_with('?') ? "" : "; try: " + offer_for(line, nullptr)));
+      // The lexer's errors say what to write instead.
+      const bool has_advice = message.ends_with('?') || words_of_line(line).empty();
+      return error_at({file_, number, parsed.error->column},
+                      message + (has_advice ? "" : "; try: " + offer_for(line, nullptr)));
     }
     for (Statement& statement : parsed.statements) RAFT_TRY(take_statement(statement));
     return ok();

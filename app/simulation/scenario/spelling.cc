@@ -122,7 +122,8 @@ class Respeller {
     if (verb_is("cut mend heal isolate reconnect hold release link drop")) return read_link();
     if (verb_is("tick step")) return read_count();
     if (verb_is("compact") && words_.size() == 2 && to_number(word(1))) {
-      doubt(word(1) + " can be a node or an index: write n or to before it");
+      doubt("this can mean an entry (compact to " + word(1) + ") or a node (compact n" + word(1) +
+            ")");
       splice(1, 0, "to");
     }
     if (verb_is("transfer")) splice(1, words_.size(), plain_rest(1, "to"));

@@ -135,7 +135,11 @@ void Commands::run_statements(const std::string& line) {
       const std::string place = statement.place.text() + ": ";
       if (why.starts_with(place)) why.erase(0, place.size());
       state_.core.asked = lacks_program(run.session());
-      return refuse(scenario::parse_as_written(line).statement ? why : usual + ": " + why);
+      refuse(scenario::parse_as_written(line).statement ? why : usual + ": " + why);
+      if (std::holds_alternative<scenario::Seed>(statement.what) ||
+          std::holds_alternative<scenario::Nodes>(statement.what))
+        console.offer = "new";
+      return;
     }
     console.echo += (console.echo.empty() ? "" : " · ") + usual;
     // After `tick` or `until`, a refusal may have nothing to do with this line.
