@@ -184,7 +184,7 @@ void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale,
     if (event.mark != TapeMark::kWrite) continue;
     const float x = scale.x_of(event.at);
     if (x - last < 1) continue;
-    pen.list.line({x, y + band_height(input) - 5}, {x, y + band_height(input)},
+    pen.list.line({x, band_baseline(input, y) + 1.5F}, {x, y + band_height(input)},
                   {.stroke = pen.t.canvas, .width = 2});
     last = x;
   }

@@ -189,7 +189,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   if (options.focus) console.awaited = true;
   if (active) console.awaited = false;
   console.active = active;
-  s.list().rect({box.x + 1, box.y + 1, 19, box.h - 2}, 5, {.fill = t.sunken});
+  s.list().rect({box.x + 12, box.y + 1, 12, box.h - 2}, 0, {.fill = t.sunken});
   if (active) {
     s.list().rect(box, 6, {.stroke = t.accent, .width = 1.5f * t.line});
   } else {

@@ -22,13 +22,7 @@ class RequestForm {
         reads_(form_.open == sim::Operation::kGet) {}
 
   void draw() {
-    const Piece key = piece::exactly(Share::kQuarter, field("request.key", form_.key, reads_));
-    if (reads_) {
-      page_.line({label(tr("Key")), key});
-    } else {
-      page_.line({label(tr("Key")), key, piece::space(Gap::kTight), label(tr("Value")),
-                  field("request.value", form_.value, true)});
-    }
+    page_.between({label(tr("Key"))}, [this](Column& beside) { draw_fields(beside); });
     page_.gap(Gap::kMedium);
     page_.between({label(tr("Ask node"))}, [this](Column& beside) { draw_nodes(beside); });
     if (reads_) draw_read_modes();
@@ -46,8 +40,23 @@ class RequestForm {
   }
 
  private:
-  Piece label(std::string text) const {
-    return piece::label(std::move(text), page_.type().soft, tr("Ask node"));
+  // A label is as high as the control beside it, so that their words share a line.
+  Piece label(const std::string& text) const {
+    const scene::Style style = page_.type().soft;
+    return piece::picture({page_.surface().list().width(tr("Ask node"), style), 30},
+                          [text, style](Surface& s, const scene::Box& box) {
+                            s.list().text(box.x, box.y + 20, text, style);
+                          });
+  }
+
+  void draw_fields(Column& beside) {
+    Pieces fields = {piece::exactly(Share::kThird, field("request.key", form_.key, reads_))};
+    if (!reads_) {
+      fields.push_back(piece::space(Gap::kTight));
+      fields.push_back(piece::label(tr("Value"), beside.type().soft));
+      fields.push_back(field("request.value", form_.value, true));
+    }
+    beside.line(fields);
   }
 
   Piece field(const char* name, std::string& text, bool first) {
