@@ -318,7 +318,7 @@ class Texts(CliCase):
                 (["check"], "a.jsonl", b'{"key":"caf\xe9"}\n', 2, "column 12 has a byte that is no UTF-8"),
                 (["check"], "a.edn", "{:process 0, :type :invoke, :f :write, :value “a”}", 2, "a curly quote “ (U+201C)"),
                 (["view", "--rules", "{}"], "a.rules", "role role=“x” : a\n", 2, "line 1: column 11 has a curly quote"),
-                (["run"], "a.scenario", "put x 'a b'\n", 1, "put a text between two \""),
+                (["run"], "a.scenario", "put x a b'\n", 1, "put a text between two \""),
                 (["run"], "a.scenario", "set N2 sync-latncy 1\n", 1, ":1:1: there is no option 'sync-latncy'"),
                 (["run"], "a.scenario", "\u200etick\n", 1, ":1:1: a mark of direction (U+200E)"),
                 (["run"], "a.scenario", "say \"a\"\v\n", 1, ":1:8: a control character"),

@@ -210,6 +210,8 @@ TEST_F(QuickRow, ThePaletteFindsAnActionByItsOtherWords) {
   find("snapshot");
   EXPECT_EQ(h.state().console.echo, "compact " + leader());
   find("sqlite");
+  EXPECT_EQ(h.state().dialog.open, Dialog::kKeepFolder);
+  find("n1.sqlite");
   EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
   EXPECT_TRUE(h.state().dialog.path.ends_with("n1.sqlite"));
   find("propose");

@@ -130,10 +130,15 @@ class RandomUser {
       done_ += "tape " + sim::short_text({at.millis}) + ", ";
       app.playback().go_to(session::AtTick{at});
     } else if (kind == 3) {
-      const std::string line =
-          one_of<std::string>({"put x 1", "get x", "tick 7", "say \"look\"", "heal"});
+      const std::string line = one_of<std::string>(
+          {"put x 1", "get x", "tick 7", "say \"look\"", "heal", "Read", "kill leader",
+           "restart all", "show 2", "stop 1", "quick.read.more", "quick.write.more"});
       done_ += "'" + line + "', ";
-      app.commands().run({line});
+      if (h_.click(line)) {
+        h_.click("request.send");
+      } else {
+        app.commands().run({line});
+      }
     } else if (kind == 5) {
       ask();
     } else if (kind == 4 && app.guide().lesson() != nullptr) {

@@ -61,6 +61,12 @@ std::string way(const sim::Endpoint& from, const sim::Endpoint& to, bool both) {
   return scene::endpoint_name(from) + (both ? "–" : "→") + scene::endpoint_name(to);
 }
 
+// True for `cut n3 *` and `mend n3 *`.
+template <class Command>
+bool names_all_links(const Command& command) {
+  return command.both && command.from.node != raft::kNoNode && command.to == sim::Endpoint{};
+}
+
 struct NetworkWords {
   Phrase operator()(const sim::Partition& command) const {
     if (command.groups.size() == 1)
@@ -80,9 +86,13 @@ struct NetworkWords {
     return phrase("All links are cut but {1}", links);
   }
   Phrase operator()(const sim::Cut& command) const {
+    if (names_all_links(command))
+      return phrase("The links between {1} and the other nodes are cut", command.from.node);
     return phrase("The link {1} is cut", way(command.from, command.to, command.both));
   }
   Phrase operator()(const sim::Mend& command) const {
+    if (names_all_links(command))
+      return phrase("The links between {1} and the other nodes are restored", command.from.node);
     return phrase("The link {1} is restored", way(command.from, command.to, command.both));
   }
   Phrase operator()(const sim::Heal&) const { return phrase("All links restored"); }

@@ -142,6 +142,8 @@ void add_option_guesses(LineWords words, const sim::ClusterView* view, LineWords
       if (!near) continue;
       words[at] = option.key;
       guesses.push_back(line_of_words(words));
+      guesses.push_back("set " + option.key + " " +
+                        value.substr(0, value.find_first_not_of("0123456789.")));
       guesses.push_back("set " + option.key + " " + option.value);
     }
   }
@@ -159,6 +161,17 @@ LineWords guesses_for(const LineWords& words, const sim::ClusterView* view) {
   if (verb == "restart") guesses.push_back("resume " + words[1]);
   if (verb == "resume") guesses.push_back("restart " + words[1]);
   if (parses) return guesses;
+  // get x n2, and compact n1 4
+  const std::string but_last = line.substr(0, line.size() - words.back().size());
+  for (const char* left_out : {"via ", "to "}) {
+    if (words.size() > 2) guesses.push_back(but_last + left_out + words.back());
+  }
+  if (verb == "get") guesses.push_back("get " + words[1].substr(0, words[1].find(',')));
+  if (verb == "delay" && words.size() > 2) {
+    const std::string end = words.size() > 3 ? words[2] : "*";
+    guesses.push_back("link " + words[1] + (to_link(words[1]) ? "" : "->" + end) +
+                      " delay=" + words.back());
+  }
   if (is_listed(verb, "put append") && words.size() > 3 &&
       line.find_first_of("=\"") == std::string::npos && !is_listed(words[3], "via as"))
     guesses.push_back(verb + " " + words[1] + " " +

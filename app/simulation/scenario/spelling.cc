@@ -44,6 +44,12 @@ std::size_t first_wrong_word(const LineWords& words) {
   return at;
 }
 
+bool is_option_name(const std::string& word) {
+  const std::vector<sim::OptionValue> options = sim::option_values({}, raft::kNoNode);
+  return std::any_of(options.begin(), options.end(),
+                     [&word](const sim::OptionValue& one) { return one.key == word; });
+}
+
 class Respeller {
  public:
   Respeller(std::string_view line, const sim::ClusterView* view)
@@ -81,12 +87,12 @@ class Respeller {
     for (std::size_t i = 0; i < rest.size(); ++i) {
       // In `crash 2 nodes`, the last word does say something.
       const bool may_go = i + 1 < rest.size() || text == " all";
-      if (may_go &&
-          (is_listed(rest[i], "the and & node nodes server servers") || is_listed(rest[i], idle)))
+      if (may_go && (is_listed(rest[i], "the a current and & node nodes server servers") ||
+                     is_listed(rest[i], idle)))
         continue;
       text += " " + rest[i];
     }
-    return text;
+    return with_each_replaced(text, " all followers", " followers");
   }
 
   void read_verb() {
@@ -103,7 +109,7 @@ class Respeller {
     if (verb_is("wait run tick") && is_listed(word(1), "until for"))
       splice(0, 2, word(1) == "for" && to_duration(word(2)) ? "tick" : "until");
     if (words_.empty()) return;
-    if (word(0).find('=') != kNowhere || word(1) == "=") {
+    if (word(0).find('=') != kNowhere || word(1) == "=" || is_option_name(word(0))) {
       doubt("expected a command");
       splice(0, 0, "set");
     }
@@ -126,7 +132,11 @@ class Respeller {
             ")");
       splice(1, 0, "to");
     }
-    if (verb_is("transfer")) splice(1, words_.size(), plain_rest(1, "to"));
+    if (verb_is("transfer")) splice(1, words_.size(), plain_rest(1, "from to"));
+    if (verb_is("transfer") && words_.size() == 3) {
+      doubt("name only the node that shall lead");
+      splice(1, 1, "");
+    }
     if (verb_is("mistake")) {
       splice(1, words_.size(), plain_rest(1, "at"));
       if (word(3) == "all") splice(3, 1, "");
@@ -213,6 +223,9 @@ class Respeller {
 
   // `until applied all >= 2` asks this of each node.
   void read_condition() {
+    if (to_node_loosely(word(1)) &&
+        is_listed(plain_rest(2, "is becomes").erase(0, 1), "leader leads"))
+      return splice(1, words_.size(), "leader " + word(1));
     if (word(2) != "all" || verb_is("never")) return;
     std::size_t end = 3;
     for (; end < words_.size() && word(end) != "within"; ++end) {
@@ -239,6 +252,10 @@ class Respeller {
     // n1,n2 n3,n4,n5
     if (text.find('|') == kNowhere && text.find(',') != kNowhere && text.find(", ") == kNowhere)
       text = with_each_replaced(text, " ", " | ");
+    // n1 n2, n3 n4 n5
+    const bool has_groups = text.find('|') != kNowhere;
+    if (!has_groups && words_.size() > 3 && std::count(text.begin(), text.end(), ',') == 1)
+      text = with_each_replaced(text, ",", " | ");
     // A missing brace may be a line that is not finished.
     if (std::count(words_.begin(), words_.end(), "{") !=
         std::count(words_.begin(), words_.end(), "}"))
@@ -246,10 +263,11 @@ class Respeller {
     const LineWords written = words_;
     splice(1, words_.size(), text);
     const LineWords rest = words_of_line(plain_rest(1) + " |");
-    if (text.find('|') == kNowhere && rest.size() > 2)
+    if (!has_groups && rest.size() > 2)
       doubt("it is not clear which nodes stay together: put each group in braces");
     std::string groups, group;
     for (const std::string& one : rest) {
+      if (is_listed(one, "rest others") && group.empty()) continue;
       if (one != "|") {
         const LineWords nodes = one == "all" ? LineWords() : nodes_named(one);
         group += " " + (nodes.empty() ? one : line_of_words(nodes));
@@ -350,6 +368,9 @@ class Respeller {
     for (; end + kept < words_.size(); ++end) {
       const LineWords named = nodes_named(word(end));
       if (named.empty()) break;
+      // `followers 2 3` may be meant as only these two.
+      if (end > at && is_listed(word(end - 1), "all followers"))
+        doubt("write either " + word(end - 1) + " or the names of nodes");
       for (const std::string& node : named) {
         if (std::count(nodes.begin(), nodes.end(), node) == 0) nodes.push_back(node);
       }
@@ -403,6 +424,13 @@ class Respeller {
     // A comma between digits may be meant as a decimal point.
     if (!verb_is("tick step delay clock timer") && helps(apart)) return true;
     if (is_listed(lower, "== is") && helps("=")) return true;
+    // n1>=2
+    const std::size_t sign = lower.find_first_of("<>=!"),
+                      number = lower.find_first_not_of("<>=!", sign);
+    if (verb_is("until never expect") && number != kNowhere && to_number(lower.substr(number)) &&
+        helps(lower.substr(0, sign) + " " + lower.substr(sign, number - sign) + " " +
+              lower.substr(number)))
+      return true;
     if (!helps(with_usual_nodes(apart))) return false;
     if (lower.find("leader") != kNowhere) note_leader();
     return true;

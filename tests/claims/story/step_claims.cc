@@ -127,6 +127,13 @@ bool changes_link(const Said& said, Reading& r) {
   });
 }
 
+template <class Kind>
+bool changes_all_links(const Said& said, Reading& r) {
+  return r.gives<Kind>([&](const Kind& link) {
+    return link.both && link.from.node == said.node(1) && link.to == sim::Endpoint{};
+  });
+}
+
 // True if such a command of the step takes this state from a link.
 template <class Kind>
 bool frees(const Reading& r, bool sim::LinkView::*state) {
@@ -155,6 +162,9 @@ void add_link_claims(StoryBook& book) {
   book.claim("Held messages go on",
              [](const Said&, Reading& r) { return frees<sim::Heal>(r, &sim::LinkView::held); });
   book.claim("The link {1} is cut", changes_link<sim::Cut>);
+  book.claim("The links between {1} and the other nodes are cut", changes_all_links<sim::Cut>);
+  book.claim("The links between {1} and the other nodes are restored",
+             changes_all_links<sim::Mend>);
   book.claim("A later command restores it.", [](const Said&, Reading& r) {
     const std::vector<sim::LinkView> links = r.run->cluster(r.now()).view().links;
     return r.gives<sim::Cut>([&](const sim::Cut& cut) {

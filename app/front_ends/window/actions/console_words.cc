@@ -193,8 +193,7 @@ bool Commands::show(const LineWords& typed) {
     console.offer = "show n1";
   } else if (node != raft::kNoNode) {
     state_.selected = scene::Target::of_node(node);
-    state_.pane_open = true;
-    state_.page = Page::kNode;
+    show_selection(state_);
     console.echo = "show " + raft::node_name(node);
   } else if (logs) {
     state_.logs_open = state_.logs.wanted = true;

@@ -1,6 +1,7 @@
 // The command palette, in which the user finds any action by typing a part of its name.
 #include <algorithm>
 #include <cctype>
+#include <cstdint>
 
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
@@ -14,14 +15,25 @@
 namespace ui {
 namespace {
 
+// Where an item has the words of the query. The best match comes first.
+enum class PaletteMatch : std::uint8_t {
+  kBeginning,
+  kLabel,
+  kName,
+  kTip,
+  kLessonTitle,
+  kDisabled,
+  kNone
+};
+
 struct Item {
   std::string label;
   Request request;
   std::string line{}, key{}, why_off{};
-  std::string also{};       // the English label, which is searched too
-  std::string about{};      // its name and tooltip. What matches only here is listed last
-  raft::NodeId database{};  // if set, the item saves this node's database instead
-  int rank = 0;
+  std::string also{};         // the English label, which is searched too
+  std::string name{}, tip{};  // of its action; these are searched too
+  raft::NodeId database{};    // if set, the item saves this node's database instead
+  PaletteMatch match = PaletteMatch::kNone;
 };
 
 std::string lowered(std::string text) {
@@ -42,16 +54,15 @@ bool fits(const std::string& hay, const std::string& query) {
 
 std::string database_name(raft::NodeId node) { return raft::node_name(node) + ".sqlite"; }
 
-// Returns how well the item matches: 0 if it does not, and more for an earlier place in the list.
-int palette_rank(const Item& item, const std::string& query) {
+PaletteMatch palette_match(const Item& item, const std::string& query) {
+  using enum PaletteMatch;
   const std::string names = lowered(item.label + " " + item.line + " " + item.also);
-  if (names.starts_with(query)) return 6;
-  // An action comes before a lesson that only has the word in its title.
-  if (fits(names, query)) return std::holds_alternative<OpenFile>(item.request) ? 2 : 5;
-  const std::string about = lowered(item.about);
-  if (!fits(names + " " + about, query)) return 0;
-  if (!item.why_off.empty()) return 1;
-  return fits(about.substr(0, about.find(' ')), query) ? 4 : 3;
+  if (names.starts_with(query)) return kBeginning;
+  if (fits(names, query))
+    return std::holds_alternative<OpenFile>(item.request) ? kLessonTitle : kLabel;
+  if (!fits(names + " " + lowered(item.name + " " + item.tip), query)) return kNone;
+  if (!item.why_off.empty()) return kDisabled;
+  return fits(item.name, query) ? kName : kTip;
 }
 
 std::vector<Item> items_of(PanelContext& c, const std::string& text) {
@@ -59,9 +70,8 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   for (const ActionInfo& row : action_table()) {
     if (row.action == Action::kPalette || row.action == Action::kEscape) continue;
     all.push_back({tr(row.label), row.action, c.line_of(row.action), key_of(row),
-                   c.why_off(row.action), std::string(row.label),
-                   std::string(row.name) + " " + tr(row.what) + " " + std::string(row.what) + " " +
-                       std::string(row.more)});
+                   c.why_off(row.action), std::string(row.label), std::string(row.name),
+                   tr(row.what) + " " + std::string(row.what) + " " + std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();
   for (const sim::NodeView& node : c.view.nodes) {
@@ -75,12 +85,12 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   }
   if (can_act && !c.view.nodes.empty() && !c.state.shown.hides_run()) {
     const sim::Command read = presenting::next_read(c.view);
-    all.push_back({tr("Read a key"), read, scenario::print(read), "", "", "Read a key"});
+    all.push_back({tr("Read a key"), read, scenario::print(read)});
     for (const sim::NodeView& node : c.view.nodes) {
       if (node.unknown.disk || node.unknown.store) continue;
       all.push_back({.label = tr("Save {1}…", database_name(node.id)),
                      .request = Action::kEscape,
-                     .about = "database disk export",
+                     .name = "node.database",
                      .database = node.id});
     }
   }
@@ -94,12 +104,13 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   const std::string usual = scenario::usual_verb(query).text;
   std::vector<Item> out;
   for (Item& item : all) {
-    item.rank =
-        std::max(2 * palette_rank(item, query), usual == query ? 0 : palette_rank(item, usual));
-    if (item.rank > 0) out.push_back(std::move(item));
+    item.match = palette_match(item, query);
+    if (item.match == PaletteMatch::kNone && usual != query)
+      item.match = std::max(PaletteMatch::kTip, palette_match(item, usual));
+    if (item.match != PaletteMatch::kNone) out.push_back(std::move(item));
   }
   std::stable_sort(out.begin(), out.end(),
-                   [](const Item& a, const Item& b) { return a.rank > b.rank; });
+                   [](const Item& a, const Item& b) { return a.match < b.match; });
   if (can_act && query.find_first_not_of(' ') != std::string::npos) {
     if (!scenario::parse_words(text, &c.view).statements.empty())
       out.push_back({tr("Run this line"), RunLines{{text}}, text});
