@@ -132,6 +132,7 @@ void StateMachineChecks::match_applied(const sim::Fact& fact, const raft::EntryP
              same_entry(first->entry, entry)) {
     remember(entry, source_of(fact));  // compare later copies with one whose content is known
   } else if (!same_entry(first->entry, entry) && !std::exchange(nodes_[fact.node].diverged, true)) {
+    nodes_[fact.node].rows_differ = true;
     const words::Phrase what = entry_name(entry->index, entry->term);
     const words::Phrase other = entry_name(first->entry->index, first->entry->term);
     const NodeId by = first->source.node;
@@ -192,10 +193,10 @@ void StateMachineChecks::after_event(const sim::ClusterView& view, const Model& 
     const sim::NodeView* now = view.node(id);
     // With the kNoDedupe mistake a retry takes effect twice, so the rows will differ. Leave that to
     // the linearizability check.
-    if (now != nullptr && now->mistakes.has(raft::Mistake::kNoDedupe)) node.diverged = true;
+    if (now != nullptr && now->mistakes.has(raft::Mistake::kNoDedupe)) node.rows_differ = true;
     const bool readable = now != nullptr && now->state != sim::NodeState::kDown &&
                           now->state != sim::NodeState::kHalted;
-    if (readable && !node.diverged && !replay_.lost() && now->applied <= replay_.head()) {
+    if (readable && !node.rows_differ && !replay_.lost() && now->applied <= replay_.head()) {
       compare(*now, node, model, view.position, findings);
     }
     node.touched.clear();
@@ -216,7 +217,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
     const std::vector<NodeId> nodes{view.id};
     findings.add({Property::kAppliedEqualsLog, position.events, position.at, std::move(text),
                   earlier, later, nodes});
-    node.diverged = true;  // report only the first difference, which causes the later ones
+    node.rows_differ = true;  // report only the first difference, which causes the later ones
   };
   const auto check_row = [&](const std::string& key) {
     const Replay::Version expected = replay_.row(key, view.applied);
@@ -225,7 +226,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
     const bool right = expected.value ? present && found->second.value == *expected.value &&
                                             found->second.index == expected.index
                                       : !present;
-    if (right || node.diverged) return;
+    if (right || node.rows_differ) return;
     const auto quoted = [](const std::string& text) {
       return "'" + characters::shortened(text, 40) + "'";
     };
@@ -242,7 +243,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
     for (const std::string& key : node.touched) check_row(key);
   }
   const std::uint64_t expected = replay_.rows(view.applied);
-  if (!node.diverged && view.rows->size() != expected) {
+  if (!node.rows_differ && view.rows->size() != expected) {
     add(phrase("{1} has {2} rows, its log up to entry {3} makes {4}", view.id, view.rows->size(),
                view.applied, expected));
   }

@@ -80,7 +80,8 @@ class StateMachineChecks {
     Source source;
   };
   struct Node {
-    bool diverged = false;  // it has applied a different entry, so its rows are not compared
+    bool diverged = false;     // it has applied a different entry; only the first is reported
+    bool rows_differ = false;  // that is known or expected, so its rows are no longer compared
     bool compare_all = false;
     std::set<std::string> touched;
   };
