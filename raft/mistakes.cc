@@ -46,7 +46,7 @@ constexpr std::array<Row, kMistakes> kRows = {{
     {"rollback-to-commit", "on a conflict the log is cut back to the commit index"},
     {"rot-truncates", "a damaged entry is taken for the end of the log"},
     {"snapshot-unchecked", "a snapshot is made without looking at the checksums of its rows"},
-    {"sync-error-ignored", "a write whose sync failed counts as durable"},
+    {"sync-error-ignored", "a write whose sync failed counts as stored"},
     {"ask-before-sync", "a candidate asks for votes before its term and its log are on its disk"},
     {"read-before-apply", "a read is answered before its read index is applied"},
 }};

@@ -82,6 +82,7 @@ void Trial::repair() {
   give(sim::SetNetwork{"perfect"});
   give(sim::Heal{});
   give(sim::SetOption{{}, "sync-latency", "0.1"});
+  give(sim::SetOption{{}, "apply-latency", "0"});
   for (const NodeId id : trial_nodes(copy_)) {
     give(sim::DiskFault{id});
     give(sim::Resume{id});
@@ -251,6 +252,7 @@ std::optional<sim::Instant> retry(const sim::Cluster& now, std::uint64_t request
 Kept crash_keeps(const sim::Cluster& now, NodeId node, sim::Lose lose) {
   Trial copy(now);
   copy.give(sim::Crash{node, lose});
+  copy.give(sim::SetOption{node, "apply-latency", "0"});
   copy.give(sim::Restart{node});
   const sim::NodeView& back = copy.node(node);
   Kept kept{back.state == sim::NodeState::kUp,

@@ -118,10 +118,11 @@ std::vector<std::string> sketch_parts(std::string_view text, char separator) {
 // No expression here draws two random numbers, because compilers differ in their order.
 class UntidyUser {
  public:
-  explicit UntidyUser(std::uint64_t seed)
+  UntidyUser(std::uint64_t seed, std::string_view settings)
       : seed_(seed),
         rng_(seed, kStream),
-        text_("seed " + std::to_string(seed) + "\n" + chosen(std::string(kUntidyHeader))),
+        text_("seed " + std::to_string(seed) + "\n" + chosen(std::string(kUntidyHeader)) +
+              std::string(settings)),
         session_(*session::Session::start(scenario::parse_script(text_, "header")->config)) {
     session_.keep_no_facts();
   }
@@ -278,7 +279,9 @@ std::vector<std::string_view> sketch_names(std::span<const UntidySketch> sketche
 
 }  // namespace
 
-UntidyRun untidy_run(std::uint64_t seed) { return UntidyUser(seed).play(); }
+UntidyRun untidy_run(std::uint64_t seed, std::string_view settings) {
+  return UntidyUser(seed, settings).play();
+}
 
 std::vector<std::string_view> untidy_plots() { return sketch_names(kUntidyPlots); }
 

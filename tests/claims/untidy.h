@@ -18,7 +18,8 @@ struct UntidyRun : Run {
 };
 
 // The run has 3 to 7 nodes at first. Consecutive seeds take the plots in turn as their last one.
-UntidyRun untidy_run(std::uint64_t seed);
+// `settings` has more lines for the start of the scenario.
+UntidyRun untidy_run(std::uint64_t seed, std::string_view settings = {});
 
 std::vector<std::string_view> untidy_plots();
 std::vector<std::string_view> untidy_slips();

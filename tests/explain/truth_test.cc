@@ -160,7 +160,7 @@ TEST(Truth, ThePaperIsCitedOnlyForWhatItSays) {
             std::string::npos);
   EXPECT_EQ(ignores.rule, "");
   const words::Narration rejects = caption("set answer-old-terms on\n");
-  EXPECT_NE(rejects.reason.english().find("my answer carries the new term"), std::string::npos);
+  EXPECT_NE(rejects.reason.english().find("the answer carries the new term"), std::string::npos);
   EXPECT_EQ(rejects.rule, "§5.1");
 }
 

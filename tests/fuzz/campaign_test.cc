@@ -52,7 +52,7 @@ TEST_P(Weather, IsSurvived) {
 INSTANTIATE_TEST_SUITE_P(All, Weather,
                          testing::Values(Profile::kCalm, Profile::kNetwork, Profile::kDisk,
                                          Profile::kClocks, Profile::kMembership, Profile::kReads,
-                                         Profile::kAll),
+                                         Profile::kAll, Profile::kApply),
                          [](const auto& shown) { return std::string(profile_name(shown.param)); });
 
 // n2's replies wait for a full disk while a new leader replaces the entries that they acknowledge.
@@ -97,21 +97,22 @@ using check::Property;
 using raft::Mistake;
 INSTANTIATE_TEST_SUITE_P(
     All, KnownMistake,
-    testing::Values(Known{Mistake::kVoteTwice, Profile::kNetwork, Property::kVoteOnce},
-                    Known{Mistake::kVoteNotDurable, Profile::kNetwork, Property::kDurableBeforeAck},
-                    Known{Mistake::kOwnVoteNotDurable, Profile::kNetwork,
-                          Property::kDurableBeforeAck},
-                    Known{Mistake::kAckBeforeSync, Profile::kNetwork, Property::kDurableBeforeAck},
-                    Known{Mistake::kCommitWithoutFloor, Profile::kNetwork, Property::kMonotonic},
-                    Known{Mistake::kMatchMayFall, Profile::kNetwork, Property::kMonotonic},
-                    Known{Mistake::kTermLostOnRestart, Profile::kNetwork, Property::kMonotonic},
-                    Known{Mistake::kNoDedupe, Profile::kNetwork, Property::kLinearizability},
-                    Known{Mistake::kLocalRead, Profile::kReads, Property::kLinearizability, 81},
-                    Known{Mistake::kPreVoteCounts, Profile::kNetwork, Property::kElectionSafety},
-                    Known{Mistake::kPageLimitSkips, Profile::kNetwork, Property::kAppliedEqualsLog},
-                    Known{Mistake::kAnyMessageResetsTimer, Profile::kNetwork, Property::kLiveness},
-                    Known{Mistake::kVoteClearedOnStepDown, Profile::kAll, Property::kVoteOnce, 13},
-                    Known{Mistake::kSeveralChangesPending, Profile::kAll, Property::kMembership}),
+    testing::Values(
+        Known{Mistake::kVoteTwice, Profile::kNetwork, Property::kVoteOnce},
+        Known{Mistake::kVoteNotDurable, Profile::kNetwork, Property::kDurableBeforeAck},
+        Known{Mistake::kOwnVoteNotDurable, Profile::kNetwork, Property::kDurableBeforeAck},
+        Known{Mistake::kAckBeforeSync, Profile::kNetwork, Property::kDurableBeforeAck},
+        Known{Mistake::kCommitWithoutFloor, Profile::kNetwork, Property::kMonotonic},
+        Known{Mistake::kMatchMayFall, Profile::kNetwork, Property::kMonotonic},
+        Known{Mistake::kTermLostOnRestart, Profile::kNetwork, Property::kMonotonic},
+        Known{Mistake::kNoDedupe, Profile::kNetwork, Property::kLinearizability},
+        Known{Mistake::kLocalRead, Profile::kReads, Property::kLinearizability, 81},
+        Known{Mistake::kReadBeforeApply, Profile::kApply, Property::kLinearizability, 13},
+        Known{Mistake::kPreVoteCounts, Profile::kNetwork, Property::kElectionSafety},
+        Known{Mistake::kPageLimitSkips, Profile::kNetwork, Property::kAppliedEqualsLog},
+        Known{Mistake::kAnyMessageResetsTimer, Profile::kNetwork, Property::kLiveness},
+        Known{Mistake::kVoteClearedOnStepDown, Profile::kAll, Property::kVoteOnce, 13},
+        Known{Mistake::kSeveralChangesPending, Profile::kAll, Property::kMembership}),
     [](const auto& shown) {
       std::string name(raft::mistake_name(shown.param.mistake));
       std::replace(name.begin(), name.end(), '-', '_');

@@ -72,5 +72,24 @@ TEST(OwnCore, ACommandWithoutACallIsNotReportedByANodeThatIsDown) {
   EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
 }
 
+TEST(CoreApplying, IgnoresTheLatencyAndSaysSoOnce) {
+  for (const std::string first : {"", "tick 1\n"}) {
+    auto outcome =
+        run("nodes 3\n" + first +
+                "set apply-latency 50\ncampaign n1\nuntil leader n1\nput x 1\nuntil result "
+                "r1 = ok within 10\n",
+            python_core());
+    ASSERT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+    std::size_t remarks = 0;
+    for (const sim::Fact& fact : outcome.session->facts()) {
+      const auto* note = std::get_if<kv::Note>(&fact.detail);
+      if (note != nullptr && note->kind == kv::NoteKind::kAppliesAtOnce) ++remarks;
+    }
+    EXPECT_EQ(remarks, 1U);
+    EXPECT_FALSE(sim::ignores_apply_latency(
+        sim::with_visible_applying(outcome.session->cluster().config())));
+  }
+}
+
 }  // namespace
 }  // namespace own

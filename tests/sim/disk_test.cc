@@ -210,4 +210,32 @@ TEST(Disk, AFailedSyncHaltsTheNodeAndARestartBringsItBack) {
   EXPECT_EQ(value_on(cluster, 2, "x"), "1");
 }
 
+TEST(Disk, ALostOneHasStoredNothing) {
+  sim::Cluster cluster = boot(1);
+  cluster.run_until({60'000});
+  ASSERT_GT(cluster.nodes_view().node({2})->durable.value, 0U);
+  act(cluster, sim::Crash{{2}, sim::Lose::kDisk});
+  EXPECT_EQ(cluster.nodes_view().node({2})->durable.value, 0U);
+}
+
+TEST(Disk, ALieLastsUntilAnHonestSync) {
+  sim::Cluster cluster = boot(1);
+  act(cluster, sim::DiskFault{{2}, sim::DiskFaultKind::kLie});
+  cluster.run_until({60'000});
+  act(cluster, sim::DiskFault{{2}, sim::DiskFaultKind::kOk});
+  const auto crash_loses_entries = [&cluster] {
+    sim::Cluster copy = cluster.clone();
+    act(copy, sim::Crash{{2}});
+    return copy.nodes_view().node({2})->last < cluster.nodes_view().node({2})->durable;
+  };
+  EXPECT_TRUE(crash_loses_entries());
+  EXPECT_TRUE(cluster.nodes_view().node({2})->disk_lies);
+  sim::Request write;
+  write.key = "x";
+  act(cluster, write);
+  cluster.run_until({80'000});
+  EXPECT_FALSE(crash_loses_entries());
+  EXPECT_FALSE(cluster.nodes_view().node({2})->disk_lies);
+}
+
 }  // namespace

@@ -77,7 +77,7 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
   std::string fields;
   for (const Field& field : account.input.fields)
     fields += field.name + "=" + field.value.shown().english() + " ";
-  EXPECT_EQ(fields, "term=3 leaderId=n3 prevLogIndex=5 prevLogTerm=2 entries=6·3 leaderCommit=5 ");
+  EXPECT_EQ(fields, "term=3 leaderId=n3 prevLogIndex=5 prevLogTerm=2 entries=6:3 leaderCommit=5 ");
   const NodeAccount& node = account.nodes.at(0);
   EXPECT_EQ(deciding_words(account),
             "Previous entry missing or different? Then refuse. n3 expects term 2 at index 5. n1 "
@@ -86,10 +86,10 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
   std::string answers;
   for (const CheckedRule& rule : node.rules) answers += rule.answer_words().english() + "; ";
   EXPECT_EQ(answers,
-            "term 3 > own term 1, yes; term 3 = own term 3, no; yes; not reached; not reached; not "
+            "yes: n1 was in term 1; no: both have term 3; yes; not reached; not reached; not "
             "reached; ");
   ASSERT_EQ(node.readies.size(), 1U);
-  EXPECT_EQ(ready_times(node.readies[0]).at(0).english(), "durable at tick 13.227");
+  EXPECT_EQ(ready_times(node.readies[0]).at(0).english(), "stored at tick 13.227");
   EXPECT_EQ(stored_sql(node).size(), 4U);
   std::string markers;
   for (const Marker& marker : markers_of(node.log))
@@ -213,6 +213,27 @@ TEST(Accounts, ATraceWithoutLogsGetsNoRules) {
     EXPECT_TRUE(account->reference->rules.empty() && !account->reference->unknown.empty());
   }
   EXPECT_GT(asked, 0U);
+}
+
+TEST(Accounts, ApplyingIsAnEventOfItsOwn) {
+  const std::string write = std::string(kLed) + "set apply-latency 2\nput x 1 via n1\n";
+  const Account commit = account_of(run_of(write + "until commit n1 = 2"));
+  const Account apply = account_of(run_of(write + "until applied n1 = 2"));
+  EXPECT_TRUE(stored_sql(commit.nodes.at(0)).empty());
+  EXPECT_EQ(commit.nodes.at(0).readies.at(0).applied.at, apply.at);
+  EXPECT_EQ(apply.at.at, commit.at.at + sim::ticks(2));
+  EXPECT_EQ(apply.input.kind, Input::Kind::kApply);
+  EXPECT_EQ(deciding_words(apply), "Apply the committed entries. That is entry 2.");
+  EXPECT_FALSE(stored_sql(apply.nodes.at(0)).empty());
+}
+
+TEST(Accounts, AReadySaysThatASnapshotOvertookItsEntries) {
+  const auto account =
+      first_with(*session::run_scenario(
+                      in_source_tree("tests/scenarios/apply_overtaken_by_a_snapshot.scenario"), {})
+                      .session,
+                 kv::Rule::kDefersApply, true);
+  EXPECT_EQ(account.value().nodes.at(0).readies.at(0).applied.kind, When::Kind::kOvertaken);
 }
 
 }  // namespace

@@ -227,7 +227,8 @@ class Audit : public session::Listener {
               part.rules.empty() ? 0 : 1);
     for (const CheckedRule& rule : part.rules) {
       if (rule.answer) counts_.rules.insert(rule.info);
-      const std::string compared = rule.values.brief.english();
+      const std::string compared = rule.values.comparison.english();
+      EXPECT_EQ(rule.values.brief.empty(), compared.empty()) << compared;
       EXPECT_TRUE(compared.empty() || std::isalpha(compared.front()) != 0) << compared;
     }
     if (known_.contains(node.id))
@@ -307,11 +308,12 @@ std::uint64_t number_in(const char* variable, std::uint64_t usual) {
 
 TEST(StepInCampaigns, EveryEventHasAnAccountThatTheRunConfirms) {
   const std::uint64_t first = number_in("RAFTARIUM_FIRST_SEED", 1);
-  const std::uint64_t seeds = number_in("RAFTARIUM_SEEDS", 2);
+  const std::uint64_t seeds = number_in("RAFTARIUM_SEEDS", 3);
   Counts counts;
   for (std::uint64_t seed = first; seed < first + seeds && !HasFailure(); ++seed) {
     fuzz::RunSpec spec{.seed = seed, .ticks = number_in("RAFTARIUM_TICKS", 100), .mistake = {}};
     if (seed % 4 == 0) spec.mistake = static_cast<raft::Mistake>(seed / 4 % raft::kMistakes);
+    if (seed % 3 == 0) spec.profile = fuzz::Profile::kApply;
     SCOPED_TRACE(fuzz::command_of(spec));
     auto session =
         session::Session::replay(fuzz::play(spec).session.recording(), session::AtEvent{0});

@@ -166,7 +166,7 @@ TEST(Sources, AnOwnCoresRefusalIsAboutTheAppendThatCausedIt) {
             std::tuple(3U, 1U, 3U));
   const Account refusing = account_at(session, told.input.sent.value().at.events);
   EXPECT_EQ(refusing.what.english(), "n3 refuses n1's entries");
-  EXPECT_EQ(refusing.why.english(), "it follows entry 2, but my log ends at 1");
+  EXPECT_EQ(refusing.why.english(), "the append starts after entry 2, but this log ends at 1");
   EXPECT_EQ(refusing.nodes.at(0).printed,
             std::vector<std::string>{"n3 asks for what is behind 1: it has no entry 2 of term 1"});
   std::vector<std::string> labels;
@@ -321,7 +321,7 @@ TEST(Sources, ALabsTraceSaysWhatItDoesNotReport) {
     all += events_of(finder, kind.name) + "; ";
   EXPECT_EQ(all,
             "3; not reported; 1; 2; not reported; not reported; 4; 8; not reported; not reported; "
-            "not reported; not reported; ");
+            "not reported; not reported; not reported; ");
   const Account told = account_at(trace, 5);
   EXPECT_EQ(values_text(told.input.written),
             "term=1 type=append-reply to=1 reject=true index=9 XTerm=-1");

@@ -626,6 +626,15 @@ TEST(Window, SaysByWhichRulesItIsPlayed) {
   }
 }
 
+TEST(NewRun, RecordsAVisibleApplyLatency) {
+  Harness h(*session::Session::start({}), 1280, 800);
+  ASSERT_TRUE(h.app().files().start(1, 3));
+  // That includes the nodes that may join later.
+  const sim::ClusterConfig recorded = h.session().recording().config;
+  EXPECT_EQ(recorded.options.at(0).apply_latency, sim::kVisibleApplyLatency);
+  EXPECT_EQ(recorded.options.at(8).apply_latency, sim::kVisibleApplyLatency);
+}
+
 // What is typed next must not become a row of shortcuts.
 TEST(Console, KeepsTheKeyboardWhenAPropertyBreaks) {
   Harness h(with_leader());

@@ -235,5 +235,38 @@ TEST(WhyInChinese, TheAnswerIsTranslated) {
   EXPECT_EQ(title(asked.found.question).text(), "条目 4:2 为什么还没提交？");
 }
 
+TEST(WhyNotCommitted, WhatADiskLiedAboutIsNotCalledStored) {
+  const std::string lied = kLed +
+                           "disk n2 lie\nhold *->n1\nput x 1 via n1\ntick 4\ndisk n2 ok\nexpect "
+                           "violation durable-before-ack\n";
+  const Asked asked(lied, "not committed 2");
+  EXPECT_TRUE(has(asked.found.nodes.at(1).text.english(), "n2 has confirmed entry 2"));
+  EXPECT_TRUE(has(asked.found.nodes.at(2).text.english(), "n3 has stored entry 2"));
+}
+
+TEST(WhyNotApplied, ASlowStateMachine) {
+  const std::string slow = kLed + "set n2 apply-latency 5000\nput x 1\nuntil commit n2 = 2\n";
+  Asked asked(slow, "not applied n2 2");
+  const std::string due = sim::short_text({asked.session.position().at.millis + 5'000'000});
+  EXPECT_TRUE(has(asked.text, "(apply-latency), and entry 2 is due at tick " + due)) << asked.text;
+  EXPECT_TRUE(has(asked.written(), "set n2 apply-latency 0\n"));
+  EXPECT_FALSE(has(Asked(slow + "pause n2\n", "not applied n2 2").text, "is due"));
+}
+
+TEST(WhyNotAnswered, AReadWaitsForAMajorityAndThenForItsOwnIndex) {
+  const std::string read =
+      kLed + "set apply-latency 15\nput x 1\nuntil commit n1 = 2\nget x via n1\n";
+  EXPECT_EQ(Asked(read + "partition {n1}\ntick 3\n", "not answered r2").first,
+            "n1 waits until a majority confirms that it still leads.");
+  const Asked later(read + "tick 3\nput y 2\nuntil commit n1 = 3\n", "not answered r2");
+  EXPECT_TRUE(has(later.first, "n1 answers r2 when it applies entry 2:1")) << later.first;
+}
+
+TEST(WhyNoLeader, AChangeOfMembersIsNotAppliedYet) {
+  const Asked asked(kLed + "set apply-latency 900\nchange ~n6\ntick 5\ncrash n1\n", "no leader");
+  EXPECT_TRUE(has(asked.first, "until it has applied the change of members in entry 2"))
+      << asked.first;
+}
+
 }  // namespace
 }  // namespace why

@@ -18,6 +18,8 @@ constexpr sim::Duration kLook = sim::ticks(1);         // how often convergence 
 constexpr sim::Duration kBetweenWrites = sim::ticks(100);
 // The highest sync latency after healing; fast enough for elections.
 constexpr sim::Duration kSlowestDisk{500};
+// The same for applying. With a small max-committed-size, each entry takes this long.
+constexpr sim::Duration kSlowestApply{100};
 
 // Returns true if a command made the node's disk lose stored data.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
@@ -62,6 +64,9 @@ void mend_everything(session::Session& session) {
     if (node.clock != sim::Ratio{1, 1}) try_to(session, sim::SetClock{node.id, {1, 1}});
     if (node.options.sync_latency > kSlowestDisk) {
       try_to(session, sim::SetOption{node.id, "sync-latency", sim::short_text(kSlowestDisk)});
+    }
+    if (node.options.apply_latency > kSlowestApply) {
+      try_to(session, sim::SetOption{node.id, "apply-latency", sim::short_text(kSlowestApply)});
     }
     if (!node.disk_faults.empty()) {
       try_to(session, sim::DiskFault{node.id, sim::DiskFaultKind::kOk});

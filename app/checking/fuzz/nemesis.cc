@@ -1,6 +1,7 @@
 #include "app/checking/fuzz/nemesis.h"
 
 #include <algorithm>
+#include <string>
 
 #include "app/checking/fuzz/healing.h"
 
@@ -116,6 +117,29 @@ void Nemesis::last_word() {
   later(sim::Restart{node}, {back});
   later(latency(plan_.config.options[node.value - 1].sync_latency), {back});
   later(sim::Campaign{node}, {again});
+}
+
+void Nemesis::slow_apply() {
+  const NodeId node = leader_or_any();
+  const auto latency = [node](const sim::Duration& of) {
+    return sim::SetOption{node, "apply-latency", sim::short_text(of)};
+  };
+  const sim::Duration changed{rng_.chance(1, 5) ? 0 : rng_.between(3000, 40000)};
+  issue(latency(changed), latency(plan_.config.options[node.value - 1].apply_latency));
+  if (rng_.chance(1, 3)) return;
+  // A new leader's rows may lack writes that the old leader has answered. The workload's clients
+  // soon all wait for their own writes, so other clients read.
+  std::uint64_t in = rng_.between(4000, 15000);
+  later(sim::Transfer{node}, {in});
+  sim::Request read;
+  read.operation = sim::Operation::kGet;
+  read.via = node;
+  if (plan_.workload.options.read == sim::ReadMode::kLease) read.read = sim::ReadMode::kLease;
+  for (int i = 0; i < 3; ++i) {
+    read.key = "k" + std::to_string(rng_.below(plan_.workload.options.keys));
+    in += rng_.between(2000, 5000);
+    later(read, {in});
+  }
 }
 
 void Nemesis::trap() {

@@ -40,9 +40,10 @@ class Nemesis {
   void clock();       // a clock is fast or slow
   void disk_error();  // a write, sync or read fails
   void full_disk();
-  void rot();        // stored data is damaged, only on a node in Plan::fragile
-  void misdirect();  // a write goes to the wrong place, only on a node in Plan::fragile
-  void change();     // the members change
+  void rot();         // stored data is damaged, only on a node in Plan::fragile
+  void misdirect();   // a write goes to the wrong place, only on a node in Plan::fragile
+  void slow_apply();  // a state machine changes its speed, and its node may be told to lead
+  void change();      // the members change
 
  private:
   // A command that is scheduled for later, usually to end a fault.

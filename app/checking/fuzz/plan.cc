@@ -10,7 +10,7 @@ namespace fuzz {
 namespace {
 
 constexpr std::array<std::string_view, kProfiles> kNames = {
-    "calm", "network", "disk", "clocks", "membership", "reads", "all"};
+    "calm", "network", "disk", "clocks", "membership", "reads", "all", "apply"};
 
 using Weighted = std::pair<Trouble, std::uint64_t>;
 
@@ -43,6 +43,7 @@ std::vector<Weighted> troubles_of(Profile profile) {
               {&Nemesis::duel, 2},      {&Nemesis::hold, 3},      {&Nemesis::message, 6},
               {&Nemesis::read_index, 4}};
     case Profile::kAll:
+    case Profile::kApply:
       break;
   }
   return {};
@@ -68,12 +69,14 @@ class Planner {
     choose_network();
     choose_workload();
     choose_pace();
+    if (about(Profile::kApply)) choose_applying();
     if (program_) fit_to_program();
     return std::move(plan_);
   }
 
  private:
   bool about(Profile profile) const { return profile_ == profile; }
+  bool mixes_faults() const { return about(Profile::kAll) || about(Profile::kApply); }
   bool has(Trouble trouble) const {
     for (const auto& [kind, weight] : plan_.troubles) {
       if (kind == trouble) return true;
@@ -82,13 +85,13 @@ class Planner {
   }
 
   void choose_troubles() {
-    if (!about(Profile::kAll)) {
+    if (!mixes_faults()) {
       plan_.troubles = troubles_of(profile_);
       return;
     }
     // Pick a random subset of all faults, so that some runs have many faults of a few kinds (swarm
     // testing).
-    for (std::uint64_t i = 1; i + 1 < kProfiles; ++i) {
+    for (std::uint64_t i = 1; i < static_cast<std::uint64_t>(Profile::kAll); ++i) {
       const bool whole = rng_.chance(1, 3);
       for (const auto& [kind, weight] : troubles_of(static_cast<Profile>(i))) {
         const bool taken = rng_.chance(whole ? 3 : 1, 4);
@@ -131,7 +134,7 @@ class Planner {
   }
 
   void choose_network() {
-    const bool rough = about(Profile::kNetwork) || about(Profile::kAll);
+    const bool rough = about(Profile::kNetwork) || mixes_faults();
     plan_.network = rough ? pick(rng_, {"lan", "wan", "lossy", "adversarial"})
                           : pick(rng_, {"perfect", "lan", "lan", "wan"});
   }
@@ -160,6 +163,11 @@ class Planner {
     if (about(Profile::kCalm)) plan_.pause = {sim::ticks(100), sim::ticks(400)};
     plan_.lasting.low = {3000};
     plan_.lasting.high = sim::ticks(pick<std::uint64_t>(rng_, {20, 60, 60}));
+  }
+
+  void choose_applying() {
+    set("apply-latency", pick(rng_, {"0.1", "0.5", "0.5", "2", "5"}));
+    plan_.troubles.emplace_back(&Nemesis::slow_apply, 12);
   }
 
   // Leaves out what the protocol has no call for, and what plain Raft does not survive. Many cores

@@ -17,7 +17,7 @@
 
 namespace fuzz {
 
-// Selects the kinds of fault. With kAll, each seed picks some faults from the other profiles.
+// Selects the kinds of fault. With kAll, each seed picks some faults from the earlier profiles.
 enum class Profile : std::uint8_t {
   kCalm,
   kNetwork,
@@ -26,8 +26,11 @@ enum class Profile : std::uint8_t {
   kMembership,
   kReads,
   kAll,
+  kApply,  // the faults of kAll, while applying takes time
 };
-inline constexpr std::uint64_t kProfiles = 7;
+inline constexpr std::uint64_t kProfiles = 8;
+// `--profile each` takes only these first ones in turn, so that a seed keeps its run.
+inline constexpr std::uint64_t kProfilesInTurn = 7;
 // Returns the name on the command line, such as "network".
 std::string_view profile_name(Profile profile);
 std::optional<Profile> profile_of(std::string_view name);

@@ -164,8 +164,7 @@ const sim::NodeView* newest_log(const sim::ClusterView& view) {
 EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView& node,
                                std::uint64_t index) {
   const auto hidden = [](const sim::NodeView& one) {
-    return one.unknown.last || one.unknown.commit || one.unknown.durable ||
-           one.disk_fault == sim::DiskFaultKind::kLie;
+    return one.unknown.last || one.unknown.commit || one.unknown.durable || one.disk_lies;
   };
   if (node.log == nullptr || index < node.first.value || index > node.last.value ||
       std::any_of(view.nodes.begin(), view.nodes.end(), hidden))

@@ -124,6 +124,9 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
   } else if (input.message != 0) {
     account.what = phrase("m{1} waits at {2}", input.message, input.to.node);
     account.why = phrase("{1} is paused, or its program takes no calls now", input.to.node);
+  } else if (due->phase == sim::Phase::kApply) {
+    account.what = phrase("{1} cannot apply its committed entries", node->node);
+    account.why = phrase("its disk is full");
   } else if (due->phase == sim::Phase::kClient) {
     account.what = phrase("c{1} keeps waiting", due->subject);
     account.why = phrase("it may ask only the node that its request names");

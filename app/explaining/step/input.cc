@@ -11,11 +11,11 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// Writes entries as INDEX·TERM. Of many, it gives only the first and the last.
+// Writes entries as INDEX:TERM. Of many, it gives only the first and the last.
 Value entries_value(const std::vector<raft::EntryPtr>& entries) {
   constexpr std::size_t kListed = 3;
   const auto one = [](const raft::EntryPtr& entry) {
-    return std::to_string(entry->index.value) + "·" + std::to_string(entry->term.value);
+    return std::to_string(entry->index.value) + ":" + std::to_string(entry->term.value);
   };
   if (entries.empty()) return {};
   if (entries.size() > kListed)

@@ -62,6 +62,10 @@ void Recorder::on_fact(const sim::Fact& fact) {
     if (fact.kind == FactKind::kApply && !committed.empty() &&
         fact.core.other_index >= committed.back()->index)
       settle(taken.applied, at);
+    if (const auto* note = std::get_if<kv::Note>(&fact.detail);
+        note != nullptr && note->kind == kv::NoteKind::kPlacedSnapshot && is_open(taken.applied) &&
+        note->entry >= committed.back()->index)
+      taken.applied = {When::Kind::kOvertaken, at};
     if (fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt) continue;
     for (When* part : parts_of(taken)) {
       if (is_open(*part)) *part = {When::Kind::kNever, at};

@@ -32,6 +32,20 @@ Named match_index(raft::Index index) { return in_paper("matchIndex", index); }
 Named last_applied(raft::Index index) { return in_paper("lastApplied", index); }
 Named own_term(raft::Term term) { return {phrase("own term"), term.value}; }
 
+Phrase both_terms(raft::Term theirs, raft::NodeId node, raft::Term own) {
+  if (theirs == own) return phrase("both have term {1}", own);
+  return phrase("{1} was in term {2}", node, own);
+}
+
+Phrase beside_commit(std::uint64_t last, raft::Index commit) {
+  return phrase("up to {1}; commitIndex is {2}", last, commit);
+}
+
+Phrase beside_applied(std::uint64_t entry, raft::Index applied) {
+  if (entry <= applied.value) return phrase("it has applied up to {1}", applied);
+  return phrase("entry {1} still waits", entry);
+}
+
 // The parts of a check, under short names.
 struct Seen {
   explicit Seen(const raft::RuleCheck& check)
@@ -55,13 +69,15 @@ struct Seen {
 Values terms(const Seen& seen) {
   const raft::Term own = seen.core.term(), theirs = seen.message->term;
   return {phrase("The message has term {1}. {2} has term {3}.", theirs, seen.node, own),
-          compared({phrase("term"), theirs.value}, own_term(own))};
+          compared({phrase("term"), theirs.value}, own_term(own)),
+          both_terms(theirs, seen.node, own)};
 }
 
 Values election_timer(const Seen& seen) {
   const raft::Timer timer = seen.core.status().timer;
   return {phrase("{1} has waited {2} of {3} ticks.", seen.node, timer.elapsed, timer.limit),
-          compared({phrase("waited"), timer.elapsed}, {phrase("timeout"), timer.limit})};
+          compared({phrase("waited"), timer.elapsed}, {phrase("timeout"), timer.limit}),
+          phrase("waited {1} of {2} ticks", timer.elapsed, timer.limit)};
 }
 
 Values why_may_not_lead(const Seen& seen) {
@@ -102,7 +118,9 @@ Values last_entries(const Seen& seen) {
       request.log_term != term ? compared({Phrase::as_is("lastLogTerm"), request.log_term.value},
                                           {phrase("own last term"), term.value})
                                : compared(in_paper("lastLogIndex", request.index),
-                                          {phrase("own last index"), seen.log.last_index().value})};
+                                          {phrase("own last index"), seen.log.last_index().value}),
+      phrase("it ends at {1}:{2}, and {3}'s at {4}:{5}", request.index, request.log_term, seen.node,
+             seen.log.last_index(), term)};
 }
 
 Values tally(const Seen& seen, bool granted) {
@@ -118,7 +136,8 @@ Values tally(const Seen& seen, bool granted) {
     return {phrase("Votes: {1}. It needs a majority of the old and of the new voters.", names)};
   const std::uint64_t needed = analysis::majority_of(members.voters.size());
   return {phrase("Votes: {1}. It needs {2}.", names, needed),
-          compared({phrase("votes"), voters.size()}, {phrase("majority"), needed})};
+          compared({phrase("votes"), voters.size()}, {phrase("majority"), needed}),
+          phrase("it has {1} and needs {2}", voters.size(), needed)};
 }
 
 Values previous_entry(const Seen& seen) {
@@ -132,7 +151,8 @@ Values previous_entry(const Seen& seen) {
   return {phrase("{1} expects term {2} at index {3}. {4} has term {5} there.", append.from,
                  append.log_term, append.index, seen.node, own),
           compared({Phrase::as_is("prevLogTerm"), append.log_term.value},
-                   {phrase("own entry's term"), own.value})};
+                   {phrase("own entry's term"), own.value}),
+          phrase("entry {1} has term {2}", append.index, own)};
 }
 
 // Returns the append's first entry that the log lacks, or null.
@@ -165,7 +185,8 @@ Values acknowledged(const Seen& seen) {
   const raft::Index match = seen.match_of(reply.from);
   return {
       phrase("{1} holds the log up to {2}. Its matchIndex is {3}.", reply.from, reply.index, match),
-      compared({phrase("acknowledged"), reply.index.value}, match_index(match))};
+      compared({phrase("acknowledged"), reply.index.value}, match_index(match)),
+      phrase("up to {1}; matchIndex is {2}", reply.index, match)};
 }
 
 Values majority(const Seen& seen) {
@@ -177,13 +198,15 @@ Values majority(const Seen& seen) {
   }
   return {phrase("matchIndex: {1}. A majority holds {2}, and the commit index is {3}.", matches,
                  seen.number, seen.log.committed()),
-          compared({phrase("on a majority"), seen.number}, commit_index(seen.log.committed()))};
+          compared({phrase("on a majority"), seen.number}, commit_index(seen.log.committed())),
+          beside_commit(seen.number, seen.log.committed())};
 }
 
 Values term_of_entry(const Seen& seen, raft::Index index) {
   const raft::Term term = seen.log.term_or_zero(index), current = seen.core.term();
   return {phrase("Entry {1} has term {2}. The current term is {3}.", index, term, current),
-          compared({phrase("entry's term"), term.value}, own_term(current))};
+          compared({phrase("entry's term"), term.value}, own_term(current)),
+          phrase("entry {1} has term {2}", index, term)};
 }
 
 Values peer_and_last(const Seen& seen) {
@@ -191,12 +214,14 @@ Values peer_and_last(const Seen& seen) {
   return {phrase("{1}'s matchIndex is {2}. The log ends at {3}.", peer, seen.match_of(peer),
                  seen.log.last_index()),
           compared(match_index(seen.match_of(peer)),
-                   {phrase("own last index"), seen.log.last_index().value})};
+                   {phrase("own last index"), seen.log.last_index().value}),
+          phrase("it has confirmed {1} of {2}", seen.match_of(peer), seen.log.last_index())};
 }
 
 Values snapshot_and_commit(raft::NodeId node, std::uint64_t snapshot, raft::Index commit) {
   return {phrase("The snapshot ends at {1}. {2}'s commit index is {3}.", snapshot, node, commit),
-          compared({phrase("snapshot"), snapshot}, commit_index(commit))};
+          compared({phrase("snapshot"), snapshot}, commit_index(commit)),
+          beside_commit(snapshot, commit)};
 }
 
 Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
@@ -230,7 +255,8 @@ Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
       return {phrase("{1} has waited {2} of {3} ticks.", seen.node, seen.number,
                      core.config().heartbeat_tick),
               compared({phrase("waited"), seen.number},
-                       {phrase("interval"), core.config().heartbeat_tick})};
+                       {phrase("interval"), core.config().heartbeat_tick}),
+              phrase("waited {1} of {2} ticks", seen.number, core.config().heartbeat_tick)};
     case kStartsPreVote:
     case kStartsElection:
       return {phrase("The election is for term {1}.", core.term().value + 1)};
@@ -256,7 +282,8 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
     case kBelowCommit:
       return {phrase("prevLogIndex is {1}. {2}'s commit index is {3}.", message->index, seen.node,
                      commit),
-              compared(in_paper("prevLogIndex", message->index), commit_index(commit))};
+              compared(in_paper("prevLogIndex", message->index), commit_index(commit)),
+              phrase("the commit index is {1}", commit)};
     case kPreviousDiffers:
       return previous_entry(seen);
     case kConflict:
@@ -266,7 +293,8 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
     case kLeaderCommit:
       return {phrase("The message allows {1}. {2}'s commit index is {3}.", seen.number, seen.node,
                      commit),
-              compared({phrase("allowed"), seen.number}, commit_index(commit))};
+              compared({phrase("allowed"), seen.number}, commit_index(commit)),
+              beside_commit(seen.number, commit)};
     case kAcknowledges:
       return {phrase("The logs match up to {1}.", message->index.value + message->entries.size())};
     case kCommitBeyondLog:
@@ -302,7 +330,8 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
       return {phrase("{1} bytes would wait. The limit is {2}.", seen.number,
                      core.config().max_uncommitted_size),
               compared({phrase("bytes"), seen.number},
-                       {phrase("limit"), core.config().max_uncommitted_size})};
+                       {phrase("limit"), core.config().max_uncommitted_size}),
+              phrase("{1} of {2} bytes", seen.number, core.config().max_uncommitted_size)};
     case kAppendsOwn:
       return {phrase("It becomes entry {1}, of term {2}.", seen.number, core.term())};
     case kMatchRises:
@@ -332,7 +361,8 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
                      seen.log.applied()),
-              compared({phrase("entry"), seen.number}, last_applied(seen.log.applied()))};
+              compared({phrase("entry"), seen.number}, last_applied(seen.log.applied())),
+              beside_applied(seen.number, seen.log.applied())};
     case kSwitchesMembers:
       return {phrase("The voters are {1}.", words::node_list(voter_ids(core.members())))};
     case kTargetNoVoter:
@@ -379,14 +409,16 @@ Values values_of(const kv::RuleCheck& check) {
     case kStaleHeader:
     case kChunkStale:
       return {phrase("The message has term {1}. {2} has term {3}.", first, core.id(), core.term()),
-              compared({phrase("term"), first}, own_term(core.term()))};
+              compared({phrase("term"), first}, own_term(core.term())),
+              both_terms({first}, core.id(), core.term())};
     case kOtherConfig:
       return {phrase("The request names version {1} of the members. The current one is {2}.", first,
                      check.server.store().conf_version())};
     case kReadIndexApplied:
       return {phrase("The read index is {1}. The log is applied up to {2}.", first,
                      check.server.applied()),
-              compared({phrase("read index"), first}, last_applied(check.server.applied()))};
+              compared({phrase("read index"), first}, last_applied(check.server.applied())),
+              beside_applied(first, check.server.applied())};
     case kDefersApply:
     case kSnapshotOvertakes:
     case kApplies:
@@ -409,7 +441,8 @@ Values values_of(const kv::RuleCheck& check) {
       return {phrase("It is chunk {1} of {2}.", first, second)};
     case kSnapshotWhole:
       return {phrase("The disk has {1} of {2} chunks without a gap.", first, second),
-              compared({phrase("stored"), first}, {phrase("chunks"), second})};
+              compared({phrase("stored"), first}, {phrase("chunks"), second}),
+              phrase("{1} of {2}", first, second)};
     default:
       return {};
   }

@@ -41,7 +41,7 @@ words::Phrase CheckedRule::answer_words() const {
   if (!answer) return words::phrase("not reached");
   if (info->listing == RuleListing::kDeed || info->listing == RuleListing::kIfMistaken) return {};
   const words::Phrase word = *answer ? words::phrase("yes") : words::phrase("no");
-  return values.brief.empty() || decides ? word : words::phrase("{1}, {2}", values.brief, word);
+  return values.brief.empty() || decides ? word : words::phrase("{1}: {2}", word, values.brief);
 }
 
 words::Phrase mistake_words(raft::Mistake mistake) {

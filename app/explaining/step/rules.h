@@ -51,8 +51,9 @@ const RuleInfo& info_of(AnyRule rule);
 AnyRule rule_broken_by(raft::Mistake mistake);
 
 struct Values {
-  words::Phrase sentence;    // may be empty
-  words::Phrase brief = {};  // such as "term 3 > own term 1"; may be empty
+  words::Phrase sentence;         // may be empty
+  words::Phrase comparison = {};  // for JSON, such as "term 3 > own term 1"; may be empty
+  words::Phrase brief = {};       // the same for people: "n1 was in term 1"
 };
 Values values_of(const raft::RuleCheck& check);
 Values values_of(const kv::RuleCheck& check);
@@ -65,7 +66,7 @@ struct CheckedRule {
   std::vector<raft::Mistake> mistakes = {};  // those that are switched on, and break this rule
 
   words::Phrase text() const { return words::Phrase::of_key(info->text); }
-  // Returns a text such as "term 3 > own term 1, yes" or "not reached". It is empty for a deed, and
+  // Returns a text such as "no: both have term 3" or "not reached". It is empty for a deed, and
   // the deciding rule leaves its values to the sentence.
   words::Phrase answer_words() const;
   words::Phrase differs() const;

@@ -83,6 +83,7 @@ class TraceSearch {
   }
 
   void see_log(const TraceRecord& record, const explain::TraceNode& before) {
+    if (record.known == FactKind::kApply) hit(kApplyStop, record.node);
     if (record.known == FactKind::kSnapshot) hit(kSnapshotStop, record.node);
     if (record.known == FactKind::kCrash || record.known == FactKind::kHalt)
       hit(kNodeStopsStop, record.node);

@@ -10,6 +10,7 @@
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/explaining/why/unreported.h"
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "raft/quorum.h"
 
@@ -220,6 +221,19 @@ Phrase not_stored(const Moment& moment, const NodeView& node) {
   return writing(moment, node, phrase("entry {1}", raft::next_index(node.durable))).text;
 }
 
+// Adds when the node's state machine gets to a committed entry, if it takes time.
+void tell_apply_turn(const NodeView& node, raft::Index index, Answer& answer) {
+  const auto turn = analysis::apply_turn(node, index);
+  if (!turn) return;
+  const std::string tick = tick_text(turn->due);
+  answer.more.push_back(
+      turn->exact
+          ? phrase("applying takes time on {1} (apply-latency), and entry {2} is due at tick {3}",
+                   node.id, turn->index, tick)
+          : phrase("applying takes time on {1} (apply-latency), and entry {2} is due by tick {3}",
+                   node.id, turn->index, tick));
+}
+
 Answer leader_is_not_behind(const Moment& moment, const NodeView& leader) {
   Answer answer{.holds = false,
                 .reason = phrase("{1} is the leader, so it is not behind", leader.id)};
@@ -227,6 +241,7 @@ Answer leader_is_not_behind(const Moment& moment, const NodeView& leader) {
   if (leader.applied < leader.commit && !leader.unknown.applied) {
     answer.more.push_back(phrase("{1} has committed up to {2}, but has applied only up to {3}",
                                  leader.id, leader.commit, leader.applied));
+    tell_apply_turn(leader, leader.commit, answer);
   }
   return answer;
 }
@@ -356,6 +371,8 @@ Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
       answer.more.push_back(writing(moment, node, phrase("entry {1}", entry.index)).text);
     } else if (has_full_disk(node)) {
       answer.more.push_back(writing(moment, node, phrase("its latest changes")).text);
+    } else {
+      tell_apply_turn(node, entry.index, answer);
     }
   }
   return answer;

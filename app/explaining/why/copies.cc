@@ -44,8 +44,8 @@ class Delivery {
     if (answer != nullptr) {
       NodeLine line = travelling(moment_, node_.id, *answer);
       // A mistake lets a node answer too early, and a disk can lose what it had.
-      const bool stored = !node_.unknown.durable && has_entry(moment_, node_, entry_) &&
-                          node_.durable >= entry_.index;
+      const bool stored = !node_.unknown.durable && !node_.disk_lies &&
+                          has_entry(moment_, node_, entry_) && node_.durable >= entry_.index;
       line.text =
           stored
               ? phrase("{1} has stored entry {2}, and {3}", node_.id, entry_.index, line.text)
@@ -292,7 +292,8 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   const bool has = has_entry(moment, node, entry);
   const bool stored = has && node.durable >= entry.index && !node.unknown.durable;
   if (auto line = not_running(moment, node)) {
-    if (stored) line->text = phrase("{1}; its disk has entry {2}", line->text, print(entry));
+    if (stored && !node.disk_lies)
+      line->text = phrase("{1}; its disk has entry {2}", line->text, print(entry));
     return *line;
   }
   if (const auto gap = unreported_entry(moment, node, entry.index))
@@ -300,7 +301,7 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   // A trace does not report that an applied entry was compacted.
   const bool may_be_compacted =
       moment.is_trace() && node.first <= entry.index && entry.index <= node.applied;
-  if (has && (node.unknown.durable || may_be_compacted))
+  if (has && (node.unknown.durable || may_be_compacted || (stored && node.disk_lies)))
     return {node.id, Standing::kHasIt, phrase("{1} has entry {2}", node.id, print(entry))};
   if (stored) {
     return {node.id, Standing::kHasIt,

@@ -10,6 +10,7 @@
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/explaining/why/unreported.h"
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/timers.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/support/words/lists.h"
@@ -49,6 +50,10 @@ bool require_reach(const Moment& moment, Answer& answer, bool reaches) {
 Phrase timer_words(const NodeView& node) {
   if (node.role == sim::RoleName::kLeader && !node.unknown.term)
     return phrase("{1} leads term {2}", node.id, node.term);
+  if (const auto change = analysis::waiting_change(node)) {
+    return phrase("{1} starts no election until it has applied the change of members in entry {2}",
+                  node.id, *change);
+  }
   if (!node.timer) return phrase("{1} does not report its election timer", node.id);
   const std::uint64_t left = *analysis::ticks_left(node);
   if (left == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
@@ -342,7 +347,7 @@ void explain_no_leader(const Moment& moment, Answer& answer) {
     return std::tuple(!too_few(moment, node.config), unreached ? unreached->have : UINT64_MAX,
                       has_won(moment, node), !is_hopeless(moment, node), stands,
                       !left_out_unawares(moment, node), stands ? node.term : raft::Term{},
-                      node.votes.granted.size(),
+                      node.votes.granted.size(), !analysis::waiting_change(node),
                       UINT64_MAX - analysis::ticks_left(node).value_or(UINT64_MAX));
   };
   for (const NodeView& node : moment.view.nodes) {

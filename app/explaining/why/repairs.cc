@@ -23,6 +23,10 @@ void add_repairs(const NodeView& node, sim::Instant now, std::vector<Repair>& re
     repairs.push_back(
         {{sim::SetOption{id, "sync-latency", usual}}, phrase("speed up {1}'s disk", id)});
   }
+  if (node.options.apply_latency > sim::kHealthyDelay) {
+    repairs.push_back(
+        {{sim::SetOption{id, "apply-latency", "0"}}, phrase("speed up {1}'s state machine", id)});
+  }
   if (node.clock != sim::Ratio{1, 1})
     repairs.push_back({{sim::SetClock{id, {1, 1}}}, phrase("correct {1}'s clock", id)});
   if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted) {

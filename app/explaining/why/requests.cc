@@ -9,6 +9,7 @@
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/logs.h"
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/facts.h"
@@ -218,6 +219,8 @@ class AttemptWords {
 
   // Thesis section 6.4.
   void waits_to_read() {
+    if (const auto index = analysis::awaited_apply(moment_.view, request_, node_.id))
+      return waits_for({*index, term_at(moment_, node_, *index)});
     if (node_.role != sim::RoleName::kLeader) {
       answer_.reason = phrase("{1} does not lead, and waits until it can serve the read", node_.id);
       return mention_leadership();
@@ -229,8 +232,6 @@ class AttemptWords {
       answer_.more.push_back(inner.reason);
       return take_details(answer_, std::move(inner));
     }
-    if (node_.applied < node_.commit)
-      return waits_for({node_.commit, term_at(moment_, node_, node_.commit)});
     answer_.reason = phrase("{1} waits until a majority confirms that it still leads", node_.id);
     for (const NodeView& other : moment_.view.nodes) {
       if (!raft::is_voter(node_.config, other.id)) continue;

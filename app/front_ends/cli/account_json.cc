@@ -61,7 +61,7 @@ json::Object checked_rule_json(const step::CheckedRule& rule) {
   return {{"text", rule.text().english()},
           {"answer", rule.answer},
           {"values", json::text_or_null(rule.values.sentence.english())},
-          {"comparison", json::text_or_null(rule.values.brief.english())},
+          {"comparison", json::text_or_null(rule.values.comparison.english())},
           {"decides", rule.decides},
           {"outcome", rule.answer ? json::Value(step::outcome_name(rule.outcome())) : nullptr},
           {"source", source.text()},
@@ -96,11 +96,11 @@ json::Value when_json(const step::When& when) {
   using Kind = step::When::Kind;
   if (when.kind == Kind::kNotNeeded) return nullptr;
   if (when.kind == Kind::kNotSoon) return json::Object{{"state", "not-known"}};
-  return json::Object{{"state", when.kind == Kind::kAt      ? "done"
-                                : when.kind == Kind::kNever ? "never"
-                                                            : "expected"},
-                      {"event", when.at.events},
-                      {"tick", json::thousandths(when.at.at.millis)}};
+  const char* state = "never";
+  if (when.kind == Kind::kAt) state = "done";
+  if (when.kind == Kind::kExpected) state = "expected";
+  return json::Object{
+      {"state", state}, {"event", when.at.events}, {"tick", json::thousandths(when.at.at.millis)}};
 }
 
 json::Object ready_json(const step::TakenReady& taken) {

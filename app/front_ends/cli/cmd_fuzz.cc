@@ -43,7 +43,7 @@ struct Campaign {
   RunSpec run(std::uint64_t number) const {
     RunSpec out = spec;
     out.seed = seed(number);
-    if (each_profile) out.profile = static_cast<fuzz::Profile>(out.seed % fuzz::kProfiles);
+    if (each_profile) out.profile = static_cast<fuzz::Profile>(out.seed % fuzz::kProfilesInTurn);
     const bool changes_members = each_profile && out.profile == fuzz::Profile::kMembership;
     if (changes_members && !out.core.empty()) out.profile = fuzz::Profile::kAll;
     return out;
@@ -93,7 +93,8 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   if (given && !out.each_profile) {
     const auto profile = fuzz::profile_of(*given);
     if (!profile) {
-      return bad_value("--profile", "calm, network, disk, clocks, membership, reads, all or each",
+      return bad_value("--profile",
+                       "calm, network, disk, clocks, membership, reads, all, apply or each",
                        *given);
     }
     out.spec.profile = *profile;
@@ -101,6 +102,8 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
   if (arguments.has("--core")) {
     if (out.spec.mistake) return usage_error("--mistake is for the built-in core, not for --core");
+    if (out.spec.profile == fuzz::Profile::kApply)
+      return usage_error("an own core applies at once, so use --profile all instead of apply");
     const auto program = own::Program::of_command(out.spec.core);
     if (!program) return usage_error("--core: " + program.error().message);
   }

@@ -63,8 +63,8 @@ constexpr std::array kBranchesOptions = {
 constexpr std::string_view kStopNames =
     "stops\n"
     "  append-refused  entries-removed  election  leader  snapshot  vote-refused  refusal-sent\n"
-    "  term  commit  commit-held  message-lost  node-stops  violation  difference, or a predicate\n"
-    "  such as \"commit n1 > 3\"\n";
+    "  term  commit  commit-held  message-lost  node-stops  apply  violation  difference,\n"
+    "  or a predicate such as \"commit n1 > 3\"\n";
 
 constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},
@@ -206,7 +206,7 @@ constexpr std::array kFuzzOptions = {
                "inject faults for N ticks in each run (default 2000; with --core 500)"},
     OptionSpec{"--profile", "P",
                "the faults: calm, network, disk, clocks, membership, reads or all (default); each "
-               "takes the next profile for each seed"},
+               "takes the next of these for each seed; apply is all with slow state machines"},
     OptionSpec{"--mistake", "M", "switch on this classic mistake from the start"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node"},
     OptionSpec{"--keep-going", "", "do not stop at the first failure"},

@@ -26,7 +26,8 @@ using scene::node_label;
 using words::tr;
 
 Result<session::Session> led_cluster() {
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
+  RAFT_TRY_ASSIGN(session::Session session,
+                  session::Session::start(sim::with_visible_applying({})));
   explain::play_first_election(session);
   return session;
 }

@@ -138,7 +138,8 @@ void keep_spares(ui::TextWork& work, const char* name, const std::string& ending
 }
 
 Status begin_window() {
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
+  RAFT_TRY_ASSIGN(session::Session session,
+                  session::Session::start(sim::with_visible_applying({})));
   ImGui::CreateContext();
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;

@@ -110,7 +110,8 @@ void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count
   if (counted.index == 0 || counted.term.value == 0 || view.members() == nullptr) return;
   // Nobody can see which entry a snapshot has taken in.
   const auto is_unclear = [&](const sim::NodeView& node) {
-    return node.unknown.last || node.unknown.durable || node.first.value > counted.index;
+    return node.unknown.last || node.unknown.durable || node.disk_lies ||
+           node.first.value > counted.index;
   };
   const analysis::Holders holders = analysis::holders_of(view, {{counted.index}, counted.term});
   if (holders.all.empty() || std::any_of(view.nodes.begin(), view.nodes.end(), is_unclear)) return;

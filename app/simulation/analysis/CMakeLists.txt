@@ -1,4 +1,5 @@
 raftarium_library(analysis
+  applying.cc
   changes.cc
   clients.cc
   crash.cc

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/timers.h"
@@ -117,6 +118,8 @@ bool may_win_late(const ClusterView& view, const NodeView& candidate) {
 }
 
 Outlook outlook_of_candidate(const ClusterView& view, const NodeView& node, NodeId without) {
+  // It campaigns only after it has applied the change, and then needs another majority.
+  if (waiting_change(node)) return {Flow::kUncertain};
   const auto in_way = [&](const NodeView& voter) {
     if (voter.id == without) return Obstacle{Obstacle::Kind::kDown, without};
     return worse(between(view, node.id, voter.id),
@@ -151,8 +154,10 @@ Outlook outlook_of_commit(const ClusterView& view, const NodeView& leader) {
   if (may_change_members(view, leader, outlook.flow)) return {Flow::kUncertain};
   // A leader that was removed takes no writes.
   const bool is_removed = !raft::is_member(leader.config, leader.id);
+  // Entries count against this limit until they are applied.
+  const bool may_drop = leader.applying && leader.options.max_uncommitted_size > 0;
   if (outlook.flow == Flow::kFree &&
-      (is_removed || may_break_rules(view) || may_be_deposed(view, leader)))
+      (is_removed || may_drop || may_break_rules(view) || may_be_deposed(view, leader)))
     return {Flow::kUncertain};
   return outlook;
 }

@@ -43,6 +43,13 @@ bool disk_is_quick(const sim::NodeView& node, sim::Instant now) {
   return node.options.sync_latency <= most && node.disk_busy_until <= now + most;
 }
 
+// A leader answers only what it has applied, and a change of members takes effect only then.
+bool applies_quickly(const sim::NodeView& node) {
+  const bool has_backlog =
+      node.applying && node.applying->last < std::min(node.commit, node.durable);
+  return node.options.apply_latency <= sim::ticks(node.options.election_tick) && !has_backlog;
+}
+
 // The greater pair belongs to the log that is more up to date (paper section 5.4.1).
 std::pair<raft::Term, raft::Index> end_of_log(const sim::NodeView& node) {
   const bool has_entries = node.log != nullptr && node.first <= node.last;
@@ -209,8 +216,9 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
 LivenessChecks::Situation::Node LivenessChecks::situation_of(const sim::NodeView& node,
                                                              bool quick_disk) {
   const bool up = node.state == sim::NodeState::kUp;
-  return {up && node.disk_faults.empty() && quick_disk, up && node.role == sim::RoleName::kLeader,
-          node.term.value, node.hears, node.options.election_tick};
+  return {up && node.disk_faults.empty() && quick_disk && applies_quickly(node),
+          up && node.role == sim::RoleName::kLeader, node.term.value, node.hears,
+          node.options.election_tick};
 }
 
 // Looks only at the node that the event has changed. Returns false if in doubt.
@@ -344,7 +352,7 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   }
   if (!is_majority(leader->config, answering)) return;
   outside_leader_ = leader->id;
-  outside_must_answer_ = is_majority(leader->config, fast);
+  outside_must_answer_ = is_majority(leader->config, fast) && applies_quickly(*leader);
   outside_timeout_ = timeout;
   leaderless_since_ = view.position.at;
 }

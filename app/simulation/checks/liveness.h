@@ -4,7 +4,8 @@
 // A majority is healthy if
 // - its nodes are up and not paused;
 // - the links between them work both ways, lose nothing, and delay by at most 2 ticks;
-// - their disks have no fault, and a write takes at most a tenth of the election timeout.
+// - their disks have no fault, and a write takes at most a tenth of the election timeout;
+// - applying takes at most an election timeout, and max-committed-size holds no entry back.
 //
 // The property is violated in two cases:
 // - A majority was healthy for 10 election timeouts in a row and had no leader. A leader counts

@@ -142,7 +142,7 @@ Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
   switch (fault.kind) {
     case sim::DiskFaultKind::kLie:
       return {phrase("{1}'s disk lies from now on", fact.node),
-              phrase("it says that data is durable before it is"),
+              phrase("it says that data is stored before it is"),
               "",
               {}};
     case sim::DiskFaultKind::kRotVote:

@@ -125,21 +125,23 @@ bool differs_from_paper(const Event& event) {
 Phrase term_older(const Event& event) {
   if (differs_from_paper(event)) {
     return phrase(
-        "it is of term {1}, mine is {2}; I stay silent as in etcd, while the paper rejects it with "
-        "the new term",
+        "the message has term {1}, but the node has term {2}; it stays silent as in etcd, while "
+        "the paper rejects it with the new term",
         event.term, event.other_term);
   }
   if (event.request) {
-    return phrase("it is of term {1}, mine is {2}; my answer carries the new term", event.term,
-                  event.other_term);
+    return phrase(
+        "the message has term {1}, but the node has term {2}; the answer carries the new term",
+        event.term, event.other_term);
   }
-  return phrase("it is of term {1}, mine is {2}", event.term, event.other_term);
+  return phrase("the message has term {1}, but the node has term {2}", event.term,
+                event.other_term);
 }
 
 Phrase conflict(const Event& event) {
   // Only a core with a deliberate mistake truncates entries that do not conflict.
   if (event.other_term.value == 0)
-    return phrase("entries from {1} on stand behind those that were sent", event.index);
+    return phrase("entries from {1} on come after those that were sent", event.index);
   return phrase("entry {1} is of term {2} here and of term {3} on the leader", event.index,
                 event.term, event.other_term);
 }
@@ -195,23 +197,25 @@ Phrase describe(const Event& event) {
     case Reason::kFormerLease:
       return phrase("the leader before me may still answer reads on its lease");
     case Reason::kPreviousMissing:
-      return phrase("it follows entry {1}, but my log ends at {2}", event.index, event.other_index);
+      return phrase("the append starts after entry {1}, but this log ends at {2}", event.index,
+                    event.other_index);
     case Reason::kPreviousDiffers:
-      return phrase("it follows entry {1} of term {2}, but mine there is of term {3}", event.index,
-                    event.term, event.other_term);
+      return phrase("the append expects term {2} at index {1}, but this log has term {3}",
+                    event.index, event.term, event.other_term);
     case Reason::kAlreadyCommitted:
       return phrase("entry {1} is not past my commit index {2}", event.index, event.other_index);
     case Reason::kHeldByMajority:
       return phrase("entry {1} of this term is on {2}", event.index, node_list(event.members));
     case Reason::kLeaderSaid:
       return event.kind == EventKind::kAppended
-                 ? phrase("the leader {1} sent entries that follow mine", event.peer)
+                 ? phrase("the leader {1} sent new entries, and the logs match before them",
+                          event.peer)
                  : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
                           event.index);
     case Reason::kOldTermNotCounted:
       return phrase(
-          "entry {1} is on {2}, but of term {3} and not of mine, {4}, so counting does not commit "
-          "it",
+          "entry {1} is on {2}, but its term {3} is not the leader's term {4}, so counting does "
+          "not commit it",
           event.index, node_list(event.members), event.term, event.other_term);
     case Reason::kConflict:
       return conflict(event);
@@ -232,7 +236,7 @@ Phrase describe(const Event& event) {
     case Reason::kDiskStalled:
       return phrase("its disk has finished no write for an election timeout");
     case Reason::kEntriesLost:
-      return phrase("rot took entries that {1} had stored, so it gets them again", event.peer);
+      return phrase("{1}'s disk has lost stored entries, so it gets them again", event.peer);
     case Reason::kStaleReply:
       return stale_reply(event);
     case Reason::kUnknownPeer:

@@ -44,7 +44,7 @@ Phrase commit_words(const Passage& passage, const Life& life) {
     return phrase("It is committed as entry {1}.", entry.index);
   const analysis::Nodes stored = analysis::holders_of(view, {entry.index, entry.term}).stored;
   const analysis::Count disks = analysis::tally(*members, [&](raft::NodeId id) {
-                                  return analysis::lists(stored, id);
+                                  return analysis::lists(stored, id) && !view.node(id)->disk_lies;
                                 }).voters;
   if (!disks.is_majority()) return phrase("It is committed as entry {1}.", entry.index);
   return disks.have == disks.of

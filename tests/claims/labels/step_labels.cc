@@ -114,10 +114,13 @@ void add_step_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return message_ends(s, g, FactKind::kReceive); });
   book.claim("step", "is lost in event #",
              [](const Said& s, Glance& g) { return message_ends(s, g, FactKind::kDrop); });
-  book.claim("step", "durable at tick *",
+  book.claim("step", "stored at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kDurable); });
   book.claim("step", "applied at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kApply); });
+  book.claim("step", "replaced by a snapshot at tick *", [](const Said& s, Glance& g) {
+    return node_does_at(s, g, FactKind::kSnapshot) && !node_does_at(s, g, FactKind::kApply);
+  });
   book.claim("step", "sent at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kSend); });
   book.claim("step", "the rest sent at tick *",

@@ -274,6 +274,17 @@ TEST(StoryClaims, HoldInUntidyRuns) {
   book.print_reach();
 }
 
+// Every new run of the window has this setting.
+TEST(StoryClaims, HoldWhileApplyingTakesTime) {
+  StoryBook book = story_book();
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
+    const UntidyRun run = untidy_run(seed, "set apply-latency 0.5\n");
+    keep_scenario(run, seed);
+    const std::string found = false_claims(book, run);
+    EXPECT_TRUE(found.empty()) << "seed " << seed << "\n" << found << "\n" << run.scenario;
+  }
+}
+
 TEST(StoryClaims, HoldInRunsAsUsersMakeThem) {
   StoryBook book = story_book();
   std::vector<std::uint64_t> seeds = seeds_to_play(40);

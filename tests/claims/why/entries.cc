@@ -1,6 +1,8 @@
 // Claims of the sentences about committing and applying an entry, and about being behind.
 #include <algorithm>
+#include <optional>
 
+#include "tests/claims/trial.h"
 #include "tests/claims/why/reading.h"
 
 namespace claims {
@@ -247,7 +249,42 @@ bool has_all_of(const Reading& r, NodeId id, NodeId other) {
   return r.node(other).last == 0 || r.holds(id, r.node(other).last_entry());
 }
 
+// Lets the node run on with a sound disk and without messages. Returns when it applies the entry.
+std::optional<sim::Instant> applied_when_alone(const Said& s, const Reading& r) {
+  Trial copy(r.record.cluster(r.now));
+  copy.give(sim::Partition{{{s.node(1)}}});
+  copy.give(sim::DiskFault{s.node(1)});
+  const auto applying = copy.play_until(
+      [&](const Fact& fact) {
+        return fact.kind == FactKind::kApply && fact.node == s.node(1) &&
+               fact.core.index.value <= s.number(2) && s.number(2) <= fact.core.other_index.value;
+      },
+      s.tick(3) + sim::ticks(1) - r.view.position.at);
+  return applying ? std::optional(applying->at) : std::nullopt;
+}
+
+void add_slow_applying(WhyBook& book) {
+  book.claim("applying takes time on {1} (apply-latency), and entry {2} is due at tick {3}",
+             [](const Said& s, Reading& r) { return applied_when_alone(s, r) == s.tick(3); });
+  book.claim("applying takes time on {1} (apply-latency), and entry {2} is due by tick {3}",
+             [](const Said& s, Reading& r) {
+               const auto applied = applied_when_alone(s, r);
+               return applied && *applied <= s.tick(3);
+             });
+  book.claim("{1} starts no election until it has applied the change of members in entry {2}",
+             [](const Said& s, Reading& r) {
+               const NodeState& node = r.node(s.node(1));
+               const raft::EntryPtr change = node.entry(s.number(2));
+               Trial copy(r.record.cluster(r.now));
+               copy.give(sim::Campaign{s.node(1)});
+               return change != nullptr && change->type != raft::EntryType::kNormal &&
+                      node.applied < s.number(2) && copy.node(s.node(1)).role == node.role &&
+                      copy.node(s.node(1)).term.value == node.term;
+             });
+}
+
 void add_lagging(WhyBook& book) {
+  add_slow_applying(book);
   book.claim("{1} is the leader, so it is not behind",
              [](const Said& s, Reading& r) { return r.leader() == s.node(1); });
   book.claim(

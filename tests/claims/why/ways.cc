@@ -63,6 +63,7 @@ void add_deeds(WhyBook& book) {
   };
   deed("repair {1}'s disk", "disk ", " ok");
   deed("speed up {1}'s disk", "set ", " sync-latency");
+  deed("speed up {1}'s state machine", "set ", " apply-latency");
   deed("correct {1}'s clock", "clock ", " 1");
   deed("restart {1}", "restart ", "");
   deed("resume {1}", "resume ", "");

@@ -441,6 +441,17 @@ TEST(WhyClaims, HoldInUntidyRuns) {
   examiner.print_counts(users_book());
 }
 
+TEST(WhyClaims, HoldWhileApplyingTakesTime) {
+  Examiner examiner;
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
+    const UntidyRun run =
+        untidy_run(seed, seed % 3 == 0 ? "set apply-latency 0.5\n" : "set apply-latency 6\n");
+    keep_scenario(run, seed);
+    examiner.examine(run, seed);
+  }
+  examiner.print_counts(users_book());
+}
+
 // A trace reports no members at the boot, and no fault of a disk.
 bool fits_a_trace(const claims::Run& run) {
   return !mentions(run.scenario, {"change ", "lose=disk", "disk n", "sync-latency"});

@@ -406,7 +406,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   if (language == words::Language::kChinese) {
     if (const auto font = Fonts::find_han(); !font) return fail(font.error().message);
   }
-  auto started = session::Session::start({});
+  auto started = session::Session::start(sim::with_visible_applying({}));
   if (!started) return fail(started.error().message);
   session::Session session = *std::move(started);
   const imgui::Context context;

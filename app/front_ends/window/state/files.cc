@@ -98,10 +98,9 @@ Status Files::start(std::uint64_t seed, std::uint64_t nodes,
   sim::ClusterConfig config;
   config.seed = seed;
   config.nodes = nodes;
-  config.options.assign(static_cast<std::size_t>(std::min(nodes, sim::kMaxNodes)),
-                        sim::NodeOptions{});
   config.program = std::move(program);
-  RAFT_TRY_ASSIGN(session::Session started, session::Session::start(config));
+  RAFT_TRY_ASSIGN(session::Session started,
+                  session::Session::start(sim::with_visible_applying(config)));
   RAFT_TRY(check_program(started));
   begin(std::move(started));
   state_.file.clear();
