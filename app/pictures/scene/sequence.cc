@@ -75,9 +75,11 @@ void SequenceDiagram::show_since(sim::Instant from, SequenceFrame& frame) const 
 void SequenceDiagram::draw(const SequenceInput& input, const SequenceFrame& frame, const Pen& pen,
                            std::vector<HitRegion>& hits) {
   if (frame.nodes.empty() || frame.stage.w < 120 || frame.stage.h < 80) return;
-  if (frame != plan_.frame || planned_version_ != axis_.version()) {
+  const bool shows_forgotten = first_planned_ < model_.stops().all()[1].key;
+  if (shows_forgotten || frame != plan_.frame || planned_version_ != axis_.version()) {
     plan_ = plan_sequence(model_, frame, pen.list.measure());
     planned_version_ = axis_.version();
+    first_planned_ = plan_.signs.empty() ? kKeyOfNow : plan_.signs.front().stop->key;
   }
   const sim::Instant from = instant_at_place(model_.stops(), frame.left);
   const sim::Instant to = instant_at_place(model_.stops(), frame.left + frame.span());

@@ -56,6 +56,7 @@ class SequenceDiagram {
   SequenceAxis axis_;
   SequencePlan plan_;
   std::uint64_t planned_version_ = 0;
+  StopKey first_planned_ = kKeyOfNow;
 };
 
 }  // namespace scene

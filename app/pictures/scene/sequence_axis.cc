@@ -125,7 +125,7 @@ void SequenceAxis::place(SequenceStops& stops, const TextMeasure& measure, Optio
   const bool has_forgotten = std::exchange(stops.has_forgotten_, false);
   if (has_forgotten && all.size() < kFewStops) stops.changed_from_ = 0;
   const StopKey from = std::exchange(stops.changed_from_, kKeyOfNow);
-  if (from != kKeyOfNow || has_forgotten) ++version_;
+  if (from != kKeyOfNow) ++version_;
   for (std::size_t i = std::max<std::size_t>(1, stops.index_from(from)); i < all.size(); ++i) {
     if (!all[i].is_measured) measure_stop(all[i], measure, options.lines);
     place_one(stops, i);

@@ -23,7 +23,7 @@ class SequenceAxis {
   };
   // Places the stops that have changed, and those after them.
   void place(SequenceStops& stops, const TextMeasure& measure, Options options);
-  // Changes whenever a stop other than the present has changed.
+  // Changes whenever a stop other than the present has changed or moved.
   std::uint64_t version() const { return version_; }
   // True if a fold lies between these neighbours.
   bool folds(const SequenceStop& before, const SequenceStop& after) const;
