@@ -81,6 +81,8 @@ class FilesTest(unittest.TestCase):
             self.assertEqual(data, again)
             later = self.export(f"{view}3.png", "--view", view, "--at", "bookmark:n5 comes back", "--size", "801x601")
             self.assertNotEqual(data, later)
+        sequence = ("--view", "sequence", "--at", "tick:20")
+        self.assertNotEqual(self.export("important.png", *sequence), self.export("all.png", *sequence, "--all-messages"))
         dark = self.export("dark.png", "--at", "tick:20")
         self.assertNotEqual(dark, self.export("light.png", "--at", "tick:20", "--theme", "light"))
 

@@ -27,9 +27,11 @@ void add_readings(Harness& h, Contents& shown) {
           .model();
   for (const analysis::Transit& arrow : sequence.traffic().transits())
     shown["arrows"].push_back(joined(arrow.send, arrow.end, arrow.sent.millis, arrow.ended.millis));
-  // A label can depend on facts that are no longer kept: a refusal may repeat one of them.
-  if (run.facts().size() < session::kFactWindow) {
-    for (const scene::SequenceStop& stop : sequence.stops().all())
+  // The oldest labels can depend on facts that are no longer kept: a refusal may repeat one.
+  const auto& facts = run.facts();
+  const std::uint64_t first = facts.size() < session::kFactWindow ? 0 : facts[facts.size() / 2].id;
+  for (const scene::SequenceStop& stop : sequence.stops().all()) {
+    if (stop.key >= scene::key_of_fact(first))
       shown["marks"].push_back(joined(stop.key, stop.at.millis, stop.target.fact, stop.lost));
   }
   for (const sim::NodeView& node : run.view().nodes) {

@@ -120,10 +120,7 @@ void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
   if (touch.clicked && !c.state.sequence.dragged) {
     c.state.selected = over;
     c.state.keyboard_focus = false;
-    if (over.kind != scene::Target::Kind::kNone) {
-      c.state.pane_open = true;
-      if (!c.layout.narrow) c.state.page = Page::kNode;
-    }
+    if (over.kind != scene::Target::Kind::kNone) show_selection(c.state);
   }
   if (touch.right_clicked && over.kind == scene::Target::Kind::kNode) open_menu_on(c.state, over);
 }
