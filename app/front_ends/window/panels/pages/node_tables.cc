@@ -128,6 +128,15 @@ void draw_database_state(Column& page, const sim::NodeView& node,
 
 }  // namespace
 
+std::string bytes_text(std::uint64_t bytes) {
+  constexpr std::uint64_t kKibi = 1024, kMebi = kKibi * kKibi, kTenths = 10;
+  if (bytes < kKibi) return std::to_string(bytes) + " B";
+  const std::uint64_t unit = bytes < kMebi ? kKibi : kMebi;
+  const std::uint64_t tenths = (bytes * kTenths + unit / 2) / unit;
+  const std::string rest = bytes % unit == 0 ? "" : "." + std::to_string(tenths % kTenths);
+  return std::to_string(tenths / kTenths) + rest + (unit == kMebi ? " MiB" : " KiB");
+}
+
 void draw_node_tables(PanelContext& c, Column& page, const sim::NodeView& node,
                       explain::NodeDatabase& database) {
   draw_database_state(page, node, database);

@@ -62,13 +62,4 @@ std::string ratio_text(const sim::Ratio& ratio) {
   return std::to_string(ratio.numerator) + "/" + std::to_string(ratio.denominator);
 }
 
-std::string bytes_text(std::uint64_t bytes) {
-  constexpr std::uint64_t kKibi = 1024, kMebi = kKibi * kKibi, kTenths = 10;
-  if (bytes < kKibi) return std::to_string(bytes) + " B";
-  const std::uint64_t unit = bytes < kMebi ? kKibi : kMebi;
-  const std::uint64_t tenths = (bytes * kTenths + unit / 2) / unit;
-  const std::string rest = bytes % unit == 0 ? "" : "." + std::to_string(tenths % kTenths);
-  return std::to_string(tenths / kTenths) + rest + (unit == kMebi ? " MiB" : " KiB");
-}
-
 }  // namespace ui
