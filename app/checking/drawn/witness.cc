@@ -108,7 +108,7 @@ class WitnessWriter {
       wait_for_disk(copy.follower);
     }
     say(reign.appends == 0
-            ? phrase("{1} crashes before its empty entry is on the disk", id_of(reign.leader))
+            ? phrase("{1} crashes before its no-op is on the disk", id_of(reign.leader))
             : phrase("{1} crashes and restarts", id_of(reign.leader)));
     line("crash " + leader);
     if (reign.appends == 0) line("set " + leader + " sync-latency 0.1");

@@ -19,14 +19,14 @@ constexpr std::array<std::string_view, 18> kNamesOfLine = {
     "tick",    "node", "kind", "id",     "cause",   "event", "reason", "source",       "group",
     "message", "role", "vote", "commit", "applied", "last",  "text",   "term_guessed", "written"};
 
-// Writes an entry as INDEX·TERM. Returns an empty text if the value is no entry.
+// Writes an entry as INDEX:TERM. Returns an empty text if the value is no entry.
 std::string entry_in_brief(const JsonValue& entry) {
   const bool listed = entry.is(ValueKind::kList) && entry.items.size() >= 2;
   if (!listed && !entry.is(ValueKind::kObject)) return "";
   const JsonValue& index = listed ? entry.items[0] : entry["index"];
   const JsonValue& term = listed ? entry.items[1] : entry["term"];
   if (!index.is(ValueKind::kNumber)) return "";
-  return index.text + "·" + (term.is(ValueKind::kNumber) ? term.text : "?");
+  return index.text + ":" + (term.is(ValueKind::kNumber) ? term.text : "?");
 }
 
 // Of many entries, it gives only the first and the last.

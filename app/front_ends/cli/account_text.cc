@@ -94,7 +94,7 @@ void print_log_state(const std::string& name, const step::LogState& log) {
   for (std::size_t i = log.entries.size() - std::min(log.entries.size(), kListed);
        i < log.entries.size(); ++i) {
     const raft::Entry& entry = *log.entries[i];
-    entries += "  " + std::to_string(entry.index.value) + "·" + std::to_string(entry.term.value) +
+    entries += "  " + std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value) +
                " " + scene::entry_label(entry);
   }
   print_line("\nRaftLog of " + name);

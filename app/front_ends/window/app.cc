@@ -63,6 +63,13 @@ bool is_used(const ConsoleState& console) {
   return console.active || console.focus || console.awaited || !console.error.empty();
 }
 
+// True unless the pane only has the Node page as it is at the start.
+bool has_chosen_page(const UiState& state) {
+  return state.page != Page::kNode || !state.node_page.whole.empty() ||
+         state.node_page.unfolded.contains("disk") ||
+         state.selected.kind != scene::Target::Kind::kNone;
+}
+
 }  // namespace
 
 App::App(session::Session& session)
@@ -331,9 +338,7 @@ void App::draw_panels() {
   const bool list = state_.shown.has_list();
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
-  wishes.page = state_.page != Page::kNode || !state_.node_page.whole.empty() ||
-                state_.node_page.unfolded.contains("disk") ||
-                state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
+  wishes.page = has_chosen_page(state_) || asking_.open() != nullptr;
   wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   wishes.rows = scene::rows_heights(view().nodes.size(), analysis::islands_of(view()).size(),
                                     stage.marks().gone, state_.details);

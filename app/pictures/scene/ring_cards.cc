@@ -98,7 +98,7 @@ RoleNote role_note(const RingContext& c, const sim::NodeView& node,
   if (shows_votes(node)) return candidate_note(c, node);
   const auto copy = awaited ? analysis::copy_at(c.view, node, *awaited) : analysis::Copy::kNone;
   if (copy == analysis::Copy::kStored) return {tr("has a copy")};
-  if (copy == analysis::Copy::kInMemory) return {tr("copy not stored yet"), tr("not stored")};
+  if (copy == analysis::Copy::kInMemory) return {tr("copy not stored yet"), tr("not on disk")};
   if (node.role == RoleName::kLeader && analysis::is_known_to_run(node))
     return leader_note(c, node);
   return {node.foretells && analysis::gets_snapshot(c.view, node) ? tr("catches up") : ""};

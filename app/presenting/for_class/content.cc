@@ -280,7 +280,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
 }
 
 words::Phrase violation_title(const check::Violation& violation) {
-  return phrase("{1} is broken",
+  return phrase("{1} is violated",
                 words::Phrase::of_key(std::string(check::words_of(violation.property).title)));
 }
 

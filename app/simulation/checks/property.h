@@ -54,7 +54,7 @@ inline constexpr PropertyWords kPropertyTable[] = {
      words::tr_later("Term, commit, match and applied index never go back."), "fig. 2"},
     {Property::kVoteOnce, "vote-once", words::tr_later("One vote a term"),
      words::tr_later("A node votes for one candidate in a term, restarts included."), "§5.2"},
-    {Property::kDurableBeforeAck, "durable-before-ack", words::tr_later("Durable before answering"),
+    {Property::kDurableBeforeAck, "durable-before-ack", words::tr_later("Stored before answering"),
      words::tr_later("A node confirms a vote or an entry only after it is on its disk."), "fig. 2"},
     {Property::kDiskLogMatching, "disk-log-matching", words::tr_later("Disk log matching"),
      words::tr_later("The logs on the disks match each other as those in memory do."), "§5.3"},

@@ -17,7 +17,6 @@
 
 namespace storage {
 class SimDisk;
-struct TableRows;
 }  // namespace storage
 
 namespace sim {
@@ -96,8 +95,6 @@ class Cluster {
   // Returns the bytes of the node's database, after recovery from any crash. Errors: kNotFound if
   // there is no such node or its disk is lost.
   Result<std::string> database(NodeId node) const;
-  // Returns storage::small_tables() of that database. REQUIRES: the node exists.
-  Result<std::vector<storage::TableRows>> small_tables(NodeId node, std::size_t most_rows) const;
   // The node's simulated disk, valid until the next event. REQUIRES: the node exists.
   const storage::SimDisk& disk(NodeId node) const;
 

@@ -100,7 +100,7 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
   };
   std::vector<Choice> choices = {
       {breach_words(violation.property),
-       phrase("This promise is broken: {1}", promise(violation.property)), "", true}};
+       phrase("This promise is violated: {1}", promise(violation.property)), "", true}};
   const auto so_far = passage.played.chronicle.headlines({{}, passage.span.to});
   for (const Property other :
        {Property::kElectionSafety, Property::kLeaderCompleteness, Property::kStateMachineSafety}) {

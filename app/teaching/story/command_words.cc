@@ -23,7 +23,7 @@ Phrase end_name(const sim::Endpoint& end) {
 Phrase crash_point(sim::CrashPoint point) {
   switch (point) {
     case sim::CrashPoint::kBeforeSync:
-      return phrase("just before its next write is durable");
+      return phrase("just before its next write is stored");
     case sim::CrashPoint::kAfterSync:
       return phrase("after its next write, before it sends a message");
     case sim::CrashPoint::kMidApply:
@@ -53,7 +53,7 @@ Phrase disk_sentence(const sim::DiskFault& fault) {
     case sim::DiskFaultKind::kMisdirect:
       return phrase("The disk of {1} is set to put a write in the wrong place.", fault.node);
     case sim::DiskFaultKind::kLie:
-      return phrase("The disk of {1} starts to confirm writes that are not durable.", fault.node);
+      return phrase("The disk of {1} starts to confirm writes that are not stored.", fault.node);
     case sim::DiskFaultKind::kRotLog:
       return phrase("Entry {2} is damaged on the disk of {1}.", fault.node, fault.index);
     case sim::DiskFaultKind::kRotVote:

@@ -140,7 +140,7 @@ Point win_point(const Passage& passage, const Headline& win) {
     point.text = then(point.text, newer_term_words(passage, winner));
     // If a run has writes, its pictures show this entry from now on.
     if (fact.term.value == 1 && winner.last.value == 1 && has_writes(passage))
-      point.text = then(point.text, phrase("A new leader begins with an empty entry."));
+      point.text = then(point.text, phrase("A new leader begins with a no-op."));
   }
   return point;
 }

@@ -108,7 +108,7 @@ Point overwrite_point(const Passage& passage, const Headline& overwrite) {
       const sim::RequestView& request = *passage.request_of(*answer);
       if (!point.text.empty()) break;
       point.text = request.outcome == sim::Outcome::kRefused
-                       ? phrase("“{1}” is refused, so no promise to a client is broken.",
+                       ? phrase("“{1}” is refused, so no promise to a client is violated.",
                                 request_name(request))
                        : outcome_words(request);
     }

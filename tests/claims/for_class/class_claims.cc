@@ -209,7 +209,7 @@ void add_words(Book<M>& book) {
                       }),
         s.number(1));
   });
-  book.claim("{1} is broken", [](const Said& s, M& m) {
+  book.claim("{1} is violated", [](const Said& s, M& m) {
     return std::any_of(
         m.record->violations().begin(), m.record->violations().end(), [&](const auto& one) {
           return one.event <= m.now && check::words_of(one.property).title == s.text(1);

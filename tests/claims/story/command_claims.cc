@@ -82,7 +82,7 @@ void add_member_commands(StoryBook& book) {
 
 void add_machine_commands(StoryBook& book) {
   static const std::map<std::string_view, sim::CrashPoint> kPoints = {
-      {"just before its next write is durable", sim::CrashPoint::kBeforeSync},
+      {"just before its next write is stored", sim::CrashPoint::kBeforeSync},
       {"after its next write, before it sends a message", sim::CrashPoint::kAfterSync},
       {"while it applies entries", sim::CrashPoint::kMidApply},
       {"while it receives a snapshot", sim::CrashPoint::kSnapshotChunk},
@@ -126,7 +126,7 @@ void add_disk_commands(StoryBook& book) {
   fault("The disk of {1} is set to fail at a sync.", kSyncError);
   fault("The disk of {1} is set to fail at a read.", kReadError);
   fault("The disk of {1} is set to put a write in the wrong place.", kMisdirect);
-  fault("The disk of {1} starts to confirm writes that are not durable.", kLie);
+  fault("The disk of {1} starts to confirm writes that are not stored.", kLie);
   fault("Entry {2} is damaged on the disk of {1}.", kRotLog);
   fault("Term and vote are damaged on the disk of {1}.", kRotVote);
   fault("A stored value is damaged on the disk of {1}.", kRotKv);

@@ -96,7 +96,7 @@ void add_leader_claims(StoryBook& book) {
                             r.run->node(win.node, win.event - 1).last_entry().term;
                });
              });
-  book.claim("A new leader begins with an empty entry.", [](const Said&, Reading& r) {
+  book.claim("A new leader begins with a no-op.", [](const Said&, Reading& r) {
     const raft::EntryPtr first = r.node(r.leader()).entry(1);
     return first != nullptr && first->data.empty();
   });

@@ -124,7 +124,7 @@ void add_outcome_claims(StoryBook& book) {
   });
   outcome("“{1}” changes nothing", 1, has_failed);
   outcome("“{1}” is refused", 1, is_refused);
-  outcome("“{1}” is refused, so no promise to a client is broken.", 1, is_refused);
+  outcome("“{1}” is refused, so no promise to a client is violated.", 1, is_refused);
   outcome("“{1}” waits", 1, waits);
   outcome("“{1}” gets no answer", 1, is_given_up);
   outcome("“{1}” finds no value", 1,

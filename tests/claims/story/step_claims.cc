@@ -282,7 +282,7 @@ void add_violation_claims(StoryBook& book) {
     });
   };
   book.claim("The promise was: {1}", was_broken);
-  book.claim("This promise is broken: {1}", was_broken);
+  book.claim("This promise is violated: {1}", was_broken);
   book.claim("This promise still holds: {1}",
              [=](const Said& said, Reading& r) { return !was_broken(said, r); });
   for (const auto& [key, title] : std::map<std::string_view, std::string>{

@@ -26,7 +26,7 @@ void draw_search(PanelContext& c, DialogBox& box) {
               {tr("Crashes"), piece::input("search.crashes", state.crashes, {}, start)}});
   box.field(tr("Look for"),
             {piece::input("search.goal", state.goal,
-                          {.hint = tr("a broken rule; or a predicate: leader n1")}, start)});
+                          {.hint = tr("a violation; or a predicate: leader n1")}, start)});
   box.error();
   if (c.state.dialog.error.empty()) box.paragraph(state.told, type.body);
   box.foot({.yes = tr("Search"), .on_yes = start, .any_enter = false});
