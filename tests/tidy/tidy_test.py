@@ -53,6 +53,13 @@ class TreeTest(unittest.TestCase):
         (self.root / path).unlink()
 
 
+class OneName(TreeTest):
+    def test_a_second_name_is_found(self):
+        for text, name in [("It is durable", "stored"), ("its noop", "no-op"), ("entry 4·2", "4:2"), ("A property is broken", "violated")]:
+            self.assert_bad(words, words.TABLE, f"{text}\n\t文\n", words.TABLE + ":2", name)
+        self.assert_good(words, words.TABLE, "vote-not-durable is on\n\t文\n")
+
+
 class Literals(TreeTest):
     def test_a_panel_has_few_numbers_and_a_drawing_any(self):
         pages = literals.PANELS + "pages/"

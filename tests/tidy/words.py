@@ -167,11 +167,24 @@ def check_places(entries):
             yield Problem(TABLE, line, f"places are numbered from 1 on: {english}")
 
 
+# What users read has one name for each thing. "durable lines" are a kind of line in a trace.
+SECOND_NAMES = {r"(?<![-\w])[Dd]urable(?![-\w]| lines)": "stored", r"\bnoop\b|\bempty entry": "no-op", r"[\d}]·[\d{]": "4:2",
+                r"(property|promise|}) is broken": "violated"}
+
+
+def second_names(entries):
+    for english, (line, _) in entries.items():
+        for pattern, name in SECOND_NAMES.items():
+            if re.search(pattern, english):
+                yield Problem(TABLE, line, f'write "{name}", as everywhere else: {english}')
+
+
 def check(root):
     if not files(root, below=("app/support/words",)):
         return []
     entries, problems = table(root)
     problems += check_places(entries)
+    problems += second_names(entries)
     problems += [Problem(path, line, f"drawn past tr() and phrase(): {text}") for path, line, text in bare(root)]
     problems += sentences_read(root)
     missing = set()

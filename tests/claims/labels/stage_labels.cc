@@ -150,7 +150,7 @@ void add_role_notes(LabelBook& book) {
     return false;
   });
   book.claim("ring", "has a copy", [](const Said&, Glance& g) { return holds_request(g, true); });
-  for (const char* pattern : {"copy not stored yet", "not stored"})
+  for (const char* pattern : {"copy not stored yet", "not on disk"})
     book.claim("ring", pattern, [](const Said&, Glance& g) { return holds_request(g, false); });
   book.claim("ring", "catches up", [](const Said&, Glance& g) {
     const NodeId leader = g.record.leader(g.now);
