@@ -11,6 +11,40 @@
 namespace storage {
 namespace {
 
+TableRows::Cell cell_of(const Statement& row, int column) {
+  switch (row.type(column)) {
+    case Statement::Type::kNumber:
+      return row.number(column);
+    case Statement::Type::kText:
+      return row.bytes(column);
+    case Statement::Type::kOther:
+      break;
+  }
+  return TableRows::Blob{row.view(column).size()};
+}
+
+Result<TableRows> rows_of(Connection& connection, const std::string& name, std::size_t most_rows) {
+  const std::string sql = "SELECT * FROM " + name;
+  RAFT_TRY_ASSIGN(Statement all, connection.prepare(sql.c_str()));
+  TableRows table{name, all.column_names(), {}, 0};
+  for (;; ++table.count) {
+    RAFT_TRY_ASSIGN(const bool more, all.step());
+    if (!more) return table;
+    if (table.rows.size() == most_rows) continue;
+    std::vector<TableRows::Cell>& row = table.rows.emplace_back();
+    for (std::size_t i = 0; i < table.columns.size(); ++i)
+      row.push_back(cell_of(all, static_cast<int>(i)));
+  }
+}
+
+// Returns the schema's version. REQUIRES: a DiskGuard for `disk`.
+Result<std::uint64_t> connect_for_display(SimDisk& disk, std::optional<Connection>& connection) {
+  if (!register_sim_vfs()) return Error{Code::kIo, "sqlite could not be initialised"};
+  disk.set_faults({});
+  RAFT_TRY_ASSIGN(connection, Connection::open(NodeStore::kFileName, kSimVfsName, false));
+  return connection->query_number("PRAGMA user_version");
+}
+
 // Returns 0 if damage has left no number there.
 std::uint64_t number_in(const std::vector<DatabaseTables::Row>& rows, std::size_t column) {
   const auto* number = rows.empty() ? nullptr : std::get_if<std::uint64_t>(&rows.front()[column]);
@@ -18,6 +52,20 @@ std::uint64_t number_in(const std::vector<DatabaseTables::Row>& rows, std::size_
 }
 
 }  // namespace
+
+Result<std::vector<TableRows>> small_tables(SimDisk disk, std::size_t most_rows) {
+  const DiskGuard guard(&disk);
+  std::optional<Connection> connection;
+  RAFT_TRY_ASSIGN(const std::uint64_t version, connect_for_display(disk, connection));
+  RAFT_TRY(check_version(version));
+  std::vector<TableRows> all;
+  for (const Table& table : tables(version)) {
+    const std::string name = table.name;
+    if (name == "log" || name == "kv") continue;
+    RAFT_TRY_ASSIGN(all.emplace_back(), rows_of(*connection, name, most_rows));
+  }
+  return all;
+}
 
 struct DatabaseTables::Opened {
   SimDisk disk;
@@ -33,16 +81,13 @@ DatabaseTables::~DatabaseTables() {
 }
 
 Result<std::unique_ptr<DatabaseTables>> DatabaseTables::open(const SimDisk& disk) {
-  if (!register_sim_vfs()) return Error{Code::kIo, "sqlite could not be initialised"};
   const Error none{Code::kNotFound, "the disk holds no database"};
   if (!disk.exists(NodeStore::kFileName)) return none;
   std::unique_ptr<DatabaseTables> out(new DatabaseTables);
   Opened& opened = *out->opened_;
   opened.disk = disk;
-  opened.disk.set_faults({});
   const DiskGuard guard(&opened.disk);
-  RAFT_TRY_ASSIGN(opened.connection, Connection::open(NodeStore::kFileName, kSimVfsName, false));
-  RAFT_TRY_ASSIGN(opened.version, opened.connection->query_number("PRAGMA user_version"));
+  RAFT_TRY_ASSIGN(opened.version, connect_for_display(opened.disk, opened.connection));
   if (opened.disk.file(NodeStore::kFileName)->size() == 0) return none;
   RAFT_TRY(check_version(opened.version));
   // One transaction serves all reads, so SQLite locks the file and looks for a journal only once.

@@ -3,6 +3,7 @@ raftarium_test(storage_tests
   crash_points_test.cc
   crash_test.cc
   database_check_test.cc
+  database_tables_test.cc
   file_store_test.cc
   folder_lock_test.cc
   node_store_test.cc
