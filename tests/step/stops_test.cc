@@ -2,6 +2,7 @@
 
 #include "app/explaining/step/script.h"
 #include "app/simulation/scenario/impossible.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/step/runs.h"
 
 namespace step {
@@ -100,6 +101,20 @@ TEST(Scripts, TheCurrentLineIsTheOneThatRanTheEvent) {
   EXPECT_EQ(branched.back().text, "pause n3");
   EXPECT_EQ(branched[3].to->events, 5U);
   EXPECT_FALSE(branched[5].to) << "this branch has not run the crash";
+}
+
+TEST(ScriptLines, OneLineCoversAllItsNodesAndFailsWithoutALeader) {
+  const std::string text = "crash 1, 2\nrestart all\nexpect term leader = 7\n";
+  Script script(text);
+  session::Session run = *session::Session::start({});
+  run.set_listener(&script);
+  const scenario::Script parsed = *scenario::parse_script(text, "f");
+  for (const scenario::Statement& statement : parsed.statements)
+    EXPECT_EQ(run.execute(statement).has_value(), statement.place.line < 3);
+  for (const ScriptLine& line : script.lines(run)) {
+    ASSERT_TRUE(line.from && line.to) << line.text;
+    EXPECT_EQ(line.to->events - line.from->events, line.number < 3 ? 2u : 0u) << line.text;
+  }
 }
 
 }  // namespace

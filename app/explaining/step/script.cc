@@ -21,7 +21,8 @@ ScriptLine* Script::line_of(const scenario::Statement& statement) {
 }
 
 void Script::on_begin(const scenario::Statement& statement, const sim::Position& at) {
-  if (ScriptLine* const line = line_of(statement)) line->from = at;
+  // A line with several nodes runs as several statements.
+  if (ScriptLine* const line = line_of(statement); line != nullptr && !line->from) line->from = at;
 }
 
 void Script::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {

@@ -111,10 +111,15 @@ class Respeller {
     if (words_.empty()) return;
     if (word(0).find('=') != kNowhere || word(1) == "=" || is_option_name(word(0))) {
       doubt("expected a command");
-      splice(0, 0, "set");
+      splice(0, 0, word(0).find("+=") != kNowhere ? "append" : "set");
+    }
+    if (verb_is("timeout") && to_number(word(1))) {
+      doubt("a number can be a node or a time here");
+      splice(0, 1, "set election-tick");
     }
     const UsualWords usual = usual_verb(with_each_replaced(word(0), "_", "-"));
     doubt(usual.doubt);
+    other_verb_ = usual.text != word(0);
     splice(0, 1, usual.text);
   }
 
@@ -165,16 +170,67 @@ class Respeller {
            pair.substr(0, middle) + " " + (value.starts_with('#') ? in_quotes(value) : value));
   }
 
+  // A log's cards show an append as x+=1, and a cas as x:1→2.
+  void read_card() {
+    if (words_.size() < 2 || words_[1].front() == '"') return;
+    if (word(2) == "+=") {
+      words_[1] += "+=";
+      words_.erase(words_.begin() + 2);
+    }
+    std::string card = words_[1];
+    const std::size_t plus = card.find("+="), arrow = card.find("→"), colon = card.find(':');
+    if (verb_is("put append") && plus != kNowhere) {
+      if (verb_is("put")) doubt("put replaces a value, and append adds to it");
+      splice(0, 2, "append " + card.erase(plus + 1, 1));
+    } else if (verb_is("cas") && arrow != kNowhere && colon < arrow && colon == card.rfind(':')) {
+      splice(1, 1, with_each_replaced(card.replace(colon, 1, "="), "→", " "));
+    }
+  }
+
+  // In `read n2` and `write to leader x=1`, the word after the verb is hardly a key.
+  void doubt_keyword_as_key() {
+    const std::string first = word(1);
+    const std::size_t at = is_listed(first, "via to from at on through") ? 2 : 1;
+    const bool names_node =
+        to_node(word(at)) || is_listed(word(at), "leader follower followers all");
+    const bool names_mode = verb_is("get") && is_listed(first, "index log lease local");
+    if (!other_verb_ || (at == 1 && !names_node && !names_mode)) return;
+    doubt("expected a key; if " + first + " is one, put it in quotes");
+    if (!names_node && !names_mode) return splice(1, 1, "");
+    std::string rest = line_of_words(words_, at + 1);
+    if (first == "index" && to_node_loosely(word(2))) return splice(0, 2, "read-index");
+    if (rest.empty()) rest = verb_is("put") ? "x 1" : "x";
+    splice(1, words_.size(), rest + (names_node ? " via " : " ") + word(at));
+  }
+
+  // What is left of `x,y`, `x:=1` or `x =1` must not become a key or a value unnoticed.
+  void doubt_stray_signs() {
+    if (words_.size() < 2) return;
+    const std::string key = words_[1];
+    const std::size_t end = std::min(key.find_first_of(",="), key.find_last_not_of(":+-*!<>") + 1);
+    if (key.front() != '"' && end < key.size()) {
+      doubt("it is not clear where the key ends; put it in quotes");
+      splice(1, 1, key.substr(0, end));
+    }
+    if (verb_is("put append") && word(2).starts_with('=')) {
+      doubt("it is not clear where the value begins; put it in quotes");
+      splice(2, 1, words_[2].substr(1));
+    }
+  }
+
   void read_request() {
     if (word(1) == "(" && words_.back() == ")") {
       words_.pop_back();
       splice(1, 1, "");
     }
+    doubt_keyword_as_key();
+    read_card();
     std::size_t options = 2;
     if (!verb_is("get delete")) {
       split_pair(1, verb_is("append") && word(1).find('+') != kNowhere ? '+' : '=');
       options = verb_is("cas") ? 4 : 3;
     }
+    doubt_stray_signs();
     if (verb_is("cas scan") && word(options - 1) == "to" && words_.size() > options)
       splice(options - 1, 1, "");
     if (verb_is("cas") && word(2).ends_with(',')) doubt("a comma would be part of the old value");
@@ -279,6 +335,7 @@ class Respeller {
   }
 
   void read_members() {
+    if (to_number(word(1).substr(0, 1))) doubt("a number can be a node or a key here");
     std::string line = "change";
     for (const std::string& one : words_of_line(plain_rest(1))) {
       if (nodes_named(one).empty() && !is_listed(one, "node another a")) {
@@ -446,6 +503,7 @@ class Respeller {
   std::string_view line_;
   const sim::ClusterView* view_;
   LineWords words_;
+  bool other_verb_ = false;  // the line began with another word for its command
   Spelling out_;
 };
 

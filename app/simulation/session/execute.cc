@@ -182,8 +182,15 @@ struct Executor {
 
 Status Session::execute(const scenario::Statement& statement) {
   if (!statement.unresolved.empty()) {
-    RAFT_TRY_ASSIGN(const auto resolved, scenario::resolve(statement, view()));
-    for (const scenario::Statement& one : resolved) RAFT_TRY(execute(one));
+    const auto resolved = scenario::resolve(statement, view());
+    if (!resolved && state_->listener) {
+      // The listener must not take the stand-in node in `what` for the one that was meant.
+      const scenario::Statement failed{scenario::Tick{{0}}, statement.place, statement.unresolved};
+      state_->listener->on_begin(failed, position());
+      state_->listener->on_done(failed, position(), false);
+    }
+    if (!resolved) return resolved.error();
+    for (const scenario::Statement& one : *resolved) RAFT_TRY(execute(one));
     return ok();
   }
   if (state_->listener) state_->listener->on_begin(statement, position());
