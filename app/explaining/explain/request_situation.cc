@@ -9,7 +9,6 @@
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/analysis/request_state.h"
 #include "app/simulation/analysis/situation.h"
 
 namespace explain {
@@ -71,8 +70,7 @@ Headline waiting_at_node(const ClusterView& view, const RequestView& request, co
         phrase("{1} waits: {2} has not applied entry {3}", name, node.id, awaited->index),
         {phrase("entry {1} is committed, but not yet in {2}'s store", awaited->index, node.id)}};
   }
-  auto entry = analysis::awaited_entry(view, request);
-  if (entry && entry->index <= node.commit) entry.reset();
+  const auto entry = analysis::uncommitted_entry_of(node, request);
   if (entry && analysis::leads(node) && !node.progress.empty()) {
     const auto missing = analysis::shortfall(node.config, [&](raft::NodeId id) {
       return analysis::knows_of_copy(node, id, entry->index);

@@ -130,6 +130,19 @@ bool stays_behind(const ClusterView& view, const NodeView& leader, const NodeVie
          });
 }
 
+std::optional<EntryId> uncommitted_entry_of(const NodeView& node, const sim::RequestView& request) {
+  constexpr std::uint64_t kMostEntries = 64;
+  constexpr std::size_t kMostBytes = 4096;
+  const raft::Index last = std::min(node.last, raft::Index{node.commit.value + kMostEntries});
+  for (raft::Index i = raft::next_index(node.commit); i <= last; i = raft::next_index(i)) {
+    const raft::EntryPtr entry = entry_at(node, i);
+    const auto command = short_command_in(entry, kMostBytes);
+    if (command && command->client == request.client && command->sequence == request.sequence)
+      return EntryId{i, entry->term};
+  }
+  return std::nullopt;
+}
+
 const ClusterView::AwaitedApply* awaited_apply(const ClusterView& view,
                                                const sim::RequestView& request) {
   for (const ClusterView::AwaitedApply& one : view.awaited_applies) {

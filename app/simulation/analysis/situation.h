@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include "app/simulation/analysis/entry_id.h"
 #include "app/simulation/analysis/outlook.h"
 
 namespace analysis {
@@ -27,6 +28,8 @@ bool knows_of_copy(const NodeView& leader, NodeId node, raft::Index index);
 // True if the node lacks committed entries or has not applied them, beyond the usual delay.
 bool stays_behind(const ClusterView& view, const NodeView& leader, const NodeView& node);
 
+// Returns the request's entry, if it is among the first that the node has not committed.
+std::optional<EntryId> uncommitted_entry_of(const NodeView& node, const sim::RequestView& request);
 // Returns null unless the asked node has only to apply an entry before it answers.
 const ClusterView::AwaitedApply* awaited_apply(const ClusterView& view,
                                                const sim::RequestView& request);
