@@ -142,6 +142,20 @@ TEST(Search, AFollowerThatLagsBehindARunCatchesUp) {
   EXPECT_EQ(outcome->end, End::kReached);
 }
 
+TEST(Search, WhatItFindsAfterARunWithApplyLatencyIsTrue) {
+  session::Session session =
+      run("nodes 3\nset apply-latency 0.5\ncampaign n1\nuntil commit n1 = 1\n");
+  ASSERT_TRUE(session.view().nodes.front().applying);
+  const auto goal = scenario::parse_predicate("applied n1 >= 2");
+  Bounds bounds = small(1, 2, 1);
+  ASSERT_TRUE(make_ready(session, bounds));
+  const Question question{bounds, &session, *goal};
+  const auto outcome = search(question, {});
+  ASSERT_TRUE(outcome) << outcome.error().message;
+  ASSERT_EQ(outcome->end, End::kReached);
+  EXPECT_TRUE(run(play(question, outcome->schedule).scenario).holds(*goal));
+}
+
 // A follower that gets a snapshot installs it also where it may crash yet.
 TEST(Search, SnapshotsArriveWhereACrashMayCome) {
   Bounds bounds = small(2, 4, 1);

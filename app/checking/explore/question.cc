@@ -1,5 +1,6 @@
 #include "app/checking/explore/question.h"
 
+#include <algorithm>
 #include "app/checking/explore/world.h"
 #include "raft/node_name.h"
 
@@ -21,6 +22,19 @@ Status start(session::Session& session, const sim::NodeView& node) {
     case sim::NodeState::kHalted:
       return session.act(sim::Restart{node.id});
   }
+  return ok();
+}
+
+// No time passes in a search, so committed entries must not wait for it.
+Status apply_at_once(session::Session& session) {
+  const auto any_node = [&session](const auto& test) {
+    const std::vector<sim::NodeView>& nodes = session.view().nodes;
+    return std::any_of(nodes.begin(), nodes.end(), test);
+  };
+  if (any_node([](const sim::NodeView& node) { return node.options.apply_latency.millis > 0; }))
+    RAFT_TRY(session.act(sim::SetOption{raft::kNoNode, "apply-latency", "0"}));
+  while (any_node([](const sim::NodeView& node) { return node.applying.has_value(); }))
+    session.step_event();
   return ok();
 }
 
@@ -55,6 +69,7 @@ Status make_ready(session::Session& session, Bounds& bounds) {
   RAFT_TRY(session.act(sim::Heal{}));
   RAFT_TRY(session.act(sim::Hold{{}, {}}));
   for (const sim::NodeView& node : nodes) RAFT_TRY(start(session, node));
+  RAFT_TRY(apply_at_once(session));
   for (const sim::NodeView& node : nodes) {
     while (session.act(sim::Sync{node.id})) {
     }
