@@ -65,6 +65,7 @@ PARTS = [
     *(Part(name, 1500, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], environment={"LAB_GO": go},
            excuses=[NO_MICROMAMBA]) for name, go in (("lab", "1.26"), ("lab oldest go", "1.22"))),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
+    Part("apply campaign", 600, ["build/release/raftarium", "fuzz", "--profile", "apply", "--seeds", "1..2000", "--keep-going"], RELEASE),
 ]
 
 
