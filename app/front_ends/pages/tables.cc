@@ -47,10 +47,10 @@ void drop_empty_columns(Table& table) {
   }
 }
 
-// The conditions of options and the word `show` use these names, too.
+// The conditions of options and the word `show` use these names, too, but "on disk" is `durable`.
 constexpr std::array kNodeColumns = {
     words::tr_later("node"),   words::tr_later("role"),    words::tr_later("term"),
-    words::tr_later("vote"),   words::tr_later("last"),    words::tr_later("durable"),
+    words::tr_later("vote"),   words::tr_later("last"),    words::tr_later("on disk"),
     words::tr_later("commit"), words::tr_later("applied"), words::tr_later("timer"),
     words::tr_later("next"),   words::tr_later("match")};
 
@@ -81,6 +81,7 @@ void keep_needed_columns(Table& table, const Section& section) {
   // A leader's commit index follows from its match indexes.
   if (is_tested("commit")) tested += "match ";
   tested += "node role term " + section.focus->source;
+  if (is_tested("durable")) tested += " on disk";
   for (const lesson::Part& piece : section.parts) {
     const auto* prose = std::get_if<lesson::Prose>(&piece);
     if (prose == nullptr) continue;
