@@ -24,7 +24,7 @@ class KeptFolderInWindow : public testing::Test {
  protected:
   Harness& h() { return window.h(); }
   UiState& state() { return window.state(); }
-  Keeping& keeping() { return window.app().files().keeping(); }
+  auto& keeping() { return window.app().files().keeping(); }
   void until(const std::function<bool()>& holds) {
     ASSERT_TRUE(h().frames_until(3000, [&] {
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
