@@ -15,6 +15,7 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/settings.h"
 #include "app/simulation/session/folder_boot.h"
+#include "tests/source_tree.h"
 #include "tests/ui/restartable.h"
 
 namespace ui {
@@ -116,6 +117,7 @@ TEST_F(KeptFolderInWindow, TheNodePageSaysWhatTheFolderHas) {
   window.app().perform(Action::kToTip);
   rest();
   window.app().commands().run({"disk n2 rot log 2"});
+  rest();
   write("2");
   rest();
   EXPECT_EQ(state().notice,
@@ -216,6 +218,8 @@ TEST_F(KeptFolderInWindow, TheNextStartGoesOnUntilTheUserStops) {
   window.app().perform(Action::kEscape);
   window.app().look().adopt(saved);
   window.app().begin_first_start();
+  EXPECT_EQ(state().dialog.open, Dialog::kRecover);
+  window.app().perform(Action::kEscape);
   EXPECT_EQ(x_of(h().view()), "1");
   EXPECT_EQ(state().recent, std::vector{folder + "/"});
   write("2");
@@ -229,6 +233,26 @@ TEST_F(KeptFolderInWindow, TheNextStartGoesOnUntilTheUserStops) {
   EXPECT_EQ(window.app().look().settings().start_folder, "");
   keep();  // they are this run's own, so nobody is asked
   EXPECT_EQ(x_in_folder(), "3");
+}
+
+TEST_F(KeptFolderInWindow, AStartFolderIsForgottenOnlyIfItWasDeleted) {
+  state().kept.start = window.folder() + "drive/my-cluster";
+  EXPECT_FALSE(window.app().files().open_start_folder());
+  EXPECT_NE(state().kept.start, "");
+  state().kept.start = folder;
+  EXPECT_FALSE(window.app().files().open_start_folder());
+  EXPECT_EQ(state().kept.start, "");
+}
+
+TEST_F(KeptFolderInWindow, AnOwnCoreKeepsAFolderButNeverStartsByItself) {
+  const std::string core = "python3 '" + in_source_tree("assets/cores/raft.py") + "'";
+  ASSERT_TRUE(window.app().cores().start(core, 1, 3));
+  write("2");
+  keep();
+  EXPECT_EQ(state().kept.start, "");
+  ASSERT_TRUE(window.app().open_file(folder, session::AtEnd{}, core));
+  EXPECT_NE(h().view().config.program, nullptr);
+  EXPECT_EQ(x_of(h().view()), "2");
 }
 
 TEST_F(KeptFolderInWindow, TheFileDialogChoosesAndOpensAFolder) {

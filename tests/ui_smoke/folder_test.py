@@ -73,6 +73,8 @@ def read_after_the_kill(window, left):
 
 
 def go_on_and_quit(window):
+    window.wait_for("the offer to recover the killed runs", lambda dump: "dialog.no" in dump["widgets"])
+    window.tap("Escape")
     ask(window, "append x 3")
     window.tap("ctrl+q")
     window.move_to("dialog.discard")

@@ -136,7 +136,10 @@ std::string App::title() {
 }
 
 void App::begin_first_start(bool bare) {
-  if (bare && files_.open_start_folder()) return mention_spares(leaving_, state_);
+  if (bare && files_.open_start_folder()) {
+    if (find_spares(leaving_, state_)) show_dialog(state_, Dialog::kRecover);
+    return;
+  }
   explain::play_first_election(session_);
   state_.playing = true;
   if (bare && find_spares(leaving_, state_)) {

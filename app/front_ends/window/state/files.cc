@@ -137,8 +137,10 @@ bool Files::open_start_folder() {
   if (folder.empty()) return false;
   if (const Status opened = open_folder(folder, session::AtEnd{}); !opened) {
     state_.notice = tr("This is a new cluster. {1}", opened.error().message);
-    // Another window will free the folder. Any other error would come back at each start.
-    if (opened.error().code != Code::kUnavailable) state_.kept.start.clear();
+    // Forget databases that the user has deleted, but not those on a drive that is away.
+    std::error_code away;
+    const bool mounted = !std::filesystem::is_empty(split_path(folder).folder, away) && !away;
+    if (mounted && !session::has_databases(folder)) state_.kept.start.clear();
     return false;
   }
   state_.notice.clear();

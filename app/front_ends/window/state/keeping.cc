@@ -40,6 +40,8 @@ void Keeping::pulse(const session::Session& run, bool time_passes) {
   constexpr std::uint64_t kEventsPerFrame = 1000;
   hear_ended();
   if (!wanted_.empty() && ending_.empty()) {
+    // The next start would give an own core's databases to the built-in core.
+    if (run.cluster().config().program != nullptr) state_.kept.starts = false;
     const Own& allowed = replaces_ ? asked_about_ : own_;
     keeper_ = std::make_unique<session::FolderKeeper>(
         wanted_, allowed.folder == wanted_ ? allowed.contents : session::FolderContents{},
@@ -65,8 +67,8 @@ void Keeping::hear_keeper() {
   if (report.stage == KeeperStage::kKeeping) {
     if (kept.folder.empty()) begin_showing();
     const words::Phrase trouble = trouble_of_keeper(report);
-    // Each command clears the notice, but a problem of the real disk needs the user.
-    const bool repeats = !report.problem.empty() && state_.notice.empty();
+    // Each command clears the notice, but the user must not believe that it was kept.
+    const bool repeats = !trouble.empty() && state_.notice.empty();
     if (std::exchange(kept.trouble, trouble) == trouble && !repeats) return;
     state_.notice =
         trouble.empty() ? words::tr("The folder follows the run again") : trouble.text();

@@ -9,7 +9,9 @@
 namespace ui {
 namespace {
 
-void add_start_switch(DialogBox& box, bool on, std::function<void(bool)> on_change) {
+void add_start_switch(const PanelContext& c, DialogBox& box, bool on,
+                      std::function<void(bool)> on_change) {
+  if (c.view.config.program != nullptr) return;  // only the user starts an own core
   box.row(tr("Start from this folder next time"), "",
           {piece::toggle("keep.start", on, std::move(on_change))});
 }
@@ -18,7 +20,7 @@ void draw_kept_folder(PanelContext& c, DialogBox& box) {
   KeptFolder& kept = c.state.kept;
   box.paragraph(tr("The databases are kept in {1}", kept.folder), box.type().soft);
   box.paragraph(kept.trouble.text(), box.type().error);
-  add_start_switch(box, kept.start == kept.folder,
+  add_start_switch(c, box, kept.start == kept.folder,
                    [&](bool on) { kept.start = on ? kept.folder : ""; });
   box.foot({.no = tr("Close"),
             .left = piece::button("keep.stop", {.label = tr("Stop keeping them")},
@@ -73,7 +75,7 @@ void draw_keep_folder(PanelContext& c, DialogBox& box) {
             piece::button("dialog.browse", {.label = tr("Choose…")},
                           c.sends(BrowseFor{Writing::kFolder}))});
   box.gap(Gap::kMedium);
-  add_start_switch(box, kept.starts, [&](bool on) { kept.starts = on; });
+  add_start_switch(c, box, kept.starts, [&](bool on) { kept.starts = on; });
   box.error();
   box.foot({.yes = tr("Keep"), .on_yes = keep});
 }
