@@ -127,6 +127,17 @@ TEST(NodePage, ReadsAgainOnlyWhenTheSyncedFileHasChanged) {
   EXPECT_EQ(page.table(TableKind::kKeys), "");
 }
 
+TEST(NodePage, SaysThatItPutsOffTheCheckOfALargeFile) {
+  NodePageOfN2 page("disk n2 lie\nput x " + std::string(3000, 'v') +
+                    "\ntick 4\ndisk n2 ok\nput y " + std::string(3000, 'w') + "\n");
+  page.database.hurry(true);
+  page.run.tick(sim::ticks(5));
+  page.look();
+  EXPECT_EQ(synced_words(page.database), "pause to check it");
+  page.database.hurry(false);
+  EXPECT_EQ(synced_words(page.database), "all synced");
+}
+
 TEST(NodePage, CountsALongTableOnlyOnRequest) {
   std::string writes;
   for (int i = 100; i < 230; ++i)

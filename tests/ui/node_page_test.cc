@@ -142,6 +142,9 @@ TEST(RightPane, TheFilterAlsoChoosesAmongTurningPoints) {
   Harness h(run_for_pane("crash n2\ntick 1\ncrash n3\ntick 1\n"));
   ASSERT_TRUE(h.click("tab:Moments"));
   EXPECT_TRUE(h.has("moment.2"));
+  h.state().event_filter.text = "leads";
+  h.frame();
+  EXPECT_TRUE(h.has("moment.0") && !h.has("moment.1"));
   h.state().event_filter.text = "crashes";
   h.frame();
   EXPECT_TRUE(h.has("moment.1") && !h.has("moment.2"));

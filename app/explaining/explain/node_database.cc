@@ -16,6 +16,8 @@ namespace {
 using StoredRow = storage::DatabaseTables::Row;
 using StoredCell = storage::DatabaseTables::Cell;
 
+constexpr std::uint64_t kBytesQuicklyRead = 8 * storage::kChunkBytes;
+
 // `select` gives the cells of `columns`. A blob that means nothing to a reader is given by its
 // size.
 struct TableShape {
@@ -114,14 +116,25 @@ void NodeDatabase::read_file() {
   tables_.clear();
   blocks_.clear();
   file_.reset();
+  unchecked_ = false;
   auto file = storage::DatabaseTables::open(*image_);
   if (!file) {
     stored_ = file.error();
     return;
   }
   file_ = *std::move(file);
-  const bool suspect = image_->may_be_damaged() || node().damage;
-  stored_ = suspect ? file_->checked_state() : file_->state();
+  const bool damaged = node().damage || !image_->rots().empty();
+  const bool suspect = damaged || image_->may_be_damaged();
+  unchecked_ = suspect && !damaged && hurried_ && bytes() > kBytesQuicklyRead;
+  stored_ = suspect && !unchecked_ ? file_->checked_state() : file_->state();
+}
+
+void NodeDatabase::hurry(bool on) {
+  hurried_ = on;
+  if (on || !std::exchange(unchecked_, false)) return;
+  stored_ = file_->checked_state();
+  first_unsynced_.reset();
+  unsynced_keys_.reset();
 }
 
 std::uint64_t NodeDatabase::bytes() const {
@@ -137,9 +150,7 @@ Synced NodeDatabase::synced() const {
 }
 
 const std::vector<DatabaseTable>& NodeDatabase::tables(bool exact) {
-  constexpr std::uint64_t kMostCounted = 100;
-  constexpr std::uint64_t kBytesQuicklyCounted = 8 * storage::kChunkBytes;
-  exact = exact || bytes() <= kBytesQuicklyCounted;
+  exact = exact || bytes() <= kBytesQuicklyRead;
   const auto rough = [](const DatabaseTable& table) { return table.more; };
   if (exact && std::any_of(tables_.begin(), tables_.end(), rough)) tables_.clear();
   if (file_ == nullptr || !tables_.empty()) return tables_;

@@ -47,11 +47,18 @@ enum class Synced : std::uint8_t { kAll, kNotAll, kLied };
 
 class NodeDatabase {
  public:
+  static constexpr std::uint64_t kMostCounted = 100;  // see tables()
+
   NodeDatabase();
   ~NodeDatabase();
 
   // Call it before the other functions, and after each event. REQUIRES: the node exists.
   void look_at(const sim::Cluster& cluster, raft::NodeId id);
+
+  // After a disk fault, each new content of the file is searched for damage. In a hurry that is put
+  // off for a large file, unless damage is known.
+  void hurry(bool on);
+  bool is_unchecked() const { return unchecked_; }
 
   // Errors: kNotFound if the disk has no database; else why a node could not read it.
   const Result<storage::StoredState>& stored() const { return stored_; }
@@ -93,6 +100,7 @@ class NodeDatabase {
     auto operator<=>(const Block&) const = default;
   };
   std::map<Block, std::vector<storage::DatabaseTables::Row>> blocks_;
+  bool hurried_ = false, unchecked_ = false;
   std::uint64_t readings_ = 0;
 };
 

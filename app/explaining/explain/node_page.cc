@@ -122,6 +122,7 @@ std::string synced_words(const NodeDatabase& database) {
   if (database.synced() == Synced::kLied) return tr("the disk has lied");
   if (!database.stored() || !database.stored()->damage.empty())
     return database.bytes() == 0 ? tr("no file") : tr("damaged");
+  if (database.is_unchecked()) return tr("pause to check it");
   return database.synced() == Synced::kAll ? tr("all synced") : tr("not all synced");
 }
 

@@ -2,6 +2,10 @@
 // filter.
 #include "app/explaining/explain/moments.h"
 
+#include <optional>
+#include <tuple>
+#include <utility>
+
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
@@ -113,23 +117,50 @@ void draw_event_list(PanelContext& c, Column& page) {
   });
 }
 
-bool passes_filter(const explain::LineFilter& filter, const session::Milestone& moment) {
-  if (!filter.passes(moment.node, moment.term) && !filter.passes(moment.peer, moment.term))
-    return false;
-  if (!filter.has_words()) return true;
-  const explain::MomentWords words = explain::moment_words(moment);
-  return filter.passes(words.what, words.more);
-}
+// Remembers which turning points have the filter's words, because wording all of them in each frame
+// would be slow. An answer depends only on what is compared here, so windows can share it.
+class WordedMoments {
+ public:
+  void search(const PanelContext& c) {
+    const Search now{c.state.event_filter.text, words::language(), c.run.first_server()};
+    if (std::exchange(search_, now) != now) known_.clear();
+  }
+
+  bool passes(const explain::LineFilter& filter, std::size_t place,
+              const session::Milestone& moment) {
+    if (!filter.passes(moment.node, moment.term) && !filter.passes(moment.peer, moment.term))
+      return false;
+    if (!filter.has_words()) return true;
+    const auto parts = [](const session::Milestone& m) {
+      return std::tie(m.kind, m.node, m.term, m.text, m.difference, m.peer, m.index, m.repair);
+    };
+    if (known_.size() <= place) known_.resize(place + 1);
+    auto& [worded, passed] = known_[place];
+    if (parts(worded) == parts(moment)) return passed;
+    worded = moment;
+    const explain::MomentWords texts = explain::moment_words(moment);
+    passed = filter.passes(texts.what, texts.more);
+    return passed;
+  }
+
+ private:
+  using Search = std::tuple<std::string, words::Language, std::optional<std::uint64_t>>;
+  Search search_;
+  std::vector<std::pair<session::Milestone, bool>> known_;
+};
 
 // A click on a turning point goes there.
 void draw_turning_points(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const std::string& wanted = c.state.event_filter.text;
   const explain::LineFilter filter(wanted);
+  static WordedMoments worded;
+  worded.search(c);
+  std::size_t place = 0;
   std::vector<const session::Milestone*> moments;
   const session::Milestone* current = nullptr;  // the last one that the run has reached
   for (const session::Milestone& milestone : c.run.milestones()) {
-    if (!session::is_moment(milestone.kind) || !passes_filter(filter, milestone)) continue;
+    if (!session::is_moment(milestone.kind) || !worded.passes(filter, place++, milestone)) continue;
     moments.push_back(&milestone);
     if (!session::is_before(c.view.position, milestone.at)) current = &milestone;
   }

@@ -102,6 +102,7 @@ Piece decisions_button(PanelContext& c, raft::NodeId node) {
 
 void draw_node_body(PanelContext& c, Column& page, const sim::NodeView& node) {
   explain::NodeDatabase* database = c.run.database(node.id);
+  if (database != nullptr) database->hurry(c.state.playing);
   draw_node_title(c, page, node);
   if (node.state == sim::NodeState::kHalted)
     page.paragraph(words::trouble(node).text(), page.type().error);

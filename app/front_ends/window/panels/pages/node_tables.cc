@@ -140,7 +140,10 @@ std::string bytes_text(std::uint64_t bytes) {
 void draw_node_tables(PanelContext& c, Column& page, const sim::NodeView& node,
                       explain::NodeDatabase& database) {
   draw_database_state(page, node, database);
-  const auto& tables = database.tables(!c.state.playing || !c.state.node_page.whole.empty());
+  // While time runs, all rows are counted only for a user who scrolls to the last counted ones.
+  const float seen_to = ImGui::GetScrollY() / c.gui.k + page.surface().h();
+  const bool deep = seen_to > explain::NodeDatabase::kMostCounted * drawing::kTableLine;
+  const auto& tables = database.tables(!c.state.playing || deep);
   if (tables.empty()) return;
   page.tile("", {.paint = {.fill = page.theme().sunken}}, [&](Column& card) {
     for (const explain::DatabaseTable& table : tables) {
