@@ -79,18 +79,26 @@ TEST(StageHeadline, ALessonWithQuestionsAheadGetsNoForecast) {
   EXPECT_EQ(h.state().headliner.headline().topic, explain::HeadlineTopic::kEvent);
 }
 
-// What the pictures show of the cluster, without time, timers, terms and messages.
-std::string lasting_state(const sim::ClusterView& view) {
+// Changes whenever a row of the logs does. A crash or a cut alone does not count.
+std::string indexes_in_rows(const sim::ClusterView& view) {
   std::string text;
-  for (const sim::NodeView& node : view.nodes)
-    text += std::to_string(node.last.value) + std::string(sim::node_state_name(node.state));
-  for (const sim::LinkView& link : view.links) text += link.cut ? 'x' : '-';
+  for (const sim::NodeView& node : view.nodes) {
+    for (const raft::Index index : {node.last, node.commit, node.applied})
+      text += std::to_string(index.value) + " ";
+  }
   return text;
 }
 
-// True if the cluster has nothing left to do.
+// True if no client waits, and each node that the leader reaches is in step with it.
 bool has_come_to_rest(const sim::ClusterView& view) {
-  return view.open_requests.empty() && view.leader != raft::kNoNode;
+  const sim::NodeView* leader = view.node(view.leader);
+  const auto lags = [&](const sim::LinkView& link) {
+    const sim::NodeView& node = *view.node(link.to.node);
+    return link.from.node == leader->id && !link.cut && node.state == sim::NodeState::kUp &&
+           (node.term != leader->term || node.applied != leader->last);
+  };
+  return view.open_requests.empty() && leader != nullptr &&
+         std::none_of(view.links.begin(), view.links.end(), lags);
 }
 
 TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
@@ -101,15 +109,20 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
   std::set<std::string> clicked;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) {
     Harness h(with_leader(seed), 1280, 720);
+    ASSERT_TRUE(h.session().act(sim::SetOption{{}, "apply-latency", "0.5"}));
     h.state().pane_open = false;
     h.state().playing = true;
     h.frame(2);
     const presenting::Headliner& headliner = h.state().headliner;
+    const auto says_what_it_waits_for = [&] {
+      return headliner.headline().topic >= kNoMajority &&
+             headliner.headline().topic <= kCompaction && !headliner.sentences().empty();
+    };
     raft::Rng rng(seed, 0);
     for (int click = 0; click < 25; ++click) {
       const std::string button = kButtons[static_cast<std::size_t>(rng.below(kButtons.size()))];
       if (!h.has(button) || !h.enabled(button)) continue;
-      const std::string before = lasting_state(h.view()), said = headliner.first_line();
+      const std::string said = headliner.first_line();
       const std::uint64_t requests = h.view().requests.size();
       ASSERT_TRUE(h.click(button));
       clicked.insert(button);
@@ -118,8 +131,7 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
       const bool asks = h.view().requests.size() > requests;
       EXPECT_TRUE(within_seconds(h, 3, [&] {
         if (asks) return headliner.headline().request == requests + 1;
-        return lasting_state(h.view()) != before || headliner.first_line() != said ||
-               headliner.headline().topic <= kOldLeader;
+        return headliner.first_line() != said || says_what_it_waits_for();
       })) << headliner.first_line();
       within_seconds(h, static_cast<double>(rng.below(6)), [] { return false; });
       h.frame();
@@ -127,10 +139,11 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
       EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [&](const auto& one) {
         return one.text == headliner.first_line();
       })) << headliner.first_line();
-      // As long as anything is left to do, the headline is about that, and says what comes next.
+      // As long as anything is left to do, the rows change, or the headline says why they do not.
+      const std::string before = indexes_in_rows(h.view());
       EXPECT_TRUE(within_seconds(h, 3, [&] {
-        return has_come_to_rest(h.view()) ||
-               (headliner.headline().topic <= kBehind && !headliner.sentences().empty());
+        return has_come_to_rest(h.view()) || indexes_in_rows(h.view()) != before ||
+               says_what_it_waits_for();
       })) << headliner.first_line();
     }
   }

@@ -6,6 +6,7 @@
 
 #include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/obstacle_words.h"
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
@@ -65,10 +66,9 @@ std::vector<Phrase> missing_copy_words(const ClusterView& view, const NodeView& 
 
 Headline waiting_at_node(const ClusterView& view, const RequestView& request, const NodeView& node,
                          const Phrase& name) {
-  if (const auto* awaited = analysis::awaited_apply(view, request)) {
-    return {
-        phrase("{1} waits: {2} has not applied entry {3}", name, node.id, awaited->index),
-        {phrase("entry {1} is committed, but not yet in {2}'s store", awaited->index, node.id)}};
+  if (const auto awaited = analysis::awaited_apply(view, request, node.id)) {
+    return {phrase("{1} waits: {2} has not applied entry {3}", name, node.id, *awaited),
+            {phrase("entry {1} is committed, but not yet in {2}'s store", *awaited, node.id)}};
   }
   const auto entry = analysis::uncommitted_entry_of(node, request);
   if (entry && analysis::leads(node) && !node.progress.empty()) {

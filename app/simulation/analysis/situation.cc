@@ -143,14 +143,6 @@ std::optional<EntryId> uncommitted_entry_of(const NodeView& node, const sim::Req
   return std::nullopt;
 }
 
-const ClusterView::AwaitedApply* awaited_apply(const ClusterView& view,
-                                               const sim::RequestView& request) {
-  for (const ClusterView::AwaitedApply& one : view.awaited_applies) {
-    if (one.request == request.id && one.node == request.asked) return &one;
-  }
-  return nullptr;
-}
-
 std::optional<raft::Index> proposed_compaction(const NodeView& leader) {
   constexpr std::size_t kMostBytes = 128;
   if (leader.applied >= leader.last) return std::nullopt;

@@ -1,6 +1,7 @@
 #include "app/simulation/analysis/timers.h"
 
 #include <algorithm>
+#include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/entry_history.h"
@@ -88,7 +89,7 @@ bool confirms_a_read(const ClusterView& view, const NodeView& leader) {
     const sim::Operation operation = request.request.operation;
     return request.asked == leader.id && request.passage == sim::Passage::kArrived &&
            (sim::is_read(operation) || operation == sim::Operation::kReadIndex) &&
-           awaited_apply(view, request) == nullptr;
+           !awaited_apply(view, request, leader.id);
   };
   return std::any_of(view.open_requests.begin(), view.open_requests.end(), waits_here) &&
          is_working_leader(view, leader);
@@ -168,7 +169,7 @@ void add_timers_of(const ClusterView& view, const NodeView& node, bool was_idle,
   if (node.pending_epochs > 0 &&
       !(was_idle && campaigns && at_disk(view, node).flow() == Flow::kFree))
     add(kDisk, node.disk_busy_until);
-  if (node.applying) add(kApply, node.applying->due);
+  if (node.applying && !node.waits_for_room) add(kApply, node.applying->due);
   const bool is_built_in = view.config.program == nullptr;
   const auto lags = [&](const NodeView& other) { return heartbeat_brings_news(view, node, other); };
   if (leads(node) && std::any_of(view.nodes.begin(), view.nodes.end(), lags))
@@ -200,8 +201,7 @@ std::optional<sim::Instant> timeout_of(const ClusterView& view, const NodeView& 
     return message.to.node == node.id && message.from.client == 0 && message.term >= node.term &&
            course_of(view, message) <= Course::kUnsent;
   };
-  // A change of members that waits to be applied keeps a node from campaigning.
-  if (!node.timer || node.applying || !waits_to_campaign(view, node) ||
+  if (!node.timer || waiting_change(node) || !waits_to_campaign(view, node) ||
       front_runner(view) != nullptr ||
       std::any_of(view.messages.begin(), view.messages.end(), may_reset))
     return std::nullopt;

@@ -1,4 +1,4 @@
 raftarium_test(headline_claims_tests
   situation_claims.cc
   situation_test.cc
-  LIBS claims explain)
+  LIBS claims explain presenting)

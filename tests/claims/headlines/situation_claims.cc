@@ -451,6 +451,58 @@ void add_fault_claims(Book<H>& book) {
   });
 }
 
+// The label's event comes at the marked instant, unless something else happens before.
+void add_timer_claims(Book<H>& book) {
+  const auto at_mark = [](const std::function<bool(S, const sim::ClusterView&,
+                                                   const sim::ClusterView&)>& has_happened) {
+    return [has_happened](S s, H& h) {
+      sim::Cluster before = h.cluster.clone();
+      before.run_until(h.marked);
+      sim::Cluster after = before.clone();
+      after.run_until(h.marked + sim::Duration{1});
+      const auto intervenes = [&](const Fact& fact) {
+        return fact.at < h.marked &&
+               (fact.kind == FactKind::kRole || fact.kind == FactKind::kHalt ||
+                fact.kind == FactKind::kDurable || fact.client != 0);
+      };
+      return has_happened(s, before.view(), after.view()) ||
+             Trial(h.cluster).play_until(intervenes, h.marked - h.view.position.at).has_value();
+    };
+  };
+  using V = const sim::ClusterView&;
+  const auto starts_again = at_mark([](S s, V before, V after) {
+    return after.node(s.node(1))->timer.value_or(raft::Timer{}).elapsed <
+           before.node(s.node(1))->timer.value_or(raft::Timer{}).elapsed;
+  });
+  book.claim("{1} times out", starts_again);
+  book.claim("{1}'s timer", starts_again);
+  book.claim("{1}'s heartbeat", at_mark([](S s, V before, V after) {
+               return after.node(s.node(1))->heartbeat_elapsed <
+                      before.node(s.node(1))->heartbeat_elapsed;
+             }));
+  book.claim("{1}'s disk is done", at_mark([](S s, V before, V after) {
+               return after.node(s.node(1))->pending_epochs <
+                          before.node(s.node(1))->pending_epochs ||
+                      after.node(s.node(1))->transactions > before.node(s.node(1))->transactions;
+             }));
+  book.claim("{1} applies", at_mark([](S s, V before, V after) {
+               return after.node(s.node(1))->applied > before.node(s.node(1))->applied;
+             }));
+  book.claim("{1} gives up", at_mark([](S, V before, V after) {
+               return after.open_requests.size() < before.open_requests.size();
+             }));
+  book.claim("{1} tries {2}", at_mark([](S s, V before, V after) {
+               return std::any_of(
+                   before.open_requests.begin(), before.open_requests.end(), [&](auto id) {
+                     const sim::RequestView& request = after.requests[id - 1];
+                     return request.client == s.endpoint(1).client &&
+                            request.attempts > before.requests[id - 1].attempts &&
+                            (request.asked == s.node(2) ||
+                             request.attempts > before.requests[id - 1].attempts + 1);
+                   });
+             }));
+}
+
 }  // namespace
 
 void add_situation_claims(Book<H>& book) {
@@ -459,6 +511,7 @@ void add_situation_claims(Book<H>& book) {
   add_client_claims(book);
   add_entry_claims(book);
   add_fault_claims(book);
+  add_timer_claims(book);
   // The sentence around an amount judges it. The others are rules of Raft, advice, or ignorance.
   book.states_nothing({"{1} tick",
                        "{1} ticks",

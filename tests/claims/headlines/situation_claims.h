@@ -12,6 +12,7 @@ struct HeadlineScene {
   const sim::ClusterView& view;               // the truth, also if the headline is that of a trace
   const sim::RequestView* request = nullptr;  // the one that the headline is about
   Event now = 0;
+  sim::Instant marked{};  // where the tape puts the label of a timer
 
   const NodeState& node(NodeId id) const { return record.node(id, now); }
 };

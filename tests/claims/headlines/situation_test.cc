@@ -1,5 +1,7 @@
 // Reads the headline of every topic, and checks what it states.
 #include "app/explaining/explain/situation.h"
+#include "app/explaining/explain/timer_words.h"
+#include "app/presenting/idle_skip.h"
 
 #include <gtest/gtest.h>
 
@@ -45,6 +47,11 @@ class HeadlineClaims : public testing::Test {
             book_.check(one, scene);
         }
       }
+      const auto timer = presenting::IdleSkip().timer(played);
+      const words::Phrase label = explain::timer_words(view, timer);
+      if (!trace && timer.by > view.position.at + sim::Duration{1500} &&
+          times[label.english()]++ == 0)
+        book_.check(label, {record, played.cluster(), view, nullptr, now, timer.by});
       for (const std::string& claim : book_.take_false_claims())
         found += "event " + std::to_string(now) + ": " + claim + "\n";
     }
@@ -68,7 +75,8 @@ class HeadlineClaims : public testing::Test {
 
 TEST_F(HeadlineClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(book_.unclaimed(templates_in({"app/explaining/explain/situation.cc",
-                                          "app/explaining/explain/request_situation.cc"})),
+                                          "app/explaining/explain/request_situation.cc",
+                                          "app/explaining/explain/timer_words.cc"})),
             "");
 }
 

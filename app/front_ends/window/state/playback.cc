@@ -231,7 +231,8 @@ void Playback::lay_tape() {
     tape.update(run().milestones(), now, futures.tip, futures.known);
   }
   tape.input.awaited.reset();
-  if (plays_freely() && !session_.in_past()) {
+  // A class may be asked what comes next.
+  if (plays_freely() && !session_.in_past() && !has_audience(state_) && !run().covers().any()) {
     // The short waits of a healthy cluster would only flicker.
     const analysis::AwaitedTimer& timer = readings_.skip.timer(session_);
     const bool is_long = state_.skipping || timer.by > now + sim::Duration{1500};
