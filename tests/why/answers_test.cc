@@ -75,7 +75,7 @@ TEST(WhyNotCommitted, HeldAndPausedNodes) {
 TEST(WhyNotCommitted, AnotherEntryIsCommittedThere) {
   const Asked asked(kReplaced, "not committed 2:1");
   EXPECT_TRUE(
-      asked.first.starts_with("Entry 2:2 (empty: it opens term 2) is committed in its place"));
+      asked.first.starts_with("Entry 2:2 (no-op: it opens term 2) is committed in its place"));
   EXPECT_EQ(asked.way.can_happen, false);
   EXPECT_EQ(asked.standings[2], Standing::kLacksIt);
   // Without a term, the question is about the committed entry.

@@ -65,7 +65,7 @@ Phrase entry_words(const raft::Entry& entry) {
       changes += (changes.empty() ? "" : " ") + sim::change_text(one);
     return phrase("changes the members: {1}", changes);
   }
-  if (entry.data.empty()) return phrase("empty: it opens term {1}", entry.term);
+  if (entry.data.empty()) return phrase("no-op: it opens term {1}", entry.term);
   const auto command = kv::decode(entry.data);
   if (!command) return Phrase::as_is(cut(entry.data));  // an entry from a trace is plain text
   const Phrase what = operation(*command);

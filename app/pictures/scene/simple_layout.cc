@@ -20,7 +20,7 @@ constexpr float kRowsWater = 10;  // between the rows of two islands
 constexpr float kReplacedLine = 16, kProgressLine = 7, kStoreLine = 18, kNoteLine = 18;
 constexpr float kLowRow = 20;  // equal nodes share a row rather than get lower ones
 
-constexpr std::size_t kNamesInRow = 8;
+constexpr std::size_t kNamesInRow = 4;  // more would take too much room from the cards
 
 using RowGroups = std::vector<std::vector<SimpleRow>>;
 

@@ -349,7 +349,8 @@ Status bench_messages(const BenchEmit& emit) {
   return ok();
 }
 
-// Creates a window after 10,000 writes to so many keys. n5 has missed the last hundred.
+// Creates a window after 10,000 writes to so many keys. n5 has missed the last hundred, and a
+// client goes on working.
 Result<std::unique_ptr<Ours>> keys_window(int keys) {
   constexpr int kWrites = 10000, kAtOnce = 50;
   RAFT_TRY_ASSIGN(session::Session session, session_after({"campaign n1", "until converged"}));
@@ -365,6 +366,9 @@ Result<std::unique_ptr<Ours>> keys_window(int keys) {
   session.tick(sim::ticks(20));
   if (session.view().nodes.front().rows->size() != static_cast<std::size_t>(keys))
     return Error{Code::kInvalidArgument, "the benchmark's writes were not all applied"};
+  RAFT_TRY_ASSIGN(const scenario::Statement client,
+                  scenario::parse_statement("clients 1 think=1..2", "bench"));
+  RAFT_TRY(session.execute(client));
   auto window = std::make_unique<Ours>(std::move(session));
   for (int i = 0; i < kFrames; ++i) RAFT_TRY(window->frame());
   return window;
@@ -373,7 +377,8 @@ Result<std::unique_ptr<Ours>> keys_window(int keys) {
 Status bench_keys(const BenchEmit& emit) {
   RAFT_TRY_ASSIGN(const auto with_many, keys_window(10000));
   RAFT_TRY_ASSIGN(const auto with_few, keys_window(100));
-  Case many{[&] { return with_many->frame(); }}, few{[&] { return with_few->frame(); }};
+  Case many{[&] { return with_many->frame(); }, [&] { return with_many->pass(); }},
+      few{[&] { return with_few->frame(); }, [&] { return with_few->pass(); }};
   RAFT_TRY(measure({&many, &few}));
   emit("ui-frame-keys-10000", "cpu_ns", many.cpu_ns(), "raftarium");
   emit("ui-frame-keys-100", "cpu_ns", few.cpu_ns(), "raftarium");
