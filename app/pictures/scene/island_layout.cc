@@ -112,6 +112,7 @@ IslandPlan plan_island(std::size_t nodes, Point room, float r) {
   IslandPlan plan{polygon(0, 0, 1, static_cast<int>(nodes), 270), {w, 2 * ry + above + rings}};
   if (nodes == 2) plan.slots = {{-0.9F, -1}, {-0.9F, 1}};
   if (nodes == 3) plan.slots = {{-1, 0}, {0.2F, -1}, {0.2F, 1}};
+  if (nodes == 3 && ry < 2 * r && r <= 26) plan.slots = {{-1, 1}, {0, -1}, {1, 1}};
   for (Point& slot : plan.slots) slot = {slot.x * rx, slot.y * ry + (above - rings) / 2};
   return plan;
 }

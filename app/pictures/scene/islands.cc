@@ -71,9 +71,11 @@ std::string ruler_words(const sim::ClusterView& view, const Island& island, Isla
     return heard->empty() ? tr("{1} hears nobody", name)
                           : tr("{1} hears only {2}", name, listed_nodes(*heard));
   }
-  if (verdict == IslandVerdict::kMajority || verdict == IslandVerdict::kNotKnown)
-    return leader->unknown.term ? "" : tr("{1} leads term {2}", name, term_text(leader->term));
-  return tr("{1} can commit nothing", name);
+  if (leader->unknown.term) return "";
+  // Even without a majority it may commit an entry whose copies it has already counted.
+  const bool strong = verdict == IslandVerdict::kMajority || verdict == IslandVerdict::kNotKnown;
+  return tr(strong ? "{1} leads term {2}" : "{1} still leads term {2}", name,
+            term_text(leader->term));
 }
 
 struct IslandCaption {

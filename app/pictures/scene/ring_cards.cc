@@ -149,7 +149,7 @@ class RoleCard {
   std::optional<Box> find_place(float w, float h) const {
     const float r = c_.layout.r, beside = 1.5F * r + 6;
     const float over = node_.role == RoleName::kLeader ? 2 * r : kRings * r + 3;
-    const Box& stage = c_.input.stage;
+    const Box& stage = land_ != nullptr && land_->w > w + 6 ? *land_ : c_.input.stage;
     const Point centre = land_ == nullptr ? c_.layout.centre
                                           : Point{land_->x + land_->w / 2, land_->y + land_->h / 2};
     const float x = std::max(stage.x + 3, std::min(p_.x - w / 2, stage.right() - w - 3));
@@ -174,6 +174,9 @@ class RoleCard {
 
   // True if a reader could take the card for that of another node.
   bool is_abroad(const Box& box) const {
+    for (const Island& island : c_.layout.islands) {
+      if (&island.land != land_ && overlaps_any(box, {island.land})) return true;
+    }
     const auto gap = [&](Point p) {
       const float dx = p.x - std::clamp(p.x, box.x, box.right()),
                   dy = p.y - std::clamp(p.y, box.y, box.bottom());

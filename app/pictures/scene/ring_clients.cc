@@ -127,6 +127,8 @@ int obstacles_on(const RingContext& c, const Lane& way, int enough) {
     const bool close = std::any_of(c.layout.places.begin(), c.layout.places.end(), is_near);
     if ((close && covers_node(c, spot)) || !lies_in(spot, c.input.stage)) weight += 6;
     if (overlaps_any(spot, c.layout.reserved)) weight += 2;
+    for (const Island& island : c.layout.islands)
+      weight += Box{island.land.x, island.words.y - 14, island.land.w, 18}.contains(p) ? 1 : 0;
     for (const RingTexts::Card& card : c.texts.cards)
       weight += card.box.inset(-4).contains(p) ? 1 : 0;
     for (const RingTexts::Client& client : c.texts.clients)
@@ -204,11 +206,17 @@ Lane client_way(const RingContext& c, std::uint64_t client, NodeId node) {
   const float reach = client_reach(c.layout) + 6;
   const Point p = c.layout.client_row ? Point{own->at.x, own->at.y - reach}
                                       : Point{own->at.x + reach, own->at.y};
+  return way_around(c, p, 0, node);
+}
+
+Lane way_around(const RingContext& c, Point p, float gap, NodeId node) {
+  const Point q = c.layout.places.at(node);
+  const float rim = c.layout.r + c.layout.rim;
   Lane best{p, q};
   int least = 1000;
   for (const int bend : {0, 1, -1, 2, -2, 3, -3, 4, -4, 6, -6, 8, -8}) {
     const Point pull = lane(p, q, 0, static_cast<float>(bend) * c.layout.r).at(0.5F);
-    Lane way{p, lane(pull, q, rim + 2, 0).to};
+    Lane way{lane(p, pull, gap, 0).from, lane(pull, q, rim + 2, 0).to};
     const Point middle = way.at(0.5F);
     if (bend != 0) way.bow = {(pull.x - middle.x) / 2, (pull.y - middle.y) / 2};
     const int weight = obstacles_on(c, way, least);
@@ -237,7 +245,8 @@ void draw_client_line(const RingContext& c) {
   const std::string words = lost_attempt_words(*request);
   const Style style{.size = 14, .color = c.t.ink};
   const Point size{c.list.width(words, style) + 24, 26};
-  auto box = take_place_at(c, way, 0.88F, size, false);
+  // No messages between nodes fly near the client.
+  auto box = take_place_at(c, way, std::min(0.5F, (size.x / 2 + 24) / length), size, false);
   if (!box) box = take_place_at(c, way, 0.5F, size, true);
   if (!box) return;
   c.list.rect(*box, 13, c.pen().stroked(c.t.danger, 1.4F).with_fill(c.t.panel));

@@ -42,7 +42,7 @@ Box divide_stage(const sim::ClusterView& view, const RingRoom& room, RingLayout&
   // On a wide stage, the first client finds its room free.
   const bool wide = area.w >= 960;
   if (view.requests.empty() && !(wide && has_headline)) return area;
-  if (area.w < 760 && area.w < 2.4F * area.h) return take_client_row(area, g);
+  if (area.w < 760 && area.w < 2.4F * (area.h - room.headline.h)) return take_client_row(area, g);
   const float w = wide ? std::max(250.0F, 0.2F * area.w) : kClientWidth;
   below_head = std::min(below_head, area.bottom() - kClientHeight);
   g.clients = {area.x, below_head, w, area.bottom() - below_head};

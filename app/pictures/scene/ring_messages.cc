@@ -66,6 +66,13 @@ constexpr float kLostShare = 0.5f, kCutShare = 0.42f;
 
 bool is_client(const sim::Endpoint& end) { return end.client != 0; }
 
+const Island* island_of(const RingContext& c, const sim::Endpoint& end) {
+  for (const Island& island : c.layout.islands) {
+    if (holds(island.nodes, end.node)) return &island;
+  }
+  return nullptr;
+}
+
 // A lane with messages in flight.
 struct Road {
   Lane way;
@@ -220,6 +227,11 @@ class Traffic {
     if (known == numbers_.end()) {
       auto way = way_of(c_, message.from, message.to);
       if (!way) return std::nullopt;
+      // A message that was in flight at a partition may have other nodes in its way.
+      if (!c_.layout.bare && !is_client(message.from) && !is_client(message.to) &&
+          island_of(c_, message.from) != island_of(c_, message.to))
+        way = way_around(c_, c_.layout.places.at(message.from.node), c_.layout.r + c_.layout.rim,
+                         message.to.node);
       if (c_.layout.bare && way->bow == Point{}) {
         // The signs are large here, and would lie on the nodes at the lane's ends.
         const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
@@ -262,13 +274,6 @@ float lost_share(sim::Loss why) {
       break;
   }
   return kLostShare;
-}
-
-const Island* island_of(const RingContext& c, const sim::Endpoint& end) {
-  for (const Island& island : c.layout.islands) {
-    if (holds(island.nodes, end.node)) return &island;
-  }
-  return nullptr;
 }
 
 bool at_water(const RingContext& c, const LostMessage& lost) {

@@ -43,7 +43,8 @@ void draw_clients(const RingContext& c);
 // Returns the request whose client gets a line, or null.
 const sim::RequestView* followed_request(const RingContext& c);
 void draw_client_line(const RingContext& c);
-// The way from a client to a node. It bends around other nodes and their cards.
+// The way to a node from `gap` off the point `p`. It bends around other nodes and their cards.
+Lane way_around(const RingContext& c, Point p, float gap, NodeId node);
 Lane client_way(const RingContext& c, std::uint64_t client, NodeId node);
 // Returns the place of the node's client in a ring without cards, or nullopt if there is no room.
 std::optional<Box> bare_client_box(const RingContext& c, NodeId node);

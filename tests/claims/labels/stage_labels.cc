@@ -127,11 +127,10 @@ bool counts_votes(const Said& s, Glance& g) {
          s.number(3) == g.own().members.voters.size() / 2 + 1;
 }
 
-bool holds_request(Glance& g, bool stored) {
+bool holds_request(const Glance& g, bool stored) {
   const std::vector<EntryName> entries = g.record.entries_of(*g.cluster.request(g.about.request));
   return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
-    return g.record.holds(g.about.node, entry, g.now) &&
-           (stored || g.own().durable < entry.index || g.kept(g.about.node).last < entry.index);
+    return g.record.holds(g.about.node, entry, g.now) && stored == (entry.index <= g.own().durable);
   });
 }
 
@@ -210,9 +209,8 @@ void add_ring_labels(LabelBook& book) {
   });
   book.claim("island", "@ leads term #",
              [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
-  book.claim("island", "@ can commit nothing", [](const Said& s, Glance& g) {
-    return g.node(s.node(1)).leads() && !g.commits(s.node(1));
-  });
+  book.claim("island", "@ still leads term #",
+             [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
   book.claim("island", "@ hears only *",
              [](const Said& s, Glance& g) { return tried_speakers(g, s.node(1)) == s.nodes(2); });
   book.claim("island", "@ hears nobody",

@@ -178,6 +178,22 @@ TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
   EXPECT_EQ(picture.arrowheads(scene::light_theme().control), 1);
 }
 
+TEST(StagePictures, AMessageToAnotherIslandFliesAroundTheNodes) {
+  session::Session run = stage_run(kStageLed + "link n1->* delay=4\ntick 1\npartition {n1}\n");
+  std::size_t seen = 0;
+  for (int i = 0; i < 14; ++i) {
+    run.tick({200});
+    const StagePicture picture(run, watch_look(1440, 560));
+    for (const scene::HitRegion& hit : picture.ring.hits) {
+      if (hit.target.message == 0) continue;
+      ++seen;
+      for (const auto& [node, p] : picture.ring.layout.places)
+        EXPECT_GT(std::hypot(hit.a.x - p.x, hit.a.y - p.y), picture.ring.layout.r) << node.value;
+    }
+  }
+  EXPECT_GE(seen, 4U * 14);
+}
+
 TEST(StagePictures, TheThreeClientsThatWaitedLongestAreShown) {
   std::string text = kStageLed + "put a 1 as c9\ntick 6\ncrash n1\n";
   for (const char* client : {"7", "5", "6", "1", "2", "3", "4"})
