@@ -60,7 +60,7 @@ struct AtStop {
     if (s.clause(1).key() == "entry {1}") return s.clause(1).number(1) == entries[0]->index.value;
     const std::string label = scene::entry_label(*entries[0]);
     // A trace has its own words for an entry.
-    return is_trace || shows(s.text(1), label.starts_with("compact to") ? "compaction" : label);
+    return is_trace || shows(s.text(1), label.starts_with("compact to") ? "compact" : label);
   }
   std::uint64_t sent_in_fold(const FactTest& fits) const {
     return static_cast<std::uint64_t>(
@@ -136,7 +136,7 @@ void add_stop_claims_of_nodes(StopBook& book) {
              at.sends(SUCH_THAT(f.message_type == "timeout-now" && f.to.node == s.node(1))));
 
   // The sentence around such a name judges it.
-  book.states_nothing({"compaction", "{1} entries", "entry {1}"});
+  book.states_nothing({"{1} entries", "entry {1}"});
   STOP_CLAIM("appends {1}", at.did(kAppend, SUCH_THAT(at.names(s, f.entries))));
   book.claim("sends {1}", [](const Said& s, AtStop& at) {
     const Fact* appended = at.did(kAppend, SUCH_THAT(at.names(s, f.entries)));

@@ -33,8 +33,7 @@ bool is_compaction_entry(const raft::Entry& entry) {
 Phrase stop_name_of(const raft::Entry& entry, bool is_trace) {
   // A trace need not say what an entry contains.
   if (is_trace && entry.data.empty()) return phrase("entry {1}", entry.index);
-  return is_compaction_entry(entry) ? phrase("compaction")
-                                    : Phrase::as_is(stop_text(entry_label(entry)));
+  return Phrase::as_is(stop_text(brief_entry_label(entry)));
 }
 
 // REQUIRES: the fact has entries. That of a trace may have only the last of them.
