@@ -36,6 +36,8 @@ void print_shown_cells(const ShownCells& cells, bool unsynced = false) {
     line.resize(std::max(line.size(), end), ' ');
     line += "  " + cell;
     end += end == 0 ? kFirstColumn : kColumn;
+    // The later bytes of a character take no room.
+    for (const char byte : cell) end += (byte & 0xC0) == 0x80 ? 1U : 0U;
   }
   print_one_line(unsynced ? line + "  (not synced)" : line);
 }

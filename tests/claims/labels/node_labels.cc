@@ -87,7 +87,7 @@ void add_node_labels(LabelBook& book) {
     const auto& timer = g.cluster.nodes_view().node(g.about.node)->timer;
     return timer && timer->elapsed == s.number(1) && timer->limit == s.number(2);
   });
-  book.claim("node", "heartbeat in | @ ticks | not stored", [](const Said& s, Glance& g) {
+  book.claim("node", "heartbeat in | * ticks | not stored", [](const Said& s, Glance& g) {
     const NodeId id = g.about.node;
     const sim::Instant due = g.cluster.position().at + sim::Duration{s.tick(1).millis};
     Trial copy(g.cluster);
