@@ -43,6 +43,25 @@ TEST(RunFigures, WritesTakeEffectBetweenCallAndReturn) {
   EXPECT_GT(figures.latencies()[0].millis, 0u);
 }
 
+TEST(HistoryView, ARunFromDatabasesKeepsOldWritesApartFromNewOnes) {
+  session::Session old = started(1, 3);
+  play(old, {"campaign n1", "tick 4", "crash n2", "put x earlier as c1", "tick 6"});
+  session::DiskImages images;
+  for (const sim::NodeView& node : old.view().nodes)
+    images.push_back(*old.cluster().database(node.id));
+  Harness h(*session::Session::start(old.view().config, images));
+  play(h.session(), {"campaign n1", "tick 8", "put x later as c1", "tick 6"});
+  explain::RunFigures figures;
+  figures.update(h.session().facts(), h.view());
+  const auto effect = figures.effect_of(h.view().requests[0]);
+  ASSERT_TRUE(effect);
+  EXPECT_GE(effect->at, h.view().requests[0].called);
+  h.state().stage_view = StageView::kHistory;
+  h.frame(2);
+  EXPECT_TRUE(h.draws("earlier"));
+  EXPECT_FALSE(h.draws("absent"));
+}
+
 // What is committed together takes effect in the order of the log, not in that of the requests.
 TEST(HistoryView, TheValueOfAKeyIsThatOfTheLastEntry) {
   session::Session session = with_leader();

@@ -141,8 +141,7 @@ void RunFigures::counted(const sim::Fact& fact) {
 }
 
 std::optional<RunFigures::Effect> RunFigures::effect_of(const sim::RequestView& request) const {
-  if (request.id == 0 || request.id > sequence_.size()) return std::nullopt;
-  const auto found = effects_.find({request.client, sequence_[request.id - 1]});
+  const auto found = effects_.find({request.client, request.sequence});
   if (found != effects_.end()) return found->second;
   // A read that bypasses the log has no entry. It takes effect when the node sends its reply.
   if (!request.returned || request.outcome != sim::Outcome::kOk) return std::nullopt;

@@ -9,6 +9,8 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/chart.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/history.h"
+#include "app/simulation/session/session.h"
 
 namespace ui {
 namespace {
@@ -95,6 +97,17 @@ std::optional<std::optional<std::string>> value_after(const sim::RequestView& re
   return std::nullopt;
 }
 
+// Adds nothing if the databases held a write of the key whose outcome was open.
+void add_value_at_boot(const PanelContext& c, scene::HistoryInput& input) {
+  scene::HistoryValue first;
+  for (const check::Operation& write : c.run.session()->held_at_boot()) {
+    if (write.key != input.key) continue;
+    if (write.effect != check::Effect::kDone) return;
+    first.value = write.value;
+  }
+  input.values.push_back(std::move(first));
+}
+
 void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
   std::map<std::uint64_t, scene::HistoryLane> lanes;
   std::map<raft::Index, scene::HistoryValue> values;  // by the index of the write
@@ -125,7 +138,7 @@ void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
     lane.bars.push_back(std::move(bar));
   }
   for (auto& [client, lane] : lanes) input.lanes.push_back(std::move(lane));
-  if (!values.empty() && c.figures.first() == sim::Instant{}) input.values.emplace_back();
+  if (!values.empty() && c.figures.first() == sim::Instant{}) add_value_at_boot(c, input);
   for (auto& [index, value] : values) input.values.push_back(std::move(value));
 }
 
