@@ -68,6 +68,12 @@ TEST(NodePage, CountsDownToTheHeartbeatByTheLeadersClock) {
   EXPECT_EQ(page.value(NodeField::kTimer), "4.5 ticks not stored");
 }
 
+TEST(NodePage, DoesNotSayAllSyncedBesideADashedCommitIndex) {
+  NodePageOfN2 page("set apply-latency 20\nput x 1\ntick 5\n");
+  EXPECT_EQ(page.value(NodeField::kCommit), "[2] 1");
+  EXPECT_EQ(synced_words(page.database), "commit not stored yet");
+}
+
 TEST(NodePage, ANodeThatIsDownHasOnlyItsDisk) {
   EXPECT_EQ(NodePageOfN2("crash n2\n").value(NodeField::kVote), "lost n1");
   NodePageOfN2 empty("crash n2 lose=disk\n");

@@ -146,7 +146,9 @@ Synced NodeDatabase::synced() const {
   const storage::SimDisk& disk = cluster_->disk(id_);
   if (disk.has_lied()) return Synced::kLied;
   const bool waits = disk.pending_epochs() > 0 || node().waits_for_room;
-  return waits || disk.has_unsynced_writes() ? Synced::kNotAll : Synced::kAll;
+  if (waits || disk.has_unsynced_writes()) return Synced::kNotAll;
+  return stored_ && stored_->hard_state.commit < node().commit ? Synced::kAllButCommit
+                                                               : Synced::kAll;
 }
 
 const std::vector<DatabaseTable>& NodeDatabase::tables(bool exact) {

@@ -43,7 +43,8 @@ struct TableLine {
   std::optional<std::uint64_t> bytes{};  // the size of an entry's data, in the table `log`
 };
 
-enum class Synced : std::uint8_t { kAll, kNotAll, kLied };
+// A new commit index is not written on its own, so a file without pending syncs may lack it.
+enum class Synced : std::uint8_t { kAll, kAllButCommit, kNotAll, kLied };
 
 class NodeDatabase {
  public:

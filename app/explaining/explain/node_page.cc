@@ -123,6 +123,7 @@ std::string synced_words(const NodeDatabase& database) {
   if (!database.stored() || !database.stored()->damage.empty())
     return database.bytes() == 0 ? tr("no file") : tr("damaged");
   if (database.is_unchecked()) return tr("pause to check it");
+  if (database.synced() == Synced::kAllButCommit) return tr("commit not stored yet");
   return database.synced() == Synced::kAll ? tr("all synced") : tr("not all synced");
 }
 

@@ -59,9 +59,7 @@ bool shows_value(const std::string& shown, const std::string& value) {
 
 bool has_stored_all(const Said&, Glance& g) {
   if (lost_its_memory(g)) return !values_at_boot(g).empty();
-  PageValues memory = values_in_memory(g), disk = values_at_boot(g);
-  disk["commit"] = memory["commit"];  // a commit index is not written on its own
-  return memory == disk;
+  return values_in_memory(g) == values_at_boot(g);
 }
 
 void add_stored_row(LabelBook& book, const std::string& row) {
@@ -111,6 +109,9 @@ void add_node_labels(LabelBook& book) {
            g.own().commit < g.highest_commit();
   });
   book.claim("pane", "*, all synced", has_stored_all);
+  book.claim("pane", "*, commit not stored yet", [](const Said&, Glance& g) {
+    return values_in_memory(g).at("commit") != values_at_boot(g).at("commit");
+  });
 }
 
 void read_node_labels(LabelBook& book, Glance& g, const std::vector<std::string>& texts) {

@@ -29,14 +29,18 @@ class TableView {
       drawing::scroll_here(card);
     }
     const Piece title = piece::label(table_.name, bold(colored(type.small_code, type.body.color)));
+    const std::uint64_t unsynced = database_.unsynced_lines(table_.kind);
+    if (!hidden && table_.lines + unsynced == 0) {
+      drawing::draw_fold_title(card, "node.fold:" + table_.name, false, title,
+                               explain::rows_words(table_));
+      return false;
+    }
     if (!draw_node_fold(c_, card, table_.name, title, hidden ? "" : explain::rows_words(table_)))
       return false;
     if (hidden) {
       draw_covered_note(card);
       return true;
     }
-    const std::uint64_t unsynced = database_.unsynced_lines(table_.kind);
-    if (table_.lines + unsynced == 0) return false;
     draw_lines(card, unsynced);
     return true;
   }

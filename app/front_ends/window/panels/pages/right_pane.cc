@@ -43,6 +43,7 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
     if (row.tab == Tab::kAlways || (logs && row.tab == Tab::kWithLogsAside))
       all.push_back({row.page, tab_title(c, row.page)});
   }
+  if (c.layout.tabbed) all.push_back({Page::kFaults, tab_title(c, Page::kFaults)});
   return all;
 }
 

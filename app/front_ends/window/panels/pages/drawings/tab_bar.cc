@@ -65,16 +65,6 @@ bool touch_tab_button(Surface& s, const std::string& name, const scene::Box& box
   return touch.clicked;
 }
 
-void draw_faults_tab(Surface& s, const scene::Box& box, Page& chosen) {
-  const scene::Theme& t = s.t();
-  if (touch_tab_button(s, "tab:Faults", box, tr(info(Action::kFaults).what)))
-    chosen = Page::kFaults;
-  const bool on = chosen == Page::kFaults;
-  scene::draw_icon(s.pen(), scene::Icon::kFault, box.x + box.w / 2, box.y + box.h / 2,
-                   on ? t.ink : t.ink3, 0.9f);
-  if (on) s.list().rect({box.x + 3, box.y + 30, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
-}
-
 void draw_close_button(Surface& s, const scene::Box& box, bool& open) {
   if (touch_tab_button(s, "pane.close", box, tr("Close the pane"))) open = false;
   const float x = box.x + box.w / 2, y = box.y + box.h / 2;
@@ -130,11 +120,7 @@ void TabBar::draw(const scene::Box& box, Page& chosen) const {
     y += kTabRowStep;
   }
   const scene::Box last{s.w() - x - kTabButton / 2, y - kTabRowStep - 7, kTabButton, kTabRowStep};
-  if (c_.layout.tabbed) {
-    draw_faults_tab(s, last, chosen);
-  } else {
-    draw_close_button(s, last, c_.state.pane_open);
-  }
+  if (!c_.layout.narrow) draw_close_button(s, last, c_.state.pane_open);
   const float edge = s.h() - 1.5f;
   s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});
 }
