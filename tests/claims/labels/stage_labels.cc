@@ -405,6 +405,10 @@ void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const
           std::min_element(layout.places.begin(), layout.places.end(),
                            [&](const auto& a, const auto& b) { return nearer(a.second, b.second); })
               ->first};
+      // The lines of a card are read together.
+      for (const scene::RingTexts::Card& card : ring.texts.cards) {
+        if (card.box.contains(middle)) g.about.node = card.node;
+      }
       g.about.request = oldest;
       book.check("ring", text, g);
     }
