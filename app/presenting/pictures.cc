@@ -2,11 +2,12 @@
 
 #include <utility>
 
-#include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/pictures/scene/ring_input.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/checks/newer.h"
+#include "app/simulation/session/history_known.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -21,13 +22,23 @@ scene::RingLayout ring_layout(const sim::ClusterView& view, const RingLook& look
   return scene::layout_ring(view, {room, look.small, look.headline, controls, sentence});
 }
 
-std::optional<scene::Objection> objection_to(const explain::Answer& answer, const scene::Theme& t) {
-  const bool stale = answer.verdict == explain::AnswerVerdict::kStale;
-  if (!stale && answer.verdict != explain::AnswerVerdict::kWrong) return std::nullopt;
-  const std::string name = words::tr(explain::verdict_name(answer.verdict));
-  if (!stale) return scene::Objection{scene::AnswerSign::kWarning, t.danger, name};
-  return scene::Objection{scene::AnswerSign::kClockBack, t.warn,
-                          words::tr("{1}: {2}", name, answer.reason.text())};
+std::optional<scene::Objection> objection_to(const sim::ClusterView& view, std::uint64_t request,
+                                             const session::HistoryKnown& known,
+                                             const scene::Theme& t) {
+  for (const check::Unexplained& found : known.unexplained) {
+    if (found.request != request) continue;
+    const auto newer = found.newer == 0
+                           ? std::nullopt
+                           : check::value_told(view.requests[found.newer - 1], found.key);
+    // The check finds the answer that completes a contradiction. An earlier one may be at fault.
+    if (!newer)
+      return scene::Objection{scene::AnswerSign::kWarning, t.danger,
+                              words::tr("contradicts others")};
+    return scene::Objection{
+        scene::AnswerSign::kClockBack, t.warn,
+        words::tr("stale: {1} was {2}", found.key, newer->value_or(words::tr("absent")))};
+  }
+  return std::nullopt;
 }
 
 scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
@@ -102,7 +113,7 @@ DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const M
   input.layout = &drawn.layout;
   if (marks.history != nullptr) {
     input.objection = [&](const sim::RequestView& request) {
-      return objection_to(explain::answer_of(view.requests, request, *marks.history), pen.t);
+      return objection_to(view, request.id, *marks.history, pen.t);
     };
   }
   if (Motion* const motion = look.motion) {

@@ -84,7 +84,9 @@ ClientWords client_words(const sim::ClusterView& view, const sim::RequestView& r
       out.first = tr(
           request.turned_away == kv::ErrorKind::kNotLeader ? "{1} said: not leader" : "{1} refused",
           asked);
-    out.second = client_timer_words(*wait, view.position.at);
+    out.second = analysis::has_reply_coming(view, request)
+                     ? tr("a reply is on its way")
+                     : client_timer_words(*wait, view.position.at);
   } else if (request.outcome == sim::Outcome::kUnknown) {
     out.first = tr("gave up");
     out.second = tr("outcome unknown");

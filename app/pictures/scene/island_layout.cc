@@ -103,16 +103,26 @@ IslandPlan plan_island(std::size_t nodes, Point room, float r) {
   if (nodes == 1)
     return {{{0, above - flat / 2}}, {std::min(room.x, 2 * std::max(kHalfCard, rings + 12)), flat}};
   const float w = std::min(room.x, (nodes == 2 ? 5 * r : std::max(12 * r, 400.0F)) + 2 * kHalfCard);
-  const float rx = std::max(1.0F, w / 2 - std::max(rings, std::min(0.2F * w, kHalfCard)));
-  if (nodes == 2 && rx >= 2 * r)
+  const float rx =
+      std::max(1.0F, w / 2 - std::max(rings, std::min({0.2F * w, kHalfCard, 2.4F * r})));
+  if (nodes == 2 && rx >= std::min(2 * r, (room.y - above - rings) / 2))
     return {{{-rx, above - flat / 2}, {rx, above - flat / 2}}, {w, flat}};
   const float tallest = nodes == 2 ? 2.6F * r : std::max(3 * r, 0.8F * rx);
   const float ry = std::clamp((room.y - above - rings) / 2, 1.0F, tallest);
   // The first place is at the left, and the cards of the next ones fit at their right.
   IslandPlan plan{polygon(0, 0, 1, static_cast<int>(nodes), 270), {w, 2 * ry + above + rings}};
+  // On a flat island, many nodes move towards the top and the bottom, so that the gaps are alike.
+  for (std::size_t i = 0; nodes > 4 && rx > 1.5F * ry && i < nodes; ++i) {
+    const float degrees = 270 + 360 * static_cast<float>(i) / static_cast<float>(nodes);
+    plan.slots[i] = polar(0, 0, 1, degrees - polar(0, 0, 11, 2 * degrees).x);
+  }
   if (nodes == 2) plan.slots = {{-0.9F, -1}, {-0.9F, 1}};
   if (nodes == 3) plan.slots = {{-1, 0}, {0.2F, -1}, {0.2F, 1}};
   if (nodes == 3 && ry < 2 * r && r <= 26) plan.slots = {{-1, 1}, {0, -1}, {1, 1}};
+  // Without the height for a ring, the smallest nodes stand in a zigzag.
+  for (std::size_t i = 0; nodes > 2 && r < 14 && ry < 2 * r && i < nodes; ++i)
+    plan.slots[i] = {2 * static_cast<float>(i) / static_cast<float>(nodes - 1) - 1,
+                     i % 2 == 0 ? 1.0F : -1.0F};
   for (Point& slot : plan.slots) slot = {slot.x * rx, slot.y * ry + (above - rings) / 2};
   return plan;
 }

@@ -33,7 +33,7 @@ void draw_islands(const RingContext& c) {
       const Box& land = island.land;
       c.list.rect(
           land,
-          std::min({land.w / 2, land.h / 2, (island.nodes.size() == 4 ? 3.6F : 2) * c.layout.r}),
+          std::min({land.w / 2, land.h / 2, (island.nodes.size() == 4 ? 2.5F : 2) * c.layout.r}),
           c.pen().stroked(c.t.mesh, 1.3F).with_fill(c.t.floor.over(c.t.canvas)));
       continue;
     }

@@ -91,8 +91,10 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
     const std::string term = figure_text(glyph.term.value, glyph.term_untold);
     const Style style{.size = term_size, .color = on, .weight = 500, .anchor = Anchor::kMiddle};
     const std::string words = tr("term {1}", term);
-    // A small disc may have room only for the number.
-    list.text(x, y + 18.5f * k, list.width(words, style) < 1.78f * glyph.r ? words : term, style);
+    // A small disc may have room only for the number. A narrow digit must not decide that.
+    const float wide =
+        list.width(r < 30 ? tr("term {1}", std::string(term.size(), '0')) : words, style);
+    list.text(x, y + 18.5f * k, wide < 1.78f * glyph.r ? words : term, style);
   }
 }
 

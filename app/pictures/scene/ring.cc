@@ -83,6 +83,8 @@ void draw_nodes(const RingContext& c) {
     glyph.hovered =
         (c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id) ||
         (glyph.selected && c.input.keyboard_focus);
+    // A lesson's highlight lies where the marks of a selection would.
+    if (!c.layout.bare && holds(c.input.pointed_nodes, node.id)) glyph.selected = false;
     draw_node(c.pen(), p.x, p.y, glyph);
     draw_vote(c, node);
     draw_yours(c, node.id);

@@ -129,7 +129,7 @@ class RoleCard {
 
   // Leaves out more and more until the card has a place.
   void draw(const RoleNote& note) {
-    const bool votes = shows_votes(node_);
+    const bool votes = shows_votes(node_) && (note.full.empty() || !is_crowded(c_.view));
     if (title_.empty() && note.full.empty() && printed_.empty()) return;
     // A shorter wording is better than another side.
     only_outer_ = true;
@@ -160,6 +160,10 @@ class RoleCard {
     const bool in_column = land_ != nullptr && land_->h > land_->w;
     Box shifted = outer;
     shifted.y += away.y < p_.y ? -12.0F : 12.0F;
+    // Inside a crowd, the leader's own messages would hide its card.
+    if (node_.role == RoleName::kLeader && is_crowded(c_.view) &&
+        (land_ == nullptr || land_->h > 7 * r))
+      inner = towards = away;
     if (in_column) std::swap(inner, towards);
     for (const bool ashore : {true, false}) {
       for (const Box& box : {outer, shifted, away, towards, inner}) {

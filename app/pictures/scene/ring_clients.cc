@@ -53,7 +53,8 @@ void draw_client_square(const RingContext& c, const RingTexts::Client& client,
   const float size = half * std::min(0.82F, 2.8F / static_cast<float>(name.size()));
   c.list.text(at.x, at.y + 0.36F * size, name,
               {.size = size, .color = c.t.canvas, .weight = 600, .anchor = Anchor::kMiddle});
-  if (client.box.h > 2 * half + 36)
+  if (client.box.h > 2 * client_reach(c.layout) + 32 ||
+      (!c.layout.client_row && c.view.last_requests.size() == 1 && client.box.h > 2 * half + 36))
     c.list.text(at.x, at.y + client_reach(c.layout) + 17, tr("client"),
                 {.size = 13, .color = c.t.ink3, .anchor = Anchor::kMiddle});
 }
@@ -128,7 +129,7 @@ int obstacles_on(const RingContext& c, const Lane& way, int enough) {
     if ((close && covers_node(c, spot)) || !lies_in(spot, c.input.stage)) weight += 6;
     if (overlaps_any(spot, c.layout.reserved)) weight += 2;
     for (const Island& island : c.layout.islands)
-      weight += Box{island.land.x, island.words.y - 14, island.land.w, 18}.contains(p) ? 1 : 0;
+      weight += Box{island.land.x, island.words.y - 14, island.land.w, 18}.contains(p) ? 2 : 0;
     for (const RingTexts::Card& card : c.texts.cards)
       weight += card.box.inset(-4).contains(p) ? 1 : 0;
     for (const RingTexts::Client& client : c.texts.clients)
@@ -137,9 +138,22 @@ int obstacles_on(const RingContext& c, const Lane& way, int enough) {
   return weight;
 }
 
+// A line through words would strike them out, so it has gaps there.
+void draw_under_words(const RingContext& c, const Lane& way, float end, const Paint& paint) {
+  constexpr int kPieces = 80;
+  float from = 0;
+  for (int i = 1; i <= kPieces; ++i) {
+    const float share = end * static_cast<float>(i) / kPieces;
+    const Point p = way.at(share);
+    if (i < kPieces && !overlaps_any(Box{p.x, p.y, 0, 0}.inset(-1), c.taken)) continue;
+    if (share - from > 1.5F / kPieces) draw_lane(c, way, from, share, paint);
+    from = share;
+  }
+}
+
 std::string lost_attempt_words(const sim::RequestView& request) {
   if (request.passage == sim::Passage::kForgotten)
-    return tr("{1} has crashed since", node_label(request.asked));
+    return tr("{1} crashed before it answered", node_label(request.asked));
   return tr(request.passage == sim::Passage::kAnswerLost ? "answer lost" : "request lost");
 }
 
@@ -234,11 +248,11 @@ void draw_client_line(const RingContext& c) {
   const Lane way = client_way(c, request->client, request->asked);
   if (!analysis::is_attempt_lost(c.view, *request)) {
     const Color color = request->passage == sim::Passage::kArrived ? c.t.ink : c.t.control;
-    draw_lane(c, way, 0, 0.99F, c.pen().stroked(color, 1.8F));
+    draw_under_words(c, way, 0.99F, c.pen().stroked(color, 1.8F));
     return draw_arrowhead(c, way, color);
   }
   const float length = std::max(60.0F, std::hypot(way.to.x - way.from.x, way.to.y - way.from.y));
-  draw_lane(c, way, 0, 1 - 22 / length, c.pen().dashed(c.t.ink2, 1.8F, 7, 6));
+  draw_under_words(c, way, 1 - 22 / length, c.pen().dashed(c.t.ink2, 1.8F, 7, 6));
   const Point cross = way.at(1 - 10 / length);
   draw_icon(c.pen(), Icon::kCross, cross.x, cross.y, c.t.danger, 1.5F);
   c.taken.push_back(Box{cross.x, cross.y, 0, 0}.inset(-12));

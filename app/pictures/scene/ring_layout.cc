@@ -92,7 +92,8 @@ void fit_ellipse(const std::vector<Point>& units, Box area, RingLayout& g) {
   float top = area.y + kCrown * g.r;
   do {
     const float tallest = std::max(20.0F, (bottom - top) / (1 + lowest));
-    g.rx = std::clamp((area.w / 2 - rings - card) / widest, 20.0F, 2.15F * tallest);
+    g.rx = std::clamp((area.w / 2 - rings - card) / widest, 20.0F,
+                      std::max(2.15F * tallest, 20 * static_cast<float>(units.size())));
     g.ry = std::min(tallest, 1.15F * g.rx);
     g.centre = {area.x + area.w / 2, (top + bottom + (1 - lowest) * g.ry) / 2};
     top += 6;

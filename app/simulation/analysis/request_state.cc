@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "app/simulation/analysis/clients.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace analysis {
 
@@ -16,6 +17,13 @@ bool is_attempt_lost(const ClusterView& view, const sim::RequestView& request) {
   const sim::Endpoint client{{}, request.client}, node{request.asked};
   return std::none_of(view.messages.begin(), view.messages.end(), [&](const sim::MessageView& one) {
     return (one.from == client && one.to == node) || (one.from == node && one.to == client);
+  });
+}
+
+bool has_reply_coming(const ClusterView& view, const sim::RequestView& request) {
+  return std::any_of(view.messages.begin(), view.messages.end(), [&](const sim::MessageView& one) {
+    return one.to.client == request.client && one.from.node == request.asked &&
+           one.sent > request.called && course_of(view, one) == Course::kArrives;
   });
 }
 

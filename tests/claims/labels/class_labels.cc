@@ -255,8 +255,8 @@ void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stag
   for (const class_picture::Island& island : play.content().islands) {
     g.about = {.island = island.nodes};
     if (island.voters > 0)
-      book.check("island",
-                 std::to_string(island.running) + " out of " + std::to_string(island.voters), g);
+      book.check("island", std::to_string(island.running) + " of " + std::to_string(island.voters),
+                 g);
   }
   list.clear();
   read_tokens(

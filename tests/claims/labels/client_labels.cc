@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "tests/claims/labels/labels.h"
 
@@ -72,6 +73,12 @@ void add_waiting_labels(LabelBook& book) {
     book.claim("client", verb + " within a tick",
                [retries](const Said&, Glance& g) { return acts_in(g, 1, retries); });
   }
+  book.claim("client", "a reply is on its way", [](const Said&, Glance& g) {
+    const std::vector<sim::MessageView> flying = g.cluster.view().messages;
+    return std::any_of(flying.begin(), flying.end(), [&](const sim::MessageView& one) {
+      return one.to.client == own_request(g).client && trial::arrives(g.cluster, one.id) == true;
+    });
+  });
   book.claim("ring", "request lost", [](const Said&, Glance& g) {
     const Fact* lost = client_fact(g, FactKind::kDrop, true);
     const Fact* arrived = client_fact(g, FactKind::kReceive, true);
@@ -82,7 +89,7 @@ void add_waiting_labels(LabelBook& book) {
   book.claim("ring", "answer lost", [](const Said&, Glance& g) {
     return is_since_asking(g, client_fact(g, FactKind::kDrop, false));
   });
-  book.claim("ring", "@ has crashed since", [](const Said& s, Glance& g) {
+  book.claim("ring", "@ crashed before it answered", [](const Said& s, Glance& g) {
     return has_asked(s, g) && is_since_asking(g, g.record.last(0, g.now, [&](const Fact& fact) {
              return fact.kind == FactKind::kCrash && fact.node == s.node(1);
            }));
@@ -126,10 +133,17 @@ void add_ending_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return own_request(g).output == s.text(1); });
   book.claim("client", "# ke@",
              [](const Said& s, Glance& g) { return own_request(g).rows.size() == s.number(1); });
-  book.claim("client", "stale: r# had *", [](const Said& s, Glance& g) {
-    return g.cluster.request(s.number(1))->return_event <= own_request(g).call_event;
+  book.claim("client", "stale: * was *", [](const Said& s, Glance& g) {
+    const auto& all = g.record.requests();
+    return std::any_of(all.begin(), all.end(), [&](const sim::RequestView& other) {
+      const bool gone = other.request.operation == sim::Operation::kDelete;
+      return other.outcome == sim::Outcome::kOk &&
+             other.return_event <= own_request(g).call_event && other.request.key == s.text(1) &&
+             (shows(s.text(2), other.request.value) ||
+              shows(s.text(2), gone ? "absent" : other.output.value_or("absent")));
+    });
   });
-  book.claim("client", "wrong",
+  book.claim("client", "contradicts others",
              [](const Said&, Glance& g) { return !g.record.violations().empty(); });
   book.claim("client", "* is absent", [](const Said& s, Glance& g) {
     return own_request(g).request.key == s.text(1) && own_request(g).has_output &&

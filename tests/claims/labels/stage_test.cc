@@ -152,19 +152,21 @@ TEST(StagePictures, ALostRequestStaysWithItsClient) {
   const std::string waits = kStageLed + "partition {n1}\nput x 1 via n1\ntick 3\n";
   EXPECT_THAT(true_words(waits), has_all("asked n1", "has a copy"));
   EXPECT_THAT(true_words(waits + "crash n1\nrestart n1\ntick 1\n"),
-              Contains("n1 has crashed since"));
+              Contains("n1 crashed before it answered"));
   EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
 }
 
 TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
   const std::string written = kStageLed + "put x 1\ntick 30\n";
+  EXPECT_THAT(true_words(written + "link n2->c1 delay=5\nget x via n2\ntick 2\n"),
+              Contains("a reply is on its way"));
   EXPECT_THAT(true_words(written), has_all("write x=1", "n1 answered:", "done"));
   EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("done")));
   EXPECT_THAT(true_words(written + "get x\nget y\ndelete z\ntick 9\n"),
               has_all("x=1", "y is absent", "nothing changed"));
   EXPECT_THAT(
       true_words(written + "partition {n5}\nput x 2\ntick 6\nget x via n5 read=local\ntick 3\n"),
-      has_all("n5 answered: x=1", "stale: r2 had written 2"));
+      has_all("n5 answered: x=1", "stale: x was 2"));
 }
 
 TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
@@ -226,6 +228,20 @@ TEST(StagePictures, NineNodesAreSmallAndDropTheWordFollower) {
   const StagePicture picture(run);
   EXPECT_EQ(picture.ring.layout.r, 26);
   EXPECT_THAT(picture.texts, testing::AllOf(Contains("leader"), Not(Contains("follower"))));
+}
+
+TEST(StagePictures, NineNodesKeepApartInALowWindow) {
+  for (const char* cut :
+       {"", "partition {n1 n2}\n", "partition {n1 n2} {n3 n4}\n", "partition {n1 n2 n3} {n4}\n"}) {
+    session::Session run = stage_run("nodes 9\n" + kStageLed + "put x 1\n" + cut);
+    for (const float h : {190.0F, 220.0F, 260.0F, 340.0F}) {
+      const scene::RingLayout layout = StagePicture(run, watch_look(800, h)).ring.layout;
+      for (const auto& [one, p] : layout.places) {
+        for (const auto& [other, q] : layout.places)
+          ASSERT_TRUE(one == other || std::hypot(p.x - q.x, p.y - q.y) > 2 * layout.r) << cut << h;
+      }
+    }
+  }
 }
 
 void expect_nothing_covered(session::Session& run, const std::string& name) {
