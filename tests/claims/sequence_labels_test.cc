@@ -29,13 +29,14 @@ struct AtStop {
   Event event = 0;
   sim::Instant until{};
   bool is_trace = false;
+  std::uint64_t first_fact = 0;  // a node that resumes handles many messages in one event
 
   const NodeState& before() const { return run.node(stop.row.node, event - 1); }
   const NodeState& after() const { return run.node(stop.row.node, event); }
   const Fact* did(FactKind kind, const FactTest& fits = nullptr) const {
     return run.first(event, event, [&](const Fact& fact) {
-      return fact.kind == kind && fact.node == stop.row.node && fact.client == stop.row.client &&
-             (!fits || fits(fact));
+      return fact.id >= first_fact && fact.kind == kind && fact.node == stop.row.node &&
+             fact.client == stop.row.client && (!fits || fits(fact));
     });
   }
   // Its messages may wait half a tick for the disk.
@@ -84,11 +85,12 @@ bool stop_votes(const AtStop& at, bool yes, bool pre_vote) {
 }
 
 std::size_t votes_at_stop(const AtStop& at) {
+  const Fact* won = at.did(FactKind::kRole);
+  if (won == nullptr) return 0;
   std::set<NodeId> voters{at.stop.row.node};
   for (const Fact& f : at.run.facts()) {
-    if (f.event <= at.event && f.kind == FactKind::kReceive && f.to == at.stop.row &&
-        f.message_type == "vote-reply" && !f.content->reject &&
-        f.content->term.value == at.after().term)
+    if (f.id <= at.first_fact && f.kind == FactKind::kReceive && f.to == at.stop.row &&
+        f.message_type == "vote-reply" && !f.content->reject && f.content->term == won->term)
       voters.insert(f.from.node);
   }
   return voters.size();
@@ -97,11 +99,13 @@ std::size_t votes_at_stop(const AtStop& at) {
 // The leader has its own copy, and those that others have acknowledged. Its disk may lag, and a
 // learner's copy does not count.
 bool copies_fit_stop(const AtStop& at, std::uint64_t copies) {
+  const Fact* commit = at.did(FactKind::kCommit);
+  if (commit == nullptr) return false;
   std::set<NodeId> holders{at.stop.row.node};
   for (const Fact& f : at.run.facts()) {
-    if (f.event <= at.event && f.kind == FactKind::kReceive && f.to == at.stop.row &&
-        f.message_type == "append-reply" && !f.content->reject &&
-        f.content->term.value == at.after().term && f.content->index.value >= at.after().commit)
+    if (f.id <= at.first_fact && f.kind == FactKind::kReceive && f.to == at.stop.row &&
+        f.message_type == "append-reply" && !f.content->reject && f.content->term == commit->term &&
+        f.content->index >= commit->commit)
       holders.insert(f.from.node);
   }
   return copies <= holders.size() &&
@@ -153,15 +157,18 @@ void add_stop_claims_of_nodes(StopBook& book) {
   STOP_CLAIM("applies {1}", at.did(kApply, SUCH_THAT(at.names(s, f.entries))));
   STOP_CLAIM("applies up to {1}", at.after().applied == s.number(1));
   STOP_CLAIM("removes from {1}",
-             at.before().entry(s.number(1)) &&
-                 at.did(kTruncate, SUCH_THAT(f.core.index.value == s.number(1))));
+             at.did(kReceive, SUCH_THAT(f.id == at.first_fact && f.last.value >= s.number(1))) &&
+                 at.did(kTruncate, SUCH_THAT(f.last.value + 1 == s.number(1))));
   STOP_CLAIM("sends snapshot", at.sends(SUCH_THAT(f.message_type == "snapshot-chunk")));
   STOP_CLAIM("installs snapshot", at.did(kSnapshot));
   STOP_CLAIM("confirms a read",
              at.did(kNote, SUCH_THAT(f.core.kind == raft::EventKind::kReadConfirmed)));
 
-  STOP_CLAIM("crashes", at.after().state == NodeState::kDown && at.did(kCrash));
-  STOP_CLAIM("the leader crashes", at.before().leads() && at.after().state == NodeState::kDown);
+  // A node that loses its disk restarts at once.
+  STOP_CLAIM("crashes", at.did(kCrash) && (!at.after().runs() || at.did(kRestart)));
+  STOP_CLAIM("the leader crashes", at.did(kCrash) && at.before().leads() && !at.after().leads());
+  STOP_CLAIM("loses its disk",
+             at.did(kCrash) && (!at.after().runs() || at.after().term + at.after().last == 0));
   STOP_CLAIM("halts", at.after().state == NodeState::kHalted);
   STOP_CLAIM("restarts", at.did(kRestart));
   STOP_CLAIM("pauses", at.before().runs() && at.after().state == NodeState::kPaused);
@@ -280,6 +287,7 @@ void expect_true_stops(StopBook& book, const Record& record, const scene::Sequen
     }
     if (stop.has_row()) {
       at.event = facts.at(stop.key / scene::kKeysPerFact)->event;
+      at.first_fact = facts.at(stop.key / scene::kKeysPerFact)->id;
       EXPECT_EQ(record.time_of(at.event).millis, stop.at.millis);
       for (const words::Phrase& part : stop.label) book.check(part, at);
       book.check(stop.count, at);
@@ -322,7 +330,9 @@ TEST(SequenceClaims, HoldInUntidyRuns) {
   const std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
   for (const std::uint64_t seed : seeds) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    expect_true_sequence(book, untidy_run(seed), seed % 3 == 0);
+    const UntidyRun run = untidy_run(seed);
+    keep_scenario(run, seed);
+    expect_true_sequence(book, run, seed % 3 == 0);
   }
   expect_true_sequence(
       book,
@@ -337,6 +347,13 @@ TEST(SequenceClaims, HoldInUntidyRuns) {
           "heal\ntick 5\ncrash n1\nput x 2 via n1\ndisk n3 sync-error\nput x 3 via n2\ntick 210\n"),
       false);
   EXPECT_GE(book.print_reach(), seeds.size() >= untidy_plots().size() ? 80U : 1U);
+}
+
+// 63 and 135: a leader resumes. 78: a disk is lost.
+TEST(SequenceClaims, HoldWhereOneEventDoesMuch) {
+  StopBook book = book_of_stops();
+  for (const std::uint64_t seed : {63U, 78U, 135U})
+    expect_true_sequence(book, untidy_run(seed), true);
 }
 
 TEST(SequenceClaims, HoldForAnOwnCore) {

@@ -85,6 +85,7 @@ void expect_readable(Drawn& drawn) {
   for (const Shape& shape : drawn.list.shapes()) {
     if (shape.kind != ShapeKind::kText || shape.box.x < plan.frame.plot.x) continue;
     const Box box{shape.box.x, shape.box.y - 0.8F * shape.box.h, shape.box.w, shape.box.h};
+    if (shape.count == 0) continue;
     EXPECT_FALSE(overlaps_any(box, texts)) << drawn.list.text_of(shape);
     texts.push_back(box);
   }
@@ -137,7 +138,8 @@ TEST(Sequence, UntidyRunsAreReadableAtEverySize) {
     const words::LanguageScope language(seed % 3 == 0 ? words::Language::kChinese
                                                       : words::Language::kEnglish);
     Drawn drawn(claims::untidy_run(seed));
-    for (const Box box : {Box{0, 0, 1440, 520}, Box{500, 80, 700, 380}, Box{0, 0, 900, 290}}) {
+    for (const Box box :
+         {Box{0, 0, 1440, 520}, Box{500, 80, 700, 380}, Box{0, 0, 900, 290}, Box{0, 0, 900, 230}}) {
       SCOPED_TRACE("seed " + std::to_string(seed) + ", height " + std::to_string(box.h));
       drawn.box = box;
       bool has_more = true;
@@ -208,6 +210,28 @@ TEST(Sequence, ShowsMessagesInFlightAndCountsThoseLost) {
     if (region.target.message < 3) continue;
     EXPECT_NEAR(std::fmod((region.b.y - frame.first_node) / frame.node_gap, 1.0F), 0.5F, 0.01F);
   }
+}
+
+TEST(Sequence, ALowStageKeepsTwoClientsAndTheirRetries) {
+  Drawn drawn(
+      "campaign n2\ntick 4\nput x 1\ntick 5\npartition {n2} {n1 n3} {n4 n5}\nput x 2\nget x\ntick "
+      "23\n");
+  drawn.box = {0, 0, 4000, 322};
+  drawn.draw();
+  expect_readable(drawn);
+  EXPECT_EQ(drawn.diagram().plan().frame.client_rows, 2U);
+  std::size_t retries = 0, losses = 0;
+  for (const sim::Fact& fact : drawn.session.facts()) {
+    if (std::holds_alternative<sim::TriesAgain>(fact.detail))
+      retries += drawn.messages().count(fact.message);
+  }
+  EXPECT_EQ(retries, 2U);
+  for (const Shape& shape : drawn.list.shapes()) {
+    if (shape.kind != ShapeKind::kText || !drawn.list.text_of(shape).ends_with(" lost")) continue;
+    EXPECT_EQ(drawn.list.text_of(shape).size(), 6U) << "only the count is red";
+    ++losses;
+  }
+  EXPECT_GT(losses, 1U);
 }
 
 TEST(Sequence, WhatIsNotAmongTheCausesIsDimmed) {

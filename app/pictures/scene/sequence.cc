@@ -85,8 +85,9 @@ void SequenceDiagram::draw(const SequenceInput& input, const SequenceFrame& fram
   const sim::Instant to = instant_at_place(model_.stops(), frame.left + frame.span());
   const SequenceCanvas canvas{input, model_, axis_, plan_, frame, pen, hits, from, to};
   pen.list.push_clip(frame.stage);
-  draw_sequence_folds(canvas);
+  const std::size_t first_shape = pen.list.shapes().size();
   draw_sequence_rows(canvas);
+  draw_sequence_folds(canvas, first_shape);
   draw_sequence_ticks(canvas);
   pen.list.push_clip({frame.plot.x, frame.stage.y, frame.plot.w + 8, frame.stage.h});
   const std::size_t important = draw_sequence_arrows(canvas);

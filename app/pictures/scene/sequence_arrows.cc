@@ -29,17 +29,22 @@ class SequenceArrows {
 
   std::size_t draw() const {
     draw_unimportant();
+    if (!c_.in.all) draw_clients_in_flight();
     std::size_t important = 0;
     for (const SequencePlan::Sign& sign : c_.plan.signs) {
       for (const std::uint64_t send : sign.stop->outgoing) {
         const Transit* transit = traffic_.find(send);
         if (transit == nullptr) continue;
         if (transit->matters() && transit->sent >= c_.from && transit->sent <= c_.to) ++important;
-        if (transit->end != 0 || c_.in.all || is_selected(*transit)) continue;
+        if (c_.in.all || is_selected(*transit) || transit->matters()) continue;
+        // A client's new try is shown, even if it only meets the same refusal again.
+        if (transit->end != 0 && transit->from.client != 0)
+          draw_unplanned(*transit, sign.centre().x, true);
+        if (transit->end != 0 || transit->is_of_client()) continue;
         // The line of a paused node explains the messages that wait there.
         const sim::MessageView* flight = in_flight(transit->message);
         const bool is_due = flight != nullptr && flight->due;
-        if (!is_due || *flight->due >= c_.in.view.position.at || transit->is_of_client())
+        if (!is_due || *flight->due >= c_.in.view.position.at)
           draw_unplanned(*transit, sign.centre().x, !is_due);
       }
     }
@@ -60,6 +65,15 @@ class SequenceArrows {
     const auto found = std::partition_point(
         all.begin(), all.end(), [id](const sim::MessageView& one) { return one.id < id; });
     return found != all.end() && found->id == id ? &*found : nullptr;
+  }
+
+  void draw_clients_in_flight() const {
+    for (const sim::MessageView& flight : c_.in.view.messages) {
+      if (flight.from.client == 0 && flight.to.client == 0) continue;
+      const Transit* transit = traffic_.find(flight.cause);
+      if (transit != nullptr && !is_selected(*transit))
+        draw_unplanned(*transit, c_.x_of(c_.model.origin_of(*transit), transit->sent), false);
+    }
   }
 
   // Without "All", these are only the selected message and the causes of the selected fact.
@@ -117,9 +131,17 @@ class SequenceArrows {
   void draw_one(const Transit& transit, Point a, Point b, bool is_faint) const {
     const float left = c_.g.plot.x, right = c_.g.plot.right() + 20;
     if (b.x <= left || a.x >= right) return;
-    // An arrow from far outside says little, and a busy run has many of them.
-    is_faint = is_faint || (b.x - a.x > c_.g.plot.w / 2 && (a.x < left || b.x > right));
-    if (a.x < left) a = Lane{a, b}.at((left - a.x) / (b.x - a.x));
+    is_faint = is_faint || a.x < left || (b.x > right && b.x - a.x > c_.g.plot.w / 2);
+    if (a.x < left) {
+      // Its sender is out of sight. It starts between two lines, so that no other seems to send it.
+      const float rows =
+          (Lane{a, b}.at((left - a.x) / (b.x - a.x)).y - c_.g.first_node) / c_.g.node_gap;
+      const float between =
+          c_.g.first_node + c_.g.node_gap * (std::round(rows) + (b.y > a.y ? 0.5F : -0.5F));
+      const float share = b.y == a.y ? 1 : (between - a.y) / (b.y - a.y);
+      a = Lane{a, b}.at(
+          share < 0.95F && Lane{a, b}.at(share).x < right ? share : (left - a.x) / (b.x - a.x));
+    }
     if (b.x > right) b = Lane{a, b}.at((right - a.x) / (b.x - a.x));
     const Target target = target_of_transit(transit);
     const bool stands_out = is_selected(transit) || c_.in.hovered == target;

@@ -30,13 +30,14 @@ std::vector<std::string> halves_of_label(const std::string& text) {
 std::vector<std::string> lines_of_stop(const SequenceStop& stop, std::size_t most) {
   std::vector<std::string> lines;
   for (const words::Phrase& part : stop.label) lines.push_back(printable(part.text()));
-  if (lines.size() == 1 && most >= (stop.lost > 0 ? 3U : 2U) && stop.look >= StopLook::kPlain)
+  if (lines.size() == 1 && most > 1 && stop.look >= StopLook::kPlain)
     lines = halves_of_label(lines[0]);
+  const auto join_last_two = [&] {
+    lines[lines.size() - 2] = words::tr("{1}, {2}", lines[lines.size() - 2], lines.back());
+    lines.pop_back();
+  };
   if (stop.lost > 0) lines.push_back(words::tr("{1} lost", stop.lost));
-  while (lines.size() > most) {
-    lines[0] = words::tr("{1}, {2}", lines[0], lines[1]);
-    lines.erase(lines.begin() + 1);
-  }
+  while (lines.size() > most) join_last_two();
   return lines;
 }
 
@@ -98,10 +99,10 @@ void SequenceAxis::place_one(SequenceStops& stops, std::size_t index) const {
     const SequenceStop& other = all[i];
     if (folds(other, all[i + 1])) x = std::max(x, other.edge + kFold + half);
     if (other.edge + kLeastArrow + half < x) break;
-    // The line of a command crosses all rows.
-    if (other.row == stop.row) {
+    // In close rows, one box above another would hide the arrows between them.
+    if (other.row == stop.row || (options_.lines < 3 && other.is_box() && stop.is_box())) {
       x = std::max(x, other.x + half_room_of(other) + kGap + half);
-    } else if (!other.has_row() || !stop.has_row()) {
+    } else if (!other.has_row() || !stop.has_row()) {  // a command crosses all rows
       x = std::max(x, other.x + static_cast<double>(other.w + stop.w) / 2 + 2);
     }
     if (stop.incoming != 0 && other.key == stop.source) x = std::max(x, other.x + kLeastArrow);

@@ -11,6 +11,8 @@
 namespace scene {
 namespace {
 
+Color color_of_fold(const Theme& t) { return t.ink.faded(0.045F).over(t.canvas); }
+
 void draw_fold_words(const SequenceCanvas& c, const Box& band,
                      const std::vector<words::Phrase>& words) {
   std::vector<std::string> lines{words[0].text()};
@@ -18,16 +20,17 @@ void draw_fold_words(const SequenceCanvas& c, const Box& band,
   const std::size_t blank = what.find(' ');
   if (!what.empty()) lines.push_back(what.substr(0, blank));
   if (blank != std::string::npos) lines.push_back(what.substr(blank + 1));
-  // The words stand between the last two lifelines, or else one line in each gap.
+  // The words stand between the last two lifelines. If those are close, the words cover them.
   const SequenceFrame& g = c.g;
-  const bool together = g.node_gap >= 16 * static_cast<float>(lines.size()) + 6;
-  const float step = together ? 16 : std::max(16.0F, g.node_gap);
-  float y = g.first_node + g.node_gap * (static_cast<float>(g.nodes.size()) - 1.5F) -
-            step * static_cast<float>(lines.size() - 1) / (together ? 2.0F : 1.0F);
+  const float step = 16, high = step * static_cast<float>(lines.size());
+  const float middle = g.first_node + g.node_gap * (static_cast<float>(g.nodes.size()) - 1.5F);
+  float y = std::min(middle - high / 2, band.bottom() - high) + step / 2;
   Style style{.size = 13 * std::max(0.8F, g.size()), .anchor = Anchor::kMiddle};
   const auto fits = [&](const std::string& line) { return c.pen.list.width(line, style) < band.w; };
   if (!fits(lines[0]) || y < band.y) return;
   if (!std::all_of(lines.begin(), lines.end(), fits)) lines.resize(1);
+  if (high + 6 > g.node_gap)
+    c.pen.list.rect({band.x, y - step / 2, band.w, high}, 0, {.fill = color_of_fold(c.pen.t)});
   for (std::size_t i = 0; i < lines.size(); ++i, y += step) {
     style.color = i == 0 ? c.pen.t.ink : c.pen.t.ink3;
     style.weight = i == 0 ? 600 : 400;
@@ -99,7 +102,7 @@ void draw_client_rows(const SequenceCanvas& c) {
 
 }  // namespace
 
-void draw_sequence_folds(const SequenceCanvas& c) {
+void draw_sequence_folds(const SequenceCanvas& c, std::size_t first_shape) {
   const auto& stops = c.model.stops().all();
   const Box& plot = c.g.plot;
   for (std::size_t i = std::max<std::size_t>(1, stop_from_place(c.model.stops(), c.g.left));
@@ -111,7 +114,8 @@ void draw_sequence_folds(const SequenceCanvas& c) {
         std::min(plot.right(), c.g.x_of(start + static_cast<double>(kSequenceFoldWidth)));
     if (b <= a) continue;
     const Box band{a, plot.y, b - a, plot.h};
-    c.pen.list.rect(band, 6, {.fill = c.pen.t.ink.faded(0.045F).over(c.pen.t.canvas)});
+    c.pen.list.rect(band, 6, {.fill = color_of_fold(c.pen.t)});
+    c.pen.list.send_back(c.pen.list.shapes().size() - 1, first_shape);
     if (band.w > 30) draw_fold_words(c, band, c.model.fold_words(stops[i - 1].at, stops[i].at));
   }
 }

@@ -270,7 +270,8 @@ void LabelWriter::add_send(const Transit& transit) {
     const raft::Term term = row_.broadcast.key != 0 ? transit.term : raft::Term{};
     say(StopLook::kCampaign, stop_words_of_asking(transit.type != "vote", term));
   } else if (transit.from.client != 0) {
-    if (stop != nullptr && handling_.arrival != 0) {  // the client follows a hint
+    const bool follows_hint = stop != nullptr && handling_.arrival != 0;
+    if (follows_hint || std::holds_alternative<sim::TriesAgain>(fact_.detail)) {
       here().label.clear();
       say(StopLook::kCall, phrase("tries {1}", transit.to.node));
     }
@@ -341,6 +342,8 @@ void LabelWriter::add_fact(const sim::Requests& requests) {
                                   before_.state != sim::NodeState::kDown
                               ? phrase("the leader crashes")
                               : phrase("crashes"));
+      if (std::holds_alternative<sim::DiskLost>(fact_.detail))
+        say(StopLook::kBad, phrase("loses its disk"));
       break;
     case FactKind::kHalt:
       say(StopLook::kBad, phrase("halts"));

@@ -30,7 +30,8 @@ struct SequenceCanvas {
 };
 
 // sequence_ground.cc
-void draw_sequence_folds(const SequenceCanvas& c);
+// The bands go behind the shapes from `first_shape` on, and their words in front.
+void draw_sequence_folds(const SequenceCanvas& c, std::size_t first_shape);
 void draw_sequence_rows(const SequenceCanvas& c);
 void draw_sequence_ticks(const SequenceCanvas& c);
 

@@ -126,6 +126,10 @@ class SequencePlanner {
       return sign.has_words ? Point{c.x + share * sign.box.w, c.y + towards * sign.box.h / 2} : c;
     };
     SequencePlan::Arrow best{way.transit, port(a, 0, side), port(b, 0, -side)};
+    // Boxes in close rows stand side by side, with no room for an arrow above or below.
+    if (a.has_words && b.has_words && side * (best.to.y - best.from.y) < 6 &&
+        a.box.right() < b.box.x)
+      return {way.transit, {a.box.right(), a.centre().y}, {b.box.x - 1, b.centre().y}};
     obstacles_.clear();
     for (std::size_t i = 0; moves_ends_ && i < plan_.signs.size(); ++i) {
       const Sign& other = plan_.signs[i];
@@ -235,7 +239,8 @@ class SequencePlanner {
         const SequenceStop& stop = *sign.stop;
         const bool of_node = stop.row.node != raft::kNoNode;
         // Between close rows, nobody could say to which a caption belongs.
-        if (stop.caption.empty() || (of_node && g_.node_gap < 30)) continue;
+        if (stop.caption.empty() || (of_node && g_.node_gap < std::max(30.0F, stop.h / 2 + 16)))
+          continue;
         if (needed == (!of_node || stop.look == StopLook::kRefusal) && (needed || is_careful_))
           add_caption(sign, stop.caption, stop.caption_w * g_.size(), needed);
       }
@@ -272,11 +277,11 @@ class SequencePlanner {
 
 std::size_t SequenceFrame::lines() const {
   if (node_gap >= 60) return 3;
-  return node_gap >= 46 ? 2 : 1;
+  return node_gap >= 32 ? 2 : 1;
 }
 
 float SequenceFrame::size() const {
-  return std::min({1.0F, static_cast<float>(scale), node_gap / 22});
+  return std::min({1.0F, static_cast<float>(scale), node_gap / 16.5F});
 }
 
 SequenceFrame frame_sequence(const Box& stage, const sim::ClusterView& view, std::size_t clients) {
@@ -287,7 +292,8 @@ SequenceFrame frame_sequence(const Box& stage, const sim::ClusterView& view, std
             std::max(20.0F, stage.h - 76)};
   for (const sim::NodeView& node : view.nodes) g.nodes.push_back(node.id);
   const auto nodes = static_cast<float>(std::max<std::size_t>(1, g.nodes.size()));
-  const float spare_rows = std::clamp((g.plot.h - 46 * nodes - 16) / 32, 1.0F, 4.0F);
+  const float least_rows = g.plot.h - 72 >= 32 * nodes ? 2 : 1;
+  const float spare_rows = std::clamp((g.plot.h - 46 * nodes - 16) / 32, least_rows, 4.0F);
   g.client_rows = std::min(clients, static_cast<std::size_t>(spare_rows));
   const float top = g.client_rows == 0 ? g.plot.y : g.y_of_client_row(g.client_rows - 1) + 10;
   g.node_gap = std::floor(std::clamp((g.plot.bottom() - top) / (nodes + 0.15F), 1.0F, 150.0F));

@@ -8,6 +8,7 @@
 #include "app/pictures/scene/sequence_parts.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/support/words/tr.h"
 
 namespace scene {
 namespace {
@@ -36,11 +37,18 @@ void draw_stop_box(const SequenceCanvas& c, const SequencePlan::Sign& sign) {
   Style style = style_of_stop(stop);
   style.size *= size;
   float y = sign.centre().y + size * (12 - 7.5F * static_cast<float>(stop.lines.size()));
+  style.color = is_final ? t.on_term(stop.term) : t.ink.faded(alpha);
+  Style of_loss = style;
+  if (!is_final) of_loss.color = t.danger.faded(alpha);
+  const std::string lost = stop.lost > 0 ? words::tr("{1} lost", stop.lost) : "";
   for (const std::string& line : stop.lines) {
-    const bool counts_losses = stop.lost > 0 && &line == &stop.lines.back();
-    style.color = (counts_losses ? t.danger : t.ink).faded(alpha);
-    if (is_final) style.color = t.on_term(stop.term);
-    c.pen.list.text(sign.centre().x, y, line, style);
+    if (stop.lost > 0 && &line == &stop.lines.back() && line.ends_with(lost)) {
+      const std::string rest = line.substr(0, line.size() - lost.size());
+      style.anchor = of_loss.anchor = Anchor::kStart;
+      c.pen.list.runs(sign.centre().x, y, {{rest, style}, {lost, of_loss}}, Anchor::kMiddle);
+    } else {
+      c.pen.list.text(sign.centre().x, y, line, style);
+    }
     y += 15 * size;
   }
 }
