@@ -40,10 +40,10 @@ class RequestForm {
   }
 
  private:
-  // A label is as high as the control beside it, so that their words share a line.
+  // A label stands lower than a plain text, level with the words of the control beside it.
   Piece label(const std::string& text) const {
     const scene::Style style = page_.type().soft;
-    return piece::picture({page_.surface().list().width(tr("Ask node"), style), 30},
+    return piece::picture({page_.surface().list().width(tr("Ask node"), style), line_height(style)},
                           [text, style](Surface& s, const scene::Box& box) {
                             s.list().text(box.x, box.y + 20, text, style);
                           });
