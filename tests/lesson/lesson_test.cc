@@ -188,7 +188,7 @@ TEST(Lesson, ErrorsNameFileAndLine) {
        "f.md:9:1: seed is a header line"},
       {small("```raft\nset n1 pre-vote perhaps\n```\n"), "f.md:9:"},
       {small("- ```raft\n  tick\n  ```\n"), "f.md:8: a block `raft` must not be inside a list"},
-      {small("```goal\nleader\n```\n"), "f.md:9:7: expected"},
+      {small("```goal\nhalted\n```\n"), "f.md:9:7: expected"},
       {small("```goal\n  leader n1 n2\n```\n"), "f.md:9:13: "},
       {small("```goal\nviolation vote-once\n```\n"), "f.md:9:1: expected a predicate"},
       {small("```goal\n\n```\n"), "f.md:8: expected a predicate in the goal"},

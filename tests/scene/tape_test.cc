@@ -73,8 +73,11 @@ TEST(Tape, AWriteTakesOnlyTheRoomThatFaultsLeave) {
   const TapeScale scale = tape_scale(input);
   EXPECT_NEAR(text_on_tape(input, "write x=1").right(), scale.x_of({10000}) - 11, 1);
   EXPECT_GT(text_on_tape(input, "n2 crashes").w, 0);
-  EXPECT_EQ(text_on_tape(input, "write x=2").w, 0);
+  EXPECT_GT(text_on_tape(input, "write x=2").x, text_on_tape(input, "n2 crashes").right());
   EXPECT_NEAR(text_on_tape(input, "delete x").x, scale.x_of({30000}) + 11, 1);
+  input.events.push_back({.at = {30100}, .text = "delete y"});
+  EXPECT_GT(text_on_tape(input, "2 writes").w, 0);
+  EXPECT_EQ(text_on_tape(input, "delete y").w, 0);
 }
 
 TEST(Tape, LooksAheadToTheAwaitedTimer) {

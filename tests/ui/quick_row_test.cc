@@ -52,6 +52,17 @@ TEST_F(QuickRow, EachWriteIsAnotherValue) {
   for (const sim::NodeView& node : h.view().nodes) EXPECT_EQ(node.applied.value, 3u);
 }
 
+TEST_F(QuickRow, WriteCountsOnFromTheValueAndThenHidesItsTip) {
+  h.app().commands().run({"put x 4", "tick 8", "append x 1", "tick 8"});
+  EXPECT_EQ(press("quick.write"), "put x 42");
+  EXPECT_EQ(press("quick.write"), "put x 43");
+  h.frame(60);
+  EXPECT_FALSE(h.draws("put x 44"));
+  ASSERT_TRUE(h.hover("tick") && h.hover("quick.write"));
+  h.frame(60);
+  EXPECT_TRUE(h.draws("put x 44"));
+}
+
 TEST_F(QuickRow, CrashTakesTheLeaderAndRestartBringsItBack) {
   EXPECT_FALSE(h.has("quick.restart") || h.has("quick.heal"));
   const std::string first = leader();

@@ -74,10 +74,10 @@ TapeScale tape_scale(const TapeInput& input) {
   for (const KeptBranch& branch : input.kept) end = std::max(end, branch.tip.millis);
   while (static_cast<double>(span) < static_cast<double>(end - input.start.millis) * 1.04)
     span = span / 2 * 3;
-  // It grows by one more step for the awaited timer. A far timer must not squeeze the run.
+  // It grows by up to two steps for the awaited timer. A far timer must not squeeze the run.
   if (looks_ahead(input)) {
     const std::uint64_t wanted = (input.awaited->at - input.start).millis;
-    if (wanted > span && wanted <= span / 2 * 3) span = span / 2 * 3;
+    while (wanted > span && wanted <= span / 4 * 9) span = span / 2 * 3;
   }
   scale.span = span;
   scale.start = input.start;
@@ -135,9 +135,11 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   hatch_until(end);
 }
 
-// Draws each leader's band in its term's colour, with the longest label that fits.
-void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
-                float tip) {
+// Draws each leader's band in its term's colour, with the longest label that fits. Returns
+// the boxes of the labels, from left to right.
+std::vector<Box> draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                            float tip) {
+  std::vector<Box> labels;
   float last_drawn = -1;
   for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
@@ -157,10 +159,12 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {
       if (pen.list.width(label, style) > w - 14) continue;
-      pen.list.text(from + 8, band_baseline(input, y), label, style);
+      const float end = pen.list.text(from + 8, band_baseline(input, y), label, style);
+      labels.push_back({from + 6, y, end - from - 4, band_height(input)});
       break;
     }
   }
+  return labels;
 }
 
 void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
@@ -177,14 +181,18 @@ void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   }
 }
 
-// Draws a notch in the band for each write, but at most one in each scene unit.
-void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
+// Draws a notch in the band for each write, but at most one in each scene unit, and none in a
+// label.
+void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                 const std::vector<Box>& labels) {
+  auto label = labels.begin();
   float last = -10;
   for (const TapeEvent& event : input.events) {
     if (event.mark != TapeMark::kWrite) continue;
     const float x = scale.x_of(event.at);
-    if (x - last < 1) continue;
-    pen.list.line({x, band_baseline(input, y) + 1.5F}, {x, y + band_height(input)},
+    while (label != labels.end() && label->right() < x) ++label;
+    if (x - last < 1 || (label != labels.end() && label->x <= x)) continue;
+    pen.list.line({x, y + band_height(input) - 5}, {x, y + band_height(input)},
                   {.stroke = pen.t.canvas, .width = 2});
     last = x;
   }
@@ -228,7 +236,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
   const float tip = scale.x_of(std::max(input.now, input.tip));
   const float known = scale.x_of(std::max(input.now, input.known));
   draw_gaps(pen, input, scale, y, tip, std::min(tip, known));
-  draw_bands(pen, input, scale, y, tip);
+  const std::vector<Box> labels = draw_bands(pen, input, scale, y, tip);
   if (input.bands.empty() && now - x0 > 150) {
     const Style style{.size = 13, .color = theme.ink2};
     const float w = list.width(tr("nobody leads yet"), style) + 20;
@@ -239,7 +247,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
 
   if (input.form != TapeForm::kBare) draw_axis(pen, input, scale, y);
   if (looks_ahead(input)) draw_awaited(pen, input, scale, y);
-  draw_writes(pen, input, scale, y);
+  draw_writes(pen, input, scale, y, labels);
   draw_tape_marks(pen, input, scale, y);
   for (std::size_t i = lanes; i-- > 0;) draw_kept(pen, input, i, y + band_height(input));
   if (input.kept.size() > lanes) {
@@ -256,9 +264,13 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
   if (input.differs)
     draw_not_equal(pen, scale.x_of(*input.differs), y + band_height(input) / 2, 9, true);
   if (!input.playhead) return;
-  list.line({now, y - 4}, {now, y + band_height(input) + 4}, {.stroke = theme.accent, .width = 2});
-  list.path({{now - 6, y - 7}, {now + 6, y - 7}, {now + 6, y - 2}, {now, y + 4}, {now - 6, y - 2}},
-            true, {.fill = theme.accent});
+  // The knob stays below the words of the marks.
+  const float top = y - (input.form == TapeForm::kFull ? 7.0F : 3.0F);
+  list.line({now, top + 3}, {now, y + band_height(input) + 4},
+            {.stroke = theme.accent, .width = 2});
+  list.path(
+      {{now - 6, top}, {now + 6, top}, {now + 6, top + 5}, {now, top + 11}, {now - 6, top + 5}},
+      true, {.fill = theme.accent});
 }
 
 }  // namespace scene

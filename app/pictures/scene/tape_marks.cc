@@ -92,11 +92,32 @@ TakenStretches draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& ma
   return stretches;
 }
 
-// The newest writes get the room that the other marks have left. Each also has a notch in the band.
+struct CloseWrites {
+  const TapeEvent* last = nullptr;
+  std::size_t count = 0;
+};
+
+// Groups the writes whose signs would touch. The newest group is first.
+std::vector<CloseWrites> newest_writes(const TapeInput& input, const TapeScale& scale) {
+  constexpr std::size_t kMostGroups = 12;
+  std::vector<CloseWrites> groups;
+  for (auto event = input.events.rbegin(); event != input.events.rend(); ++event) {
+    if (event->mark != TapeMark::kWrite || event->at < scale.start) continue;
+    if (groups.empty() ||
+        scale.x_of(groups.back().last->at) - scale.x_of(event->at) >= kSignWidth) {
+      if (groups.size() == kMostGroups) break;
+      groups.push_back({&*event});
+    }
+    ++groups.back().count;
+  }
+  return groups;
+}
+
+// The newest writes get the room that the other marks have left. Close ones share a mark.
 void draw_write_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
-                      TakenStretches taken) {
+                      const TakenStretches& faults) {
   constexpr float kBeside = 11, kHalf = 6, kApart = 8;
-  constexpr std::size_t kMostWrites = 12;
+  TakenStretches taken = faults;
   const Style style{.size = 13, .color = pen.t.ink2};
   const auto take = [&](float from, float to) {
     if (from < scale.x0 - kBeside || to > scale.x1 + kBeside) return false;
@@ -106,14 +127,20 @@ void draw_write_marks(const Pen& pen, const TapeInput& input, const TapeScale& s
     taken.emplace_back(from, to);
     return true;
   };
-  std::size_t writes = 0;
-  for (auto event = input.events.rbegin(); event != input.events.rend(); ++event) {
-    if (event->mark != TapeMark::kWrite || event->at < scale.start) continue;
-    if (++writes > kMostWrites) return;
-    const std::string text = mark_words(*event);
-    const float x = scale.x_of(event->at), wide = kBeside + pen.list.width(text, style);
+  for (const CloseWrites& writes : newest_writes(input, scale)) {
+    const std::string text =
+        writes.count == 1 ? mark_words(*writes.last) : words::tr("{1} writes", writes.count);
+    const float moment = scale.x_of(writes.last->at), wide = kBeside + pen.list.width(text, style);
+    // If a fault's words are in its place, the mark follows them, with a line to its moment.
+    float x = moment;
+    for (const auto& [from, to] : faults) {
+      if (from < moment && moment - kHalf < to) x = to + kHalf + kApart;
+    }
     const bool right = take(x - kHalf, x + wide + kApart);
     if (!right && !take(x - wide - kApart, x + kHalf)) continue;
+    if (x > moment)
+      pen.list.path({{moment, y + 12}, {moment, y + 9}, {x, y + 9}, {x, y}}, false,
+                    {.stroke = pen.t.ink3, .width = 1});
     draw_tape_sign(pen, x, y, TapeMark::kWrite);
     pen.list.text(right ? x + kBeside : x - wide, y + 4.5F, text, style);
   }
@@ -195,9 +222,9 @@ void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& sc
     pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
     draw_tape_sign(pen, mark.x, y, mark.event->mark);
   }
-  TakenStretches taken = draw_mark_words(pen, marks, scale, y + 4.5F);
+  const TakenStretches taken = draw_mark_words(pen, marks, scale, y + 4.5F);
   // Step's stops have nearly the same sign.
-  if (input.stops.empty()) draw_write_marks(pen, input, scale, y, std::move(taken));
+  if (input.stops.empty()) draw_write_marks(pen, input, scale, y, taken);
 }
 
 }  // namespace scene

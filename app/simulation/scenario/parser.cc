@@ -108,7 +108,8 @@ ParsedWords parse_words(std::string_view line, const sim::ClusterView* view, std
   const Spelling spelling = usual_spelling(line, view);
   if (spelling.lines.empty() || lexed.tokens.empty()) return written;
   const std::uint64_t column = lexed.tokens.front().column;
-  if (!spelling.doubt.empty()) return {.error = SyntaxError{column, spelling.doubt}};
+  if (!spelling.doubt.empty())
+    return {.error = SyntaxError{written.error ? written.error->column : column, spelling.doubt}};
   ParsedWords out;
   for (const std::string& one : spelling.lines) {
     const LexedLine usual = lex(one);

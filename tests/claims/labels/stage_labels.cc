@@ -347,6 +347,16 @@ void add_tape_labels(LabelBook& book) {
     }
     return false;
   });
+  book.claim("tape", "# writes", [](const Said& s, Glance& g) {
+    std::uint64_t writes = 0;
+    for (const session::RecordedCommand& recorded : g.record.commands()) {
+      if (recorded.at.at != g.about.time) continue;
+      const sim::Command command = *scenario::parse_command(recorded.line);
+      const auto* request = std::get_if<sim::Request>(&command);
+      if (request != nullptr && sim::is_write(request->operation)) ++writes;
+    }
+    return writes == s.number(1);
+  });
   book.claim("tape", "@ tries again", [](const Said& s, Glance& g) {
     return happens_at_mark(g, [&](const Fact& fact) {
       return fact.kind == FactKind::kSend && fact.from == s.endpoint(1);
@@ -438,8 +448,15 @@ void read_tape_labels(LabelBook& book, Glance& g, const presenting::Stage& stage
   tape.update(stage.milestones(), stage.view().position.at);
   tape.input.box = {0, 0, 1920, scene::kTapeHeight};
   const scene::RoughMeasure measure;
-  for (const scene::TapeEvent& mark : std::exchange(tape.input.events, {})) {
+  const std::vector<scene::TapeEvent> marks = tape.input.events;
+  for (const scene::TapeEvent& mark : marks) {
     tape.input.events = {mark};
+    // The writes of one past instant share a mark.
+    for (const scene::TapeEvent& other : marks) {
+      if (&other != &mark && other.at == mark.at && mark.at < tape.input.now &&
+          other.mark == mark.mark && mark.mark == scene::TapeMark::kWrite)
+        tape.input.events.push_back(other);
+    }
     scene::DisplayList list(measure);
     scene::draw_tape_marks({list, scene::light_theme()}, tape.input, scene::tape_scale(tape.input),
                            30);

@@ -12,7 +12,13 @@ bool bar_part(Surface& s, const std::string& name, const scene::Box& box,
   const scene::Theme& t = s.t();
   const Touch touch = s.touch(name, box, options.enabled);
   const bool open = options.kind == ButtonKind::kChosen;
-  if (!open) s.tip(name, touch, options.tip);
+  // After a click, the tooltip would cover the rows that show its effect. It waits until the
+  // pointer has left.
+  ImGuiStorage& memory = *ImGui::GetStateStorage();
+  const ImGuiID id = ImGui::GetID(name.c_str());
+  const bool used = (touch.hovered || touch.focused) && (touch.clicked || memory.GetBool(id));
+  memory.SetBool(id, used);
+  if (!open && !used) s.tip(name, touch, options.tip);
   if (open || (touch.hovered && options.enabled))
     s.list().rect(box.inset(1), 5, {.fill = touch.held ? t.divider : t.select});
   if (options.label.empty()) return touch.clicked;

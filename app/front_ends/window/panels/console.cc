@@ -9,6 +9,12 @@
 namespace ui {
 namespace {
 
+// Tab takes the offered line while the refused one is in the field. After an edit it completes.
+bool tab_takes_offer(const ConsoleState& console) {
+  return !console.offer.empty() && !console.history.empty() &&
+         console.text == console.history.back();
+}
+
 // The text field's callback. Up and Down recall earlier lines, and Tab completes a word.
 int edit(ImGuiInputTextCallbackData* data) {
   ConsoleState& console = *static_cast<ConsoleState*>(data->UserData);
@@ -27,7 +33,7 @@ int edit(ImGuiInputTextCallbackData* data) {
     console.caret = text_before_caret(*data).size();
   }
   if (data->EventFlag == ImGuiInputTextFlags_CallbackCompletion) {
-    if (!console.offer.empty()) {
+    if (tab_takes_offer(console)) {
       replace_text(*data, std::exchange(console.offer, ""));
       console.error.clear();
       return 0;
@@ -144,7 +150,7 @@ void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::s
     list.text_within(x, y, offer, pane.right() - 50 - x,
                      with_face({.size = 14, .color = t.ink, .face = scene::Face::kMono}, offer));
     list.text(
-        pane.right() - 14, y, "Tab",
+        pane.right() - 14, y, tab_takes_offer(c.state.console) ? "Tab" : "",
         {.size = 13, .color = t.ink3, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd});
   }
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
@@ -177,12 +183,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.user = &console;
   options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
                   ImGuiInputTextFlags_CallbackCompletion;
-  const std::string before = console.text;
   const bool entered = input(s, "console", field, console.text, options);
-  // Once the user types on, Tab completes again.
-  const bool edited =
-      console.text != before && !console.history.empty() && console.text != console.history.back();
-  if (!wrong || edited) console.offer.clear();
+  if (!wrong) console.offer.clear();
   if (entered) c.out.emplace_back(RunLines{{console.text}});
   // Keep the focus for the next line, except before a class, where the keys belong to the lecture.
   console.focus = entered && !c.state.shown.has(Show::kDemo) && !c.layout.notes;
