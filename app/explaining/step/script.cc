@@ -27,7 +27,8 @@ void Script::on_begin(const scenario::Statement& statement, const sim::Position&
 
 void Script::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
   if (ScriptLine* const line = line_of(statement)) line->to = at;
-  end_ = at;
+  // Without a text, lines() lists all commands.
+  if (!lines_.empty()) end_ = at;
   if (!done) failed_ = statement;
 }
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "app/explaining/step/script.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/disk_images.h"
@@ -17,10 +18,13 @@ namespace cli {
 namespace {
 
 Opened open_scenario(const std::string& file, const session::Target& target,
-                     const std::string& core) {
+                     const std::string& core, step::Script* script) {
   session::RunOptions options;
+  options.listener = script;
   options.core = core;
   auto outcome = session::run_scenario(file, options);
+  if (script != nullptr && outcome.session)
+    script->explain_failure(*outcome.session, outcome.message);
   if (!outcome.message.empty()) message(outcome.message);
   if (!outcome.session || std::holds_alternative<session::AtEnd>(target)) {
     return {std::move(outcome.session), outcome.exit};
@@ -94,10 +98,11 @@ Opened open_recording(const std::string& file, const session::Target& target) {
   return {std::nullopt, fail(replay_exit(session.error()), file + ": " + session.error().message)};
 }
 
-Opened open_run(const std::string& file, const session::Target& target, const std::string& core) {
+Opened open_run(const std::string& file, const session::Target& target, const std::string& core,
+                step::Script* script) {
   const bool is_recording =
       session::is_link(file) || files::ending_of(file) == ".raftrec" || session::holds_link(file);
-  return is_recording ? open_recording(file, target) : open_scenario(file, target, core);
+  return is_recording ? open_recording(file, target) : open_scenario(file, target, core, script);
 }
 
 Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {

@@ -7,6 +7,10 @@
 #include "app/checking/drawn/reader.h"
 #include "app/simulation/session/run_scenario.h"
 
+namespace step {
+class Script;
+}
+
 namespace cli {
 
 // `exit` says how the run ended. If there is no session, the reason has been printed.
@@ -17,8 +21,9 @@ struct Opened {
 
 // Replays a recording up to `target`. Runs any other file as a scenario, and then goes to `target`.
 // `core` is the program that the nodes of a scenario run; empty means the built-in core.
+// A `script` learns which line of a scenario has failed.
 Opened open_run(const std::string& file, const session::Target& target,
-                const std::string& core = {});
+                const std::string& core = {}, step::Script* script = nullptr);
 Opened open_recording(const std::string& file, const session::Target& target);
 // Reads a recording without replaying it. Prints a note if the file was cut short. Errors: kIo.
 Result<session::Recording> load_recording(const std::string& file);

@@ -267,8 +267,8 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   } else if (has_headline) {
     constexpr float kWidestLabel = 130;
     const float room = row.w - (places.y > first_label ? kWidestLabel : 0);
-    draw_stage_headline(c, s, {row.x, row.bottom(), room, 50}, room);
-    head.h += 54;
+    draw_stage_headline(c, s, {row.x, row.bottom(), room, 60}, room);
+    head.h += 64;
   }
   if (c.state.skipping)
     draw_skip_sign(c, s, steps ? scene::Point{margin, head.bottom() + 6} : sign);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/checks/differences.h"
@@ -43,7 +44,12 @@ explain::Failure shown_failure(const PanelContext& c) {
     if (found != all.end()) first = &*found;
   }
   if (first == nullptr) return c.state.failed_line;
-  explain::Failure failure = explain::failure_of(*first);
+  const bool names_values = first->property == check::Property::kLinearizability &&
+                            c.run.session() != nullptr && !c.view.requests.empty();
+  explain::Failure failure = explain::failure_of(
+      names_values
+          ? explain::told_by_values(*first, c.view.requests, c.run.session()->history_known(), {})
+          : *first);
   failure.event = c.run.event_of(*first);
   return failure;
 }
