@@ -131,6 +131,14 @@ TEST(Headliner, AnActionsConsequenceComesFirst) {
   EXPECT_EQ(v.first(), "n2 leads already: nothing is handed over");
 }
 
+TEST(Headliner, BesideAnOldLeaderItFollowsARequestThatHasMovedOn) {
+  Viewer v(kWritten + "partition {n2}\nput x 2\ncampaign n3\ntick 5\n");
+  EXPECT_EQ(v.second().at(1), "Without an answer, c1 tries n3 in 15 ticks.");
+  v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
+  EXPECT_EQ(v.first(), "n2 still leads term 1, but cannot commit");
+  EXPECT_EQ(v.second().at(1), "The write x=2 is on its way to n3.");
+}
+
 TEST(Headliner, AFailureLeadsForFiveSeconds) {
   Viewer v(kWritten);
   auto line = *scenario::parse_line("expect leader n2 and value n3 x = 2").statement;

@@ -96,6 +96,11 @@ Headline amid_election(const ClusterView& view) {
   Headline out{
       phrase("{1} asks for votes", runner->id),
       {phrase("with a majority, {1} becomes the leader of term {2}", runner->id, runner->term)}};
+  const auto rival = std::find_if(view.nodes.begin(), view.nodes.end(), [&](const NodeView& node) {
+    return &node != runner && analysis::is_up(node) && node.role == runner->role &&
+           node.term == runner->term;
+  });
+  if (rival != view.nodes.end()) out.next.push_back(phrase("{1} is a candidate, too", rival->id));
   if (!missing || missing->joint || missing->have == 0 || view.config.program != nullptr)
     return out;
   out.first = phrase("{1} has {2} and needs {3}", runner->id,
@@ -152,7 +157,9 @@ Headline with_old_leader(const ClusterView& view) {
                            : phrase("a leader steps down when it hears of a newer term"));
     if (!is_newest && !view.open_requests.empty()) {
       out.request = view.open_requests.front();
-      out.next.back() = retry_words(view, view.requests[out.request - 1]);
+      const sim::RequestView& oldest = view.requests[out.request - 1];
+      out.next.back() = oldest.asked == node.id ? retry_words(view, oldest)
+                                                : waiting_headline(view, oldest).first;
     }
     return out;
   }

@@ -180,6 +180,7 @@ void add_leader_claims(Book<H>& book) {
            h.node(s.node(2)).term == s.number(3);
   });
   book.claim("{1} asks for votes", stands);
+  book.claim("{1} is a candidate, too", stands);
   book.claim("{1} asks whether it could win an election",
              [](S s, H& h) { return h.node(s.node(1)).role == sim::RoleName::kPreCandidate; });
   book.claim("with a majority, {1} becomes the leader of term {2}",
