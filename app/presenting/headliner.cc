@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "app/explaining/explain/request_situation.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/scenario/parser.h"
@@ -20,10 +21,11 @@ Headline event_as_headline(const scene::Told& event) {
   return out;
 }
 
-bool was_refused(const session::Session& session, std::uint64_t event) {
+bool event_has_fact(const session::Session& session, std::uint64_t event,
+                    bool (*fits)(const sim::Fact&)) {
   const auto& facts = session.facts();
   for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event >= event; ++fact) {
-    if (fact->event == event && analysis::is_refusal(*fact)) return true;
+    if (fact->event == event && fits(*fact)) return true;
   }
   return false;
 }
@@ -34,14 +36,33 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
   using enum HeadlineTopic;
   const sim::ClusterView& view = now.view;
   const std::uint64_t event = action.at.events + 1;
-  if (!view.requests.empty() && view.requests.back().call_event == event)
-    return explain::headline_about(view, kRequest, view.requests.back().id);
+  // At the usual speed, one tick is as long as a headline stays. A request needs longer.
+  const auto is_recent = [&](sim::Instant at, std::uint64_t ticks = 1) {
+    return view.position.at < at + sim::ticks(ticks);
+  };
+  if (!view.requests.empty() && view.requests.back().call_event == event) {
+    const sim::RequestView& request = view.requests.back();
+    if (request.outcome == sim::Outcome::kPending && is_recent(request.called, now.runs ? 3 : 1))
+      return explain::headline_about(view, kRequest, request.id);
+    // The calmer topics tell the answer in their second line.
+    if (!request.returned || usual >= kFault ||
+        !is_recent(now.runs ? *request.returned : request.called))
+      return {};
+    return {.first = explain::recent_answer_words(view), .request = request.id};
+  }
+  if (!is_recent(action.at.at)) return {};
   const Result<sim::Command> command = scenario::parse_command(action.line);
   if (!command) return {};
   const bool is_told = now.event.event == event;
-  if (is_told && was_refused(*now.session, event)) return event_as_headline(now.event);
-  if (std::holds_alternative<sim::Compact>(*command))
-    return explain::headline_about(view, kCompaction);
+  if (is_told && event_has_fact(*now.session, event, analysis::is_refusal))
+    return event_as_headline(now.event);
+  if (std::holds_alternative<sim::Compact>(*command)) {
+    const bool has_effect =
+        event_has_fact(*now.session, event, [](const sim::Fact&) { return true; });
+    if (has_effect) return explain::headline_about(view, kCompaction);
+    return {words::phrase("There was nothing to compact"),
+            {words::phrase("write something first, so that the log has old entries")}};
+  }
   // These topics come before any that a fault or a repair could have.
   if (usual < kRequest) return {};
   const analysis::Intent intent = analysis::intent_of(*command);
@@ -70,7 +91,8 @@ words::Phrase note_for_headline(const Headliner::Now& now) {
 
 }  // namespace
 
-// While time stands, a failure leads until the user acts or moves.
+// While time stands, each move of the user counts as two seconds. An action ends the lead, and so
+// does a step to an event.
 bool Headliner::failure_leads(const Now& now) {
   const sim::Position at = now.view.position;
   const std::uint64_t work = now.session != nullptr ? now.session->work() : 0;
@@ -81,7 +103,8 @@ bool Headliner::failure_leads(const Now& now) {
     return false;
   }
   if (now.runs) failure_age_ += now.seconds;
-  if (has_acted || (has_moved && !now.runs)) failure_age_ = kFailureSeconds;
+  if (has_moved && !now.runs) failure_age_ += kStaysSeconds;
+  if (has_acted || (has_moved && now.events == Events::kFirst)) failure_age_ = kFailureSeconds;
   if (failure_ != now.failure.brief || (!now.runs && at.events == now.failure.event))
     failure_age_ = 0;
   failure_ = now.failure.brief;
@@ -89,17 +112,17 @@ bool Headliner::failure_leads(const Now& now) {
 }
 
 Headline Headliner::situation(const Now& now) {
-  // At the usual speed, this is as long as a headline stays.
-  constexpr sim::Duration kActionLeads = sim::ticks(1);
   const session::RecordedCommand* action =
       now.session != nullptr ? nearby_commands(*now.session).last : nullptr;
   const std::uint64_t event = action != nullptr ? action->at.events + 1 : 0;
   if (std::exchange(action_, event) == event && seen_.holds) {
     Headline again = explain::headline_about(now.view, shown_.topic, shown_.request);
-    if (!again.first.empty() && again.first.key() == shown_.first.key()) return again;
+    if (!again.first.empty() && again.first.key() == shown_.first.key() &&
+        again.request == shown_.request)
+      return again;
   }
   Headline usual = explain::situation_of(now.view);
-  if (action == nullptr || now.view.position.at >= action->at.at + kActionLeads) return usual;
+  if (action == nullptr) return usual;
   Headline consequence = consequence_of(*action, now, usual.topic);
   if (consequence.first.empty()) return usual;
   if (usual.topic < HeadlineTopic::kRequest && consequence.topic != HeadlineTopic::kEvent)

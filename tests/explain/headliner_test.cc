@@ -125,8 +125,10 @@ TEST(Headliner, AnActionsConsequenceComesFirst) {
   EXPECT_EQ(v.first(), usual);
   v.give("put y 5");
   EXPECT_EQ(v.first(), "The write y=5 is on its way to n2");
-  v.watch(4);
+  v.watch(7);
   EXPECT_EQ(v.first(), usual);
+  v.give("get x read=local via n2");
+  EXPECT_LT(v.watch(4, [&] { return v.first() == "The read of x has returned 1"; }), 4);
   v.give("transfer n2");
   EXPECT_EQ(v.first(), "n2 leads already: nothing is handed over");
 }
@@ -137,6 +139,17 @@ TEST(Headliner, BesideAnOldLeaderItFollowsARequestThatHasMovedOn) {
   v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
   EXPECT_EQ(v.first(), "n2 still leads term 1, but cannot commit");
   EXPECT_EQ(v.second().at(1), "The write x=2 is on its way to n3.");
+}
+
+TEST(Headliner, SaysSoIfACompactionOrARetryChangesNothing) {
+  Viewer early("until leader n2\ncompact n2\n");
+  EXPECT_EQ(early.run.view().node({2})->last.value, 1U);
+  EXPECT_EQ(early.first(), "There was nothing to compact");
+  Viewer v(kWritten + "set apply-latency 8\nput y 5\ntick 5\ncrash n2\n");
+  EXPECT_LT(
+      v.watch(40,
+              [&] { return v.first() == "The write y=5 is committed, but c1 does not know that"; }),
+      40);
 }
 
 TEST(Headliner, AFailureLeadsForFiveSeconds) {

@@ -49,6 +49,8 @@ TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   open_for_headline(h, "expect value n3 x = 2\n");
   const std::string failed = "Line 4 failed: x on n3 is 1, not 2";
   EXPECT_TRUE(h.draws(failed));
+  ASSERT_TRUE(h.click("tick"));
+  EXPECT_TRUE(h.draws(failed));
   h.state().playing = true;
   EXPECT_TRUE(within_seconds(h, 6, [&] { return h.state().headliner.first_line() != failed; }));
   EXPECT_TRUE(h.draws("Line 4 failed"));
@@ -107,11 +109,17 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
                                    "quick.heal"};
   using enum explain::HeadlineTopic;
   std::set<std::string> clicked;
-  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     Harness h(with_leader(seed), 1280, 720);
     ASSERT_TRUE(h.session().act(sim::SetOption{{}, "apply-latency", "0.5"}));
+    // Quick clicks seldom leave a node alone for long enough to get ahead in its term.
+    if (seed % 2 == 0) {
+      ASSERT_TRUE(h.session().act(sim::Partition{{{raft::NodeId{h.view().leader.value % 5 + 1}}}}));
+      h.session().tick(sim::ticks(40));
+    }
     h.state().pane_open = false;
     h.state().playing = true;
+    h.state().skips_idle = seed % 2 == 1;  // without skips, only the headline explains a wait
     h.frame(2);
     const presenting::Headliner& headliner = h.state().headliner;
     const auto says_what_it_waits_for = [&] {
@@ -119,8 +127,11 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
              headliner.headline().topic <= kCompaction && !headliner.sentences().empty();
     };
     raft::Rng rng(seed, 0);
-    for (int click = 0; click < 25; ++click) {
+    for (int click = 0; click < 12; ++click) {
       const std::string button = kButtons[static_cast<std::size_t>(rng.below(kButtons.size()))];
+      h.state().selected =
+          rng.chance(1, 2) ? scene::Target{} : scene::Target::of_node({1 + rng.below(5)});
+      h.frame();
       if (!h.has(button) || !h.enabled(button)) continue;
       const std::string said = headliner.first_line();
       const std::uint64_t requests = h.view().requests.size();
@@ -133,18 +144,21 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
         if (asks) return headliner.headline().request == requests + 1;
         return headliner.first_line() != said || says_what_it_waits_for();
       })) << headliner.first_line();
-      within_seconds(h, static_cast<double>(rng.below(6)), [] { return false; });
+      h.app().frame(0.2);
       h.frame();
       const std::vector<Fonts::Drawn> texts = h.drawn();
       EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [&](const auto& one) {
         return one.text == headliner.first_line();
       })) << headliner.first_line();
       // As long as anything is left to do, the rows change, or the headline says why they do not.
-      const std::string before = indexes_in_rows(h.view());
-      EXPECT_TRUE(within_seconds(h, 3, [&] {
-        return has_come_to_rest(h.view()) || indexes_in_rows(h.view()) != before ||
-               says_what_it_waits_for();
-      })) << headliner.first_line();
+      for (std::uint64_t left = 1 + rng.below(8); left > 0; --left) {
+        const std::string before = indexes_in_rows(h.view());
+        EXPECT_TRUE(within_seconds(h, 3, [&] {
+          return has_come_to_rest(h.view()) || indexes_in_rows(h.view()) != before ||
+                 says_what_it_waits_for();
+        })) << headliner.first_line();
+        within_seconds(h, 1, [] { return false; });
+      }
     }
   }
   EXPECT_EQ(clicked.size(), kButtons.size());

@@ -71,6 +71,11 @@ Headline waiting_at_node(const ClusterView& view, const RequestView& request, co
             {phrase("entry {1} is committed, but not yet in {2}'s store", *awaited, node.id)}};
   }
   const auto entry = analysis::uncommitted_entry_of(node, request);
+  if (const auto earlier = entry ? analysis::committed_entry_of(node, request) : std::nullopt) {
+    return {
+        phrase("{1} is committed, but {2} does not know that", name, client_in_headline(request)),
+        {phrase("entry {1} only repeats entry {2}", entry->index, earlier->index)}};
+  }
   if (entry && analysis::leads(node) && !node.progress.empty()) {
     const auto missing = analysis::shortfall(node.config, [&](raft::NodeId id) {
       return analysis::knows_of_copy(node, id, entry->index);

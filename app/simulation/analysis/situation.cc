@@ -41,6 +41,21 @@ std::optional<kv::Command> short_command_in(const raft::EntryPtr& entry, std::si
   return command ? std::optional(*command) : std::nullopt;
 }
 
+constexpr std::uint64_t kEntriesSearched = 64;
+
+std::optional<EntryId> entry_of_request_after(const NodeView& node, const sim::RequestView& request,
+                                              raft::Index before, raft::Index last) {
+  constexpr std::size_t kMostBytes = 4096;
+  last = std::min(last, raft::Index{before.value + kEntriesSearched});
+  for (raft::Index i = raft::next_index(before); i <= last; i = raft::next_index(i)) {
+    const raft::EntryPtr entry = entry_at(node, i);
+    const auto command = short_command_in(entry, kMostBytes);
+    if (command && command->client == request.client && command->sequence == request.sequence)
+      return EntryId{i, entry->term};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Outlook outlook_of_cluster(const ClusterView& view) {
@@ -131,16 +146,13 @@ bool stays_behind(const ClusterView& view, const NodeView& leader, const NodeVie
 }
 
 std::optional<EntryId> uncommitted_entry_of(const NodeView& node, const sim::RequestView& request) {
-  constexpr std::uint64_t kMostEntries = 64;
-  constexpr std::size_t kMostBytes = 4096;
-  const raft::Index last = std::min(node.last, raft::Index{node.commit.value + kMostEntries});
-  for (raft::Index i = raft::next_index(node.commit); i <= last; i = raft::next_index(i)) {
-    const raft::EntryPtr entry = entry_at(node, i);
-    const auto command = short_command_in(entry, kMostBytes);
-    if (command && command->client == request.client && command->sequence == request.sequence)
-      return EntryId{i, entry->term};
-  }
-  return std::nullopt;
+  return entry_of_request_after(node, request, node.commit, node.last);
+}
+
+std::optional<EntryId> committed_entry_of(const NodeView& node, const sim::RequestView& request) {
+  if (request.attempts < 2) return std::nullopt;
+  const raft::Index before{node.commit.value - std::min(node.commit.value, kEntriesSearched)};
+  return entry_of_request_after(node, request, before, node.commit);
 }
 
 std::optional<raft::Index> proposed_compaction(const NodeView& leader) {

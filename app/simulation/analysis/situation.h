@@ -30,6 +30,8 @@ bool stays_behind(const ClusterView& view, const NodeView& leader, const NodeVie
 
 // Returns the request's entry, if it is among the first that the node has not committed.
 std::optional<EntryId> uncommitted_entry_of(const NodeView& node, const sim::RequestView& request);
+// Returns the entry of an earlier attempt, if it is among the last that the node has committed.
+std::optional<EntryId> committed_entry_of(const NodeView& node, const sim::RequestView& request);
 // If the leader's last entry is a compaction that it has not applied, returns how far that goes.
 std::optional<raft::Index> proposed_compaction(const NodeView& leader);
 

@@ -330,6 +330,17 @@ void add_entry_claims(Book<H>& book) {
   });
   book.claim("{1} waits: {2} has not committed it",
              [](S s, H& h) { return awaited_entry(h).index > h.node(s.node(2)).commit; });
+  book.claim("{1} is committed, but {2} does not know that", [](S s, H& h) {
+    const std::vector<EntryName> all = h.record.entries_of(*h.request);
+    return is_asker(s, 2, h) && h.request->outcome == sim::Outcome::kPending &&
+           std::any_of(all.begin(), all.end(),
+                       [&](EntryName one) { return h.record.commit(one, h.now).has_value(); });
+  });
+  book.claim("entry {1} only repeats entry {2}", [](S s, H& h) {
+    const NodeState& node = h.node(h.request->asked);
+    return awaited_entry(h).index == s.number(1) &&
+           node.entry(s.number(1))->data == node.entry(s.number(2))->data;
+  });
   book.claim("{1} has a copy, but its answers are lost", [](S s, H& h) {
     return h.record.holds(s.node(1), awaited_entry(h), h.now) &&
            !trial::carries(link_in(h, s.node(1), h.request->asked));

@@ -108,7 +108,7 @@ void draw_failure_in_header(PanelContext& c, Surface& s, const explain::Failure&
   s.list().rect(
       box, 14,
       {.fill = t.danger, .stroke = touch.hovered ? t.ink : scene::Color{}, .width = 1.5F * t.line});
-  scene::draw_icon(s.pen(), scene::Icon::kCross, box.x + 14, 22, t.on_status, 0.7F);
+  scene::draw_warning(s.pen(), box.x + 14, 22, 0.8F, t.on_status, false);
   s.list().text(box.x + 28, 26.5F, words, style);
   s.tip("failure", touch, {failure.headline.first.text(), tr("Click to go to this event"), ""});
   if (touch.clicked) c.out.emplace_back(GoToEvent{failure.event});
@@ -187,8 +187,9 @@ void draw_header(PanelContext& c) {
       w += s.list().width(fact.label, label) + 8 + s.list().width(fact.value, style_of(fact)) + gap;
     return w;
   };
+  const float for_failure = dense ? 56 : 120, kept_free = has_failed ? for_failure : 12;
   // Drop what does not fit: first the other leaders, then the commit index.
-  while (!facts.empty() && total() > right - x - (has_failed ? 56 : 12)) facts.pop_back();
+  while (!facts.empty() && total() > right - x - kept_free) facts.pop_back();
   float at = right - total() - (dense ? 4.0F : 12.0F);
   if (has_failed) draw_failure_in_header(c, s, failure, at - gap, at - gap - x + 4);
   for (const HeaderFigure& fact : facts) {
