@@ -15,9 +15,20 @@ json::Value value_json(const step::Value& value) {
   return value.text;
 }
 
+// People read an entry as 6:3. For programs it has always been 6·3.
+json::Value field_json(const step::Field& field) {
+  const std::string& shown = field.value.text;
+  if (field.name != "entries" || field.value.kind != step::Value::Kind::kText ||
+      shown.find_first_not_of("0123456789:? …") != std::string::npos)
+    return value_json(field.value);
+  std::string text;
+  for (const char letter : shown) text += letter == ':' ? "·" : std::string(1, letter);
+  return text;
+}
+
 json::Object fields_json(const std::vector<step::Field>& fields) {
   json::Object out;
-  for (const step::Field& field : fields) out.add(field.name, value_json(field.value));
+  for (const step::Field& field : fields) out.add(field.name, field_json(field));
   return out;
 }
 
