@@ -88,10 +88,12 @@ TEST(Compare, ShowsEachBranchsStoresAndCountsOneEvent) {
     ASSERT_TRUE(session.execute(*scenario::parse_statement(line, "test")));
     session.tick(sim::ticks(30));
   }
-  Harness h(std::move(session));
+  Harness h(std::move(session), 1280, 720);
   h.key('V');
   ASSERT_TRUE(found(h));
   h.settle();
+  EXPECT_TRUE(h.draws("Store")) << "the stores have a column of their own";
+  EXPECT_FALSE(h.has("quick.write"));
   int ones = 0, twos = 0, singular = 0;
   for (const Fonts::Drawn& one : h.drawn()) {
     ones += one.pane == "###compare_logs" && one.text == "x=1";

@@ -358,8 +358,8 @@ void App::draw_panels() {
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;
-  wishes.quick =
-      (run.why_not(Needs::kActing).empty() || wishes.step) && puzzling_.puzzle() == nullptr;
+  wishes.quick = (run.why_not(Needs::kActing).empty() || wishes.step) &&
+                 puzzling_.puzzle() == nullptr && !wishes.compare;
   wishes.pane_width = state_.pane_width;
   wishes.logs_height = state_.logs_height;
   // The lecturer's screen gets the whole window, unless something else has opened in it.

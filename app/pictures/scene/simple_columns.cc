@@ -175,11 +175,12 @@ Columns scrolled_cards(const sim::ClusterView& view, const ColumnRoom& room, std
 
 // A few cards get wider, in steps, so that they do not move with each new entry.
 void widen_cards(Columns& columns, const ColumnRoom& room) {
+  constexpr float kRoomForNote = 160;
   for (const float letters : {8.0F, 6.0F}) {
     Columns wider = columns;
     for (SimpleColumn& card : wider)
       card.w = std::max(card.w, card.folded ? 0 : letters * room.letter);
-    if (total_width(wider) > 0.75F * room.width) continue;
+    if (total_width(wider) > room.width - kRoomForNote) continue;
     columns = std::move(wider);
     return;
   }

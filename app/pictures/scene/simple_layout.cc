@@ -122,9 +122,9 @@ void place_indexes(const sim::ClusterView& view, float width, SimpleLogsLayout& 
   g.cards_end = g.commit = g.applied = g.store = g.right;
   if (g.place == StorePlace::kBelow) {
     const float each = last_index(view) < 100 ? 68 : 84;
-    g.commit = g.cards + each / 2 - 3;
+    g.commit = g.left + 20 + each / 2;
     g.applied = g.commit + each;
-    if (has_store) g.store = g.applied + each / 2 + 4;
+    if (has_store) g.store = g.applied + each / 2 + 38;
   } else if (g.place == StorePlace::kBeside) {
     if (has_store) g.store -= std::round(std::min(0.3F * width - 80, 460.0F));
     g.applied = g.store - (has_store ? 54.0F : 26.0F);
@@ -227,7 +227,7 @@ RowsHeights rows_heights(std::size_t nodes, std::size_t islands, const std::vect
     return rows * std::clamp(std::floor(budget / rows), least, most);
   };
   return {fixed + more + all(180, kLowRow, 30), fixed + more + all(156, kLowRow, 26),
-          fixed + std::min(more, 2 * kReplacedLine) + all(108, 15, 18)};
+          fixed + std::min(more, 2 * kReplacedLine) + all(108, 13, 18)};
 }
 
 SimpleLogsLayout layout_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input) {
@@ -274,7 +274,7 @@ SimpleHit hit_simple_logs(const SimpleLogsLayout& g, Point p) {
     if (p.y < row.y - 2 || p.y >= row.bottom + 6) continue;
     const auto name = static_cast<std::size_t>(std::max(0.0F, (p.x - g.left - 24) / g.name_w));
     hit.node = name >= 1 && name <= row.equals.size() ? row.equals[name - 1] : row.node;
-    if (g.place == StorePlace::kBelow) in_log = p.y < row.store || p.x < g.cards;
+    if (g.place == StorePlace::kBelow) in_log = p.y < row.store;
   }
   if (in_log || p.x >= g.right) {
     for (const SimpleColumn& column : g.columns) {

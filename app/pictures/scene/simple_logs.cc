@@ -385,8 +385,9 @@ void SimpleDrawing::note(const SimpleRow& row, float log_end, float store_end) {
       list.text_within(layout.cards + 2, row.bottom - 4, text, layout.right - layout.cards, style);
     } else if (log_end + 8 + wide <= layout.cards_end + 4) {
       log_end = list.text(log_end + 8, mid + drop, text, style);
-    } else if (store_end + 8 + wide <= layout.right) {
-      list.text(store_end + 14, row.store + layout.store_h / 2 + drop, text, style);
+    } else if (const std::string named = tr("log: {1}", text);
+               store_end + 8 + list.width(named, style) <= layout.right) {
+      list.text(store_end + 14, row.store + layout.store_h / 2 + drop, named, style);
     }
   }
   const float end = layout.cards_end + (layout.place == StorePlace::kBeside ? 6.0F : -4.0F);
@@ -439,10 +440,6 @@ void SimpleDrawing::legend() {
   if (among_heads) {
     const float free = after(UINT64_MAX) + 8;
     box = {free, layout.head - 14.5F, layout.cards_end - 20 - free, 20};
-    // Long logs leave more room after the store's heading.
-    const float after_store = layout.store + 130;
-    if (layout.place == StorePlace::kBeside && layout.right - after_store > std::max(box.w, 160.0F))
-      box = {after_store, box.y, layout.right - after_store, box.h};
   }
   const Style style{.size = 13, .color = t.ink3};
   const bool covered =
@@ -461,10 +458,16 @@ void SimpleDrawing::legend() {
     }
     if (wide <= box.w) break;
   }
+  // If room is still short, the most familiar marks go first.
+  for (std::string& text : texts) {
+    if (wide <= box.w || text.empty()) continue;
+    wide -= kSample + list.width(text, style) + kBetween;
+    text.clear();
+  }
   float x = among_heads ? std::max(box.x, box.right() - wide) : box.x;
   const float mid = box.y + box.h / 2;
   for (std::size_t i = 0; i < texts.size(); ++i) {
-    if (texts[i].empty() || x + kSample + list.width(texts[i], style) > box.right() + 1) continue;
+    if (texts[i].empty()) continue;
     sample(static_cast<LogMark>(i), {x, mid - 7, 20, 14});
     x = list.text(x + kSample, mid + 4.5F, texts[i], style) + kBetween;
   }

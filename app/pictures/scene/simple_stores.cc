@@ -34,7 +34,7 @@ struct KeyFit {
   float size = 0, least = 0, most = 0;
   float note = 0;  // the room that stays free for "5 behind"
 };
-constexpr KeyFit kKeyFits[] = {{15, 72, 400, 120}, {15, 48, 400, 68}, {13, 36, 400, 64},
+constexpr KeyFit kKeyFits[] = {{15, 72, 400, 120}, {15, 48, 400, 72}, {13, 36, 400, 68},
                                {13, 34, 400, 0},   {12, 30, 140, 0},  {12, 30, 96, 0},
                                {12, 30, 68, 0}};
 
@@ -51,6 +51,11 @@ bool fit_keys(const std::vector<float>& widths, float room, SimpleLogsLayout& g)
     if (taken <= room) return true;
   }
   return false;
+}
+
+bool has_entries_to_apply(const sim::NodeView& node) {
+  return node.state != sim::NodeState::kDown && !node.unknown.commit && !node.unknown.applied &&
+         node.applied < node.commit;
 }
 
 void draw_row_indexes(const Pen& pen, const sim::NodeView& node, const SimpleLogsInput& input,
@@ -78,6 +83,10 @@ void draw_row_indexes(const Pen& pen, const sim::NodeView& node, const SimpleLog
     if (lit && !untold)
       pen.list.line({2 * x - end, base + 3}, {end, base + 3}, pen.stroked(pen.t.accent, 2));
   };
+  if (const float step = g.applied - g.commit; !below && has_entries_to_apply(node)) {
+    pen.list.rect({g.commit - 0.4F * step, mid - g.store_h / 2 + 1, 1.8F * step, g.store_h - 2},
+                  g.store_h / 2 - 1, pen.stroked(pen.t.ink2, 1.2F));
+  }
   figure(g.commit, "commit", node.commit, node.unknown.commit, changed.commit);
   figure(g.applied, "applied", node.applied, node.unknown.applied, changed.applied);
 }
@@ -91,8 +100,11 @@ Color color_of_age(const Theme& t, ValueAge age, bool down) {
 std::string store_note(const sim::ClusterView& view, const sim::NodeView& node, ValueAge worst) {
   if (worst == ValueAge::kDiverged) return tr("differs");
   if (node.state == sim::NodeState::kDown) return node.rows->empty() ? "" : tr("on its disk");
-  if (worst == ValueAge::kCurrent) return "";
-  return tr("{1} behind", analysis::newest_store(view)->applied.value - node.applied.value);
+  const raft::Index newest = analysis::newest_store(view)->applied;
+  if (worst != ValueAge::kCurrent && node.commit < newest)
+    return tr("{1} behind", newest.value - node.applied.value);
+  return has_entries_to_apply(node) ? tr("{1} to apply", node.commit.value - node.applied.value)
+                                    : "";
 }
 
 }  // namespace
@@ -154,6 +166,11 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
   const float mid = row.store + g.store_h / 2;
   draw_row_indexes(pen, node, input, g, mid);
   if (g.store >= g.right) return g.right;
+  // Below a log, the values have a name and no boxes, or they would seem to belong to the cards.
+  const bool below = g.place == StorePlace::kBelow;
+  if (below && !g.keys.empty())
+    pen.list.text(g.store - 1, mid + 4.2F, tr("store:"),
+                  {.size = 12, .color = t.ink2, .anchor = Anchor::kEnd});
   float end = g.keys.empty() ? g.store : g.keys.back().x + g.keys.back().w;
   if (!analysis::has_known_store(node)) {
     end = std::max(end, g.store + 48);
@@ -175,8 +192,9 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
                       .anchor = Anchor::kMiddle};
     std::string text = "–";
     if (const kv::Row* stored = analysis::stored_row(node, column.key)) {
-      pen.list.rect({column.x, row.store, column.w, g.store_h}, 4,
-                    {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
+      if (!below)
+        pen.list.rect({column.x, row.store, column.w, g.store_h}, 4,
+                      {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
       text = fitted_label(pen.list.measure(), value_label(column.key, stored->value),
                           column.w - kKeyPadding + 4, style);
     }

@@ -53,18 +53,21 @@ struct KeyChoice {
   std::vector<std::string> keys{};
 
   bool is_full() const { return keys.size() >= most; }
-  void offer(const std::string& key) {
+  // A key that a client waits for counts even before any store has it.
+  void offer(const std::string& key, bool awaited = false) {
     if (is_full() || std::find(keys.begin(), keys.end(), key) != keys.end()) return;
     const auto counts = [&](const NodeView& node) {
       if (!only_differing) return stored_row(node, key) != nullptr;
       return has_known_store(node) && !stores_agree_on(node, newest, key);
     };
-    if (std::any_of(view.nodes.begin(), view.nodes.end(), counts)) keys.push_back(key);
+    if (awaited || std::any_of(view.nodes.begin(), view.nodes.end(), counts)) keys.push_back(key);
   }
   void offer_open_requests() {
     for (std::size_t i = 0; i < std::min(kStoreSearch, view.open_requests.size()); ++i) {
       const auto id = static_cast<std::size_t>(view.open_requests[i]);
-      if (id <= view.requests.size()) offer(view.requests[id - 1].request.key);
+      if (id > view.requests.size()) continue;
+      const sim::Request& request = view.requests[id - 1].request;
+      offer(request.key, !request.key.empty() && !sim::is_read(request.operation));
     }
   }
   void offer_latest_requests(std::size_t count) {

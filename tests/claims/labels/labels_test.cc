@@ -110,6 +110,27 @@ TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
   }
 }
 
+TEST(LabelClaims, HoldInRowsWithManyKeysAndChunks) {
+  LabelBook book;
+  add_row_labels(book);
+  std::string text =
+      "nodes 3\nset snapshot-chunk 32\nset snapshot-window 1\nset apply-latency 0.5\ncampaign "
+      "n1\nuntil converged\ncrash n3\n";
+  for (int key = 0; key < 60; ++key) text += "put k" + std::to_string(key % 9) + " 1 via n1\n";
+  const claims::Run run = run_of_text(text + "tick 8\ncompact\ntick 4\nrestart n3\ntick 12\n");
+  const Record record(run.recording);
+  session::Session session = *session::Session::replay(run.recording, session::AtEnd{});
+  for (Event event = 1; event <= record.end(); event += 7) {
+    ASSERT_TRUE(session.seek(session::AtPosition{position_of_event(record, event)}));
+    Glance glance(record, session.cluster(), session.cluster());
+    presenting::Stage stage;
+    stage.show(session);
+    read_row_labels(book, glance, stage);
+    for (const std::string& claim : book.take_false_claims())
+      ADD_FAILURE() << event << ": " << claim;
+  }
+}
+
 // 30: a disk is lost. 58: a restart applies entries. 209: a violation overrules a commit. 218: a
 // snapshot flies. 461: snapshots hide a difference.
 TEST(LabelClaims, HoldInSeedsThatFoundFaults) {

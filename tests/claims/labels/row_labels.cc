@@ -83,6 +83,9 @@ void add_store_claims(LabelBook& book) {
   book.claim("store", "# behind", [](const Said& s, Glance& g) {
     return s.number(1) > 0 && g.own().applied + s.number(1) == most_applied(g, g.now);
   });
+  book.claim("store", "# to apply", [](const Said& s, Glance& g) {
+    return s.number(1) > 0 && g.own().applied + s.number(1) == g.own().commit;
+  });
   book.claim("store", "differs", [](const Said&, Glance& g) {
     return !g.nodes_that([&g](NodeId id) {
                return g.node(id).applied == g.own().applied &&

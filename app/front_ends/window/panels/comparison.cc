@@ -23,14 +23,18 @@ struct Side {
   bool ended = false;
 };
 
+void draw_branch_letter(Surface& s, const scene::Box& box, const Side& side) {
+  s.list().rect(box, 5, s.pen().stroked(s.t().ink, 1.5F));
+  s.list().text(box.x + box.w / 2, box.y + box.h / 2 + 5, side.letter,
+                {.size = 14, .color = s.t().ink, .weight = 600, .anchor = scene::Anchor::kMiddle});
+}
+
 void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
                const explain::Differences& all) {
   const scene::Theme& t = s.t();
   constexpr float kTitle = 46;
   s.list().rect({box.x, box.y, box.w, kTitle}, 0, {.fill = t.panel});
-  s.list().rect({box.x + 16, box.y + 11, 24, 24}, 5, {.stroke = t.ink, .width = 1.5f * t.line});
-  s.list().text(box.x + 28, box.y + 28, side.letter,
-                {.size = 14, .color = t.ink, .weight = 600, .anchor = scene::Anchor::kMiddle});
+  draw_branch_letter(s, {box.x + 16, box.y + 11, 24, 24}, side);
   const std::string facts =
       tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
          scene::node_label(side.view.leader), analysis::committed_index(side.view).value);
@@ -57,6 +61,11 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
       .heartbeat_replies = c.state.heartbeat_replies,
       .differences = &all,
       .request = headline.request};
+  // A low stage gives its room to the nodes, and not to the words beside them.
+  if (look.box.h < 340) {
+    look.kind = presenting::RingKind::kBare;
+    look.client_row = look.box.h >= 280;
+  }
   if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
   if (c.compare->first()) look.differs_first = c.compare->first()->node;
   const presenting::Marks marks{.lost = explain::lost_messages(side.facts, side.view.position.at)};
@@ -74,14 +83,15 @@ void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Si
   // Both sides end at the same index, and have their nodes in the same order.
   const std::uint64_t last =
       std::max(scene::last_index(c.view), scene::last_index(c.compare->b().view()));
-  presenting::draw_logs(s.pen(), side.view,
-                        {.overdue = analysis::overdue_index(side.view, side.facts)},
-                        {.box = box,
-                         .islands = false,
-                         .progress = c.state.details,
-                         .selected = c.state.selected_node(),
-                         .last = last,
-                         .differences = &all});
+  const scene::SimpleLogsLayout rows = presenting::draw_logs(
+      s.pen(), side.view, {.overdue = analysis::overdue_index(side.view, side.facts)},
+      {.box = box,
+       .islands = false,
+       .progress = c.state.details,
+       .selected = c.state.selected_node(),
+       .last = last,
+       .differences = &all});
+  draw_branch_letter(s, {rows.left + 36, rows.head - 15, 20, 20}, side);
 }
 
 }  // namespace

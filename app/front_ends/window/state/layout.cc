@@ -85,12 +85,20 @@ Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
+// If the rows of two branches need the width, they go on below the pane.
+void widen_compared_rows(Layout& l) {
+  constexpr float kTwoWholeRows = 1440;
+  if (!l.has_pane || l.logs.w >= kTwoWholeRows) return;
+  l.logs.w += l.pane.w;
+  l.pane.h = l.stage.h;
+}
+
 // A low window first loses the tape's labels. Then the rows give up height, and then the stage.
 float rows_height(const Layout& l, const LayoutWishes& wishes, float body_h) {
   constexpr float kWithoutLabels = 706, kFairStage = 320;
   if (l.narrow) return 222 - l.quick_above;
-  // Each half is narrow, so its stores stand below its logs.
-  if (wishes.compare) return l.small ? 246 : 276;
+  // The differences stand beside the rows, so each branch has its stores below its logs.
+  if (wishes.compare && l.tabbed) return 246;
   const float wanted =
       (l.small ? wishes.rows.small : wishes.rows.roomy) - std::max(0.0F, kWithoutLabels - l.h);
   return std::max(wishes.rows.least, std::min(wanted, body_h - kFairStage));
@@ -193,6 +201,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   } else if (!l.logs_aside && logs) {
     l.logs = lower;
     l.has_logs = true;
+    if (wishes.compare) widen_compared_rows(l);
   }
   return with_lesson_in_pane(with_step_stage(l, wishes), wishes, instead);
 }

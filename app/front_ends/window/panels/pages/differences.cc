@@ -64,7 +64,8 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   const scene::Style value = colored(type.small_code, page.theme().ink);
   explain::Comparison& compare = *c.compare;
   // In a small window the pane has little height, so the buttons come before the text.
-  if (c.layout.tabbed) draw_compare_buttons(c, page);
+  const bool low = c.layout.tabbed || c.layout.pane.h < 600;
+  if (low) draw_compare_buttons(c, page);
   page.line({not_equal_sign(),
              piece::label(tr("Two runs"), c.layout.tabbed ? type.subtitle : type.title),
              piece::fill(), piece::text(tr("read only"), type.faint)});
@@ -99,7 +100,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   const sim::Instant end_a = tip == sim::Instant{} ? c.view.position.at : tip;
   draw_values(page, piece::text(tr("tick"), type.small), sim::short_text({end_a.millis}),
               sim::short_text({compare.b().tip().at.millis}), value);
-  if (!c.layout.tabbed) draw_compare_buttons(c, page);
+  if (!low) draw_compare_buttons(c, page);
 }
 
 }  // namespace ui
