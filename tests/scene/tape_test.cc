@@ -80,6 +80,19 @@ TEST(Tape, AWriteTakesOnlyTheRoomThatFaultsLeave) {
   EXPECT_EQ(text_on_tape(input, "delete y").w, 0);
 }
 
+TEST(Tape, ManyFaultsAtOnceHideNeitherTheirNumberNorAViolation) {
+  TapeInput input;
+  input.box = {24, 0, 1200, 72};
+  input.now = {35000};
+  for (std::uint64_t id = 1; id <= 6; ++id)
+    input.events.push_back({{10000}, TapeMark::kCrash, {id}});
+  for (std::uint64_t id = 1; id <= 6; ++id)
+    input.events.push_back({{20000 + id}, TapeMark::kRestart, {id}});
+  input.events.push_back({{20010}, TapeMark::kViolation, {}, "monotonic"});
+  EXPECT_GT(text_on_tape(input, "6 nodes crash").w, 0);
+  EXPECT_GT(text_on_tape(input, "monotonic").w, 0);
+}
+
 TEST(Tape, LooksAheadToTheAwaitedTimer) {
   TapeInput input;
   input.box = {24, 0, 1200, 72};

@@ -61,12 +61,32 @@ std::string mark_words(const TapeEvent& event) {
   return event.text;
 }
 
+// Returns how many nodes the mark stands for. Four or more that crash or restart at one instant
+// share the first one's mark, because not all of their signs would find room.
+std::size_t nodes_in_mark(const TapeInput& input, const TapeEvent* first) {
+  if (first->mark != TapeMark::kCrash && first->mark != TapeMark::kRestart) return 1;
+  const TapeEvent* const end = input.events.data() + input.events.size();
+  std::size_t count = 1;
+  while (first + count != end && first[count].at == first->at && first[count].mark == first->mark &&
+         first[count].node != first->node)
+    ++count;
+  return count < 4 ? 1 : count;
+}
+
+std::string shared_mark_words(const TapeInput& input, const TapeEvent* first) {
+  const std::size_t nodes = nodes_in_mark(input, first);
+  if (nodes == 1) return mark_words(*first);
+  return words::tr(first->mark == TapeMark::kCrash ? "{1} nodes crash" : "{1} nodes restart",
+                   nodes);
+}
+
 // The stretches of the row of marks that signs and words have taken, each from left to right.
 using TakenStretches = std::vector<std::pair<float, float>>;
 
 // Each mark's words stand at its right if they fit there, or else at its left.
-TakenStretches draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& marks,
-                               const TapeScale& scale, float baseline) {
+TakenStretches draw_mark_words(const Pen& pen, const TapeInput& input,
+                               const std::vector<PlacedMark>& marks, const TapeScale& scale,
+                               float baseline) {
   constexpr float kBeside = kSignWidth / 2 + 3, kApart = 6, kLeastRoom = 30, kWidest = 200;
   TakenStretches stretches;
   const Style style{.size = 13, .color = pen.t.ink2};
@@ -79,7 +99,7 @@ TakenStretches draw_mark_words(const Pen& pen, const std::vector<PlacedMark>& ma
     stretches.emplace_back(x - kSignWidth / 2, x + kSignWidth / 2);
     if (std::max(left, right) < kLeastRoom) continue;
     const std::string text =
-        shortened(pen.list.measure(), mark_words(*marks[i].event), kWidest, style);
+        shortened(pen.list.measure(), shared_mark_words(input, marks[i].event), kWidest, style);
     const float wide = pen.list.width(text, style);
     if (wide <= right) {
       taken = pen.list.text(x + kBeside, baseline, text, style) + kApart;
@@ -152,8 +172,8 @@ std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& sca
   std::vector<const TapeEvent*> events;
   for (const auto* kind : {&input.events, &input.stops, &input.captions}) {
     const auto merged = static_cast<std::ptrdiff_t>(events.size());
-    for (const TapeEvent& event : *kind) {
-      if (event.mark != TapeMark::kWrite) events.push_back(&event);
+    for (std::size_t i = 0; i < kind->size(); i += nodes_in_mark(input, &(*kind)[i])) {
+      if ((*kind)[i].mark != TapeMark::kWrite) events.push_back(&(*kind)[i]);
     }
     std::inplace_merge(events.begin(), events.begin() + merged, events.end(),
                        [](const TapeEvent* a, const TapeEvent* b) { return a->at < b->at; });
@@ -162,7 +182,11 @@ std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& sca
   for (const TapeEvent* event : events) {
     const float moment = scale.x_of(event->at);
     const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
-    if (x - moment <= kMostShift && x <= scale.x1) placed.push_back({event, moment, x});
+    if (x - moment <= kMostShift && x <= scale.x1) {
+      placed.push_back({event, moment, x});
+    } else if (event->mark == TapeMark::kViolation && !placed.empty() && moment <= scale.x1) {
+      placed.back() = {event, moment, placed.back().x};  // a violation is never crowded out
+    }
   }
   return placed;
 }
@@ -222,7 +246,7 @@ void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& sc
     pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
     draw_tape_sign(pen, mark.x, y, mark.event->mark);
   }
-  const TakenStretches taken = draw_mark_words(pen, marks, scale, y + 4.5F);
+  const TakenStretches taken = draw_mark_words(pen, input, marks, scale, y + 4.5F);
   // Step's stops have nearly the same sign.
   if (input.stops.empty()) draw_write_marks(pen, input, scale, y, taken);
 }

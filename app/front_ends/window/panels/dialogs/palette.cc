@@ -105,8 +105,8 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   std::vector<Item> out;
   for (Item& item : all) {
     item.match = palette_match(item, query);
-    if (item.match == PaletteMatch::kNone && usual != query)
-      item.match = std::max(PaletteMatch::kTip, palette_match(item, usual));
+    if (usual != query && palette_match(item, usual) <= PaletteMatch::kName)
+      item.match = std::min(item.match, PaletteMatch::kName);
     if (item.match != PaletteMatch::kNone) out.push_back(std::move(item));
   }
   std::stable_sort(out.begin(), out.end(),
