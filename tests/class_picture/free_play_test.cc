@@ -139,7 +139,7 @@ TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
       "mistake vote-without-log-check on\npartition {n5}\nput x 1\ntick 4\ncrash n1\nheal\n"
       "campaign n5\nuntil leader n5\n");
   EXPECT_TRUE(run.play.words().alarmed);
-  EXPECT_THAT(run.picture().text(), HasSubstr("Leader completeness is broken"));
+  EXPECT_THAT(run.picture().text(), HasSubstr("Leader completeness is violated"));
   EXPECT_THAT(run.picture().text(), HasSubstr("leads without x=1"));
   EXPECT_THAT(run.picture().text(), HasSubstr("Mistake on: vote-without-log-check"));
   EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{2, 2}));

@@ -26,6 +26,10 @@ class Explain(CliCase):
         result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[0], comments=True)[1:], cwd=ROOT)
         self.assertIn(BLOCKS["text"], re.sub(r"\.cc:\d+", ".cc:N", result.out))
 
+    def test_programs_get_entries_in_the_released_form(self):
+        self.assertEqual(self.account(OLD_LEADER, "--at", "event:513")["input"]["fields"]["entries"], "6·3")
+        self.assertIn("6:3", self.run_cli("explain", OLD_LEADER, "--at", "event:513").out)
+
     def test_a_finished_write_is_named_by_what_it_stored(self):
         scenario = self.write("vote.scenario", "set election-tick 100\nboot n1 log=1,2 term=3\nboot n2 log=1,2 term=3\nboot n3 log=1 term=3\n"
                               "network perfect\ncampaign n1\ntick 3\n")
@@ -182,8 +186,8 @@ class Explain(CliCase):
             self.assertIn(words, result.err)
 
     def test_the_help_names_stops_that_exist(self):
-        listed = self.run_cli("explain", "--help").out.split("\nstops\n")[1].split(", or a predicate")[0].split()
-        self.assertEqual(len(listed), 14)
+        listed = self.run_cli("explain", "--help").out.split("\nstops\n")[1].split(",\n  or a predicate")[0].split()
+        self.assertEqual(len(listed), 15)
         for name in listed:
             self.assertIn("hits", self.account(OLD_LEADER, "--hits", name))
 

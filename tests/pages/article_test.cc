@@ -147,7 +147,7 @@ std::vector<std::string> heads_for(const std::string& condition) {
 TEST(Article, ATableHasTheColumnsThatItsQuestionNeedsAndAtMostSix) {
   using Heads = std::vector<std::string>;
   EXPECT_EQ(heads_for("commit n1 = 1"), Heads{" node role term commit match "});
-  EXPECT_EQ(heads_for("leader n1"), (Heads{" node role term vote last durable ",
+  EXPECT_EQ(heads_for("leader n1"), (Heads{" node role term vote last on disk ",
                                            " node commit applied timer next match "}));
 }
 

@@ -154,7 +154,7 @@ TEST_F(Presses, AViolationInFreePlayIsListedOnce) {
   ASSERT_TRUE(lecture->show({}).words.alarmed);
   act(0);
   ASSERT_TRUE(lecture->show({}).words.alarmed);
-  EXPECT_EQ(lecture->since_leaving(), std::vector<std::string>{"Leader completeness is broken"});
+  EXPECT_EQ(lecture->since_leaving(), std::vector<std::string>{"Leader completeness is violated"});
 }
 
 TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {

@@ -49,9 +49,9 @@ class Wall : public testing::Test {
 
 TEST_F(Wall, NamesABrokenPropertyOnlyOnceItIsBroken) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
-  EXPECT_FALSE(shows("is broken"));
+  EXPECT_FALSE(shows("is violated"));
   ASSERT_TRUE(h.app().lecture().go_to(0, SIZE_MAX));
-  EXPECT_TRUE(shows("is broken"));
+  EXPECT_TRUE(shows("is violated"));
   EXPECT_FALSE(shows("Try next") || shows("Sources"));
 }
 

@@ -3,6 +3,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/characters/unicode.h"
 
 namespace cli {
 namespace {
@@ -18,7 +19,8 @@ json::Value value_json(const step::Value& value) {
 // People read an entry as 6:3. For programs it has always been 6·3.
 json::Value field_json(const step::Field& field) {
   const std::string& shown = field.value.text;
-  if (field.name != "entries" || field.value.kind != step::Value::Kind::kText ||
+  if (characters::in_small_letters(field.name) != "entries" ||
+      field.value.kind != step::Value::Kind::kText ||
       shown.find_first_not_of("0123456789:? …") != std::string::npos)
     return value_json(field.value);
   std::string text;
