@@ -113,7 +113,18 @@ TEST(Sequence, ShowsTheMessagesThatMatter) {
                                           {"messy-3", 972U, 131U}}) {
     Drawn drawn(stored_run(name));
     EXPECT_EQ(drawn.diagram().model().traffic().transits().size(), sent) << name;
-    EXPECT_EQ(important_in(drawn.diagram().model()), shown) << name;
+    // That implementation showed only the last answer of a read's majority.
+    const analysis::Traffic& traffic = drawn.diagram().model().traffic();
+    std::size_t of_reads = 0;
+    for (const Transit& one : traffic.transits()) {
+      if (one.type != "heartbeat-reply" || one.importance != analysis::Importance::kCounts)
+        continue;
+      const Transit* request = traffic.find(one.request);
+      of_reads +=
+          request != nullptr && request->importance == analysis::Importance::kAsked ? 2U : 1U;
+    }
+    EXPECT_LE(of_reads, 4U) << "no run confirms more than two reads";
+    EXPECT_EQ(important_in(drawn.diagram().model()), shown + of_reads) << name;
   }
 }
 
@@ -232,6 +243,15 @@ TEST(Sequence, ALowStageKeepsTwoClientsAndTheirRetries) {
     ++losses;
   }
   EXPECT_GT(losses, 1U);
+}
+
+TEST(Sequence, AReadShowsItsWholeMajority) {
+  Drawn drawn("campaign n1\ntick 6\nget x\ntick 5\n");
+  std::set<NodeId> followers;
+  for (const Transit& one : drawn.diagram().model().traffic().transits()) {
+    if (one.matters() && one.type == "heartbeat-reply") followers.insert(one.from.node);
+  }
+  EXPECT_EQ(followers.size(), 2U);
 }
 
 TEST(Sequence, WhatIsNotAmongTheCausesIsDimmed) {

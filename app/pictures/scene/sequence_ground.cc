@@ -76,6 +76,8 @@ LineState draw_lifeline(const SequenceCanvas& c, sim::Endpoint row, float y) {
 }
 
 std::string lifeline_note(const LineState& state, const sim::NodeView& node) {
+  // "down" beside the name of a node that runs again would read as the present.
+  if (state.state != sim::NodeState::kUp && state.state != node.state) return "";
   if (state.state == sim::NodeState::kDown) return words::tr("down");
   if (state.state == sim::NodeState::kPaused) return words::tr("paused");
   if (state.state == sim::NodeState::kHalted) return words::tr("halted");

@@ -140,7 +140,7 @@ void LabelWriter::add_arrow(const Transit& transit) {
   } else if (transit.from.client != 0) {
     if (start.label.empty()) at_start(StopLook::kCall, phrase("tries {1}", transit.to.node));
   } else if (transit.type.starts_with("snapshot") && !transit.is_reply()) {
-    at_start(StopLook::kOpen, phrase("sends snapshot"));
+    if (fact_.chunk <= 1) at_start(StopLook::kOpen, phrase("sends snapshot"));
   } else if (transit.type == "timeout-now") {
     at_start(StopLook::kOpen, phrase("hands over to {1}", transit.to.node));
   }

@@ -225,7 +225,9 @@ class SequencePlanner {
     // Quiet time may be folded, and a fold has words of its own.
     for (std::size_t i = first_; i <= end_ && g_.scale > 0.35; ++i) {
       const SequenceStop& before = stops_.all()[i - 1];
-      if (stops_.all()[i].at <= before.at + kLongestUnfolded) continue;
+      // The plan lasts while time passes, so the present always counts as folded.
+      const SequenceStop& after = stops_.all()[i];
+      if (after.key != kKeyOfNow && after.at <= before.at + kLongestUnfolded) continue;
       taken_.push_back({g_.x_of(before.edge + 8), g_.first_node - g_.node_gap / 2,
                         kSequenceFoldWidth * static_cast<float>(g_.scale), g_.plot.h});
     }

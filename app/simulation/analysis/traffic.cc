@@ -39,6 +39,23 @@ bool carries_snapshot(const Transit& transit) {
   return transit.type == "snapshot-chunk" || transit.type == "snapshot";
 }
 
+// Returns the rest of the majority that `last` has completed: one answer of each other node.
+std::vector<Transit*> earlier_answers_to_read(std::deque<Transit>& transits, const Transit& last) {
+  constexpr std::size_t kFarthest = 1000;
+  std::vector<Transit*> answers;
+  if (last.content == nullptr || last.content->context.empty()) return answers;
+  std::set<sim::Endpoint> senders{last.from};
+  for (std::size_t i = transits.size() - std::min(transits.size(), kFarthest); i < transits.size();
+       ++i) {
+    Transit& one = transits[i];
+    if (one.how == Transit::End::kArrived && one.to == last.to && one.term == last.term &&
+        one.type == last.type && one.content != nullptr &&
+        one.content->context == last.content->context && senders.insert(one.from).second)
+      answers.push_back(&one);
+  }
+  return answers;
+}
+
 }  // namespace
 
 sim::Endpoint actor_of(const Fact& fact) {
@@ -210,6 +227,10 @@ void Traffic::see_effect(Transit& transit, const Fact& fact, const Actor& before
              is_core_event(fact, EventKind::kVoteGranted)) {
     mark(transit, Importance::kChange);
   } else if (is_core_event(fact, EventKind::kReadConfirmed)) {
+    for (Transit* answer : earlier_answers_to_read(transits_, transit)) {
+      if (Transit* request = edit(answer->request)) mark(*request, Importance::kAsked);
+      mark(*answer, Importance::kCounts);
+    }
     mark(transit, Importance::kRead);
   } else if (is_core_event(fact, EventKind::kMessageIgnored) && !transit.is_reply() &&
              fact.core.reason == raft::Reason::kTermOlder &&
