@@ -7,11 +7,13 @@
 #include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/teaching/lesson/lesson.h"
 
 namespace ui {
 namespace {
@@ -150,6 +152,19 @@ Tip client_tip(const PanelContext& c, const sim::RequestView* request) {
           tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()), ""};
 }
 
+void frame_focused_clients(const PanelContext& c, Surface& s, const scene::RingTexts& texts) {
+  const lesson::Focus* focus = c.lesson == nullptr ? nullptr : c.lesson->focus();
+  if (focus == nullptr || texts.clients.empty()) return;
+  const scene::Box first = texts.clients.front().box, last = texts.clients.back().box;
+  const scene::Box all{first.x - 3, first.y - 4,
+                       std::max(first.right(), last.right()) - first.x + 8,
+                       std::max(first.bottom(), last.bottom()) - first.y + 3};
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind == lesson::FocusKind::kPanel && item.panel == "clients")
+      s.list().rect(all, 8, s.pen().stroked(s.t().accent, 2));
+  }
+}
+
 void touch_clients(PanelContext& c, Surface& s, const scene::RingTexts& texts) {
   for (const scene::RingTexts::Client& client : texts.clients) {
     const bool others = client.request == nullptr;
@@ -174,6 +189,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   hits = std::move(ring.hits);
 
   if (c.gui.picture) return;
+  frame_focused_clients(c, s, ring.texts);
   touch_clients(c, s, ring.texts);
   const Touch touch = s.touch("stage", box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};

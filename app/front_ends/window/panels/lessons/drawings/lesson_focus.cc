@@ -12,7 +12,8 @@ namespace {
 // The box of a panel. It is empty if the layout does not show the panel.
 scene::Box place_of(const PanelContext& c, const std::string& panel) {
   const Layout& l = c.layout;
-  if (panel == "ring" || panel == "sequence" || panel == "clients") return l.stage;
+  if (panel == "ring" || panel == "sequence") return l.stage;
+  if (panel == "clients") return {};  // the stage frames them, because it knows their places
   if (panel == "logs") return l.has_logs ? l.logs : scene::Box{};
   if (panel == "console" || panel == "tape") return l.time;
   if (panel == "faults") return l.has_faults ? l.faults : scene::Box{};
