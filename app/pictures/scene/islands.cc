@@ -104,10 +104,12 @@ void draw_island_words(const RingContext& c) {
   const Box& stage = c.input.stage;
   const Style strong{.size = 14, .color = c.t.ink, .weight = 600},
       plain{.size = 14, .color = c.t.ink2};
+  // Between many islands the water is narrow, and their captions would read as one.
+  const float overhang = c.layout.islands.size() > 2 ? -6 : 6;
   for (const Island& island : c.layout.islands) {
     const IslandCaption caption = caption_of(c, island);
     const float room = c.layout.bare ? stage.w / static_cast<float>(c.layout.islands.size()) - 8
-                                     : island.land.w + 6;
+                                     : island.land.w + overhang;
     const std::string& title =
         c.list.width(caption.title, strong) > room ? caption.brief : caption.title;
     float w = c.list.width(title, strong);

@@ -73,7 +73,9 @@ void draw_nodes(const RingContext& c) {
     const Point p = c.layout.places.at(node.id);
     NodeGlyph glyph = glyph_of(node, c.layout.r);
     glyph.in_vain = leads_in_vain(c.view, node);
-    if (node.timer && node.timer->limit > 0) {
+    const bool never_campaigns =
+        !node.unknown.role && (node.role == RoleName::kNone || node.role == RoleName::kLearner);
+    if (!never_campaigns && node.timer && node.timer->limit > 0) {
       const auto share = c.input.tick_share.find(node.id);
       const float extra = c.input.jumps || share == c.input.tick_share.end() ? 0 : share->second;
       glyph.timer =
