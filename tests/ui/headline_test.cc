@@ -40,7 +40,9 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
   const auto is_answered = [&] { return h.view().open_requests.empty(); };
   EXPECT_FALSE(within_seconds(h, 8, is_answered));
   EXPECT_FALSE(h.has("skip.off"));
-  ASSERT_TRUE(h.click("menu:Session") && h.click("session.skip_idle"));
+  ASSERT_TRUE(h.click("menu:Session") && h.click("session.go_to"));
+  h.frame(2);
+  ASSERT_TRUE(h.click("session.skip_idle"));
   EXPECT_TRUE(within_seconds(h, 8, is_answered));
 }
 
@@ -72,6 +74,13 @@ TEST(StageHeadline, TheHeaderKeepsTheCommitIndexBesideNoMajority) {
   }
   EXPECT_TRUE(header.contains("n2, no majority") && header.contains("commit"));
   EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit") && h.draws("14 properties hold"));
+}
+
+TEST(StageHeadline, ADeafLeaderIsPromisedNoElection) {
+  Harness h(started(), 1280, 720);
+  open_for_headline(h, "cut *->n2\ntick 25\n");
+  EXPECT_EQ(h.state().headliner.sentences().back(),
+            "Heartbeats prevent an election: heal, or turn on check-quorum.");
 }
 
 TEST(StageHeadline, ALessonWithQuestionsAheadGetsNoForecast) {

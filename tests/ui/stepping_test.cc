@@ -199,7 +199,7 @@ TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
   h.key(key::kPageUp);
   h.settle();
   h.frame(2);
-  EXPECT_TRUE(h.draws("n4 needs entries that n2 has compacted"));
+  EXPECT_TRUE(h.draws("n4 needs entries that n2 has compacted."));
 
   ASSERT_TRUE(h.app().files().open_example("client-retries.scenario"));
   h.frame(2);
@@ -207,7 +207,7 @@ TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
   for (const session::Milestone& milestone : std::vector(h.session().milestones())) {
     if (milestone.kind == session::MilestoneKind::kRetry) go_to_event(h, milestone.at.events);
   }
-  EXPECT_TRUE(h.draws("n1 did not answer in time"));
+  EXPECT_TRUE(h.draws("n1 did not answer in time."));
 }
 
 TEST(Watch, OptionsAreSetByMouse) {

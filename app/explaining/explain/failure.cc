@@ -51,7 +51,8 @@ Failure failure_of(const scenario::Statement& statement, const sim::ClusterView&
     headline.next.push_back(situation_of(view).first);
   } else {
     const std::string place = statement.place.text() + ": ";
-    if (error.starts_with(place)) headline.next = {Phrase::as_is(error.erase(0, place.size()))};
+    if (error.starts_with(place))
+      headline.next = {phrase("the error is: {1}", error.erase(0, place.size()))};
   }
   return {view.position.events, brief, std::move(headline)};
 }

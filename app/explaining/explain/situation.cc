@@ -130,6 +130,20 @@ Headline without_leader(const ClusterView& view) {
   return out;
 }
 
+// Says what can end the term of a leader without a majority.
+Phrase succession_words(const ClusterView& view, const NodeView& leader) {
+  if (analysis::next_candidate(view) != nullptr) return next_election_words(view);
+  if (leader.options.check_quorum)
+    return phrase("with check-quorum, a leader without a majority steps down");
+  const bool all_hear_it = std::all_of(view.nodes.begin(), view.nodes.end(), [&](const auto& node) {
+    return !analysis::is_up(node) ||
+           (node.term <= leader.term && analysis::is_open(view, leader.id, node.id));
+  });
+  return all_hear_it && !analysis::unheard_by(view, leader).empty()
+             ? phrase("heartbeats prevent an election: heal, or turn on check-quorum")
+             : next_election_words(view);
+}
+
 Headline with_old_leader(const ClusterView& view) {
   for (const NodeView& node : view.nodes) {
     if (!analysis::is_known_to_run(node) || !analysis::leads(node)) continue;
@@ -149,11 +163,11 @@ Headline with_old_leader(const ClusterView& view) {
       out.next.push_back(phrase("{1} has not heard that {2} leads term {3}", node.id, view.leader,
                                 view.led_term()));
     } else if (!reach.voters.is_majority()) {
-      out.next.push_back(phrase("{1} reaches {2} of {3} voters, counting itself", node.id,
+      out.next.push_back(phrase("{1} gets answers from {2} of {3} voters, counting itself", node.id,
                                 reach.voters.have, reach.voters.of));
     }
     out.next.push_back(is_newest && !reach.is_majority()
-                           ? next_election_words(view)
+                           ? succession_words(view, node)
                            : phrase("a leader steps down when it hears of a newer term"));
     if (!is_newest && !view.open_requests.empty()) {
       out.request = view.open_requests.front();

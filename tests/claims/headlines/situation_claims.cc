@@ -127,7 +127,7 @@ void add_majority_claims(Book<H>& book) {
                                 [&](NodeId id) { return can_converse(h, one, id); });
            });
   });
-  book.claim("{1} reaches {2} of {3} voters, counting itself", [](S s, H& h) {
+  book.claim("{1} gets answers from {2} of {3} voters, counting itself", [](S s, H& h) {
     const std::vector<NodeId> voters = h.node(s.node(1)).members.voters;
     return voters.size() == s.number(3) && s.number(2) == count_nodes(h, [&](NodeId id) {
                                              return lists(voters, id) &&
@@ -540,6 +540,8 @@ void add_situation_claims(Book<H>& book) {
                        "a node answers only after its disk has stored the change",
                        "a node asks for votes when its election timer runs out",
                        "a leader takes no writes until its transfer ends or times out",
+                       "with check-quorum, a leader without a majority steps down",
+                       "heartbeats prevent an election: heal, or turn on check-quorum",
                        "a pre-vote changes no term",
                        "before a read, a leader makes sure that it is up to date",
                        "deliver the held messages, or release them",

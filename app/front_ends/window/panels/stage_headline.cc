@@ -59,8 +59,9 @@ void follow_headline(PanelContext& c) {
   UiState& state = c.state;
   const explain::Failure failure = shown_failure(c);
   presenting::Headliner::Now now{c.view, c.run.session(), state.told, failure};
-  const bool has_stepped =
-      state.stepped == c.view.position && state.told.event == c.view.position.events;
+  const bool has_jumped = !state.playing && now.session != nullptr && now.session->in_past();
+  const bool has_stepped = (has_jumped || state.stepped == c.view.position) &&
+                           state.told.event == c.view.position.events;
   // The notice above the stage may report this event already.
   const check::Difference* above = told_difference(c);
   if ((has_stepped && (above == nullptr || above->at.events != state.told.event)) ||
@@ -134,7 +135,7 @@ void draw_skip_sign(PanelContext& c, Surface& s, scene::Point corner) {
   const float end = s.list().text(x, box.y + 18.5F, tr("Turn off"), style);
   s.list().line({x, box.y + 21.5F}, {end, box.y + 21.5F}, {.stroke = style.color, .width = 1});
   s.tip("skip.off", touch,
-        {tr("Wait for timers at the chosen speed"), tr("The Session menu turns it on again"), ""});
+        {tr("Wait for timers at the chosen speed"), tr("Session > Go to turns it on again"), ""});
   if (touch.clicked) c.out.emplace_back(Action::kSkipIdle);
 }
 
