@@ -55,6 +55,35 @@ bool broken(session::Session& session) {
          CheckState::kViolated;
 }
 
+// The two writes overlap, so the clients cannot know that the local read is the wrong one.
+TEST(Answers, NeitherOfTwoReadsThatContradictEachOtherIsBlamedAlone) {
+  session::Session session = played(R"(seed 1
+nodes 5
+set apply-latency 0.5
+tick 22.532
+put x 1
+tick 3.481
+partition {n2}
+tick 0.329
+put x 2
+tick 11.012
+get x
+tick 19.882
+get x read=local via n2
+tick 3.869
+)");
+  know_all(session);
+  ASSERT_TRUE(broken(session));
+  EXPECT_EQ(answer(session, 3).verdict, AnswerVerdict::kDisputed);
+  EXPECT_EQ(answer(session, 3).reason.english(), "r4 read 1");
+  EXPECT_EQ(answer(session, 4).verdict, AnswerVerdict::kDisputed);
+  EXPECT_EQ(answer(session, 4).reason.english(), "r3 read 2");
+  EXPECT_EQ(told_by_values(session.violations().front(), session.view().requests,
+                           session.history_known(), session.facts())
+                .earlier.node,
+            raft::NodeId{2});
+}
+
 TEST(Answers, EachHasItsValueAndItsVerdict) {
   session::Session session = played(kStale);
   know_all(session);

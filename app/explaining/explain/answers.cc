@@ -71,8 +71,73 @@ std::string value_at(const sim::RequestView& request, const std::string& key) {
   return shown(check::value_told(request, key).value_or(std::optional<std::string>()));
 }
 
+constexpr std::uint64_t kRivalReach = 64;  // in requests, before and after
+
+bool is_answered_get(const sim::RequestView& request, const std::string& key) {
+  return request.outcome == Outcome::kOk && request.request.operation == Operation::kGet &&
+         request.request.key == key;
+}
+
+// True if the read's value was written, and no write could have brought it back after `other`
+// began.
+bool was_written_before(const sim::Requests& requests, const sim::RequestView& read,
+                        const sim::RequestView& other) {
+  bool written = false;
+  const std::uint64_t end = std::max(read.return_event, other.return_event);
+  for (std::uint64_t i = 0; i < requests.size() && requests[i].call_event < end; ++i) {
+    const sim::RequestView& write = requests[i];
+    const Operation operation = write.request.operation;
+    if (write.request.key != read.request.key || sim::is_read(operation) ||
+        operation == Operation::kReadIndex || write.outcome == Outcome::kRefused ||
+        write.outcome == Outcome::kDropped)
+      continue;
+    if (operation == Operation::kPut && write.request.value != read.output) continue;
+    if (write.outcome != Outcome::kOk || write.return_event >= other.call_event) return false;
+    const auto value = check::value_told(write, read.request.key);
+    written = written || (value && *value == read.output);
+  }
+  return written;
+}
+
+// The check names the answer that came last. Returns an earlier answer that contradicts it, and so
+// may as well be the wrong one, or null.
+const sim::RequestView* rival_of(const sim::Requests& requests, const check::Unexplained& found) {
+  const sim::RequestView& read = requests[found.request - 1];
+  if (found.newer != 0 || !is_answered_get(read, found.key)) return nullptr;
+  for (std::uint64_t id = std::min<std::uint64_t>(requests.size(), read.id + kRivalReach);
+       id > 0 && id + kRivalReach >= read.id; --id) {
+    const sim::RequestView& other = requests[id - 1];
+    if (!is_answered_get(other, found.key) || other.return_event >= read.return_event ||
+        other.output == read.output)
+      continue;
+    return was_written_before(requests, read, other) && was_written_before(requests, other, read)
+               ? &other
+               : nullptr;
+  }
+  return nullptr;
+}
+
+// Returns the other read of such a pair, for either of the two.
+const sim::RequestView* disputed_by(const sim::Requests& requests, const sim::RequestView& request,
+                                    const session::HistoryKnown& known) {
+  for (const check::Unexplained& found : known.unexplained) {
+    if (found.request == request.id) return rival_of(requests, found);
+    const bool nearby =
+        found.request + kRivalReach >= request.id && found.request <= request.id + kRivalReach;
+    if (!nearby || !is_answered_get(request, found.key)) continue;
+    const sim::RequestView* rival = rival_of(requests, found);
+    if (rival != nullptr && rival->id == request.id) return &requests[found.request - 1];
+  }
+  return nullptr;
+}
+
 void judge(const sim::Requests& requests, const sim::RequestView& request,
            const session::HistoryKnown& known, Answer& answer) {
+  if (const sim::RequestView* other = disputed_by(requests, request, known)) {
+    answer.verdict = AnswerVerdict::kDisputed;
+    answer.reason = phrase("{1} read {2}", request_name(other->id), shown(other->output));
+    return;
+  }
   for (const check::Unexplained& found : known.unexplained) {
     if (found.request != request.id) continue;
     if (found.newer == 0) {
@@ -125,6 +190,8 @@ const char* verdict_name(AnswerVerdict verdict) {
       return tr_later("stale");
     case AnswerVerdict::kWrong:
       return tr_later("wrong");
+    case AnswerVerdict::kDisputed:
+      return tr_later("contradicted");
     case AnswerVerdict::kUnchecked:
       return tr_later("unchecked");
     case AnswerVerdict::kPending:
@@ -218,6 +285,14 @@ check::Violation told_by_values(const check::Violation& violation, const sim::Re
   check::Violation out = violation;
   if (found == known.unexplained.end()) return out;
   const sim::RequestView& request = requests[found->request - 1];
+  if (const sim::RequestView* rival = rival_of(requests, *found)) {
+    out.earlier = told(*rival, shown(rival->output), facts);
+    out.later = told(request, shown(request.output), facts);
+    out.text = phrase("{1} read {2} and {3} read {4}, and no order of the writes allows both",
+                      request_name(rival->id), shown(rival->output), request_name(request.id),
+                      shown(request.output));
+    return out;
+  }
   if (found->newer == 0) {
     out.later.id = ending_of(facts, request.id);
     out.later.node = request.answered;

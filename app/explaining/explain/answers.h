@@ -21,6 +21,7 @@ enum class AnswerVerdict : std::uint8_t {
   kOk,
   kStale,      // a newer value had already been seen
   kWrong,      // no order of the requests could produce this answer
+  kDisputed,   // two reads cannot both be right, and the answers alone do not show which one is
   kUnchecked,  // the check is still running, or could not decide
   kPending,    // nobody has answered yet
   kRefused,

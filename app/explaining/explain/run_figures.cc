@@ -23,7 +23,7 @@ std::optional<TrafficKind> traffic_kind(const sim::Fact& fact) {
 void RunFigures::update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view) {
   // Time went back or the branch changed, so the collected data is invalid.
   if (facts.empty() || facts.back().id < seen_ || facts.front().id < oldest_ ||
-      view.requests.size() < sequence_.size()) {
+      view.requests.size() < requests_) {
     *this = {};
     if (facts.empty()) return;
   }
@@ -33,8 +33,7 @@ void RunFigures::update(const std::deque<sim::Fact>& facts, const sim::ClusterVi
     first_ = facts.front().at;
   }
   oldest_ = facts.front().id;
-  for (std::size_t i = sequence_.size(); i < view.requests.size(); ++i)
-    sequence_.push_back(++calls_[view.requests[i].client]);
+  requests_ = view.requests.size();
   for (auto fact = analysis::fact_after(facts, seen_); fact != facts.end(); ++fact) take(*fact);
   seen_ = facts.back().id;
 }

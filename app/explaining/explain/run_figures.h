@@ -77,9 +77,7 @@ class RunFigures {
   std::vector<Latency> latencies_;
   std::map<raft::NodeId, std::vector<Held>> held_;
   std::vector<Traffic> traffic_[kTrafficKinds];
-  // The number of requests that each client has made.
-  std::map<std::uint64_t, std::uint64_t> calls_;
-  std::vector<std::uint64_t> sequence_;  // request id -> its number among its client's requests
+  std::uint64_t requests_ = 0;  // how many the last view had
 };
 
 }  // namespace explain

@@ -11,6 +11,7 @@ scene::AnswerSign sign_of(AnswerVerdict verdict) {
     case AnswerVerdict::kStale:
       return scene::AnswerSign::kClockBack;
     case AnswerVerdict::kWrong:
+    case AnswerVerdict::kDisputed:
       return scene::AnswerSign::kWarning;
     case AnswerVerdict::kUnchecked:
       return scene::AnswerSign::kDotted;
@@ -25,7 +26,7 @@ scene::AnswerSign sign_of(AnswerVerdict verdict) {
 }
 
 scene::Color color_of(const scene::Theme& t, AnswerVerdict verdict) {
-  if (verdict == AnswerVerdict::kStale) return t.warn;
+  if (verdict == AnswerVerdict::kStale || verdict == AnswerVerdict::kDisputed) return t.warn;
   if (verdict == AnswerVerdict::kWrong) return t.danger;
   return verdict == AnswerVerdict::kOk ? t.ink : t.ink2;
 }

@@ -66,6 +66,7 @@ std::optional<Page> LessonRun::focused_page() const {
   if (focus == nullptr) return page;
   for (const lesson::FocusItem& item : focus->items) {
     if (item.kind != lesson::FocusKind::kPanel) continue;
+    if (item.panel == "store") continue;  // the rows show the stores, too
     if (const auto named = page_named(item.panel)) page = named;
   }
   return page;

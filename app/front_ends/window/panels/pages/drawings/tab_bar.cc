@@ -13,7 +13,7 @@ constexpr float kTabRowStep = 28, kTabButton = 24, kLeastTabGap = 7;
 constexpr scene::Style kBrokenCount{.size = 13, .weight = 600};
 
 std::string broken_count(const explain::ChecksView& checks) {
-  return std::to_string(checks.unexpected > 0 ? checks.unexpected : checks.broken);
+  return std::to_string(checks.broken);
 }
 
 // The width of the mark after "Checks". A small window only marks unexpected violations.
