@@ -115,7 +115,7 @@ class DiskTest(CliCase):
     def test_usage(self):
         record, _ = self.record()
         out = self.path("o")
-        self.check(1, "expected extract, check or boot, found nothing", "disk")
+        self.check(1, "expected extract, show, check or boot, found nothing", "disk")
         self.check(1, "found 'chek'", "disk", "chek")
         self.check(1, "--node is missing", "disk", "extract", record, out)
         self.check(1, "--node expects n1 to n9, found '3'", "disk", "extract", record, out,

@@ -95,11 +95,11 @@ TEST(Answers, EachHasItsValueAndItsVerdict) {
   };
   const Expected all[] = {
       {1, 1, "old", AnswerVerdict::kOk, "n1 has committed it"},
-      {2, 1, "old", AnswerVerdict::kOk, "nobody had seen a newer value"},
+      {2, 1, "old", AnswerVerdict::kOk, "it fits the answers before it"},
       {3, 1, "lost", AnswerVerdict::kPending, "n1 has not answered yet"},
       {4, 4, "new", AnswerVerdict::kOk, "n4 has committed it"},
       {5, 1, "old", AnswerVerdict::kStale, "r4 had written new"},
-      {6, 4, "new", AnswerVerdict::kOk, "nobody had seen a newer value"},
+      {6, 4, "new", AnswerVerdict::kOk, "it fits the answers before it"},
       {7, 3, "2", AnswerVerdict::kRefused, "n3 does not lead"},
   };
   for (const Expected& expected : all) {

@@ -129,14 +129,14 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
 
 TEST(DiskPage, ShowsTheDiskOfTheChosenNode) {
   Harness h(with_leader());
-  ASSERT_TRUE(h.click("tab:Moments"));
-  EXPECT_EQ(h.state().page, Page::kMoments);
+  ASSERT_TRUE(h.click("tab:Node"));
+  EXPECT_EQ(h.state().page, Page::kNode);
   h.frame(2);
   // Of the page alone: the stage shows the fault, too.
   const auto page = [&] {
     const Image image = h.picture();
     std::vector<std::uint8_t> pixels;
-    for (int y = 700; y < 930; ++y) {
+    for (int y = 300; y < 800; ++y) {
       for (int x = 1480; x < 1900; ++x) {
         for (int part = 0; part < 3; ++part) pixels.push_back(image.at(x, y)[part]);
       }
@@ -147,6 +147,7 @@ TEST(DiskPage, ShowsTheDiskOfTheChosenNode) {
   ASSERT_TRUE(h.session().act(sim::DiskFault{h.view().leader, sim::DiskFaultKind::kFull}));
   h.frame(2);
   EXPECT_NE(page(), before);
+  EXPECT_TRUE(h.draws("Disk fault: " + h.view().node(h.view().leader)->disk_faults.at(0)));
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ std::set<std::string> words_of_any_language() {
         "snapshot", "snapshot-chunk-reply", "read-index", "timeout-now", "request", "reply", "noop",
         "command", "conf-change", "commit-old-term-by-count", "vote-not-durable", "absent"})
     add(type);
-  add("hard_state meta sessions snapshot_chunks ");  // the tables of a node's database
+  add("hard_state meta sessions snapshot_chunks n1.sqlite");  // a node's database and its tables
   return words;
 }
 

@@ -172,7 +172,7 @@ void judge(const sim::Requests& requests, const sim::RequestView& request,
   if (asked.operation == Operation::kReadIndex) {
     answer.reason = phrase("a majority follows {1}", scene::node_label(answer.node));
   } else if (sim::is_read(asked.operation)) {
-    answer.reason = phrase("nobody had seen a newer value");
+    answer.reason = phrase("it fits the answers before it");
   } else if (asked.operation == Operation::kCas && request.output != "true") {
     answer.reason = phrase("it held something else, and was left as it was");
   } else {

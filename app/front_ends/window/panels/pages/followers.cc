@@ -18,7 +18,7 @@ Piece answered_cell(const PanelContext& c, const Column& page, const sim::NodeVi
   constexpr std::uint64_t kTick = sim::ticks(1).millis, kTenth = kTick / 10;
   constexpr std::uint64_t kLeastWithoutTenths = 10 * kTick;
   const scene::Style& style = page.type().small;
-  if (!row.last_answer) return piece::label(tr("none yet"), style);
+  if (!row.last_answer) return piece::label("–", style);
   const std::uint64_t now = c.view.position.at.millis;
   const std::uint64_t ago = now - std::min(now, row.last_answer->millis);
   std::string ticks = std::to_string(ago / kTick);
@@ -48,10 +48,12 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
   std::vector<Pieces> rows;
   for (const sim::ProgressView& row : node.progress) {
     const raft::Progress& progress = row.progress;
+    // A leader counts its appends only while it replicates.
+    const bool counts = !own && progress.state == raft::ProgressState::kReplicate;
     rows.push_back({piece::label(scene::node_label(row.node), type.heading),
                     number(progress.match.value), number(progress.next.value),
                     own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
-                    own ? piece::label("–", type.code) : number(progress.inflights.count()),
+                    counts ? number(progress.inflights.count()) : piece::label("–", type.code),
                     answered_cell(c, page, node, row)});
   }
   constexpr scene::Anchor kRight = scene::Anchor::kEnd;

@@ -14,7 +14,8 @@ scene::Box place_of(const PanelContext& c, const std::string& panel) {
   const Layout& l = c.layout;
   if (panel == "ring" || panel == "sequence") return l.stage;
   if (panel == "clients") return {};  // the stage frames them, because it knows their places
-  if (panel == "logs") return l.has_logs ? l.logs : scene::Box{};
+  if (panel == "logs" || (panel == "store" && !l.has_pane))
+    return l.has_logs ? l.logs : scene::Box{};
   if (panel == "console" || panel == "tape") return l.time;
   if (panel == "faults") return l.has_faults ? l.faults : scene::Box{};
   if (panel == "lesson") return l.has_lesson ? l.lesson : scene::Box{};
