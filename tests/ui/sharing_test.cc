@@ -34,7 +34,7 @@ TEST(Sharing, AClickOnAnEntryOffersWhenToStop) {
   h.frame(2);
   ImVec2 entry{0, 0};
   for (const Fonts::Drawn& text : h.drawn()) {
-    if (text.text == "x=77") entry = {text.left + 4, text.top + 4};
+    if (text.pane == "###logs" && text.text == "x=77") entry = {text.left + 4, text.top + 4};
   }
   h.click_at(entry);
   h.frame(3);
