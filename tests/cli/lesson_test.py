@@ -102,7 +102,7 @@ class Lessons(CliCase):
 
     def test_syntax_and_files(self):
         self.edit(self.english, "```raft do\ncampaign n3", "```raft do\ncampain n3")
-        self.edit(self.english, "leader n3", "leader")
+        self.edit(self.english, "leader n3", "halted")
         result = self.lesson_check(1, self.path("lessons"))
         self.assertIn(self.english + ":46:1: expected a command; did you mean campaign?", result.err)
         self.assertIn(self.english + ":50:7: ", result.err)
