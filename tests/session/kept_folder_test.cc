@@ -296,6 +296,15 @@ TEST_F(KeptFolderTest, ABootedRunIsLikeAnyOtherAndItsClientsAreNew) {
   }
 }
 
+TEST_F(KeptFolderTest, AnOldEntryIsNoEffectOfANewRequest) {
+  fill(databases_of(finished_run(
+      "set apply-latency 5\ncampaign n1\nuntil converged\nput x 1\nuntil commit n1 = 2\n")));
+  Session run = *boot_folder(folder);
+  play(run, {"campaign n1", "until converged", "put y 1 via n2", "tick 5",
+             "expect value n2 x = 1 and result r1 = refused"});
+  EXPECT_TRUE(run.violations().empty());
+}
+
 TEST_F(KeptFolderTest, DatabasesOfSchema2And3OpenAndStay) {
   DiskImages images = databases_of(run_with("1"));
   storage::SimDisk disk;

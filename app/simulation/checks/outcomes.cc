@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "app/simulation/cluster/earlier_requests.h"
 #include "kv/command.h"
 #include "kv/server.h"
 
@@ -48,7 +49,7 @@ void OutcomeChecks::requested(const sim::Fact& fact, Findings& findings) {
   Request& request = requests_.at(fact.message);
   if (request.client == 0) {
     request.client = fact.client;
-    request.sequence = ++calls_[fact.client];
+    request.sequence = sim::earlier_requests(fact) + ++calls_[fact.client];
     by_sequence_[fact.client].at(request.sequence) = fact.message;
     return;
   }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/earlier_requests.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
 
@@ -116,8 +117,10 @@ Status Cluster::State::call(const Request& request) {
   client.last_request = record.id;
   client.open.emplace();
   client.open->request = record.id;
+  Fact fact;
   if (const auto stored = stored_sequences.find(id); stored != stored_sequences.end()) {
     client.last_sequence = std::max(client.last_sequence, stored->second);
+    set_earlier_requests(fact, stored->second);
   }
   client.open->sequence = ++client.last_sequence;
   edit_request(record.id).sequence = client.open->sequence;
@@ -125,7 +128,6 @@ Status Cluster::State::call(const Request& request) {
   if (request.via == raft::kNoNode) {
     client.open->target = client.known_leader != raft::kNoNode ? client.known_leader : client.turn;
   }
-  Fact fact;
   fact.kind = FactKind::kRequest;
   fact.client = id;
   fact.cause = cause;
