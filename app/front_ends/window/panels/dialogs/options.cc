@@ -61,6 +61,7 @@ void draw_options(PanelContext& c, DialogBox& box) {
        {}},
       {"election-tick", tr_later("The election timeout, in ticks."), {"5", "10", "20", "50"}},
       {"heartbeat-tick", tr_later("Ticks between two heartbeats."), {"1", "2", "3", "5"}},
+      {"apply-latency", tr_later("Ticks between commit and apply."), {"0", "0.5", "2", "5"}},
       {"log-gc-count",
        tr_later("Compact at this many entries. 0 is never."),
        {"0", "5", "20", "100"}},
