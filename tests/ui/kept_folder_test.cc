@@ -296,5 +296,21 @@ TEST_F(KeptFolderInWindow, ABrowserKeepsNoFolder) {
   EXPECT_EQ(window.app().why_off(Action::kKeepFolder), "A browser cannot keep a folder");
 }
 
+TEST_F(KeptFolderInWindow, TheQuestionBeforeQuittingSaysWhetherTheFolderIsUpToDate) {
+  keep();
+  window.app().perform(Action::kQuit);
+  h().frame(3);
+  ASSERT_EQ(state().dialog.open, Dialog::kUnsaved);
+  EXPECT_TRUE(h().draws("The databases stay in their folder."));
+  ASSERT_TRUE(h().click("dialog.no"));
+  write("2");
+  window.app().commands().run({"disk n2 rot log 2", "tick"});
+  rest();
+  window.app().perform(Action::kQuit);
+  h().frame(3);
+  ASSERT_EQ(state().dialog.open, Dialog::kUnsaved);
+  EXPECT_FALSE(h().draws("The databases stay in their folder."));
+}
+
 }  // namespace
 }  // namespace ui

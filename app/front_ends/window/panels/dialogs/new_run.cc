@@ -45,6 +45,11 @@ void draw_new_run(PanelContext& c, DialogBox& box) {
 
 void draw_unsaved(PanelContext& c, DialogBox& box) {
   box.paragraph(tr("It has unsaved changes, which would be lost."), box.type().soft);
+  if (const KeptFolder& kept = c.state.kept; !kept.trouble.empty()) {
+    box.paragraph(kept.trouble.text(), box.type().error);
+  } else if (!kept.folder.empty()) {
+    box.paragraph(tr("The databases stay in their folder."), box.type().soft);
+  }
   box.error();
   const ButtonOptions discard{.label = tr("Don't save"), .key = "D", .kind = ButtonKind::kDanger};
   box.foot({.yes = tr("Save"),
