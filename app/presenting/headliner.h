@@ -30,7 +30,7 @@ class Headliner {
   };
   struct Now {
     const sim::ClusterView& view;
-    const session::Session* session;  // null for a trace
+    const session::Session* session = nullptr;  // null for a trace
     const scene::Told& event;
     const explain::Failure& failure;
     Events events = Events::kIfNoConsequence;

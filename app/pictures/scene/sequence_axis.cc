@@ -157,7 +157,7 @@ sim::Instant instant_at_place(const SequenceStops& stops, double place) {
   const SequenceStop& before = stops.all()[index - 1];
   const double millis =
       millis_between(before.at, after.at) * (place - before.x) / (after.x - before.x);
-  return before.at + sim::Duration{static_cast<std::uint64_t>(millis + 0.5)};
+  return before.at + sim::Duration{static_cast<std::uint64_t>(std::llround(millis))};
 }
 
 }  // namespace scene

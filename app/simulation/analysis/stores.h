@@ -32,7 +32,7 @@ enum class ValueAge : std::uint8_t {
 ValueAge value_age(const ClusterView& view, const NodeView& node, const std::string& key,
                    raft::Index overdue);
 
-// Returns up to `most` keys that some store has: first those that clients ask for, then those on
+// Returns up to `most` keys: first those that clients ask for, then those on
 // which stores differ, then others.
 std::vector<std::string> keys_to_show(const ClusterView& view, std::size_t most);
 
