@@ -463,7 +463,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kFaster, Menu::kNone, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
      OnWindow{.act = [](App& app) { ++app.state().speed; }, .why_off = why_not_faster}},
     {Action::kSkipIdle, Menu::kGoTo, "session.skip_idle", "Skip idle time", "", 0, false, "Pass quickly over the time in which the cluster only waits for a timer", "",
-     OnWindow{.act = [](App& app) { app.state().skips_idle = !app.state().skips_idle; }, .on = [](const UiState& state) { return state.skips_idle; }}},
+     OnWindow{.act = [](App& app) { app.state().skips_idle = !app.state().skips_idle; }, .on = [](const UiState& state) { return state.skips_idle; }, .use = Use::kRun}},
     {Action::kPropose, Menu::kNone, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
      OnWindow{.act = write_a_key, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kHeal, Menu::kNone, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
