@@ -164,6 +164,8 @@ class Frame:
 
     def __init__(self, whole: Program, live: Program, host: str) -> None:
         self.whole, self.live, self.host = whole, live, host
+        self.live_in = {language: Program(file, without_unused_texts(live.wasm, language), live.engine)
+                        for language, file in (("en", live.file), ("zh", "live-zh.wasm"))}
         self.script = "".join(without_comments(text_of(f"{name}.js")) for name in SCRIPTS)
         # The braces keep its names apart from those of the script that it loads.
         self.door = "{" + without_comments(text_of("arriving.js") + text_of("door.js")) + "}"
@@ -179,7 +181,7 @@ class Frame:
 
     def filled(self, page: Page, more: dict[str, str]) -> str:
         root = "../" * page.file.count("/")
-        program = self.whole if page.name == "start" else self.live
+        program = self.whole if page.name == "start" else self.live_in[page.language]
         texts = {
             "language": page.language, "root": root, "host": html.escape(self.host),
             "program": program.file, "bytes": str(len(program.wasm)),
@@ -237,7 +239,8 @@ def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, byt
     texts["downloads/index.html"] = text_of("no_downloads.html")
     texts["downloads/raftarium.html"] = one_file
     texts["raftarium.js"] = f"// The licences are in licences.txt.\n{frame.live.engine}\n{frame.script}"
-    for name, content in {**parts, frame.live.file: frame.live.wasm, **{name: text.encode() for name, text in texts.items()}}.items():
+    programs = {program.file: program.wasm for program in frame.live_in.values()}
+    for name, content in {**parts, **programs, **{name: text.encode() for name, text in texts.items()}}.items():
         (site / name).parent.mkdir(parents=True, exist_ok=True)
         (site / name).write_bytes(content)
     (site / "previews").mkdir()
@@ -261,7 +264,7 @@ def main() -> int:
     if host and not host.startswith(("https://", "http://")):
         parser.error("--address must begin with https:// or http://")
     live = read_program(folder, "raftarium_live", "live.wasm")
-    frame = Frame(read_program(folder, "raftarium_web", "raftarium.wasm"), Program(live.file, without_unused_texts(live.wasm), live.engine), host)
+    frame = Frame(read_program(folder, "raftarium_web", "raftarium.wasm"), live, host)
     files = {**fonts(), **lessons_and_puzzles()}
     parts = {frame.whole.file: frame.whole.wasm, "files.bin": packed(files), "fonts.bin": packed(page_fonts())}
     pages = written_pages(folder, files)

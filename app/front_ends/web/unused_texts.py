@@ -1,4 +1,7 @@
-"""Takes the Chinese texts that a program cannot ask for out of its table. The lessons' program needs only a third of them."""
+"""Takes the Chinese texts that a program cannot ask for out of its table.
+
+The lessons' program needs only a third of them, and none on an English page.
+"""
 
 import sys
 from pathlib import Path
@@ -21,12 +24,14 @@ def unlinked_texts() -> set[bytes]:
     return unlinked - linked
 
 
-def without_unused_texts(wasm: bytes) -> bytes:
+def without_unused_texts(wasm: bytes, language: str) -> bytes:
     """Fills the table up with empty lines, so nothing else in the program moves. They compress to almost nothing."""
     table = TABLE.read_bytes()
     before, found, after = wasm.partition(table)
     if not found:
         sys.exit(f"The program does not hold {TABLE.name} as it is now. Run scripts/web again.")
+    if language != "zh":
+        return before + b"\n" * len(table) + after
     rest = before + after
     lines = [line for line in table.splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
     unused = unlinked_texts()
