@@ -301,7 +301,7 @@ TEST_F(KeptFolderTest, AnOldEntryIsNoEffectOfANewRequest) {
       "set apply-latency 5\ncampaign n1\nuntil converged\nput x 1\nuntil commit n1 = 2\n")));
   Session run = *boot_folder(folder);
   play(run, {"campaign n1", "until converged", "put y 1 via n2", "tick 5",
-             "expect value n2 x = 1 and result r1 = refused"});
+             "expect value n2 x = 1 and result r1 = refused not-leader"});
   EXPECT_TRUE(run.violations().empty());
 }
 

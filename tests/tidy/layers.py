@@ -83,7 +83,8 @@ WINDOW_ORDER = ("widgets", "state", "learning", "actions", "panels", "App", "pla
 # These folders observe the simulation. They see its values, never the cluster that makes them.
 VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", "scene")}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
-    "chunked.h", "quick_map.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
+    "chunked.h", "quick_map.h", "command.h", "config.h", "digest.h", "earlier_requests.h", "fact.h", "fact_names.h",
+    "names.h", "time.h", "view.h")}
 
 # The command line only asks the window to open, or for a picture.
 DOORS = {(PATH[name], PATH["window"]): {PATH["window"] + "/window.h"} for name in ("cli", "node")}

@@ -403,6 +403,9 @@ void add_entry_claims(Book<H>& book) {
     const auto command = kv::decode(leader.entry(leader.last)->data);
     return command && command->compact_index.value == s.number(2) && leader.applied < leader.last;
   });
+}
+
+void add_agreement_claims(Book<H>& book) {
   const auto agreeing = [](const H& h) {
     return count_nodes(
         h, [&](NodeId id) { return *h.view.node(id)->rows == *h.view.nodes.front().rows; });
@@ -522,6 +525,7 @@ void add_situation_claims(Book<H>& book) {
   add_leader_claims(book);
   add_client_claims(book);
   add_entry_claims(book);
+  add_agreement_claims(book);
   add_fault_claims(book);
   add_timer_claims(book);
   // The sentence around an amount judges it. The others are rules of Raft, advice, or ignorance.
