@@ -23,9 +23,11 @@ void scenario_text(std::string_view input) {
   }
   for (const scenario::Statement& statement : script->statements) {
     const std::string line = scenario::print(statement);
-    const auto again = scenario::parse_statement(line);
-    require(again.has_value(), line.c_str());
-    require(scenario::print(*again) == line, line.c_str());
+    const auto again = scenario::parse_words(line, nullptr).statements;
+    require(again.size() == 1 && scenario::print(again.front()) == line, line.c_str());
+    // Only a line such as `restart all` needs a cluster to be understood.
+    require(scenario::parse_statement(line).has_value() == statement.unresolved.empty(),
+            line.c_str());
   }
 }
 
