@@ -135,9 +135,16 @@ void SimpleDrawing::heads() {
     const float mid = column.x + column.w / 2, wide = list.width(text, style);
     if (mid - wide / 2 >= taken && (!column.folded || wide <= column.w))
       taken = list.text(mid, layout.head, text, style) + 2;
-    if (std::any_of(input.pointed.begin(), input.pointed.end(), has))
-      list.rect({column.x - 0.5F, layout.head - 15, column.w + 1, foot - layout.head + 15}, 6,
-                pen.stroked(t.accent, 2));
+    if (std::none_of(input.pointed.begin(), input.pointed.end(), has)) continue;
+    const auto frame = [&](float top, float height) {
+      list.rect({column.x - 0.5F, top, column.w + 1, height}, 6, pen.stroked(t.accent, 2));
+    };
+    if (input.upright) {
+      // One frame would cross the indexes and the store below each row.
+      for (const SimpleRow& row : layout.rows) frame(row.y - 2, layout.cell_h + 4);
+    } else {
+      frame(layout.head - 15, foot - layout.head + 15);
+    }
   }
   if (layout.bar.w > 0 && (input.overview || layout.scroll.first < layout.scroll.newest))
     draw_log_overview(pen, view, layout.bar, layout.scroll.first, layout.scroll.count);
