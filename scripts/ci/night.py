@@ -52,7 +52,8 @@ PARTS = [
     seeded("class claims", 600, "class_claims_tests", 2000, "-*Untidy*"),
     seeded("story", 1500, "story_tests", 200),
     seeded("story claims", 1500, "story_claims_tests", 2000, "-*Untidy*"),
-    *(seeded(f"untidy {what}", 1500, f"{what}_claims_tests", 1000, "*Untidy*") for what in ("why", "story", "class", "label", "headline", "sequence")),
+    *(seeded(f"untidy {what}", 1500, f"{what}_claims_tests", 1000, "*Untidy*")
+      for what in ("why", "story", "class", "label", "headline", "sequence")),
     Part("false sentences", 1200, ["scripts/checks/mutants.py", "--claims"], ["build dev"]),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
