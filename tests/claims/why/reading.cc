@@ -67,7 +67,7 @@ bool describes(const std::string& words, const raft::EntryPtr& entry) {
   if (entry == nullptr) return false;
   if (entry->type != raft::EntryType::kNormal) return has("members") || has("joint");
   // A refused change of members leaves an empty entry, too.
-  if (entry->data.empty()) return has("empty") || words == "noop";
+  if (entry->data.empty()) return has("no-op") || words == "noop";
   const Result<kv::Command> command = kv::decode(entry->data);
   if (!command) return false;
   if (command->op == kv::Op::kCompact)
