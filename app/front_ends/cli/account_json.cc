@@ -16,7 +16,7 @@ json::Value value_json(const step::Value& value) {
   return value.text;
 }
 
-// People read an entry as 6:3. For programs it has always been 6·3.
+// The screen writes an entry as 6:3, and JSON as 6·3.
 json::Value field_json(const step::Field& field) {
   const std::string& shown = field.value.text;
   if (characters::in_small_letters(field.name) != "entries" ||

@@ -16,7 +16,7 @@ target_link_options(raftarium_web PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERS
 # The site's lessons and puzzles never show the window, so they load a program without it.
 add_executable(raftarium_live without_start_page.cc)
 target_link_libraries(raftarium_live PRIVATE live_page raftarium_warnings)
-# A phone waits for it, so the optimiser has a second turn, for size.
+# A second pass of wasm-opt shortens the download on phones.
 target_link_options(raftarium_live PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString -sBINARYEN_EXTRA_PASSES=-Oz)
 
 # What tests/bench/web_start.py compares with: an empty window of ImGui.

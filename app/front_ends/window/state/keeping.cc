@@ -67,7 +67,7 @@ void Keeping::hear_keeper() {
   if (report.stage == KeeperStage::kKeeping) {
     if (kept.folder.empty()) begin_showing();
     const words::Phrase trouble = trouble_of_keeper(report);
-    // Each command clears the notice, but the user must not believe that it was kept.
+    // Commands clear the notice, so repeat the warning while the folder is out of date.
     const bool repeats = !trouble.empty() && state_.notice.empty();
     if (std::exchange(kept.trouble, trouble) == trouble && !repeats) return;
     state_.notice =
