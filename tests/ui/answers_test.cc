@@ -92,6 +92,7 @@ TEST(AnswersPage, InALittleRoomReasonsAreInTooltipsToo) {
   h.frame(2);
   EXPECT_TRUE(h.draws("stale"));
   EXPECT_TRUE(h.draws("r2 had written 2"));
+  EXPECT_FALSE(h.draws("stale: r2 had written 2"));
   ASSERT_TRUE(h.hover("answer:r3"));
   h.frame(60);
   EXPECT_TRUE(h.draws("stale: r2 had written 2"));

@@ -25,6 +25,7 @@ class HeadlineClaims : public testing::Test {
     const Record record(run.recording);
     const Trace written = detail != nullptr ? trace_of(record, *detail) : Trace{};
     auto trace = explain::TraceRun::read(written.text, "run.jsonl");
+    ASSERT_TRUE(detail == nullptr || trace.has_value()) << name;
     session::Session played = *session::Session::replay(run.recording);
     ASSERT_TRUE(played.seek(session::AtEvent{0}));
     std::map<std::string, int> times;
