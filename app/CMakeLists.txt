@@ -6,7 +6,7 @@ set(folders
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
   pictures/scene
   pictures/class_picture
-  explaining/explain explaining/why explaining/step
+  explaining/explain explaining/why explaining/step explaining/script
   presenting export
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/cli)

@@ -12,7 +12,7 @@ GROUPS = {
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "class_picture"),
-    "explaining": ("explain", "why", "step"),
+    "explaining": ("explain", "why", "step", "script"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
@@ -26,7 +26,7 @@ SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
-WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
+WINDOW = (*HOST, "explore", "script", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
 SEES = {
     "raft": (),
@@ -60,6 +60,7 @@ SEES = {
     "explain": (*SESSION, "scene"),
     "why": (*SESSION, "drawn", "scene", "explain"),
     "step": (*SESSION, "scene", "explain"),
+    "script": (*SESSION, "drawn", "scene", "explain", "why", "step"),
     "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
     "story": (*SESSION, "lesson", "scene", "explain", "why", "step"),
     "presenting": PRESENTING,
