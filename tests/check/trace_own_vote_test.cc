@@ -37,6 +37,13 @@ TEST(TraceOwnVote, WhatIsNoSecondVote) {
       Names{});
 }
 
+TEST(TraceOwnVote, BothFactsOfADoubleVoteNameTheirVote) {
+  const auto report = check::check_trace(one_run(role(1, "candidate") + grants(1)).records);
+  ASSERT_EQ(broken_in(report), Names{"vote-once"});
+  EXPECT_EQ(report.violations[0].earlier.text.text(), "n1's vote in term 1 for n1 counts");
+  EXPECT_EQ(report.violations[0].later.text.text(), "n1's vote in term 1 for n3 counts");
+}
+
 TEST(TraceOwnVote, AnElectionMayBePrintedBeforeTheTermIsRaised) {
   const auto rules = check::read_print_rules(check::ready_rules("dslogs").value());
   const auto broken = [&](const std::string& printed) {

@@ -37,12 +37,18 @@ void ElectionChecks::voted(const sim::Fact& now, Term term, NodeId candidate, Fi
       ballots_.try_emplace({now.node, term}, Ballot{candidate, source_of(now)});
   if (added || known->second.candidate == candidate) return;
   const Ballot before = std::exchange(known->second, {candidate, source_of(now)});
-  findings.add(Property::kVoteOnce, now,
-               phrase("{1} gave its vote in term {2} to {3} and to {4}", now.node, term,
-                      before.candidate, candidate),
-               note_of(before.source, phrase("{1}'s vote in term {2} for {3} counts", now.node,
-                                             term, before.candidate)),
-               {now.node, before.candidate, candidate});
+  const auto counts = [&](NodeId chosen) {
+    return phrase("{1}'s vote in term {2} for {3} counts", now.node, term, chosen);
+  };
+  Violation twice = violation_at(Property::kVoteOnce, now,
+                                 phrase("{1} gave its vote in term {2} to {3} and to {4}", now.node,
+                                        term, before.candidate, candidate),
+                                 note_of(before.source, counts(before.candidate)),
+                                 {now.node, before.candidate, candidate});
+  // The sentence for a write of entries does not name the vote.
+  if (now.kind == sim::FactKind::kDurable && now.core.kind != raft::EventKind::kDurable)
+    twice.later.text = counts(candidate);
+  findings.add(std::move(twice));
 }
 
 }  // namespace check
