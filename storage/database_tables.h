@@ -30,7 +30,7 @@ struct TableRows {
 
 // Returns all tables but `log` and `kv`, which may be huge and which a node's view has anyway. It
 // takes a copy of the disk, because SQLite may have to recover from a crash. Errors: those of
-// SQLite.
+// SQLite. It is for users of this library; the program itself reads through DatabaseTables.
 Result<std::vector<TableRows>> small_tables(SimDisk disk, std::size_t most_rows);
 
 // What a node finds in its database when it starts.

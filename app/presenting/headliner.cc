@@ -36,7 +36,7 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
   using enum HeadlineTopic;
   const sim::ClusterView& view = now.view;
   const std::uint64_t event = action.at.events + 1;
-  // At the usual speed, one tick is as long as a headline stays. A request needs longer.
+  // A headline stays for two seconds, which is one tick at the usual speed. A request takes longer.
   const auto is_recent = [&](sim::Instant at, std::uint64_t ticks = 1) {
     return view.position.at < at + sim::ticks(ticks);
   };
@@ -44,7 +44,7 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
     const sim::RequestView& request = view.requests.back();
     if (request.outcome == sim::Outcome::kPending && is_recent(request.called, now.runs ? 3 : 1))
       return explain::headline_about(view, kRequest, request.id);
-    // The calmer topics tell the answer in their second line.
+    // From kFault on, the usual headline already has the answer in its second line.
     if (!request.returned || usual >= kFault ||
         !is_recent(now.runs ? *request.returned : request.called))
       return {};
@@ -63,7 +63,7 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
     return {words::phrase("There was nothing to compact"),
             {words::phrase("write something first, so that the log has old entries")}};
   }
-  // These topics come before any that a fault or a repair could have.
+  // The topics before kRequest, such as a missing majority, matter more than the command.
   if (usual < kRequest) return {};
   const analysis::Intent intent = analysis::intent_of(*command);
   if (intent == analysis::Intent::kCut || std::holds_alternative<sim::Crash>(*command) ||
@@ -91,8 +91,8 @@ words::Phrase note_for_headline(const Headliner::Now& now) {
 
 }  // namespace
 
-// While time stands, each move of the user counts as two seconds. An action ends the lead, and so
-// does a step to an event.
+// True while the failure is the headline. That ends after some seconds, at the user's next action,
+// or at a step to an event. While time stands, each jump counts as two seconds.
 bool Headliner::failure_leads(const Now& now) {
   const sim::Position at = now.view.position;
   const std::uint64_t work = now.session != nullptr ? now.session->work() : 0;

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/stores.h"
+#include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -68,11 +70,22 @@ sim::Request next_write(const sim::ClusterView& view) {
   sim::Request put;
   put.key = "x";
   // In a short run, the reads between the writes leave no gaps in the values.
-  std::size_t before = view.requests.size();
+  std::uint64_t before = view.requests.size();
   if (before <= kMostRequestsSearched) {
     for (const sim::RequestView& one : view.requests) {
       if (!sim::is_write(one.request.operation)) --before;
     }
+  }
+  // The key may have a higher value, from a folder or from a typed line.
+  const auto count_on_from = [&before](const std::string& value) {
+    before = std::max(before, scenario::to_number(value).value_or(0));
+  };
+  for (const sim::NodeView& node : view.nodes) {
+    if (const kv::Row* row = analysis::stored_row(node, put.key)) count_on_from(row->value);
+  }
+  const std::size_t count = view.requests.size();
+  for (std::size_t i = count - std::min(count, kMostRequestsSearched); i < count; ++i) {
+    if (view.requests[i].request.key == put.key) count_on_from(view.requests[i].request.value);
   }
   put.value = std::to_string(before + 1);
   return put;

@@ -5,7 +5,6 @@
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -29,25 +28,6 @@ QuickOffer quick_write(const sim::ClusterView& view, raft::NodeId chosen) {
   }
   put.via = chosen;
   return {"write", tr("Write"), tr("A client writes a key at {1}", scene::node_label(chosen)), put};
-}
-
-// Counts on from the key's value, which may come from a folder or from a typed line.
-QuickOffer counting_on(QuickOffer write, const sim::ClusterView& view) {
-  constexpr std::size_t kMostLookedBack = 200;
-  auto& put = std::get<sim::Request>(*write.command);
-  const auto pass = [&put](const std::string& value) {
-    const auto number = scenario::to_number(value);
-    if (number && number >= scenario::to_number(put.value)) put.value = std::to_string(*number + 1);
-  };
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.rows == nullptr || node.unknown.store) continue;
-    if (const auto row = node.rows->find(put.key); row != node.rows->end()) pass(row->second.value);
-  }
-  const std::size_t count = view.requests.size();
-  for (std::size_t i = count - std::min(count, kMostLookedBack); i < count; ++i) {
-    if (view.requests[i].request.key == put.key) pass(view.requests[i].request.value);
-  }
-  return write;
 }
 
 QuickOffer quick_read(const sim::ClusterView& view, raft::NodeId chosen) {
@@ -126,7 +106,7 @@ const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chose
 }
 
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
-  return {counting_on(quick_write(view, chosen), view),
+  return {quick_write(view, chosen),
           quick_read(view, chosen),
           quick_crash(view, chosen),
           quick_partition(view, chosen),
