@@ -25,6 +25,8 @@ float distance_to_segment(Point p, Point a, Point b) {
 void draw_floor(const RingContext& c) {
   std::vector<Point> points = polygon(0, 0, 1, 96);
   const RingLayout& g = c.layout;
+  // With three nodes, none stands near the lowest point, which then may lie below the stage.
+  if (g.centre.y + g.ry > c.input.stage.bottom() && c.view.nodes.size() == 3) return;
   for (Point& p : points) p = {g.centre.x + p.x * (g.rx + 8), g.centre.y + p.y * (g.ry + 8)};
   c.list.path(points, true, {.fill = c.t.floor});
 }

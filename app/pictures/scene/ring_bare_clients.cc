@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/support/words/tr.h"
 
@@ -28,7 +29,7 @@ std::map<NodeId, const sim::RequestView*> newest_requests(const sim::ClusterView
 }
 
 // Says what the client has heard. Whether that answer is right is for the checks to say.
-std::string heard_words(const sim::RequestView& request) {
+std::string heard_words(const sim::ClusterView& view, const sim::RequestView& request) {
   switch (request.outcome) {
     case sim::Outcome::kPending:
       return words::tr("client waits");
@@ -40,7 +41,8 @@ std::string heard_words(const sim::RequestView& request) {
     case sim::Outcome::kOk:
       break;
   }
-  if (request.request.operation != sim::Operation::kGet) return words::tr("hears “done”");
+  if (request.request.operation == sim::Operation::kPut) return words::tr("hears “done”");
+  if (request.request.operation != sim::Operation::kGet) return client_words(view, request).second;
   return words::tr("hears {1}", request.output.value_or(words::tr("absent")));
 }
 
@@ -108,7 +110,7 @@ void draw_bare_clients(const RingContext& c) {
     const float x = box.x + 0.45F * size, room = box.w - 0.7F * size;
     c.list.text_within(x, box.y + 1.15F * size, sim::describe(request.request), room,
                        {.size = size, .color = c.t.ink, .weight = 600});
-    c.list.text_within(x, box.y + 2.3F * size, heard_words(request), room,
+    c.list.text_within(x, box.y + 2.3F * size, heard_words(c.view, request), room,
                        {.size = size, .color = waits ? c.t.ink2 : c.t.ink});
   }
 }

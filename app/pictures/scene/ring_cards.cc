@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/entries.h"
@@ -88,6 +89,21 @@ RoleNote leader_note(const RingContext& c, const sim::NodeView& node) {
   return {tr("{1} of {2} voted for it", node.votes_arrived, of)};
 }
 
+std::ptrdiff_t waiting_clients(const sim::ClusterView& view) {
+  const ShownClients shown = shown_clients(view, 0);
+  return std::count_if(
+      shown.requests.begin(), shown.requests.end(),
+      [](const sim::RequestView* one) { return one->outcome == sim::Outcome::kPending; });
+}
+
+// If several requests wait, "a copy" would not say of which.
+RoleNote copy_note(const analysis::EntryId& entry, bool stored, bool is_only_one) {
+  if (is_only_one)
+    return stored ? RoleNote{tr("has a copy")}
+                  : RoleNote{tr("copy not stored yet"), tr("not on disk")};
+  return {tr(stored ? "has entry {1}" : "entry {1} not stored yet", entry.index.value)};
+}
+
 // `awaited` is the entry of the request whose client has the line.
 RoleNote role_note(const RingContext& c, const sim::NodeView& node,
                    const std::optional<analysis::EntryId>& awaited) {
@@ -97,8 +113,8 @@ RoleNote role_note(const RingContext& c, const sim::NodeView& node,
   if (node.trap) return {tr("is set to crash")};
   if (shows_votes(node)) return candidate_note(c, node);
   const auto copy = awaited ? analysis::copy_at(c.view, node, *awaited) : analysis::Copy::kNone;
-  if (copy == analysis::Copy::kStored) return {tr("has a copy")};
-  if (copy == analysis::Copy::kInMemory) return {tr("copy not stored yet"), tr("not on disk")};
+  if (awaited && (copy == analysis::Copy::kStored || copy == analysis::Copy::kInMemory))
+    return copy_note(*awaited, copy == analysis::Copy::kStored, waiting_clients(c.view) <= 1);
   if (node.role == RoleName::kLeader && analysis::is_known_to_run(node))
     return leader_note(c, node);
   return {node.foretells && analysis::gets_snapshot(c.view, node) ? tr("catches up") : ""};

@@ -29,6 +29,12 @@ std::size_t keys_left_out(const sim::NodeView& node, const std::vector<KeyColumn
   return count;
 }
 
+bool is_in_a_store(const sim::ClusterView& view, const std::string& key) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(), [&key](const sim::NodeView& node) {
+    return analysis::stored_row(node, key) != nullptr;
+  });
+}
+
 // One way to set the keys. Each takes less room than the one before.
 struct KeyFit {
   float size = 0, least = 0, most = 0;
@@ -120,7 +126,7 @@ void place_keys(const sim::ClusterView& view, SimpleLogsLayout& g) {
       if (longest == nullptr || (row != nullptr && row->value.size() > longest->value.size()))
         longest = row;
     }
-    widths.push_back(label_width(value_label(key, longest == nullptr ? "" : longest->value), 1));
+    widths.push_back(label_width(value_label(key, longest == nullptr ? "no" : longest->value), 1));
     g.keys.push_back({std::move(key)});
   }
   for (; !g.keys.empty(); g.keys.pop_back()) {
@@ -185,11 +191,11 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
   for (const KeyColumn& column : g.keys) {
     const ValueAge age = analysis::value_age(view, node, column.key, input.overdue);
     worst = std::max(worst, age);
-    const Style style{.size = g.value_size,
-                      .color = color_of_age(t, age, node.state == sim::NodeState::kDown),
-                      .face = Face::kMono,
-                      .weight = 600,
-                      .anchor = Anchor::kMiddle};
+    Style style{.size = g.value_size,
+                .color = color_of_age(t, age, node.state == sim::NodeState::kDown),
+                .face = Face::kMono,
+                .weight = 600,
+                .anchor = Anchor::kMiddle};
     std::string text = "–";
     if (const kv::Row* stored = analysis::stored_row(node, column.key)) {
       if (!below)
@@ -197,6 +203,11 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
                       {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
       text = fitted_label(pen.list.measure(), value_label(column.key, stored->value),
                           column.w - kKeyPadding + 4, style);
+    } else if (!is_in_a_store(view, column.key)) {
+      // No other row names this column's key.
+      style = {.size = words.size, .color = style.color, .anchor = Anchor::kMiddle};
+      const std::string named = tr("no {1}", column.key);
+      if (pen.list.width(named, style) <= column.w) text = named;
     }
     pen.list.text(column.x + column.w / 2, mid + 0.35F * style.size, text, style);
   }

@@ -197,7 +197,16 @@ void add_leader_claims(Book<H>& book) {
            s.number(3) == h.node(s.node(1)).members.voters.size() / 2 + 1;
   });
   book.claim("The vote is split", [](S, H& h) {
-    return count_nodes(h, [&](NodeId id) { return h.node(id).vote == id; }) > 1;
+    return 0 < count_nodes(h, [&](NodeId one) {
+             const auto in_its_term = [&](NodeId id) {
+               return h.node(id).term == h.node(one).term;
+             };
+             return count_nodes(
+                        h, [&](NodeId id) { return in_its_term(id) && h.node(id).vote == id; }) >
+                        1 &&
+                    count_nodes(
+                        h, [&](NodeId id) { return in_its_term(id) && h.node(id).leads(); }) == 0;
+           });
   });
   book.claim("no candidate has a majority in term {1}", [](S s, H& h) {
     return !Trial(h.cluster).play_until(

@@ -69,6 +69,9 @@ void add_store_claims(LabelBook& book) {
   });
   book.claim("store", "* shows –",
              [](const Said& s, Glance& g) { return !value_in_table(g, g.about.node, s.text(1)); });
+  book.claim("store", "* shows no *", [](const Said& s, Glance& g) {
+    return s.text(1) == s.text(2) && !value_in_table(g, g.about.node, s.text(1));
+  });
   book.claim("store", "* shows *=*", [](const Said& s, Glance& g) {
     const auto value = value_in_table(g, g.about.node, s.text(1));
     return value && abridges(s.text(2), s.text(1)) && abridges(s.text(3), *value);
@@ -177,7 +180,7 @@ void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
         const scene::SimpleHit hit = scene::hit_simple_logs(layout, {shape.box.x + 2, row.y});
         if (text == "?") continue;
         if (hit.key != nullptr) {
-          keys += text == "–" ? 0U : 1U;
+          keys += text == "–" || text == "no " + hit.key->key ? 0U : 1U;
           book.check("store", hit.key->key + " shows " + text, g);
           book.check("value", name_of_color(shape.style.color) + " " + hit.key->key, g);
         } else if (hit.part == scene::RowPart::kStore) {

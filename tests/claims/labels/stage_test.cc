@@ -156,6 +156,19 @@ TEST(StagePictures, ALostRequestStaysWithItsClient) {
   EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
 }
 
+TEST(StagePictures, ACopyIsNamedIfTwoWritesWait) {
+  const auto words =
+      true_words(kStageLed + "partition {n1 n2}\nput x 1 via n1\nput y 2 via n1\ntick 3\n");
+  EXPECT_THAT(words, Contains(testing::StartsWith("has entry ")));
+  EXPECT_THAT(words, Not(Contains("has a copy")));
+}
+
+TEST(StagePictures, ALessonsClientHearsThatItsCasChangedNothing) {
+  session::Session run = stage_run(kStageLed + "cas x 1 2\ntick 5\n");
+  const StagePicture picture(run, {.box = {0, 0, 500, 330}, .clients = true});
+  EXPECT_THAT(picture.texts, Contains(testing::StartsWith("nothing ch")));
+}
+
 TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
   const std::string written = kStageLed + "put x 1\ntick 30\n";
   EXPECT_THAT(true_words(written + "link n2->c1 delay=5\nget x via n2\ntick 2\n"),
