@@ -173,7 +173,7 @@ TEST_F(StepOwn, ThePaneAndTheSourceFitEverywhere) {
           h.app().playback().go_to(
               session::AtEvent{h.app().stepping().hits().differences().at(0).at.events});
           h.settle();
-          h.state().step.tab = pane == std::string("###step") ? StepTab::kStep : StepTab::kSource;
+          h.state().step.tab = pane == std::string("###step") ? StepTab::kEvent : StepTab::kSource;
           return std::string(pane);
         });
   }

@@ -4,7 +4,9 @@
 #include <bitset>
 #include <span>
 #include <string_view>
+#include <vector>
 
+#include "app/simulation/cluster/time.h"
 #include "raft/types.h"
 
 namespace sim {
@@ -24,9 +26,16 @@ inline constexpr std::size_t kStopKinds = 15;
 inline constexpr std::size_t kViolationStop = 13, kDifferenceStop = 14;
 std::span<const StopKind, kStopKinds> stop_kinds();
 
+// A stop before a line of the scenario.
+struct LineStop {
+  std::size_t line = 0;  // from 1
+  sim::Position at;      // where that line begins
+};
+
 struct Stops {
   std::bitset<kStopKinds> kinds;
-  raft::NodeId node;  // the kinds count only at this node; 0: at any
+  raft::NodeId node;              // the kinds count only at this node; 0: at any
+  std::vector<LineStop> lines{};  // in the order of the run
 };
 
 }  // namespace step

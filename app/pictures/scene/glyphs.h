@@ -79,8 +79,6 @@ void draw_not_equal(const Pen& pen, float x, float y, float r, bool filled);
 enum class Icon : std::uint8_t {
   kPlay,
   kPause,
-  kStep,
-  kStepBack,
   kTick,
   kBook,
   kFault,

@@ -28,6 +28,7 @@ struct GoneEntry {
 struct ChangedIndexes {
   raft::NodeId node;
   bool commit = false, applied = false, durable = false;
+  bool row = false;  // the whole row is lit, because the shown tick has changed the node
 };
 
 struct SimpleLogsInput {

@@ -36,6 +36,7 @@ enum class TapeMark : std::uint8_t {
   kSnapshotInstalled,
   kRetry,
   kStop,
+  kFailure,  // of a scenario's line
   kCaption
 };
 
@@ -48,6 +49,8 @@ struct TapeEvent {
   raft::NodeId peer{};        // of a kCut of one link: the node at its other end
   bool one_way = false;       // that link is cut only from `node` to `peer`
   bool put = false;           // of a kWrite: `text` is only the key and the value, such as "x=1"
+  std::uint64_t event = 0;    // its number in the run; 0: not known
+  std::size_t line = 0;       // the scenario's line that its words name; 0: none
 };
 
 // The timer that the cluster waits for. A dotted line leads there from the end of the run.
@@ -78,7 +81,8 @@ struct TapeInput {
   std::string name;             // the branch's name; empty if there is only one branch
   std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
-  std::vector<TapeEvent> stops;  // the hits of the chosen stops, in the mode Step
+  std::vector<TapeEvent> stops;  // in Step: the hits of the chosen stops, and the line that fails
+  std::optional<sim::Instant> tick_end{};  // in Step: the tick that ends here has a frame
   std::vector<TapeEvent> captions;
   bool playhead = true;  // false if the caller draws its own
   sim::Instant start;    // at the left end

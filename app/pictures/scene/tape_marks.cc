@@ -55,6 +55,7 @@ std::string mark_words(const TapeEvent& event) {
     case TapeMark::kBookmark:
     case TapeMark::kViolation:
     case TapeMark::kStop:
+    case TapeMark::kFailure:
     case TapeMark::kCaption:
       break;
   }
@@ -195,6 +196,7 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
   DisplayList& list = pen.list;
   switch (mark) {
     case TapeMark::kCrash:
+    case TapeMark::kFailure:
       return draw_icon(pen, Icon::kCross, x, y, pen.t.danger, 0.9F);
     case TapeMark::kHalt:
       return list.rect({x - 5, y - 5, 10, 10}, 2, {.fill = pen.t.danger});

@@ -62,6 +62,8 @@ enum class Action : std::uint8_t {
   kStops,
   kNextStop,
   kPreviousStop,
+  kNextLine,
+  kPreviousLine,
   kNextAtNode,
   kDebugEvent,
   kOptions,

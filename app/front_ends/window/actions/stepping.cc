@@ -213,6 +213,17 @@ void Stepping::back() {
   playback_.go_to(session::AtEvent{event});
 }
 
+void Stepping::go_by_line(bool ahead) {
+  const sim::Position here = session_.position();
+  std::optional<sim::Position> goal;
+  for (const step::ScriptLine& line : lines_) {
+    if (!line.to) continue;
+    if (ahead ? !goal && session::is_before(here, *line.to) : session::is_before(*line.to, here))
+      goal = line.to;
+  }
+  if (goal) playback_.go_to(session::AtPosition{*goal});
+}
+
 void Stepping::go_to_stop(bool ahead) {
   state_.playing = false;
   if (state_.step.stops.kinds.none() && (is_traced() || session_.breakpoints().empty())) {

@@ -1,6 +1,7 @@
-// The mode Step: the account of the latest event, the scenario's lines, and the stops.
+// The mode Step: the account of the latest event and tick, the steps, and the stops.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,15 +13,23 @@
 #include "app/pictures/scene/tape.h"
 #include "app/pictures/scene/target.h"
 
+namespace step {
+struct TickAccount;
+}
+
 namespace ui {
 
 class Playback;
+class Scripting;
+class ShownTick;
 struct UiState;
 
 class Stepping {
  public:
   // The references must outlive this object.
   Stepping(session::Session& session, UiState& state, Playback& playback);
+  // Call it once, before the first frame.
+  void read_lines_from(Scripting& scripting) { scripting_ = &scripting; }
 
   // Call it each frame, before the panels are drawn.
   void follow();
@@ -29,6 +38,9 @@ class Stepping {
   // Both skip the events that change nothing.
   void forward();
   void back();
+  // Goes one whole tick, even past stops.
+  void go_by_tick(bool ahead);
+  void go_by_line(bool ahead);
   void go_to_stop(bool ahead);
   // Gives up a jump that waits for the search. Returns false if there is none.
   bool cancel();
@@ -39,6 +51,15 @@ class Stepping {
   // Null while there is none; why_no_account() then says why.
   const step::Account* account() const { return account_ ? &*account_ : nullptr; }
   const std::string& why_no_account() const { return why_no_account_; }
+  // The tick that the tab Tick shows. Null while there is none; why_no_tick() then says why.
+  const step::TickAccount* tick() const;
+  const std::string& why_no_tick() const;
+  // The same, but null unless that tick ends at the position, so that the stage shows its result.
+  const step::TickAccount* tick_on_stage() const;
+  // The chosen kinds of stops, and the stops in the gutter.
+  const step::Stops& stops() const;
+  // Returns the scenario's line whose command is this event, or 0.
+  std::size_t line_of_event(std::uint64_t event) const;
   // Returns the selected node's part of the account, or else its first part. Null if there is none.
   const step::NodeAccount* shown_part() const;
   // True for an own core and for a trace.
@@ -53,12 +74,15 @@ class Stepping {
   const step::HitFinder& hits() const { return hits_; }
   // The hits of the chosen stops, for the tape.
   std::vector<scene::TapeEvent> marks() const;
+  // Gives the tape those marks, the failure, the numbers of lines and the shown tick.
+  void mark_tape(scene::TapeInput& tape) const;
 
  private:
   bool is_shown() const;
   bool is_traced() const;
   void follow_account();
   void follow_lines();
+  void follow_tick();
   void follow_source();
   void halt_trace_at_stop();
   void choose_first_stops();
@@ -79,6 +103,8 @@ class Stepping {
   session::Session& session_;
   UiState& state_;
   Playback& playback_;
+  Scripting* scripting_ = nullptr;
+  std::shared_ptr<ShownTick> tick_;
   std::uint64_t run_ = 0;  // Playback::runs() of the run that the copies below belong to
   step::Accountant accountant_;
   std::optional<step::Account> account_;

@@ -401,7 +401,7 @@ void Guide::look_inside() {
     state_.shown.open(Show::kStep);
     state_.step.stops = inside.stops;
     state_.step.chose_stops = false;
-    state_.step.tab = StepTab::kStep;
+    state_.step.tab = StepTab::kEvent;
     state_.pane_open = true;
     state_.playing = false;
     return ok();

@@ -52,7 +52,7 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
     if (const explain::CheckRow* first = checks.first_unexpected(); steps && first != nullptr) {
       c.out.emplace_back(CloseQuestion{});
       c.out.emplace_back(GoToEvent{c.run.event_of((*checks.violations)[first->first])});
-      c.state.step.tab = StepTab::kStep;
+      c.state.step.tab = StepTab::kEvent;
       return;
     }
     c.state.page = Page::kChecks;

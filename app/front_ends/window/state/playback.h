@@ -86,6 +86,8 @@ class Playback {
   // --- Steps. Errors appear as a notice in the console's line.
   void one_event();
   void one_tick();
+  // Plays one tick slowly enough to follow. A tick that is still playing is finished first.
+  void play_tick();
   void event_back();
   void tick_back();
   void go_to(const session::Target& target);
@@ -145,6 +147,7 @@ class Playback {
   // Lets the run go on. Returns false if it has stopped, or cannot keep pace.
   bool advance(sim::Duration by);
   void walk(double seconds);
+  void play_tick_on(double seconds);
   void move_on(double seconds);
   void move_by(double seconds);
   void go_on_comparing();
@@ -167,6 +170,7 @@ class Playback {
     double speed = 0;  // thousandths of a tick per second
   };
   std::optional<Walk> walk_;
+  std::optional<sim::Instant> tick_end_;          // of the tick that play_tick() has begun
   std::optional<presenting::Movement> movement_;  // the movement in progress, if any
   double moved_ = 0;        // seconds into the movement; negative before it starts
   bool by_itself_ = false;  // the movement starts automatically

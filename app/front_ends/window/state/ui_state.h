@@ -215,8 +215,17 @@ struct CoreState {
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
-// The tabs of Step's pane in a small window.
-enum class StepTab : std::uint8_t { kStep, kReady, kScenario, kStops, kLogs, kSource };
+// The tabs of Step's right pane. Those after kNode hold what has no room elsewhere in the window.
+enum class StepTab : std::uint8_t {
+  kResult,
+  kTick,
+  kEvent,
+  kNode,
+  kScenario,
+  kStops,
+  kLogs,
+  kSource
+};
 
 struct StepState {
   step::Stops stops{};
@@ -232,7 +241,11 @@ struct StepState {
     std::string copied{};         // the name of the button that was pressed last
   };
   Debugging debugging;
-  StepTab tab = StepTab::kStep;
+  StepTab tab = StepTab::kEvent;
+  bool stops_open = false;    // the fold Stops in the left pane
+  bool other_events = false;  // the tab Tick also lists the events that do not matter
+  // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
+  std::optional<std::uint64_t> event_of_tick;
   bool sql_open = false;
   step::Source source;                     // the code that the dialog shows
   std::optional<std::size_t> scrolled_to;  // the scenario's line that was last brought into sight

@@ -11,7 +11,7 @@ inline constexpr int kEscape = 256, kEnter = 257, kTab = 258, kBackspace = 259, 
 inline constexpr int kRight = 262, kLeft = 263, kDown = 264, kUp = 265, kPageUp = 266,
                      kPageDown = 267;
 inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, kF4 = 293, kF6 = 295,
-                     kF7 = 296, kF9 = 298, kF11 = 300;
+                     kF7 = 296, kF9 = 298, kF10 = 299, kF11 = 300;
 inline constexpr int kFirstModifier = 340, kLastModifier = 347;
 }  // namespace key
 

@@ -15,6 +15,9 @@ void draw_step_side(PanelContext& c);
 void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
                        const std::string& aside = "");
 
+// --- step_tick.cc
+void draw_step_tick(PanelContext& c, Column& page);
+
 // --- step_rules.cc
 void draw_step_input(PanelContext& c, Column& page, const step::Account& account);
 void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
@@ -46,6 +49,8 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
 // draw_stop_list() also draws the menu of nodes, so only draw_stop_choices() can be measured.
 void draw_stop_choices(PanelContext& c, Column& page);
 void draw_stop_list(PanelContext& c, Column& page);
+// The words beside the title of the fold Stops, such as "line 10, entries removed, and 3 more".
+std::string stops_summary(const PanelContext& c);
 
 // --- script.cc
 void draw_script(PanelContext& c, scene::Box box);

@@ -55,13 +55,13 @@ void draw_step_tabs(PanelContext& c, scene::Box& rest) {
   const bool logs = (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage;
   if ((tab == StepTab::kLogs && !logs) || (tab == StepTab::kSource && !source) ||
       (tab == StepTab::kScenario && c.run.session() == nullptr))
-    tab = StepTab::kStep;
+    tab = StepTab::kEvent;
   std::vector<piece::Option> options;
   const auto offer = [&](const char* label, StepTab which) {
     options.push_back({label, tab == which, [&tab, which] { tab = which; }});
   };
-  offer(tr_later("Step"), StepTab::kStep);
-  offer(tr_later("Ready"), StepTab::kReady);
+  offer(tr_later("Step"), StepTab::kEvent);
+  offer(tr_later("Ready"), StepTab::kNode);
   if (source) offer(tr_later("Source"), StepTab::kSource);
   if (c.run.session() != nullptr) offer(tr_later("Scenario"), StepTab::kScenario);
   offer(tr_later("Stops"), StepTab::kStops);
@@ -112,11 +112,13 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
   }
   draw_step_tabs(c, rest);
   switch (c.state.step.tab) {
-    case StepTab::kStep:
+    case StepTab::kResult:
+    case StepTab::kTick:
+    case StepTab::kEvent:
       return draw_scrolling(c, "step", rest, [](PanelContext& in, Column& page) {
         draw_account(in, page, true, false);
       });
-    case StepTab::kReady:
+    case StepTab::kNode:
       return draw_scrolling(c, "step_ready", rest, [](PanelContext& in, Column& page) {
         draw_account(in, page, false, true);
       });

@@ -71,6 +71,13 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
   }
 }
 
+std::string stops_summary(const PanelContext& c) {
+  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
+    if (c.state.step.stops.kinds[i]) return tr(step::stop_kinds()[i].text);
+  }
+  return tr("none");
+}
+
 void draw_stop_list(PanelContext& c, Column& page) {
   draw_stop_choices(c, page);
   draw_node_menu(c);
