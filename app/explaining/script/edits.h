@@ -1,0 +1,52 @@
+// The changes that buttons make to a scenario's text. Each keeps the comments, the spacing and the
+// line ends. `played` is always the run of `text`.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/explaining/script/played.h"
+#include "raft/result.h"
+
+namespace script {
+
+struct Inserted {
+  std::string text{};
+  std::size_t first = 0, last = 0;  // where the given lines are in `text`
+};
+
+// Inserts the lines so that they run at the position `at`.
+// - A wait around `at` is split, in a way that keeps the run's digest.
+// - After the last line, a wait leads to `at`. After a failure, that wait and the new lines come
+//   before the failed line, because they would not run otherwise.
+// - Later lines keep their meaning: `r2` gets its new number, and `m12` its type and link.
+// Lines such as `expect` take no time, so several can end at `at`. The new lines follow the line
+// `after` if it is one of these, and otherwise the last one that has passed.
+// Errors: kInvalidArgument if a line does not parse, or belongs in the header.
+Result<Inserted> insert_lines(std::string_view text, const Played& played, const sim::Position& at,
+                              const std::vector<std::string>& lines, std::size_t after = 0);
+
+// Lets the scenario last until `at`, by making its last `tick` longer or by adding one. Changes
+// nothing if it lasts so long already, or if a line has failed.
+std::string lengthened(std::string_view text, const Played& played, const sim::Position& at);
+
+// Returns the beginning of the text that runs up to `at`, for a branch that forks there.
+std::string cut_at(std::string_view text, const Played& played, const sim::Position& at);
+
+struct LeftOut {
+  std::string text{};
+  // The first line that mentions the request of the omitted line, or 0. Such a mention gets a
+  // number that no request has, so that it cannot come true through another request.
+  std::size_t orphan = 0;
+};
+// Turns the line into a comment, and renumbers the mentions of later requests. All lines keep their
+// numbers. `played.session` may be null.
+LeftOut leave_out(std::string_view text, const Played& played, std::size_t line);
+
+// Changes the `seed` line, or adds one before the first line that is no comment.
+std::string with_seed(std::string_view text, std::uint64_t seed);
+
+}  // namespace script
