@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
@@ -97,6 +99,8 @@ App::App(session::Session& session)
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
+
+App::~App() = default;
 
 Status App::prepare(float width, float height) {
   if (look_.speak()) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "app/front_ends/window/actions/actions.h"
@@ -34,6 +35,8 @@
 
 namespace ui {
 
+class CoreLoop;
+class ScenarioFile;
 struct Layout;
 struct LayoutWishes;
 struct PanelContext;
@@ -43,6 +46,7 @@ class App {
   // `session` must outlive the app; opening a file replaces its value. An ImGui context must be
   // current.
   explicit App(session::Session& session);
+  ~App();
 
   // Loads fonts and style for a window of this size in pixels. Errors: fonts are missing.
   Status prepare(float width, float height);
@@ -61,6 +65,10 @@ class App {
   // Returns true if the window has work for the next frame, as when time is running. An animation
   // need not report here: platform/settling.h asks for frames until the picture stays the same.
   bool moving() const;
+  // True if an idle window must call look_at_files() a few times a second.
+  bool watches_files();
+  // Returns true if another program has changed a file, so that a frame is due.
+  bool look_at_files();
 
   // Performs an action. If the action is disabled, shows the reason below the stage.
   void perform(Action action);
@@ -101,7 +109,7 @@ class App {
   SettingUp& setting_up() { return setting_up_; }
   Storytelling& story() { return story_; }
   DrawingFile& drawing() { return setting_up_.file(); }
-  // The run, the story or the drawing: the one that Ctrl+S saves.
+  // The run, its scenario, the story or the drawing: the one that Ctrl+S saves.
   Work& shown_work();
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
@@ -118,6 +126,8 @@ class App {
   Exporting& exporting() { return exporting_; }
   Searching& searching() { return searching_; }
   OwnCores& cores() { return cores_; }
+  CoreLoop& core_loop() { return *core_loop_; }
+  ScenarioFile& scenario_file() { return *scenario_file_; }
 
  private:
   Status open_by_name(const std::string& path, const session::Target& at, const std::string& core);
@@ -157,6 +167,8 @@ class App {
   Exporting exporting_;
   Searching searching_;
   OwnCores cores_;
+  std::unique_ptr<CoreLoop> core_loop_;
+  std::unique_ptr<ScenarioFile> scenario_file_;
   Welcome welcome_{*this};
   LectureSlides slides_{state_};
   Wait shows_;

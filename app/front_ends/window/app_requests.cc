@@ -119,6 +119,7 @@ struct Handler {
     switch (dialog.writing) {
       case Writing::kRun:
       case Writing::kDrawing:
+      case Writing::kScenario:
       case Writing::kStory:
         return app.leaving().work_of(dialog.writing)->save_from_dialog(ask.path);
       case Writing::kExport:
@@ -169,6 +170,7 @@ struct Handler {
     copy_link_with(app, ask.sentence);
   }
   void operator()(const LeaveWork& ask) { app.leaving().answer(ask.save); }
+  void operator()(const AnswerChangedFile&) const {}
   void operator()(const RecoverSpare& ask) { recover_spare(ask.spare, app.leaving(), app.state()); }
   void operator()(const DeleteSpare& ask) { delete_spare(ask.spare, app.leaving(), app.state()); }
   void operator()(const StartExport&) { report(app.exporting().begin()); }

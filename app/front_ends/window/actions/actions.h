@@ -28,12 +28,15 @@ struct UiState;
 
 enum class Action : std::uint8_t {
   kNewRun,
+  kNewScenario,
   kOpen,
   kRecent,
   kExamples,
   kRecover,
   kSave,
   kSaveAs,
+  kSaveScenario,
+  kSaveRecording,
   kKeepFolder,
   kExport,
   kShortFilm,

@@ -54,10 +54,12 @@ class OwnCores {
   // Call once per frame. When the run has a new program, sets up the waiting screen for it.
   void follow();
 
- private:
+  // Lets the user cancel each long wait for this program.
   void wait_for(own::Program& program) const;
-  Status play_again();
   void remember(const std::string& command);
+
+ private:
+  Status play_again();
 
   session::Session& session_;
   UiState& state_;

@@ -102,6 +102,10 @@ struct StopKeeping {};
 struct LeaveWork {
   bool save = false;
 };
+// The user's answer when another program has changed the file of an edited scenario.
+struct AnswerChangedFile {
+  bool load = false;
+};
 struct RecoverSpare {
   Spare spare;
 };
@@ -127,7 +131,9 @@ struct StartSearch {};
 // Starts this program as the nodes' core. Send this only when the user has explicitly asked for it.
 struct StartCore {
   std::string command;
-  bool go_on = false;  // continue the current run instead of starting a new one
+  bool go_on = false;    // continue the current run instead of starting a new one
+  std::string build{};   // runs before each start; may be empty
+  std::string folder{};  // has the source; empty: it follows from the command
 };
 
 // Lets Step read the source files below the folder.
@@ -189,11 +195,12 @@ using AnyRequest =
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
                  CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, FindNeeds,
                  FromWelcome, SlidesOfLecture, CopyLink, StartRun, OpenFile, OpenExample, SaveFile,
-                 LeaveWork, RecoverSpare, DeleteSpare, StartExport, BrowseFor, OpenExported,
-                 OpenDownloads, PlayPreview, CopyPicture, SetMenuEntry, StartSearch, StartCore,
-                 ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom,
-                 GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose, Practise,
-                 AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping, InStory>;
+                 LeaveWork, AnswerChangedFile, RecoverSpare, DeleteSpare, StartExport, BrowseFor,
+                 OpenExported, OpenDownloads, PlayPreview, CopyPicture, SetMenuEntry, StartSearch,
+                 StartCore, ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
+                 OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
+                 Practise, AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping,
+                 InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

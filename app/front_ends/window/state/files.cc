@@ -85,6 +85,13 @@ void Files::begin(session::Session run) {
   settle();
 }
 
+void Files::replace(session::Session run) {
+  keeping_->leave(session_);
+  session_ = std::move(run);
+  saved_work_.reset();
+  if (journal_ != nullptr) session_.set_journal(journal_);
+}
+
 // Clears the state that belonged to the previous run.
 void Files::settle() {
   forget_run(state_);

@@ -24,6 +24,7 @@ namespace ui {
 
 class Keeping;
 class Playback;
+class RunText;
 
 class Files final : public Work {
  public:
@@ -35,9 +36,14 @@ class Files final : public Work {
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
   // `restorable` says if the run can come back without a file. Then nobody is asked to save it.
   void trust(std::function<bool()> restorable) { restorable_ = std::move(restorable); }
+  // `text` opens scenarios, and is given up together with the run. It must outlive its use here.
+  void pair_with(RunText& text) { text_ = &text; }
 
   // Replaces the current run. The new run counts as saved.
   void begin(session::Session run);
+  // Puts another run of the same scenario in the current one's place. It keeps its name and
+  // journal.
+  void replace(session::Session run);
   // Each of these functions replaces the current run; on an error nothing changes. `program` is the
   // program that the nodes run, or null for the built-in core. It is an error if the program does
   // not start.
@@ -106,6 +112,7 @@ class Files final : public Work {
   std::string first_file_name() const override { return "run.raftrec"; }
   void describe_journal();
   void settle();
+  bool has_unsaved_recording() const;
   Status begin_scenario(std::string_view text, const std::string& name, const session::Target& at,
                         const std::string& core);
 
@@ -115,6 +122,7 @@ class Files final : public Work {
   std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
   std::function<void()> leaves_;
   std::function<bool()> restorable_;
+  RunText* text_ = nullptr;
   std::unique_ptr<Keeping> keeping_;
   struct Aside;
   std::unique_ptr<Aside> aside_;

@@ -213,6 +213,24 @@ struct CoreState {
   std::string find;                  // search text for the program's output
   std::uint64_t shown = 0;           // the current event when that output was last drawn
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
+  std::string build, folder;         // the dialog's other fields
+  // What CoreLoop (actions/core_loop.h) does, and how its last round has ended.
+  struct Loop {
+    enum class Stage : std::uint8_t { kIdle, kBuilding, kPlaying, kBroken, kHolds, kFails };
+    Stage stage = Stage::kIdle;
+    words::Phrase title{}, detail{};
+    std::vector<std::string> printed{};  // by a build or a start that has failed
+  };
+  Loop loop;
+  std::string watched;  // the folder in which a saved source starts a round; may be empty
+};
+
+// What the editor's pane shows about the scenario's file.
+struct ScenarioFileState {
+  std::string name;
+  enum class Saved : std::uint8_t { kNoFile, kSaved, kEdited };
+  Saved saved = Saved::kNoFile;
+  bool changed_outside = false;  // the user has yet to choose Load it or Keep mine
 };
 
 // The tabs of Step's right pane. Those after kNode hold what has no room elsewhere in the window.
@@ -269,13 +287,15 @@ enum class Writing : std::uint8_t {
   kKey,
   kSlides,
   kDrawing,
+  kScenario,
   kStory
 };
 
-// The copy of a run, a story or a drawing that was not saved when its program ended.
+// The copy of a piece of work that was not saved when its program ended.
 struct Spare {
   Writing kind = Writing::kRun;
   std::string path, name;
+  std::string detail{};  // such as its size and age, so that equal names can be told apart
 };
 
 struct DialogState {
@@ -396,6 +416,7 @@ struct UiState {
   ExportState exporting;
   SearchState search;
   CoreState core;
+  ScenarioFileState scenario_file;
   KeptFolder kept;
   std::vector<std::string> recent;  // see recent.h; the newest is first
   check::Property check_chosen = check::Property::kElectionSafety;

@@ -1,0 +1,8 @@
+// The scenario's text as a file.
+#pragma once
+
+namespace ui {
+
+class ScenarioFile {};
+
+}  // namespace ui
