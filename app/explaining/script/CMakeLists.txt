@@ -1,4 +1,5 @@
 raftarium_library(script COLD
+  run.cc
   PRECOMPILED app/simulation/session/session.h
 )
 target_link_libraries(script PUBLIC experiment explain step why words session scenario sim PRIVATE files os own)

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -39,6 +40,10 @@ struct RunOptions {
   std::string core = {};            // the command of the user's own core; empty: the built-in one
   // Called once there is a session, before its first statement. An error ends the run there.
   std::function<Status(Session&)> begun = {};
+  // An own core that an earlier run has used, in place of `core`. It repeats its known answers.
+  std::shared_ptr<own::Program> program = {};
+  // If set, a `disk-images` line stands for these databases, and its folder is not read.
+  std::shared_ptr<const DiskImages> images = {};
 };
 
 struct RunOutcome {
@@ -46,6 +51,7 @@ struct RunOutcome {
   std::string message;                  // why the run failed, beginning with file and line
   std::string note = {};                // an additional remark; may be empty
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
+  std::optional<scenario::Statement> failed = {};  // the statement at which it stopped
 };
 
 // Replays a recording up to the target, and then runs the scenario at `path`, which must have no
