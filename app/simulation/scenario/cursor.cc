@@ -72,6 +72,7 @@ void Cursor::fail_here(std::string_view what) {
   fail_at(column(), "expected " + std::string(what) +
                         (token ? " here, found " + described(*token) : " here, the line ends") +
                         (single ? "; put a text between two \"" : ""));
+  if (!single) error_->expected = what;
 }
 
 void Cursor::finish() {

@@ -26,7 +26,8 @@ struct Token {
 
 struct SyntaxError {
   std::uint64_t column = 1;
-  std::string message;  // lower case, no period
+  std::string message;     // lower case, no period
+  std::string expected{};  // the WHAT of a message "expected WHAT here, found …"; otherwise empty
 };
 
 struct LexedLine {
