@@ -28,6 +28,7 @@ raftarium_library(ui
   actions/own_cores.cc
   actions/recovering.cc
   actions/requests.cc
+  actions/scripting.cc
   actions/searching.cc
   actions/setting_up.cc
   actions/debugging.cc

@@ -450,6 +450,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing, .use = Use::kUndo}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
      OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing, .use = Use::kUndo}},
+    {Action::kRunScenario, Menu::kNone, "session.run_scenario", "Run the scenario", "Ctrl+Enter", key::kEnter, true, "Run the edited text now", "After a run of more than two seconds, edits wait for this.",
+     OnWindow{.act = [](App&) {}, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextBranch, Menu::kNone, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
      OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",

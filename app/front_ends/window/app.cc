@@ -9,6 +9,7 @@
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
@@ -82,6 +83,7 @@ App::App(session::Session& session)
       stepping_(session, state_, playback_),
       commands_(state_, playback_, asking_),
       files_(session, state_, playback_, leaving_),
+      scripting_(std::make_unique<Scripting>(session, state_, playback_, files_)),
       guide_(session, state_, playback_, files_, look_),
       puzzling_(session, state_, playback_, files_, look_),
       lecture_(state_, playback_, files_, guide_, look_),
@@ -407,7 +409,8 @@ void App::draw_panels() {
                         &setting_up_,
                         &story_,
                         &exporting_,
-                        &audience_};
+                        &audience_,
+                        scripting_.get()};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

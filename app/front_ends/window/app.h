@@ -37,6 +37,7 @@ namespace ui {
 
 class CoreLoop;
 class ScenarioFile;
+class Scripting;
 struct Layout;
 struct LayoutWishes;
 struct PanelContext;
@@ -106,6 +107,7 @@ class App {
   Playback& playback() { return playback_; }
   Asking& asking() { return asking_; }
   Stepping& stepping() { return stepping_; }
+  Scripting& scripting() { return *scripting_; }
   SettingUp& setting_up() { return setting_up_; }
   Storytelling& story() { return story_; }
   DrawingFile& drawing() { return setting_up_.file(); }
@@ -155,6 +157,7 @@ class App {
   Commands commands_;
   Leaving leaving_{state_};
   Files files_;
+  std::unique_ptr<Scripting> scripting_;
   Choosing choosing_{state_};
   Guide guide_;
   Puzzling puzzling_;

@@ -54,6 +54,7 @@ struct Handler {
   void operator()(const ChangeMark& ask) {
     close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
   }
+  void operator()(const InScript&) const {}
   void operator()(const InStory& ask) { carry_out(ask, app.story()); }
   void operator()(const Unfinished&) const {}
   void operator()(const ChooseSource& ask) {

@@ -60,6 +60,7 @@ enum class Action : std::uint8_t {
   kCaption,
   kUndo,
   kRedo,
+  kRunScenario,
   kNextBranch,
   kBranches,
   kStops,

@@ -15,6 +15,7 @@ namespace ui {
 enum class Action : std::uint8_t;
 class Asking;
 class Playback;
+class Scripting;
 struct UiState;
 
 class Commands {
@@ -26,6 +27,8 @@ class Commands {
   void watch(std::function<void()> before) { before_ = std::move(before); }
   // Sets the callback for lines that stand for an action of the window, such as `undo`.
   void perform_with(std::function<void(Action)> perform) { perform_ = std::move(perform); }
+  // In Step, commands become lines of this text. Call it before the first command.
+  void write_into(Scripting& scripting) { scripting_ = &scripting; }
   void act(const sim::Command& command);
   // Runs the lines in order, and stops at the first one that fails.
   void run(const std::vector<std::string>& lines);
@@ -49,6 +52,7 @@ class Commands {
   UiState& state_;
   Playback& playback_;
   Asking& asking_;
+  Scripting* scripting_ = nullptr;
   std::function<void()> before_;
   std::function<void(Action)> perform_;
 };

@@ -9,6 +9,7 @@
 
 #include "app/explaining/why/question.h"
 #include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/script_requests.h"
 #include "app/front_ends/window/actions/story_requests.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/cluster/command.h"
@@ -200,7 +201,7 @@ using AnyRequest =
                  StartCore, ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
                  OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
                  Practise, AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping,
-                 InStory>;
+                 InScript, InStory>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

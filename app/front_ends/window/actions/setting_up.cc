@@ -158,15 +158,14 @@ void SettingUp::play_from_here(const std::string& core) {
 }
 
 void SettingUp::show_proof(const std::string& title, const std::string& scenario) {
-  step::Script script(scenario);
-  Result<presenting::Proof> proof = presenting::play_proof(scenario, &script);
+  Result<presenting::Proof> proof = presenting::play_proof(scenario);
   if (!proof) {
     state_.notice = tr("This run cannot be shown: {1}", proof.error().message);
     return;
   }
   files_.visit(std::move(proof->session));
   state_.shown.open(Show::kProof);
-  playback_.readings().script = std::move(script);
+  playback_.script() = {scenario, title};
   playback_.move(std::move(proof->pace));
   proof_title_ = title;
   proof_scenario_ = scenario;

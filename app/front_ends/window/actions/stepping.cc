@@ -151,7 +151,7 @@ void Stepping::follow_lines() {
   if (lines_basis_) now.event = std::max(now.event, lines_basis_->event);
   if (lines_basis_ == now) return;
   lines_basis_ = basis();
-  lines_ = playback_.readings().script.lines(session_);
+  lines_ = step::Script().lines(session_);
 }
 
 std::optional<scene::Told> Stepping::told() const {

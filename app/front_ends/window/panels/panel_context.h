@@ -36,6 +36,7 @@ class Learning;
 class Lecture;
 class LessonRun;
 class PuzzleRun;
+class Scripting;
 class SettingUp;
 class ShownRun;
 class Stepping;
@@ -80,6 +81,7 @@ struct PanelContext {
   Storytelling* story = nullptr;                      // likewise
   Exporting* exporting = nullptr;                     // likewise
   Audience* audience = nullptr;                       // likewise
+  Scripting* scripting = nullptr;                     // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const;

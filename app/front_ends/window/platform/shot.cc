@@ -112,11 +112,8 @@ Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
 }  // namespace
 
 Status render_window_png(session::Session& session, const ShotOptions& options,
-                         const std::string& path, const step::Script* script) {
-  return render(session, options, path, [script](App& app) {
-    if (script != nullptr) app.playback().readings().script = *script;
-    return ok();
-  });
+                         const std::string& path, const step::Script* /*script*/) {
+  return render(session, options, path, [](App&) { return ok(); });
 }
 
 Status render_trace_png(const std::string& trace, const session::Target& target,

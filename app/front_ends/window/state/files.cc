@@ -172,18 +172,15 @@ void Files::stop_keeping() {
 
 Status Files::begin_scenario(std::string_view text, const std::string& name,
                              const session::Target& at, const std::string& core) {
-  step::Script script(text);
   session::RunOptions options;
   options.core = core;
-  options.listener = &script;
   session::RunOutcome outcome = session::run_scenario_text(text, name, options);
   if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
-  script.explain_failure(*outcome.session, outcome.message);
   if (!std::holds_alternative<session::AtEnd>(at)) {
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }
   begin(*std::move(outcome.session));
-  playback_.readings().script = std::move(script);
+  playback_.script() = {std::string(text), name};
   state_.opened = split_path(name).rest;
   // If an expectation fails, the scenario still opens. It stops at that expectation, and the notice
   // shows why.

@@ -79,8 +79,11 @@ class Files final : public Work {
   // Shows another run for a while. The user's run waits with its file and its journal, and is back
   // before anything replaces it.
   void visit(session::Session run);
+  // Like visit(), for a trial of the same scenario. The file and the view stay as they are.
+  void try_out(session::Session run);
+  bool tries_out() const;
   void come_back();
-  // Returns the run that waits, or null.
+  // Returns the run that waits during a visit(), or null.
   const session::Session* set_aside() const;
 
   // Returns the user's run, whether it is shown or waits.

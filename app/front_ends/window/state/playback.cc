@@ -32,6 +32,8 @@ Playback::Playback(session::Session& session, UiState& state)
 
 void Playback::begin() {
   ++runs_;
+  ++openings_;
+  script_ = {};
   trace_.reset();
   end_comparison();
   close_lesson();
@@ -88,7 +90,7 @@ void Playback::begin(explain::TraceRun trace) {
 void Playback::begin(Belongings belongings) {
   begin();
   trace_ = std::move(belongings.trace);
-  readings_.script = std::move(belongings.script);
+  script_ = std::move(belongings.script);
 }
 
 void Playback::walk(double seconds) {
@@ -203,7 +205,6 @@ void Playback::ask_for_program() {
 void Playback::follow() {
   go_on_seeking();
   go_on_comparing();
-  state_.failed_line = readings_.script.failure(session_);
 }
 
 bool Playback::busy() const {

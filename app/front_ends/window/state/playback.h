@@ -11,7 +11,6 @@
 #include "app/explaining/explain/printed_log.h"
 #include "app/explaining/explain/run_figures.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/explaining/step/script.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/presenting/idle_skip.h"
@@ -22,6 +21,7 @@
 
 namespace ui {
 
+struct ScriptDocument;
 struct UiState;
 
 // Data that panels derive from the run. It is kept between frames and updated incrementally.
@@ -34,8 +34,13 @@ struct Readings {
   presenting::Stage stage;
   presenting::IdleSkip skip;
   explain::PrintedLog printed;
-  step::Script script;                       // the scenario that the run was opened from, if any
   std::array<presenting::Motion, 2> motion;  // for the main window and the second window
+};
+
+// The scenario that belongs to a run.
+struct RunScript {
+  std::string text{}, file{};  // set these for a run that was made from a text without Scripting
+  std::shared_ptr<ScriptDocument> document{};  // Scripting keeps its state here
 };
 
 // Returns a function that returns true until this frame's time budget is used up.
@@ -50,18 +55,22 @@ class Playback {
   // Returns the session's run, even while a trace is shown.
   SessionRun& own_run() { return own_run_; }
   Readings& readings() { return readings_; }
+  RunScript& script() { return script_; }
   // Starts showing a new run: the session's run, or a trace. A lesson or puzzle closes.
   void begin();
   void begin(explain::TraceRun trace);
   // What belongs to the shown run, apart from the session.
   struct Belongings {
     std::unique_ptr<Run> trace;
-    step::Script script;
+    RunScript script;
   };
-  Belongings take_belongings() { return {std::move(trace_), std::move(readings_.script)}; }
+  Belongings take_belongings() { return {std::move(trace_), std::move(script_)}; }
   // Shows a run again.
   void begin(Belongings belongings);
-  // Counts the runs that were shown.
+  // Shows another run of the same scenario. The selected node, the stops and the panes stay.
+  void begin_rerun();
+  // Both count the runs that were shown, but openings() leaves out the reruns.
+  std::uint64_t openings() const { return openings_; }
   std::uint64_t runs() const { return runs_; }
 
   // Only these give the run a lesson or a puzzle, so that UiState::shown knows of it.
@@ -157,7 +166,8 @@ class Playback {
   SessionRun own_run_;
   std::unique_ptr<Run> trace_;
   Readings readings_;
-  std::uint64_t runs_ = 0;
+  RunScript script_;
+  std::uint64_t runs_ = 0, openings_ = 0;
   // Where the session was in the last frame. A deleted branch's name may be used again.
   struct Drawn {
     std::string branch;
