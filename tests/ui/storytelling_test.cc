@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <thread>
 
-#include "app/front_ends/window/state/soft_lines.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/library.h"
@@ -321,19 +320,6 @@ TEST(StoryFits, StepsAndQuestions) {
                              h.state().story_steps = steps;
                              return steps ? "###story_steps" : "###story_ask";
                            });
-  }
-}
-
-TEST(SoftLines, WrappingKeepsTheTextAndTheCaret) {
-  const auto width_of = [](std::string_view line) { return static_cast<float>(line.size()); };
-  const std::string text = "one two  three\n\n中文中文中文 four";
-  for (std::size_t caret = 0; caret <= text.size(); ++caret) {
-    std::size_t moved = caret;
-    const std::string lines = rewrapped(text, 8, width_of, moved);
-    EXPECT_EQ(with_gaps(unwrapped(lines)), text);
-    EXPECT_GT(lines.size(), text.size());
-    EXPECT_EQ(rewrapped(lines, 99, width_of, moved), text);
-    EXPECT_EQ(moved, caret);
   }
 }
 

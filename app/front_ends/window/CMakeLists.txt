@@ -101,7 +101,6 @@ raftarium_library(ui
   state/session_run.cc
   state/settings.cc
   state/shown.cc
-  state/soft_lines.cc
   state/played_preview.cc
   state/spare_note.cc
   state/story_view.cc
@@ -122,9 +121,13 @@ raftarium_library(ui
   widgets/keys.cc
   widgets/pictures.cc
   widgets/pieces.cc
+  widgets/plain_field.cc
   widgets/rich_text.cc
   widgets/stand_ins.cc
   widgets/style.cc
+  widgets/text_field.cc
+  widgets/text_field_input.cc
+  widgets/text_rows.cc
   widgets/widgets.cc
   ${on_desktops}
 )

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/keys.h"
+#include "app/front_ends/window/widgets/text_field.h"
 
 namespace ui {
 namespace {
@@ -71,8 +72,8 @@ void choose_by_digit(App& app) {
 
 }  // namespace
 
-// Tab moves the focus, and Enter presses the focused widget. In the console, Tab completes the word
-// being typed instead.
+// Tab moves the focus, and Enter presses the focused widget. In the console and the editor, Tab
+// completes the word being typed instead.
 void App::handle_focus() {
   const ImGuiIO& io = ImGui::GetIO();
   gui_.press = gui_.focus_moved = false;
@@ -82,7 +83,7 @@ void App::handle_focus() {
   if (enter && !typing && !gui_.focus.empty()) gui_.press = true;
   const auto& order = gui_.order_before;
   const bool completes =
-      (state_.console.active && !state_.console.text.empty()) ||
+      editor_takes_tab(gui_) || (state_.console.active && !state_.console.text.empty()) ||
       (typing && state_.dialog.open == Dialog::kStops && !state_.dialog.path.empty());
   if (!key_pressed(key::kTab) || completes || order.empty()) return;
   // A dialog or a click puts the caret into a field without giving it our focus.
@@ -112,9 +113,10 @@ void App::handle_keys() {
   if (state_.shown.has(Show::kStory) && for_mode && story_.take_keys()) return;
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
-    // Page Up and Page Down work even while typing. A text field does not need them, and a
+    // Page Up and Page Down work even while typing. Only an editor needs them, and a
     // presentation clicker has no other keys.
-    const bool turns_page = row.code == key::kPageUp || row.code == key::kPageDown;
+    const bool turns_page =
+        (row.code == key::kPageUp || row.code == key::kPageDown) && !editor_has_keys(gui_);
     if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
@@ -136,7 +138,9 @@ void App::handle_keys() {
                            state_.shown.has(Show::kNotes)};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;
     // Enter is not a shortcut while a field, a menu or a widget has the focus.
-    if (row.code == key::kEnter && (typing || gui_.menu_open || !gui_.focus.empty())) continue;
+    if (row.code == key::kEnter && !row.control &&
+        (typing || gui_.menu_open || !gui_.focus.empty()))
+      continue;
     gui_.close_menus = true;
     if (row.action == Action::kStoryMode) {
       // A draft may have to show its progress, which is possible only between frames.
@@ -150,7 +154,7 @@ void App::handle_keys() {
     // Esc closes an open menu before anything else.
     if (gui_.menu_open) {
       gui_.close_menus = true;
-    } else {
+    } else if (!editor_has_keys(gui_)) {
       perform(Action::kEscape);
     }
   }

@@ -1,5 +1,7 @@
 raftarium_library(characters
+  editable_text.cc
   json_writer.cc
   line_breaks.cc
   meant.cc
+  plain_text.cc
   unicode.cc)

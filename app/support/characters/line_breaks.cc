@@ -29,14 +29,9 @@ bool opens(char32_t code) {
 
 // REQUIRES: neither text is empty.
 bool breaks_between(std::string_view before, std::string_view after) {
-  if (before.back() == ' ') return true;
-  const char32_t next = character_at(after, 0).code;
-  if (closes(next)) return false;
   std::size_t last = before.size() - 1;
   while (last > 0 && (static_cast<unsigned char>(before[last]) & 0xC0) == 0x80) --last;
-  const char32_t previous = character_at(before, last).code;
-  if (opens(previous)) return false;
-  return is_wide(next) || is_wide(previous);
+  return may_break_between(character_at(before, last).code, character_at(after, 0).code);
 }
 
 // Returns the number of bytes up to the first blank, or up to where a line may break.
@@ -51,6 +46,11 @@ std::size_t piece_length(std::string_view text) {
 }
 
 }  // namespace
+
+bool may_break_between(char32_t previous, char32_t next) {
+  if (previous == ' ' || previous == '\t') return true;
+  return (is_wide(next) || is_wide(previous)) && !closes(next) && !opens(previous);
+}
 
 std::size_t columns_of(std::string_view text) {
   std::size_t columns = 0;

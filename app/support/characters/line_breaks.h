@@ -17,6 +17,9 @@ using WidthOf = std::function<float(std::string_view)>;
 // Returns the width in terminal columns. Wide East Asian characters take two.
 std::size_t columns_of(std::string_view text);
 
+// True if a line may end between these two characters.
+bool may_break_between(char32_t previous, char32_t next);
+
 // Text that may have several styles. The caller adds one run for each style.
 class Paragraph {
  public:

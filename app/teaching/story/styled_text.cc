@@ -6,11 +6,6 @@
 
 namespace story {
 
-bool is_blank_sign(char32_t sign) {
-  constexpr std::u32string_view kBlanks = U" \t\n\u00A0\u1680\u202F\u205F\u3000";
-  return kBlanks.find(sign) != std::u32string_view::npos || (sign >= 0x2000 && sign <= 0x200A);
-}
-
 Letters letters_of(const lesson::Text& text) {
   Letters letters;
   for (const lesson::Span& span : text) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/support/characters/editable_text.h"
 #include "app/teaching/lesson/markdown.h"
 
 namespace story {
@@ -38,8 +39,7 @@ struct StyledParagraph {
 };
 using StyledText = std::vector<StyledParagraph>;
 
-// True for all of Unicode's spaces, and for a line end.
-bool is_blank_sign(char32_t sign);
+using characters::is_blank_sign;
 
 Letters letters_of(const lesson::Text& text);
 lesson::Text spans_of(const Letters& letters);

@@ -1,7 +1,7 @@
 #include "app/teaching/story/text_editor.h"
 
 #include <algorithm>
-#include <cctype>
+#include <utility>
 
 namespace story {
 namespace {
@@ -9,12 +9,6 @@ namespace {
 template <class Sequence>
 auto at_place(Sequence& sequence, std::size_t place) {
   return sequence.begin() + static_cast<std::ptrdiff_t>(place);
-}
-
-bool is_in_word(const Letter& letter) {
-  constexpr std::u32string_view kMarks = U"“”‘’…–—、。，！？：；（）";
-  if (letter.sign < 0x80) return std::isalnum(static_cast<int>(letter.sign)) != 0;
-  return !is_blank_sign(letter.sign) && kMarks.find(letter.sign) == std::u32string_view::npos;
 }
 
 // Returns the styles that both have.
@@ -29,10 +23,6 @@ TextEditor::TextEditor(StyledText text, std::size_t most_bytes)
     : now_{std::move(text)}, most_bytes_(most_bytes) {
   if (now_.text.empty()) now_.text.emplace_back();
   move_to(end());
-}
-
-std::pair<TextPlace, TextPlace> TextEditor::selection() const {
-  return {std::min(now_.caret, now_.anchor), std::max(now_.caret, now_.anchor)};
 }
 
 StyledText TextEditor::selected() const {
@@ -56,42 +46,10 @@ std::vector<Letter*> TextEditor::selected_letters() {
   return found;
 }
 
-TextPlace TextEditor::beside(int by, bool word) const {
-  auto [paragraph, letter] = now_.caret;
-  const Letters& all = text()[paragraph].letters;
-  if (by < 0 && letter == 0)
-    return paragraph == 0 ? now_.caret
-                          : TextPlace{paragraph - 1, text()[paragraph - 1].letters.size()};
-  if (by > 0 && letter == all.size())
-    return now_.caret == end() ? now_.caret : TextPlace{paragraph + 1, 0};
-  if (!word) return {paragraph, by < 0 ? letter - 1 : letter + 1};
-  for (const bool inside : {false, true}) {
-    while (by < 0 && letter > 0 && is_in_word(all[letter - 1]) == inside) --letter;
-    while (by > 0 && letter < all.size() && is_in_word(all[letter]) == inside) ++letter;
-  }
-  return {paragraph, letter};
-}
-
-void TextEditor::move_to(TextPlace place, bool select) {
-  place.paragraph = std::min(place.paragraph, text().size() - 1);
-  place.letter = std::min(place.letter, text()[place.paragraph].letters.size());
+void TextEditor::set_caret(TextPlace place, bool select) {
   now_.caret = place;
   if (!select) now_.anchor = place;
   chosen_.reset();
-  typing_ = false;
-}
-
-void TextEditor::select_all() {
-  move_to({});
-  move_to(end(), true);
-}
-
-void TextEditor::select_word() {
-  TextPlace from = now_.caret, to = from;
-  while (from.letter > 0 && is_in_word(letters()[from.letter - 1])) --from.letter;
-  while (to.letter < letters().size() && is_in_word(letters()[to.letter])) ++to.letter;
-  move_to(from);
-  move_to(to, true);
 }
 
 LetterStyle TextEditor::next_style() const {
@@ -115,18 +73,16 @@ LetterStyle TextEditor::next_style() const {
   return style;
 }
 
-void TextEditor::changed(State before, bool typing) {
-  constexpr std::size_t kMostKept = 200;
+void TextEditor::changed(State before, Stroke stroke, std::string_view typed) {
   if (now_.text == before.text) return;
   const std::size_t bytes = most_bytes_ == 0 ? 0 : plain_of(text()).size();
   if (bytes > most_bytes_ && bytes > plain_of(before.text).size()) {
     now_ = std::move(before);
     return;
   }
-  if (!typing || !typing_) undo_.push_back(std::move(before));
-  if (undo_.size() > kMostKept) undo_.erase(undo_.begin());
-  redo_.clear();
-  typing_ = typing;
+  std::size_t kept = 0;
+  for (const StyledParagraph& paragraph : before.text) kept += paragraph.letters.size();
+  history_.add(std::move(before), joins_undo_step(stroke, typed), kept * sizeof(Letter));
   ++revision_;
 }
 
@@ -178,7 +134,7 @@ void TextEditor::type(std::string_view typed) {
   }
   chosen_ = style;
   if (lines.size() > 1) chosen_.reset();
-  changed(std::move(before), lines.size() == 1);
+  changed(std::move(before), Stroke::kTyping, typed);
 }
 
 void TextEditor::paste(const StyledText& pasted) {
@@ -196,16 +152,16 @@ void TextEditor::paste(const StyledText& pasted) {
   changed(std::move(before));
 }
 
-void TextEditor::erase(int by, bool word) {
+void TextEditor::erase_to(TextPlace place, int by, Stroke stroke) {
   // Backspace at the start of an item takes its marker first.
   const ListKind list = text()[now_.caret.paragraph].list;
   if (by < 0 && !selects() && now_.caret.letter == 0 && list != ListKind::kNone)
     return toggle(list);
   State before = now_;
-  if (!selects()) now_.caret = beside(by, word);
+  now_.caret = place;
   erase_selection();
   chosen_.reset();
-  changed(std::move(before));
+  changed(std::move(before), stroke);
 }
 
 bool TextEditor::has(bool LetterStyle::*style) const { return next_style().*style; }
@@ -264,15 +220,14 @@ void TextEditor::toggle(ListKind list) {
   changed(std::move(before));
 }
 
-void TextEditor::restore(std::vector<State>& from, std::vector<State>& to) {
-  if (from.empty()) return;
-  to.push_back(std::exchange(now_, std::move(from.back())));
-  from.pop_back();
-  move_to(now_.caret, true);
-  ++revision_;
+void TextEditor::undo() {
+  if (history_.undo(now_)) ++revision_;
+  chosen_.reset();
 }
 
-void TextEditor::undo() { restore(undo_, redo_); }
-void TextEditor::redo() { restore(redo_, undo_); }
+void TextEditor::redo() {
+  if (history_.redo(now_)) ++revision_;
+  chosen_.reset();
+}
 
 }  // namespace story

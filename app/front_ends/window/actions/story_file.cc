@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/storytelling.h"
-#include "app/front_ends/window/state/soft_lines.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/draft.h"
@@ -15,11 +14,6 @@
 
 namespace ui {
 namespace {
-
-void unwrap_question(story::Proposal& question) {
-  question.question = unwrapped(question.question);
-  for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
-}
 
 // Returns the story's text with the questions whose words the user is changing.
 std::string with_open_questions(Storytelling& telling) {
@@ -32,13 +26,11 @@ std::string with_open_questions(Storytelling& telling) {
   for (const auto& [step, form] : telling.forms()) {
     if (!form.is_changed()) continue;
     story::OwnQuestion own = form.question;
-    unwrap_question(own.words);
     if (!own.write(edited())) unfinished.emplace_back(step, own.words);
   }
   for (const RewordedOffers::Offer& offer : telling.reworded_offers().all()) {
     if (offer.withdrawn || !offer.is_changed()) continue;
-    story::Proposal question = offer.words;
-    unwrap_question(question);
+    const story::Proposal& question = offer.words;
     if (!edited().ask(offer.step, question)) unfinished.emplace_back(offer.step, question);
   }
   std::string text = copy ? copy->text() : document.text();

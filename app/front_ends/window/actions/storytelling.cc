@@ -8,7 +8,6 @@
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
-#include "app/front_ends/window/state/soft_lines.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/own_field.h"
 #include "app/teaching/lesson/lines.h"
@@ -164,18 +163,12 @@ void Storytelling::open_question(std::size_t step, std::size_t question) {
 }
 
 void Storytelling::add_question() {
-  const auto unwrap = [](story::Proposal& question) {
-    question.question = unwrapped(question.question);
-    for (story::Option& option : question.options) option.comment = unwrapped(option.comment);
-  };
   if (const QuestionForm* open = form()) {
     story::OwnQuestion question = open->question;
-    unwrap(question.words);
     if (edit([&](story::Document& story) { return question.write(story); })) drop_question();
   } else if (opened) {
     const std::size_t proposal = *opened;
     story::Proposal question = reworded();
-    unwrap(question);
     const bool added = edit([&](story::Document& story) -> Status {
       RAFT_TRY(story.ask(step_, question));
       offers_.forget(step_, proposals_[proposal]);

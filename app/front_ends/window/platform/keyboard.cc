@@ -153,6 +153,8 @@ void Keyboard::feed(const UiState& state, bool typing,
       drop_character();
       return;
     }
+    // ImGui does not keep the order within a frame, so what follows an arrow or Ctrl+V must wait.
+    if (!prints && !modifier && event.code != 0) return;
   }
 }
 

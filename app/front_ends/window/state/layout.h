@@ -63,7 +63,7 @@ struct LayoutWishes {
   bool parts = false;     // in demo mode: ring, logs and tape, not the class picture
   // The sizes that the user set by dragging, or 0 for the defaults. The layout clamps them to fit
   // the window.
-  float pane_width = 0, logs_height = 0;
+  float pane_width = 0, logs_height = 0, script_width = 0;
 };
 
 // The smallest window size, in 1/16 em, at which panes, cards and texts do not overlap. A smaller

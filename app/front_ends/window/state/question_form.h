@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <optional>
 
-#include "app/front_ends/window/state/soft_lines.h"
 #include "app/teaching/story/own_question.h"
 
 namespace ui {
@@ -18,11 +17,10 @@ struct QuestionForm {
 
   bool is_changed() const {
     const auto same = [](const story::Option& one, const story::Option& other) {
-      return one.text == other.text && one.holds == other.holds &&
-             unwrapped(one.comment) == other.comment;
+      return one.text == other.text && one.holds == other.holds && one.comment == other.comment;
     };
     const story::Proposal& now = question.words;
-    return unwrapped(now.question) != first.question ||
+    return now.question != first.question ||
            !std::equal(now.options.begin(), now.options.end(), first.options.begin(),
                        first.options.end(), same);
   }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/state/soft_lines.h"
-
 namespace ui {
 namespace {
 
@@ -41,7 +39,7 @@ std::vector<std::size_t> steps_near_offer(const RewordedOffers::Offer& offer,
 
 bool RewordedOffers::Offer::is_changed() const {
   const auto same = [](const story::Option& a, const story::Option& b) { return a.text == b.text; };
-  return unwrapped(words.question) != offered.question ||
+  return words.question != offered.question ||
          !std::equal(words.options.begin(), words.options.end(), offered.options.begin(),
                      offered.options.end(), same);
 }

@@ -16,7 +16,6 @@ struct StoryEditing {
   story::FieldKind tab = story::FieldKind::kWall;
   std::optional<std::size_t> field;  // the one that had the keyboard last
   bool focus = false;                // it takes the keyboard in the next frame
-  bool dragging = false;             // the mouse went down in it, and is still down
   bool goes_on = false;              // the document's last edit has words of this typing
   // A link's address while the user is asked for it.
   std::optional<std::string> address;

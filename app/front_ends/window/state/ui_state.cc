@@ -151,7 +151,6 @@ Status show_panels(UiState& state, std::string_view list) {
 void forget_run(UiState& state) {
   state.welcome_open = false;
   state.opened.clear();
-  state.step.scrolled_to.reset();
   state.step.stops.node = {};
   state.sequence = {};
   state.history = {};

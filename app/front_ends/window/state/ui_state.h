@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -37,6 +38,7 @@ namespace ui {
 std::size_t tour_steps();
 
 enum class Menu : std::uint8_t;
+struct ScriptPane;
 
 enum class Dialog : std::uint8_t {
   kNone,
@@ -265,8 +267,7 @@ struct StepState {
   // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
   std::optional<std::uint64_t> event_of_tick;
   bool sql_open = false;
-  step::Source source;                     // the code that the dialog shows
-  std::optional<std::size_t> scrolled_to;  // the scenario's line that was last brought into sight
+  step::Source source;  // the code that the dialog shows
 };
 
 // What a link or a lesson asks the user to look at in the run that it has opened.
@@ -336,6 +337,8 @@ struct UiState {
   words::Language language = words::Language::kEnglish;
   Shown shown;
   StepState step;
+  // The caret and the completion list of Step's left pane. It is made on first use.
+  std::shared_ptr<ScriptPane> script_pane;
   bool story_steps = true;   // Story's one pane shows the steps, not the questions
   std::string story_handle;  // the name of the handle on the tape that is being dragged
   struct Marks {
@@ -356,6 +359,7 @@ struct UiState {
   int speed = kFirstSpeed;
   bool reduced_motion = false;
   float pane_width = 0, logs_height = 0;  // set by dragging; in 1/16 em; 0: the default
+  float script_width = 0;                 // likewise
   std::optional<std::size_t> tour;        // the step of the tour that is shown
   bool slowed = false;                    // the simulation is slower than the chosen speed
   words::Phrase impossible_start;  // why the run's `boot` lines cannot occur; empty if they can

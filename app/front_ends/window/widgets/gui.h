@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -61,6 +62,7 @@ struct Tip {
 
 class Pictures;
 struct Image;
+struct TextFields;
 
 struct Gui {
   Pictures* pictures = nullptr;  // not owned
@@ -89,6 +91,7 @@ struct Gui {
   // Cleared lists, kept so that the next frame can reuse their memory.
   std::vector<scene::DisplayList> spare_lists;
   KeptDrawings kept;
+  std::shared_ptr<TextFields> fields;  // what text fields remember; made on first use
 };
 
 // What the mouse and the keyboard did to a widget in this frame.

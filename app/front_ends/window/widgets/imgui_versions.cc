@@ -181,6 +181,14 @@ FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus) {
 
 void leave_field() { ImGui::ClearActiveID(); }
 
+void keep_wheel() {
+#if IMGUI_VERSION_NUM >= 18900
+  ImGui::SetItemKeyOwner(ImGuiKey_MouseWheelY);
+#else
+  ImGui::GetCurrentContext()->HoveredIdUsingMouseWheel = true;
+#endif
+}
+
 void place_caret(ImVec2 top, [[maybe_unused]] float height) {
   ImGuiContext& context = *ImGui::GetCurrentContext();
 #if IMGUI_VERSION_NUM >= 18700

@@ -15,6 +15,8 @@ struct FieldHold {
 // the keyboard, and a click elsewhere takes it away.
 FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus);
 void leave_field();
+// Call it after hold_field(). The wheel then does not scroll the window around the field.
+void keep_wheel();
 // Says where an input method shows its candidates.
 void place_caret(ImVec2 top, float height);
 

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
+#include "app/front_ends/window/widgets/text_field.h"
 #include "app/support/characters/line_breaks.h"
 
 namespace ui {
@@ -169,13 +170,16 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   const scene::Theme& t = s.t();
   const float k = s.gui().k;
   const Face face = options.mono ? Face::kMono : Face::kSans;
+  if (options.lines > 1) {
+    plain_field(s, name, box, text, face, options.focus);
+    return false;
+  }
   s.list().rect(box, 6, {.fill = t.sunken, .stroke = t.divider, .width = 1});
   s.flush();
   const Fonts::Picked picked = s.gui().fonts->pick(face, 400, options.mono ? 15.0f : 14.0f);
   ImGui::SetCursorScreenPos(s.at(box.x + 4, box.y));
   imgui::push_font(*picked.font, picked.line);
-  const bool several = options.lines > 1;
-  const float pad = several ? 6 * k : std::max(0.0f, (box.h * k - picked.line) / 2);
+  const float pad = std::max(0.0f, (box.h * k - picked.line) / 2);
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {8 * k, pad});
   ImGui::PushItemWidth((box.w - 8) * k);
   Gui& gui = s.gui();
@@ -190,19 +194,9 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   bool entered = false;
   {
     const clipboard::InField in_field;
-    if (several) {
-      // Pasted cells keep their tabs, but the Tab key still leaves the field.
-      // ImGui 1.90 cannot focus a field that takes tabs, so allow them only once it has the focus.
-      const bool typing = ImGui::GetIO().WantTextInput && gui.edited == name;
-      const ImGuiInputTextFlags tabs =
-          typing && !key_pressed(key::kTab) ? ImGuiInputTextFlags_AllowTabInput : 0;
-      ImGui::InputTextMultiline(id.c_str(), &shown.text, {(box.w - 8) * k, box.h * k}, flags | tabs,
-                                options.callback, options.user);
-    } else {
-      entered = ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
-                                         flags | ImGuiInputTextFlags_EnterReturnsTrue,
-                                         options.callback, options.user);
-    }
+    entered = ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
+                                       flags | ImGuiInputTextFlags_EnterReturnsTrue,
+                                       options.callback, options.user);
   }
   if (shown.text != before) text = from_field(shown.text);
   const bool active = ImGui::IsItemActive();

@@ -46,7 +46,7 @@ struct InputOptions {
   std::string hint{};
   bool focus = false;  // take the keyboard now
   bool mono = true;
-  std::size_t lines = 1;  // with more, Enter begins a new line, and there is no hint
+  std::size_t lines = 1;  // with more, it is a TextField, and only `focus` and `mono` count
   bool* active = nullptr;
   // Passed on to ImGui::InputText().
   ImGuiInputTextCallback callback = nullptr;

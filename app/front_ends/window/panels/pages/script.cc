@@ -50,10 +50,6 @@ void draw_script(PanelContext& c, scene::Box box) {
   list.long_list(lines.size(),
                  [&](Column& row, std::size_t i) { draw_script_line(c, row, i, current == i); });
   list.scroll_if_needed();
-  if (!current || std::exchange(c.state.step.scrolled_to, current) == current) return;
-  const float row = list.used().h / static_cast<float>(lines.size());
-  const scene::Box place{0, list.used().y + row * static_cast<float>(*current), s.w(), row};
-  s.scroll_into_sight(place);
 }
 
 }  // namespace ui

@@ -5,9 +5,7 @@ target_sources(ui PRIVATE
   steps.cc
   story.cc
   story_frame.cc
-  drawings/prose_field.cc
   drawings/step_picture.cc
   drawings/story_stage.cc
   drawings/story_tape.cc
-  drawings/text_field.cc
-  drawings/text_rows.cc)
+  drawings/styled_field.cc)

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/story/story.h"
-#include "app/front_ends/window/state/soft_lines.h"
 
 namespace ui {
 namespace {
@@ -13,7 +12,7 @@ const story::Proposal* changed_proposal(const Storytelling& story, std::size_t n
 
 void add_open_proposal(PanelContext& c, Column& page) {
   story::Proposal& proposal = c.story->reworded();
-  page.line({drawing::prose_field("story.question", proposal.question, 3)});
+  page.line({piece::input("story.question", proposal.question, {.mono = false, .lines = 3})});
   for (std::size_t i = 0; i < proposal.options.size(); ++i) {
     story::Option& option = proposal.options[i];
     const Piece mark = piece::icon(scene::Icon::kCheck, page.theme().ink);
@@ -42,7 +41,7 @@ void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
                                   [](const story::Option& option) { return option.right; });
   const Touch touch =
       page.item("story.proposal:" + std::to_string(number + 1), {}, [&](Column& row) {
-        row.text(unwrapped(proposal.question), row.type().body);
+        row.text(proposal.question, row.type().body);
         row.line({piece::text(right->text, row.type().faint)});
       });
   if (touch.clicked) c.story->opened = number;

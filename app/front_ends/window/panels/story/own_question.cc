@@ -84,8 +84,9 @@ bool add_own_option(Column& page, QuestionForm& form, std::size_t i) {
     if (!sentence.empty()) rest.text(tr("Right if: {1}", sentence), rest.type().small);
     rest.gap(Gap::kTight);
     rest.text(tr("Reason, shown to those who choose it"), rest.type().faint);
-    rest.line({drawing::prose_field("story.reason:" + number, option.comment,
-                                    option.comment.size() > kShortReasonBytes ? 4 : 2)});
+    rest.line({piece::input(
+        "story.reason:" + number, option.comment,
+        {.mono = false, .lines = option.comment.size() > kShortReasonBytes ? 4U : 2U})});
   });
   return removed;
 }
@@ -111,8 +112,8 @@ void add_question_form(PanelContext& c, Column& page, QuestionForm& form) {
   while (right < options.size() && !question.is_right(right)) ++right;
   page.text(lack.empty() ? tr("The run makes option {1} right.", right + 1) : lack,
             page.type().small);
-  page.field(tr("Your question"),
-             {drawing::prose_field("story.question", question.words.question, 2)});
+  page.field(tr("Your question"), {piece::input("story.question", question.words.question,
+                                                {.mono = false, .lines = 2})});
   std::optional<std::size_t> removed;
   for (std::size_t i = 0; i < options.size(); ++i) {
     if (add_own_option(page, form, i)) removed = i;

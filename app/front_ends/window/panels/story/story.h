@@ -25,8 +25,6 @@ Piece story_link(const Column& page, const std::string& name, const std::string&
 
 namespace drawing {
 
-// A field of several lines that wraps its text (state/soft_lines.h).
-Piece prose_field(std::string name, std::string& text, std::size_t lines);
 // One of the fields of Storytelling::typed. It grows with its text.
 void add_text_field(PanelContext& c, Column& page, const std::string& name, std::size_t field,
                     std::size_t least_rows);
