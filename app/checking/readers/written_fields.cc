@@ -19,27 +19,21 @@ constexpr std::array<std::string_view, 18> kNamesOfLine = {
     "tick",    "node", "kind", "id",     "cause",   "event", "reason", "source",       "group",
     "message", "role", "vote", "commit", "applied", "last",  "text",   "term_guessed", "written"};
 
-// Writes an entry as INDEX:TERM. Returns an empty text if the value is no entry.
-std::string entry_in_brief(const JsonValue& entry) {
-  const bool listed = entry.is(ValueKind::kList) && entry.items.size() >= 2;
-  if (!listed && !entry.is(ValueKind::kObject)) return "";
-  const JsonValue& index = listed ? entry.items[0] : entry["index"];
-  const JsonValue& term = listed ? entry.items[1] : entry["term"];
-  if (!index.is(ValueKind::kNumber)) return "";
-  return index.text + ":" + (term.is(ValueKind::kNumber) ? term.text : "?");
-}
+constexpr std::size_t kLongestWrittenText = 200;
 
-// Of many entries, it gives only the first and the last.
-std::string entries_in_brief(const JsonValue& list) {
-  constexpr std::size_t kListed = 3;
-  const auto is_entry = [](const JsonValue& item) { return !entry_in_brief(item).empty(); };
-  if (!list.is(ValueKind::kList) || !std::all_of(list.items.begin(), list.items.end(), is_entry))
-    return "";
-  if (list.items.size() > kListed)
-    return entry_in_brief(list.items.front()) + " … " + entry_in_brief(list.items.back());
-  std::string text;
-  for (const JsonValue& item : list.items) text += (text.empty() ? "" : " ") + entry_in_brief(item);
-  return text;
+// Returns nothing unless the value is a list of entries.
+std::vector<WrittenEntry> written_entries(const JsonValue& list) {
+  std::vector<WrittenEntry> entries;
+  if (!list.is(ValueKind::kList)) return entries;
+  for (const JsonValue& entry : list.items) {
+    const bool listed = entry.is(ValueKind::kList) && entry.items.size() >= 2;
+    if (!listed && !entry.is(ValueKind::kObject)) return {};
+    const JsonValue& index = listed ? entry.items[0] : entry["index"];
+    const JsonValue& term = listed ? entry.items[1] : entry["term"];
+    if (!index.is(ValueKind::kNumber)) return {};
+    entries.push_back({index.text, term.is(ValueKind::kNumber) ? term.text : "?"});
+  }
+  return entries;
 }
 
 std::string value_in_brief(const JsonValue& value) {
@@ -55,18 +49,31 @@ std::string value_in_brief(const JsonValue& value) {
 }
 
 WrittenField written_field(const std::string& name, const JsonValue& value) {
-  constexpr std::size_t kLongest = 200;
   WrittenField field{name, value.kind, value.text};
   if (value.is(ValueKind::kList) || value.is(ValueKind::kObject)) {
     field.kind = ValueKind::kText;
-    if (characters::in_small_letters(name) == "entries") field.text = entries_in_brief(value);
-    if (field.text.empty()) field.text = value_in_brief(value);
+    if (characters::in_small_letters(name) == "entries") field.entries = written_entries(value);
+    field.text =
+        field.entries.empty() ? value_in_brief(value) : entries_in_brief(field.entries, ":");
   }
-  if (field.kind == ValueKind::kText) field.text = characters::shortened(field.text, kLongest);
+  if (field.kind == ValueKind::kText)
+    field.text = characters::shortened(field.text, kLongestWrittenText);
   return field;
 }
 
 }  // namespace
+
+std::string entries_in_brief(const std::vector<WrittenEntry>& entries, const char* between) {
+  constexpr std::size_t kListed = 3;
+  const auto name = [between](const WrittenEntry& one) { return one.index + between + one.term; };
+  std::string text;
+  if (entries.size() > kListed) {
+    text = name(entries.front()) + " … " + name(entries.back());
+  } else {
+    for (const WrittenEntry& entry : entries) text += (text.empty() ? "" : " ") + name(entry);
+  }
+  return characters::shortened(text, kLongestWrittenText);
+}
 
 // The context of such a message holds its JSON.
 bool is_of_own_core(const raft::Message& message) {

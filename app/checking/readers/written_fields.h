@@ -11,10 +11,18 @@
 
 namespace check {
 
+struct WrittenEntry {
+  std::string index, term;  // the term is "?" if the sender left it out
+};
+// Writes each entry as its index, `between`, and its term. Of many entries, it gives only the first
+// and the last.
+std::string entries_in_brief(const std::vector<WrittenEntry>& entries, const char* between);
+
 struct WrittenField {
   std::string name;
   JsonValue::Kind kind = JsonValue::Kind::kNull;
-  std::string text;  // of a text, or the digits of a number
+  std::string text;                     // of a text, or the digits of a number
+  std::vector<WrittenEntry> entries{};  // if the field is the message's list of entries
 };
 
 // True if an own core has sent the message.

@@ -23,6 +23,9 @@ raftarium_library(step COLD
   source_folder.cc
   stop_kinds.cc
   stops.cc
+  tick.cc
+  tick_deeds.cc
+  tick_words.cc
   trace_account.cc
   trace_stops.cc
   ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc

@@ -116,6 +116,8 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
     const sim::Fact& first = facts.front();
     if (first.kind == sim::FactKind::kReceive && first.content)
       account.what = arrival_words(input, first.content->reject);
+    if (first.kind == sim::FactKind::kDurable && first.disk_lied)
+      account.what = phrase("{1}'s disk confirms a write, but it lies", first.node);
     if (account.what.empty()) account.what = told.what;
     if (!told.reason.empty()) account.why = told.reason;
     if (const Phrase sent = leaving(facts);

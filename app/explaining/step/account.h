@@ -20,10 +20,12 @@ namespace step {
 
 struct Value {
   // A word is translated, and a text is not. kNone is no vote, no leader, or no such key.
-  enum class Kind : std::uint8_t { kNone, kNumber, kFlag, kNode, kWord, kText };
+  // kEntries is a text with the names of entries, which JSON spells in its own way.
+  enum class Kind : std::uint8_t { kNone, kNumber, kFlag, kNode, kWord, kText, kEntries };
   Kind kind = Kind::kNone;
   std::uint64_t number = 0;
   std::string text = {};
+  std::string in_json = {};  // only for kEntries
 
   static Value of(std::uint64_t count) { return {Kind::kNumber, count}; }
   static Value of(raft::Term term) { return of(term.value); }
@@ -91,6 +93,7 @@ struct TakenReady {
   std::uint64_t round = 0;
   When durable = {}, applied = {};
   When sent = {}, sent_after_sync = {};  // for its two lists of messages
+  bool disk_lies = false;                // so `durable` is only when the disk confirmed the write
 };
 
 // The node's RaftLog after the event. A marker is empty if a trace does not report it.

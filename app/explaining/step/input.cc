@@ -11,18 +11,18 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// Writes entries as INDEX:TERM. Of many, it gives only the first and the last.
-Value entries_value(const std::vector<raft::EntryPtr>& entries) {
-  constexpr std::size_t kListed = 3;
-  const auto one = [](const raft::EntryPtr& entry) {
-    return std::to_string(entry->index.value) + ":" + std::to_string(entry->term.value);
-  };
+// The screen writes an entry as 6:3, and JSON as 6·3.
+Value entries_value(const std::vector<check::WrittenEntry>& entries) {
   if (entries.empty()) return {};
-  if (entries.size() > kListed)
-    return Value::as_is(one(entries.front()) + " … " + one(entries.back()));
-  std::string text;
-  for (const raft::EntryPtr& entry : entries) text += (text.empty() ? "" : " ") + one(entry);
-  return Value::as_is(text);
+  return {Value::Kind::kEntries, 0, check::entries_in_brief(entries, ":"),
+          check::entries_in_brief(entries, "·")};
+}
+
+Value entries_value(const std::vector<raft::EntryPtr>& entries) {
+  std::vector<check::WrittenEntry> names;
+  for (const raft::EntryPtr& entry : entries)
+    names.push_back({std::to_string(entry->index.value), std::to_string(entry->term.value)});
+  return entries_value(names);
 }
 
 void add_snapshot(std::vector<Field>& fields, const raft::Snapshot& snapshot) {
@@ -118,6 +118,7 @@ Phrase Value::shown() const {
     case Kind::kWord:
       return Phrase::of_key(text);
     case Kind::kText:
+    case Kind::kEntries:
       return Phrase::as_is(text);
     case Kind::kNone:
       break;
@@ -140,11 +141,12 @@ const sim::MessageView* message_in(const sim::ClusterView& view, std::uint64_t i
 std::vector<Field> as_fields(const std::vector<check::WrittenField>& written) {
   using Kind = check::JsonValue::Kind;
   std::vector<Field> fields;
-  for (const auto& [name, kind, text] : written) {
+  for (const auto& [name, kind, text, entries] : written) {
     Value value = kind == Kind::kNull ? Value{} : Value::as_is(text);
     if (kind == Kind::kTrue || kind == Kind::kFalse) value = Value::flag(kind == Kind::kTrue);
     if (const auto number = check::scaled_number(text, 0, true); number && kind == Kind::kNumber)
       value = Value::of(*number);
+    if (!entries.empty()) value = entries_value(entries);
     fields.push_back({name, std::move(value)});
   }
   return fields;

@@ -87,7 +87,7 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
 
  private:
   struct Node final : sim::NodeWatcher {
-    explicit Node(const Recorder& of) : recorder(of) {}
+    Node(const Recorder& of, raft::NodeId node) : recorder(of), id(node) {}
     void checked(const raft::RuleCheck& check) override;
     void checked(const kv::RuleCheck& check) override;
     void took(const raft::Ready& ready, std::uint64_t round) override;
@@ -95,6 +95,7 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
     void ran(storage::Transaction transaction) override;
 
     const Recorder& recorder;
+    raft::NodeId id;
     std::uint64_t finished_round = 0;
     RuleList rules;
     std::vector<TakenReady> readies;
@@ -103,6 +104,7 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
 
   // Records the time, unless the part is done already.
   void settle(When& when, const sim::Position& at) const;
+  void settle_write(raft::NodeId node, TakenReady& taken, const sim::Position& at) const;
 
   const sim::Cluster& cluster_;
   std::uint64_t end_;

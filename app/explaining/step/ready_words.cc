@@ -95,8 +95,12 @@ std::vector<ReadyLine> ready_lines(const TakenReady& taken) {
 
 std::vector<Phrase> ready_times(const TakenReady& taken) {
   std::vector<Phrase> times;
+  const When::Kind write = taken.durable.kind;
+  const bool is_lie =
+      taken.disk_lies && (write == When::Kind::kAt || write == When::Kind::kExpected);
   const bool both = !taken.ready.messages.empty() && !taken.ready.messages_after_sync.empty();
-  add_time(times, phrase("stored"), taken.durable);
+  add_time(times, is_lie ? phrase("confirmed by a disk that lies") : phrase("stored"),
+           taken.durable);
   add_time(times, phrase("sent"), taken.sent);
   add_time(times, both ? phrase("the rest sent") : phrase("sent"), taken.sent_after_sync);
   add_time(times, phrase("applied"), taken.applied);

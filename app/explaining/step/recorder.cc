@@ -2,6 +2,7 @@
 #include <array>
 
 #include "app/explaining/step/parts.h"
+#include "storage/sim_disk.h"
 
 namespace step {
 namespace {
@@ -33,13 +34,19 @@ Recorder::Recorder(sim::Cluster& cluster, std::uint64_t end) : cluster_(cluster)
 }
 
 sim::NodeWatcher& Recorder::of(raft::NodeId node) {
-  return nodes_.try_emplace(node, *this).first->second;
+  return nodes_.try_emplace(node, *this, node).first->second;
 }
 
 void Recorder::close() { closed_ = true; }
 
 void Recorder::settle(When& when, const sim::Position& at) const {
   if (is_open(when)) when = {at.events > end_ ? When::Kind::kExpected : When::Kind::kAt, at};
+}
+
+void Recorder::settle_write(raft::NodeId node, TakenReady& taken, const sim::Position& at) const {
+  const storage::SimDisk& disk = cluster_.disk(node);
+  if (is_open(taken.durable) && (disk.faults().lie || disk.has_lied())) taken.disk_lies = true;
+  settle(taken.durable, at);
 }
 
 void Recorder::on_fact(const sim::Fact& fact) {
@@ -79,7 +86,7 @@ void Recorder::expect(const sim::Due& due) {
   if (due.phase != sim::Phase::kSync || node == nodes_.end()) return;
   for (TakenReady& taken : node->second.readies) {
     if (taken.round <= due.round)
-      settle(taken.durable, {cluster_.next_instant(), cluster_.position().events + 1});
+      settle_write(node->first, taken, {cluster_.next_instant(), cluster_.position().events + 1});
   }
 }
 
@@ -124,13 +131,14 @@ void Recorder::Node::took(const raft::Ready& ready, std::uint64_t round) {
   if (recorder.closed_ || empty) return;
   readies.push_back({ready, round, open_if(ready.must_sync || ready.snapshot),
                      open_if(!ready.committed_entries.empty()), open_if(!ready.messages.empty()),
-                     open_if(!ready.messages_after_sync.empty())});
+                     open_if(!ready.messages_after_sync.empty()),
+                     recorder.cluster_.disk(id).faults().lie});
 }
 
 void Recorder::Node::finished(std::uint64_t round) {
   finished_round = round;
   for (TakenReady& taken : readies) {
-    if (taken.round == round) recorder.settle(taken.durable, recorder.cluster_.position());
+    if (taken.round == round) recorder.settle_write(id, taken, recorder.cluster_.position());
   }
 }
 

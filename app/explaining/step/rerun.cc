@@ -1,5 +1,7 @@
 #include "app/explaining/step/rerun.h"
 
+#include <algorithm>
+
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/world.h"
 #include "app/support/words/tr.h"
@@ -60,6 +62,22 @@ Status Rerun::go_to(const session::Session& session, std::uint64_t events) {
                  words::tr("the run cannot be played again up to event {1}", events)};
   }
   return ok();
+}
+
+Status Rerun::go_before(const session::Session& session, sim::Instant at) {
+  const std::uint64_t end = session.position().events;
+  const sim::Cluster* kept = session.checkpoint(end);
+  while (kept != nullptr && kept->position().at >= at && kept->position().events > 0)
+    kept = session.checkpoint(kept->position().events - 1);
+  std::uint64_t events = kept == nullptr ? 0 : kept->position().events;
+  if (copy_ && active_branch(session) == branch_ && copy_->position().at < at)
+    events = std::max(events, copy_->position().events);
+  for (;; ++events) {
+    RAFT_TRY(go_to(session, events));
+    const session::RecordedCommand* const command = session.command_at(events + 1);
+    if (events >= end || (command == nullptr && !copy_->has_next())) return ok();
+    if ((command != nullptr ? command->at.at : copy_->next_instant()) >= at) return ok();
+  }
 }
 
 }  // namespace step

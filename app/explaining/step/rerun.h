@@ -35,7 +35,9 @@ class Rerun {
   // Brings the copy to the moment after so many events. Errors: kUnavailable if the databases are
   // plain files, kCorruption if the branch cannot be played that far.
   Status go_to(const session::Session& session, std::uint64_t events);
-  // REQUIRES: the last go_to() has succeeded.
+  // Brings the copy past all events before this instant. REQUIRES: the session has reached it.
+  Status go_before(const session::Session& session, sim::Instant at);
+  // REQUIRES: the last move has succeeded.
   sim::Cluster& cluster() { return *copy_; }
 
  private:

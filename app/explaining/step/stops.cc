@@ -184,6 +184,13 @@ void HitFinder::follow(const explain::TraceRun& trace, const std::function<bool(
   permille_ = 1000;
 }
 
+std::span<const Hit> HitFinder::in_event(std::uint64_t event) const {
+  const auto [first, end] =
+      std::equal_range(hits_.data(), hits_.data() + hits_.size(), Hit{{{}, event}, 0, {}},
+                       [](const Hit& a, const Hit& b) { return a.at.events < b.at.events; });
+  return {first, end};
+}
+
 std::size_t HitFinder::count(std::size_t stop, raft::NodeId node) const {
   return static_cast<std::size_t>(std::count_if(hits_.begin(), hits_.end(), [&](const Hit& hit) {
     return hit.stop == stop && (node == raft::kNoNode || hit.node == node || stop >= kStopKinds);
@@ -232,6 +239,15 @@ std::optional<Hit> HitFinder::after_end(const session::Session& session, const S
   return std::nullopt;
 }
 
+const LineStop* nearest_line_stop(const Stops& stops, const sim::Position& from, bool ahead) {
+  const LineStop* found = nullptr;
+  for (const LineStop& stop : stops.lines) {
+    if (ahead && session::is_before(from, stop.at)) return &stop;
+    if (!ahead && session::is_before(stop.at, from)) found = &stop;
+  }
+  return found;
+}
+
 std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops& stops,
                                          sim::Instant at, HitFinder* finder) {
   const std::vector<scenario::Predicate>& predicates = session.breakpoints();
@@ -241,7 +257,15 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
   const auto named = [](std::size_t stop) {
     return words::Phrase::of_key(stop_kinds()[stop].text);
   };
-  if (stops.kinds.none()) {
+  const LineStop* line = nearest_line_stop(stops, session.position(), true);
+  if (line != nullptr && line->at.at > at) line = nullptr;
+  // A line may begin between two events of one instant.
+  const auto goes_on = [&] {
+    if (line != nullptr) return session.position().events < line->at.events;
+    const std::optional<sim::Instant> next = session.next_instant();
+    return next && *next < at;
+  };
+  if (stops.kinds.none() && line == nullptr) {
     const std::optional<std::size_t> hit = session.run(at);
     return hit ? std::optional(typed(*hit)) : std::nullopt;
   }
@@ -252,7 +276,7 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
   const std::vector<Hit> unexplained = linearizability_hits(session);
   std::vector<bool> held;
   for (const scenario::Predicate& predicate : predicates) held.push_back(session.holds(predicate));
-  for (auto next = session.next_instant(); next && *next < at; next = session.next_instant()) {
+  while (goes_on()) {
     const bool is_new = session.position().events >= session.tip().events;
     if (!session.step_event()) return std::nullopt;
     const std::uint64_t event = session.position().events;
@@ -281,8 +305,9 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
       if (held[i] && !before) return typed(i);
     }
   }
-  session.run_until(at);
-  return std::nullopt;
+  session.run_until(line != nullptr ? line->at.at : at);
+  if (line == nullptr) return std::nullopt;
+  return words::phrase("before line {1}", line->line);
 }
 
 bool changes_something(const session::Session& session, std::uint64_t event) {

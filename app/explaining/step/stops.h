@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -63,6 +64,7 @@ class HitFinder {
   bool failed() const { return failed_; }
   // Ordered by their events.
   const std::vector<Hit>& hits() const { return hits_; }
+  std::span<const Hit> in_event(std::uint64_t event) const;
   std::size_t count(std::size_t stop, raft::NodeId node) const;
   // Returns a few words for the hit's mark on the tape.
   std::string words(const Hit& hit) const;
@@ -89,6 +91,9 @@ class HitFinder {
   std::uint64_t permille_ = 0;
   bool failed_ = false;
 };
+
+// Returns the nearest stop of the gutter after or before `from`, or null.
+const LineStop* nearest_line_stop(const Stops& stops, const sim::Position& from, bool ahead);
 
 // Runs the session until `at`, or until a stop is hit. Returns the stop's text then. If new events
 // prove a difference at an earlier one, the session goes back there. Pass the session's `finder`,

@@ -41,6 +41,7 @@ raftarium_library(raftarium_cli COLD
   output.cc
   printed_files.cc
   run_report.cc
+  tick_output.cc
   trace_report.cc
   ${on_desktops})
 target_link_libraries(raftarium_cli

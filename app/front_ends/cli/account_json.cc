@@ -3,34 +3,28 @@
 #include "app/front_ends/cli/output.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/characters/unicode.h"
 
 namespace cli {
-namespace {
 
 json::Value value_json(const step::Value& value) {
   using Kind = step::Value::Kind;
   if (value.kind == Kind::kNone) return nullptr;
   if (value.kind == Kind::kFlag) return value.number != 0;
   if (value.kind == Kind::kNumber || value.kind == Kind::kNode) return value.number;
-  return value.text;
+  return value.kind == Kind::kEntries ? value.in_json : value.text;
 }
 
-// The screen writes an entry as 6:3, and JSON as 6·3.
-json::Value field_json(const step::Field& field) {
-  const std::string& shown = field.value.text;
-  if (characters::in_small_letters(field.name) != "entries" ||
-      field.value.kind != step::Value::Kind::kText ||
-      shown.find_first_not_of("0123456789:? …") != std::string::npos)
-    return value_json(field.value);
-  std::string text;
-  for (const char letter : shown) text += letter == ':' ? "·" : std::string(1, letter);
-  return text;
+json::Object log_entry_json(const raft::EntryPtr& entry) {
+  return {{"index", entry->index.value},
+          {"term", entry->term.value},
+          {"text", explain::entry_words(*entry).english()}};
 }
+
+namespace {
 
 json::Object fields_json(const std::vector<step::Field>& fields) {
   json::Object out;
-  for (const step::Field& field : fields) out.add(field.name, field_json(field));
+  for (const step::Field& field : fields) out.add(field.name, value_json(field.value));
   return out;
 }
 
@@ -88,12 +82,6 @@ json::Object change_json(const step::Change& change) {
   return {{"name", change.name},
           {"before", value_json(change.before)},
           {"after", value_json(change.after)}};
-}
-
-json::Object log_entry_json(const raft::EntryPtr& entry) {
-  return {{"index", entry->index.value},
-          {"term", entry->term.value},
-          {"text", explain::entry_words(*entry).english()}};
 }
 
 json::Object outgoing_json(const raft::Message& message) {

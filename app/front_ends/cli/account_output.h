@@ -8,6 +8,7 @@
 #include "app/front_ends/cli/explain_source.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
+#include "app/support/characters/json_writer.h"
 
 namespace cli {
 
@@ -21,5 +22,8 @@ struct Explained {
 
 void print_account_text(const Explained& event);  // account_text.cc
 void print_account_json(const Explained& event);  // account_json.cc
+// The account of a tick writes these two in the same way.
+json::Value value_json(const step::Value& value);
+json::Object log_entry_json(const raft::EntryPtr& entry);
 
 }  // namespace cli

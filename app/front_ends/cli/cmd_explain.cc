@@ -1,4 +1,5 @@
-// raftarium explain: shows how a node has handled one event, or lists the events that a stop hits.
+// raftarium explain: shows how a node has handled one event, or what one tick has changed, or lists
+// the events that a stop hits.
 #include <algorithm>
 #include <iterator>
 
@@ -9,6 +10,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/tick_output.h"
 #include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
@@ -76,6 +78,19 @@ Result<Exit> list_hits_of_run(const Arguments& arguments, session::Session& sess
                    "only your own core or a trace is compared with Raft's rules");
 }
 
+// --- One tick
+
+Exit fail_to_account(const Error& error) {
+  return fail(error.code == Code::kNotFound ? Exit::kUsage : Exit::kReplay, error);
+}
+
+Exit show_tick(const Arguments& arguments, const Result<step::TickAccount>& tick,
+               const step::HitFinder& finder) {
+  if (!tick) return fail_to_account(tick.error());
+  (arguments.has("--json") ? print_tick_json : print_tick_text)(*tick, finder);
+  return Exit::kOk;
+}
+
 // --- One event
 
 // `finder` has searched the whole run, or is null if the run has no differences to find.
@@ -83,10 +98,7 @@ Result<Exit> show_account(const Arguments& arguments, Result<step::Account> acco
                           const std::vector<check::Violation>& violations,
                           const step::HitFinder* finder, const explain::TraceRun* trace,
                           Sourced source) {
-  if (!account) {
-    const Error& error = account.error();
-    return fail(error.code == Code::kNotFound ? Exit::kUsage : Exit::kReplay, error);
-  }
+  if (!account) return fail_to_account(account.error());
   Explained explained{*std::move(account)};
   const std::uint64_t event = explained.account.at.events;
   std::copy_if(violations.begin(), violations.end(), std::back_inserter(explained.violations),
@@ -122,6 +134,7 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
         arguments, finder, named->stops,
         "no line of this trace shows such events; docs/trace-your-own.md says what to print");
   }
+  if (arguments.has("--tick")) return show_tick(arguments, step::latest_tick(trace), finder);
   RAFT_TRY_ASSIGN(Sourced source, source_asked_for(arguments, trace));
   return show_account(arguments, step::latest_line(trace), trace.report().violations, &finder,
                       &trace, std::move(source));
@@ -130,6 +143,11 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
 Result<Exit> explain_run(const Arguments& arguments, session::Session& session) {
   if (const auto stop = arguments.value("--hits"))
     return list_hits_of_run(arguments, session, *stop);
+  if (arguments.has("--tick")) {
+    (void)session.check_linearizability();
+    step::Rerun rerun;
+    return show_tick(arguments, step::latest_tick(session, rerun), searched_run(session, {}));
+  }
   Result<step::Account> account = step::Accountant().latest(session);
   // Only an answer to a client can break linearizability.
   if (account && account->input.to.client != 0) (void)session.check_linearizability();
@@ -163,6 +181,10 @@ Result<Exit> explain_lesson(const Arguments& arguments, const std::string& file,
 Result<Exit> explain_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
+  for (const std::string other : {"--hits", "--source"}) {
+    if (arguments.has("--tick") && arguments.has(other))
+      return usage_error("--tick does not go with " + other + "; leave one of them out");
+  }
   if (files::ending_of(file) == ".jsonl") return explain_trace(arguments, file, target);
   if (files::names_lesson(file)) return explain_lesson(arguments, file, target);
   // A number or a name means a built-in lesson, unless a file is called so.

@@ -69,6 +69,7 @@ constexpr std::string_view kStopNames =
 constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},
     OptionSpec{"--json", "", "print the result as JSON (docs/formats.md)"},
+    OptionSpec{"--tick", "", "instead, show what the tick that ends there has changed"},
     OptionSpec{"--hits", "STOP", "instead, list all events that this stop hits"},
     OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and reports its lines"},
     OptionSpec{"--source", "DIR", "also print the lines of your source in this folder that ran"},
@@ -338,7 +339,7 @@ constexpr std::array kCommands = {
                 "play a recording again, and check that it ends in the same state",
                 "raftarium replay crash.raftrec --verify", kReplayOptions, 1, 1, replay_command},
     CommandSpec{"explain", "FILE",
-                "show one event: its input, the rules checked, the changes, the Ready and the SQL",
+                "show one event with its rules, changes, Ready and SQL, or what one tick changed",
                 "raftarium explain crash.raftrec --at event:200", kExplainOptions, 1, 1,
                 explain_command, false, kStopNames},
     CommandSpec{"why", "FILE QUESTION",

@@ -14,6 +14,7 @@ raftarium_library(analysis
   majority.cc
   messages.cc
   moment.cc
+  node_change.cc
   outlook.cc
   reach.cc
   request_state.cc

@@ -4,6 +4,7 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/cluster/earlier_requests.h"
+#include "app/simulation/cluster/watchers.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
 
@@ -252,6 +253,8 @@ void Cluster::State::send_answers(NodeSlot& slot) {
     if (answer.error != kv::ErrorKind::kNone) {
       slot.over.emplace(traffic->request, traffic->attempt);
     }
+    if (watchers != nullptr)
+      watchers->answered({slot.id, traffic->request, answer.error != kv::ErrorKind::kNone});
     traffic->answer = std::move(answer);
     InFlight flight;
     flight.type = "reply";

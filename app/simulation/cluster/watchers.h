@@ -1,5 +1,5 @@
 // Looks inside the nodes of a cluster: at their rules, their Readies and their SQL. That is slow,
-// so only a copy is watched, for one event (docs/step.md).
+// so only a copy is watched, for one event or tick (docs/step.md).
 #pragma once
 
 #include <cstdint>
@@ -12,11 +12,19 @@ namespace sim {
 
 class NodeWatcher : public kv::Watcher, public storage::SqlWatcher {};
 
+// A node's answer to a client. Its kSend fact does not name the request.
+struct GivenAnswer {
+  raft::NodeId node;
+  std::uint64_t request = 0;
+  bool refuses = false;
+};
+
 class Watchers {
  public:
   virtual ~Watchers() = default;
   // The result must stay valid while the cluster runs.
   virtual NodeWatcher& of(raft::NodeId node) = 0;
+  virtual void answered(const GivenAnswer& /*answer*/) {}
 };
 
 // The next item of a cluster's queue.

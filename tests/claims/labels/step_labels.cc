@@ -116,6 +116,8 @@ void add_step_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return message_ends(s, g, FactKind::kDrop); });
   book.claim("step", "stored at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kDurable); });
+  book.claim("step", "confirmed by a disk that lies at tick *",
+             [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kDurable); });
   book.claim("step", "applied at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kApply); });
   book.claim("step", "replaced by a snapshot at tick *", [](const Said& s, Glance& g) {

@@ -1,0 +1,83 @@
+// An account of one tick: how each node differs from one tick earlier, and which events did that.
+// A tick begins just before the events of its first instant, and ends at the run's position.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/explaining/step/account.h"
+#include "app/simulation/analysis/node_change.h"
+
+namespace step {
+
+struct TickEvent {
+  enum class Kind : std::uint8_t {
+    kSync,
+    kHeartbeat,  // or its reply
+    kMessage,
+    kSend,  // only a trace has an event for that
+    kClock,
+    kClientTimer,
+    kCommand,
+    kOther
+  };
+  sim::Position at{};  // just after it
+  Kind kind = Kind::kOther;
+  // It changes a role, term, vote, log, index or store, sends entries, or answers a client.
+  bool matters = false;
+  bool in_headline = false;
+  words::Phrase text{};
+};
+
+struct TickAccount {
+  sim::Position from{}, to{};
+  words::Phrase what{}, why{};                // the headline, and its second line if there is one
+  std::vector<analysis::NodeChange> nodes{};  // all nodes, also those without a change
+  // Sentences without full stops, about what has stayed the same and what is not reported.
+  std::vector<words::Phrase> remarks{};
+  std::vector<TickEvent> events{};  // all of them
+  std::size_t mattering = 0;
+};
+
+struct TickOptions {
+  // Returns the scenario's line whose command is this event, or 0. It may be empty.
+  std::function<std::size_t(std::uint64_t event)> line_of_event{};
+  std::uint64_t most_events = UINT64_MAX;
+};
+
+// Returns the instant at which the tick begins that ends at `end`. The first one may be shorter.
+sim::Instant start_of_tick(sim::Instant end);
+
+// Plays the tick again on a copy. `rerun` keeps its start, so that the next tick is found quickly.
+// Errors: kNotFound at the boot, kUnavailable for too many events, and those of Rerun::go_to().
+Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
+                                const TickOptions& options = {});
+// The trace moves back by one tick and then returns.
+Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& options = {});
+
+// --- An account in words (tick_words.cc)
+
+// One value of a node that differs. A side is missing if it is not reported.
+struct TickValue {
+  analysis::Aspect aspect = analysis::Aspect::kState;
+  const char* name = "";  // in English, for tr()
+  std::optional<Value> before{}, after{};
+};
+std::vector<TickValue> changed_values(const analysis::NodeChange& node);
+words::Phrase side_words(const std::optional<Value>& side);
+// Returns the English names of what one of the two moments does not report.
+std::vector<const char*> unreported_names(const analysis::NodeChange& node);
+// "entry 3", or "entries 3 to 5".
+words::Phrase entry_span_words(std::uint64_t first, std::uint64_t last);
+
+// The name in JSON, such as "client-timer".
+const char* kind_name(TickEvent::Kind kind);
+// These two describe the events that do not matter: "23 other events changed none of this", and
+// "12 syncs, 5 clock ticks". They are empty if there are none.
+words::Phrase other_events_words(const TickAccount& tick);
+words::Phrase other_kinds_words(const TickAccount& tick);
+
+}  // namespace step

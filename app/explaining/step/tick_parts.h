@@ -1,0 +1,60 @@
+// What the files of this folder share to make a TickAccount.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "app/explaining/step/tick.h"
+
+namespace step {
+
+// One thing that a node does in an event.
+struct Deed {
+  // The headline names the deed of the highest weight.
+  enum class Weight : std::uint8_t {
+    kSends,
+    kStores,
+    kLearnsCommit,
+    kApplies,
+    kAnswers,
+    kAppends,
+    kFollows,
+    kTerm,
+    kCommits,
+    kVotes,
+    kSnapshot,
+    kCampaigns,
+    kRemoves,
+    kDeposed,
+    kLeads,
+    kStopsOrStarts
+  };
+  Weight weight = Weight::kSends;
+  words::Phrase of_one{}, of_many{};  // without the subject: "removes x=2", "remove x=2"
+  words::Phrase why{};                // a whole sentence; may be empty
+  raft::NodeId node{};
+  std::size_t event = 0;  // a place in TickAccount::events
+};
+
+struct SentEntries {
+  raft::NodeId from;
+  std::uint64_t first = 0, last = 0;
+  std::vector<raft::NodeId> to;
+};
+
+// --- tick_deeds.cc
+// `change` is that of one event. A value that is reported for the first time makes no deed.
+std::vector<Deed> deeds_of(const analysis::NodeChange& change);
+Deed deed_of(const SentEntries& sent);
+// `line` is the scenario's line that made the request, or 0.
+Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuses,
+                 std::size_t line);
+
+// --- tick_words.cc
+words::Phrase nodes_words(const std::vector<raft::NodeId>& nodes);
+// REQUIRES: there is a deed, and those of one node are next to each other.
+words::Phrase event_sentence(const std::vector<Deed>& deeds);
+// Adds the headline and the remarks. `end` is the cluster at the end of the tick.
+void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds, const sim::ClusterView& end);
+
+}  // namespace step

@@ -1,0 +1,136 @@
+#include "app/front_ends/cli/tick_output.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/cli/account_output.h"
+#include "app/front_ends/cli/output.h"
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/support/characters/json_writer.h"
+#include "app/support/characters/shortened.h"
+
+namespace cli {
+namespace {
+
+std::vector<std::string> stop_names_in(const step::HitFinder& finder, std::uint64_t event) {
+  std::vector<std::string> names;
+  for (const step::Hit& hit : finder.in_event(event)) {
+    const std::string_view name = step::stop_kinds()[hit.stop].name;
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.emplace_back(name);
+  }
+  return names;
+}
+
+std::string changed_entry_text(const raft::EntryPtr& entry) {
+  if (entry == nullptr) return "none";
+  return std::to_string(entry->index.value) + ":" + scene::term_text(entry->term) + " " +
+         scene::entry_label(*entry);
+}
+
+void print_node_change(const analysis::NodeChange& node) {
+  const auto print_row = [](const std::string& name, const std::string& before,
+                            const std::string& after) {
+    constexpr std::size_t kLongest = 80;
+    print_one_line("  " + characters::shortened(name, kLongest) + ": " +
+                   characters::shortened(before, kLongest) + " -> " +
+                   characters::shortened(after, kLongest));
+  };
+  print_line("\nwhat changed on " + words::names({node.node}));
+  for (const step::TickValue& value : step::changed_values(node))
+    print_row(value.name, step::side_words(value.before).english(),
+              step::side_words(value.after).english());
+  for (const analysis::EntryChange& entry : node.entries)
+    print_row("entry " + std::to_string(entry.index), changed_entry_text(entry.before),
+              changed_entry_text(entry.after));
+  for (const analysis::KeyChange& key : node.keys)
+    print_row("key " + key.key, key.before.value_or("absent"), key.after.value_or("absent"));
+}
+
+// Prints the events that matter, or else those of the others that hit a stop.
+void print_tick_events(const step::TickAccount& tick, const step::HitFinder& finder, bool matters) {
+  for (const step::TickEvent& event : tick.events) {
+    std::string stops;
+    for (const std::string& name : stop_names_in(finder, event.at.events))
+      stops += (stops.empty() ? "" : ", ") + name;
+    if (event.matters != matters || (!matters && stops.empty())) continue;
+    print_one_line("  event:" + std::to_string(event.at.events) + "  tick " +
+                   sim::screen_text(event.at.at) + "  " + event.text.english() +
+                   (stops.empty() ? "" : "  [" + stops + "]"));
+  }
+}
+
+json::Object tick_position_json(const sim::Position& at) {
+  return {{"event", at.events}, {"tick", json::thousandths(at.at.millis)}};
+}
+
+json::Object tick_value_json(const step::TickValue& value) {
+  json::Object out{{"name", value.name}};
+  if (value.before) out.add("before", value_json(*value.before));
+  if (value.after) out.add("after", value_json(*value.after));
+  return out;
+}
+
+json::Object entry_change_json(const analysis::EntryChange& change) {
+  const auto side = [](const raft::EntryPtr& entry) {
+    return entry == nullptr ? nullptr : json::Value(log_entry_json(entry));
+  };
+  return {{"index", change.index}, {"before", side(change.before)}, {"after", side(change.after)}};
+}
+
+json::Object key_change_json(const analysis::KeyChange& change) {
+  const auto side = [](const std::optional<std::string>& value) {
+    return value ? json::Value(*value) : nullptr;
+  };
+  return {{"key", change.key}, {"before", side(change.before)}, {"after", side(change.after)}};
+}
+
+json::Object node_change_json(const analysis::NodeChange& node) {
+  const std::vector<const char*> unreported = step::unreported_names(node);
+  return {{"node", node.node.value},
+          {"changes", json::list_of(step::changed_values(node), tick_value_json)},
+          {"entries", json::list_of(node.entries, entry_change_json)},
+          {"keys", json::list_of(node.keys, key_change_json)},
+          {"not_reported", std::vector<std::string>(unreported.begin(), unreported.end())}};
+}
+
+}  // namespace
+
+void print_tick_text(const step::TickAccount& tick, const step::HitFinder& finder) {
+  print_one_line("tick " + sim::screen_text(tick.from.at) + " to " + sim::screen_text(tick.to.at) +
+                 ": " + tick.what.english() + (tick.why.empty() ? "" : "; " + tick.why.english()));
+  for (const analysis::NodeChange& node : tick.nodes) {
+    if (node.any()) print_node_change(node);
+  }
+  if (!tick.remarks.empty()) print_line("");
+  for (const words::Phrase& remark : tick.remarks) print_one_line(remark.english());
+  print_line("\nevents that matter: " + std::to_string(tick.mattering) + " of " +
+             std::to_string(tick.events.size()));
+  print_tick_events(tick, finder, true);
+  if (tick.mattering == tick.events.size()) return;
+  print_line("\n" + step::other_events_words(tick).english() + ": " +
+             step::other_kinds_words(tick).english());
+  print_tick_events(tick, finder, false);
+}
+
+void print_tick_json(const step::TickAccount& tick, const step::HitFinder& finder) {
+  json::List events, others;
+  for (const step::TickEvent& event : tick.events) {
+    json::Object one = tick_position_json(event.at);
+    one.add("kind", step::kind_name(event.kind)).add("text", event.text.english());
+    (event.matters ? events : others).add(one.add("stops", stop_names_in(finder, event.at.events)));
+  }
+  print_line(json::Object{
+      {"from", tick_position_json(tick.from)},
+      {"to", tick_position_json(tick.to)},
+      {"text", tick.what.capitalised().english()},
+      {"more", json::text_or_null(tick.why.capitalised().english())},
+      {"nodes", json::list_of(tick.nodes, node_change_json)},
+      {"events", events},
+      {"other_events",
+       others}}.text());
+}
+
+}  // namespace cli
