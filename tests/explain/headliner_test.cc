@@ -158,7 +158,7 @@ TEST(Headliner, AFailureLeadsForFiveSeconds) {
   line.place.line = 12;
   v.failure = explain::failure_of(line, v.run.view(), "");
   v.watch(4.8);
-  EXPECT_EQ(v.first(), "Line 12 failed: x on n3 is 1, not 2");
+  EXPECT_EQ(v.first(), "Line 12 fails: x on n3 is 1");
   v.watch(0.5);
   EXPECT_EQ(v.first(), "n2 leads, and all five stores agree");
 }

@@ -49,13 +49,13 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
 TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   Harness h(started(), 1280, 720);
   open_for_headline(h, "expect value n3 x = 2\n");
-  const std::string failed = "Line 4 failed: x on n3 is 1, not 2";
+  const std::string failed = "Line 4 fails: x on n3 is 1";
   EXPECT_TRUE(h.draws(failed));
   ASSERT_TRUE(h.click("tick"));
   EXPECT_TRUE(h.draws(failed));
   h.state().playing = true;
   EXPECT_TRUE(within_seconds(h, 6, [&] { return h.state().headliner.first_line() != failed; }));
-  EXPECT_TRUE(h.draws("Line 4 failed"));
+  EXPECT_TRUE(h.draws("Line 4 fails"));
   ASSERT_TRUE(h.click("failure"));
   h.settle();
   EXPECT_TRUE(h.draws(failed));

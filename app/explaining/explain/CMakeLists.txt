@@ -12,12 +12,14 @@ raftarium_library(explain
   forecast.cc
   gone_entries.cc
   headline.cc
+  line_parts.cc
   moments.cc
   move_words.cc
   node_database.cc
   node_page.cc
   obstacle_words.cc
   pace.cc
+  part_words.cc
   plain_words.cc
   printed_log.cc
   request_situation.cc

@@ -1,38 +1,20 @@
 #include "app/explaining/explain/failure.h"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
-#include "app/explaining/explain/headline.h"
+#include "app/explaining/explain/answers.h"
+#include "app/explaining/explain/line_parts.h"
 #include "app/simulation/checks/violation.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
 
 namespace explain {
-namespace {
 
 using words::phrase;
 using words::Phrase;
-
-Phrase first_false_part(const scenario::Predicate& predicate, const sim::ClusterView& view) {
-  if (const auto* all = std::get_if<scenario::And>(&predicate.what)) {
-    for (const scenario::PredicatePtr& part : all->operands) {
-      if (!scenario::evaluate(*part, view)) return first_false_part(*part, view);
-    }
-  }
-  const auto* expected = std::get_if<scenario::ValueIs>(&predicate.what);
-  const sim::NodeView* node = expected != nullptr ? view.node(expected->node) : nullptr;
-  if (node != nullptr && expected->value && node->rows->contains(expected->key)) {
-    const Phrase key = whole_or(expected->key, {}), wanted = whole_or(*expected->value, {}),
-                 found = whole_or(node->rows->at(expected->key).value, {});
-    if (!key.empty() && !wanted.empty() && !found.empty() && wanted != found)
-      return phrase("{1} on {2} is {3}, not {4}", key, node->id, found, wanted);
-  }
-  return Phrase::as_is(scenario::explain(predicate, view));
-}
-
-}  // namespace
 
 Failure failure_of(const check::Violation& violation) {
   const Phrase brief = phrase(
@@ -40,15 +22,31 @@ Failure failure_of(const check::Violation& violation) {
   return {violation.event, brief, {brief, {violation.text}, HeadlineTopic::kFailure}};
 }
 
+const check::Violation* first_unexpected(const std::vector<check::Violation>& violations) {
+  const auto found = std::find_if(violations.begin(), violations.end(),
+                                  [](const check::Violation& one) { return !one.expected; });
+  return found == violations.end() ? nullptr : &*found;
+}
+
+Failure violation_failure(const std::vector<check::Violation>& violations,
+                          const sim::ClusterView& view, const session::HistoryKnown* history) {
+  const check::Violation* first = first_unexpected(violations);
+  if (first == nullptr) return {};
+  const bool names_values = first->property == check::Property::kLinearizability &&
+                            history != nullptr && first->event <= view.position.events;
+  return failure_of(names_values ? told_by_values(*first, view.requests, *history, {}) : *first);
+}
+
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
                    std::string error) {
-  const Phrase brief = phrase("Line {1} failed", statement.place.line);
+  const Phrase brief = phrase("Line {1} fails", statement.place.line);
   Headline headline{
       brief, {phrase("the line reads “{1}”", scenario::print(statement))}, HeadlineTopic::kFailure};
-  if (const auto* expect = std::get_if<scenario::Expect>(&statement.what)) {
-    headline.first = phrase("{1}: {2}", brief, first_false_part(expect->predicate, view));
-  } else if (std::holds_alternative<scenario::Until>(statement.what)) {
-    headline.next.push_back(situation_of(view).first);
+  const std::vector<LinePart> parts = parts_of(statement, view);
+  if (const LinePart* part = first_to_blame(parts)) {
+    headline.first = phrase("{1}: {2}", brief, part->found);
+    if (std::holds_alternative<scenario::Until>(statement.what))
+      headline.next.push_back(situation_of(view).first);
   } else {
     const std::string place = statement.place.text() + ": ";
     if (error.starts_with(place))

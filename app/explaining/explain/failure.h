@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "app/explaining/explain/situation.h"
 
@@ -12,16 +13,24 @@ struct Violation;
 namespace scenario {
 struct Statement;
 }
+namespace session {
+struct HistoryKnown;
+}
 
 namespace explain {
 
 struct Failure {
   std::uint64_t event = 0;  // it shows from this event on
-  words::Phrase brief{};    // "Line 12 failed"; empty: nothing has failed
-  Headline headline{};      // "Line 12 failed: x on n3 is 1, not 2"
+  words::Phrase brief{};    // "Line 12 fails"; empty: nothing has failed
+  Headline headline{};      // "Line 12 fails: x on n3 is 1"
 };
 
 Failure failure_of(const check::Violation& violation);
+// Returns null if the scenario expects them all.
+const check::Violation* first_unexpected(const std::vector<check::Violation>& violations);
+// The words for that violation. With a `history`, a wrong answer is named by its values.
+Failure violation_failure(const std::vector<check::Violation>& violations,
+                          const sim::ClusterView& view, const session::HistoryKnown* history);
 // `view` is the moment at which the statement has failed, and `error` is the session's message.
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
                    std::string error);

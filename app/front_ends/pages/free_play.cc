@@ -214,10 +214,9 @@ void FreePlay::pass(double seconds) {
 }
 
 void FreePlay::follow_headline(double seconds) {
-  explain::Failure failure;
-  for (const check::Violation& violation : violations_so_far(session_)) {
-    if (failure.brief.empty() && !violation.expected) failure = explain::failure_of(violation);
-  }
+  presenting::check_answers(session_);
+  const explain::Failure failure =
+      explain::violation_failure(session_.violations(), session_.view(), &session_.history_known());
   const scene::Told event = presenting::caption_of(session_);
   headliner_.follow({.view = session_.view(),
                      .session = &session_,

@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"

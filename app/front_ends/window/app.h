@@ -38,6 +38,7 @@ namespace ui {
 class CoreLoop;
 class ScenarioFile;
 class Scripting;
+class Diagnosing;
 struct Layout;
 struct LayoutWishes;
 struct PanelContext;
@@ -126,6 +127,7 @@ class App {
   Welcome& welcome() { return welcome_; }
   LectureSlides& slides() { return slides_; }
   Exporting& exporting() { return exporting_; }
+  Diagnosing& diagnosing() { return *diagnosing_; }
   Searching& searching() { return searching_; }
   OwnCores& cores() { return cores_; }
   CoreLoop& core_loop() { return *core_loop_; }
@@ -174,6 +176,7 @@ class App {
   std::unique_ptr<ScenarioFile> scenario_file_;
   Welcome welcome_{*this};
   LectureSlides slides_{state_};
+  std::unique_ptr<Diagnosing> diagnosing_;
   Wait shows_;
   bool drawing_ = false;  // true between ImGui::NewFrame() and ImGui::Render()
   // The last frame has carried out requests after drawing, or has left the checks unfinished.

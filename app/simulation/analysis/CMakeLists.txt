@@ -2,6 +2,7 @@ raftarium_library(analysis
   applying.cc
   changes.cc
   clients.cc
+  convergence.cc
   crash.cc
   derived.cc
   elections.cc

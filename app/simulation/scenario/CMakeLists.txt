@@ -2,6 +2,7 @@ raftarium_library(scenario
   PRECOMPILED app/simulation/scenario/syntax.h
   advice.cc
   commands.cc
+  convergence_words.cc
   cursor.cc
   impossible.cc
   lexer.cc

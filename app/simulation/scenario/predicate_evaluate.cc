@@ -3,6 +3,7 @@
 #include <set>
 #include <tuple>
 
+#include "app/simulation/analysis/convergence.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/cluster/message_pattern.h"
@@ -33,29 +34,6 @@ bool output_matches(const ExpectedOutput& expected, const sim::RequestView& requ
     return boolean && *request.output == (*flag ? "true" : "false");
   }
   return !boolean && *request.output == std::get<std::string>(expected);
-}
-
-bool is_named_in(const raft::ConfState& config, NodeId id) {
-  const auto has = [id](const std::vector<NodeId>& list) {
-    return std::find(list.begin(), list.end(), id) != list.end();
-  };
-  return has(config.voters) || has(config.outgoing) || has(config.learners) ||
-         has(config.learners_next);
-}
-
-bool has_converged(const sim::ClusterView& view) {
-  const sim::NodeView* leader = view.node(view.leader);
-  if (!leader) return false;
-  for (const sim::RequestView& request : view.requests) {
-    if (request.outcome == sim::Outcome::kPending) return false;
-  }
-  for (const sim::NodeView& node : view.nodes) {
-    if (!runs(node) || !is_named_in(leader->config, node.id)) continue;
-    if (node.leader != leader->id || node.last != leader->last) return false;
-    if (node.last != node.commit || node.commit != node.applied) return false;
-    if (*node.rows != *leader->rows) return false;
-  }
-  return true;
 }
 
 const sim::ProgressView* find_progress(const sim::ClusterView& view, NodeId leader,
@@ -152,7 +130,9 @@ struct Evaluator {
     const raft::ConfState* config = view.members();
     return config && config->voters == p.voters;
   }
-  bool operator()(const Converged&) const { return has_converged(view); }
+  bool operator()(const Converged&) const {
+    return analysis::divergence_of(view).kind == analysis::Divergence::Kind::kNone;
+  }
   bool operator()(const Not& p) const { return !evaluate(*p.operand, view); }
   bool operator()(const And& p) const {
     return std::all_of(p.operands.begin(), p.operands.end(),

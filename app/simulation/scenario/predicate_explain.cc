@@ -2,6 +2,7 @@
 #include <set>
 
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/scenario/convergence_words.h"
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
@@ -53,25 +54,8 @@ std::string request_text(const sim::RequestView& request) {
 }
 
 std::string convergence_text(const sim::ClusterView& view) {
-  const sim::NodeView* leader = view.node(view.leader);
-  if (!leader) return "there is no leader";
-  for (const sim::RequestView& request : view.requests) {
-    if (request.outcome == sim::Outcome::kPending) return request_text(request);
-  }
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted) continue;
-    if (node.leader != leader->id) {
-      return name_or_none(node.id) + " follows " + name_or_none(node.leader) + ", not " +
-             name_or_none(leader->id);
-    }
-    const bool level = node.last == leader->last && node.commit == node.last &&
-                       node.applied == node.last && *node.rows == *leader->rows;
-    if (level) continue;
-    return name_or_none(node.id) + " has last " + std::to_string(node.last.value) + ", commit " +
-           std::to_string(node.commit.value) + ", applied " + std::to_string(node.applied.value) +
-           "; the leader's last is " + std::to_string(leader->last.value);
-  }
-  return "all nodes agree";
+  const std::string stopped = stopped_majority_words(view).english();
+  return (stopped.empty() ? "" : stopped + ", and ") + convergence_words(view).english();
 }
 
 // Describes each simple predicate. For `and` and `or`, it joins the descriptions without

@@ -31,6 +31,7 @@ class Asking;
 class Audience;
 class Changes;
 class Classroom;
+class Diagnosing;
 class Exporting;
 class Learning;
 class Lecture;
@@ -82,6 +83,7 @@ struct PanelContext {
   Exporting* exporting = nullptr;                     // likewise
   Audience* audience = nullptr;                       // likewise
   Scripting* scripting = nullptr;                     // likewise
+  Diagnosing* diagnosing = nullptr;                   // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const;

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/checks/differences.h"
@@ -36,20 +35,12 @@ std::vector<std::string> headline_rows(Surface& s, std::vector<std::string> sent
 }  // namespace
 
 explain::Failure shown_failure(const PanelContext& c) {
-  const check::Violation* first = nullptr;
-  if (c.checks.unexpected > 0) {
-    const auto& all = *c.checks.violations;
-    const auto found =
-        std::find_if(all.begin(), all.end(), [](const auto& one) { return !one.expected; });
-    if (found != all.end()) first = &*found;
-  }
+  const check::Violation* first =
+      c.checks.unexpected > 0 ? explain::first_unexpected(*c.checks.violations) : nullptr;
   if (first == nullptr) return c.state.failed_line;
-  const bool names_values = first->property == check::Property::kLinearizability &&
-                            c.run.session() != nullptr && !c.view.requests.empty();
-  explain::Failure failure = explain::failure_of(
-      names_values
-          ? explain::told_by_values(*first, c.view.requests, c.run.session()->history_known(), {})
-          : *first);
+  const session::Session* session = c.run.session();
+  explain::Failure failure = explain::violation_failure(
+      *c.checks.violations, c.view, session != nullptr ? &session->history_known() : nullptr);
   failure.event = c.run.event_of(*first);
   return failure;
 }

@@ -1,0 +1,8 @@
+// Explains the scenario's verdict beside the frames.
+#pragma once
+
+namespace ui {
+
+class Diagnosing {};
+
+}  // namespace ui

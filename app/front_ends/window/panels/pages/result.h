@@ -1,0 +1,17 @@
+// Draws how a scenario ends: the tab Result, the fold Other seeds, and the verdict in the header.
+#pragma once
+
+#include <string>
+
+#include "app/front_ends/window/panels/panel_context.h"
+#include "app/front_ends/window/widgets/column.h"
+
+namespace ui {
+
+void draw_result(PanelContext& c, Column& column);
+
+// The words at the right of the fold's heading. Empty if the run has no seeds to try.
+std::string other_seeds_summary(const PanelContext& c);
+void draw_other_seeds(PanelContext& c, Column& column);
+
+}  // namespace ui
