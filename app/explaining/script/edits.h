@@ -25,7 +25,8 @@ struct Inserted {
 // - Later lines keep their meaning: `r2` gets its new number, and `m12` its type and link.
 // Lines such as `expect` take no time, so several can end at `at`. The new lines follow the line
 // `after` if it is one of these, and otherwise the last one that has passed.
-// Errors: kInvalidArgument if a line does not parse, or belongs in the header.
+// Errors: kInvalidArgument if a line does not parse, or belongs in the header; kUnavailable if no
+// line can run at `at`.
 Result<Inserted> insert_lines(std::string_view text, const Played& played, const sim::Position& at,
                               const std::vector<std::string>& lines, std::size_t after = 0);
 
@@ -43,7 +44,7 @@ struct LeftOut {
   std::size_t orphan = 0;
 };
 // Turns the line into a comment, and renumbers the mentions of later requests. All lines keep their
-// numbers. `played.session` may be null.
+// numbers. It needs `played.session` only to see how many requests `clients` makes afterwards.
 LeftOut leave_out(std::string_view text, const Played& played, std::size_t line);
 
 // Changes the `seed` line, or adds one before the first line that is no comment.

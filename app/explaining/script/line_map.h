@@ -9,7 +9,7 @@
 namespace script {
 
 // Lines count from 1, and 0 means none. A line in which the user has typed is still the same line.
-// A wait that was split is its first part.
+// Of the parts of a split wait, the first one with the same command is the old line.
 class LineMap {
  public:
   LineMap() = default;  // for a text that has not changed

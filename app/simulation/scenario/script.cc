@@ -8,6 +8,8 @@
 #include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/scenario/script_errors.h"
+#include "app/simulation/scenario/script_reader.h"
 #include "raft/node_name.h"
 
 namespace scenario {
@@ -16,12 +18,6 @@ namespace {
 Error error_at(const Place& place, std::string_view message) {
   return {Code::kInvalidArgument, place.text() + ": " + std::string(message)};
 }
-
-// Limits memory: each statement takes a few hundred bytes, however short its line is.
-constexpr std::uint64_t kMostLines = 1'000'000;
-// The longest allowed line. It fits a `cas` with two values of 1 MiB, even if each byte is written
-// as \xHH.
-constexpr std::size_t kMostLineBytes = 16u << 20;
 
 struct HeaderSet {
   sim::SetOption option;
@@ -34,28 +30,49 @@ class ScriptParser {
     script_.config.nodes = nodes;
   }
 
-  Result<Script> run(std::string_view text) {
+  Status begin(std::string_view text) {
     constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
     if (text.substr(0, 3) == kByteOrderMark) text.remove_prefix(3);
     const auto lines = static_cast<std::uint64_t>(std::count(text.begin(), text.end(), '\n'));
-    if (lines > kMostLines) {
-      return error_at({file_, kMostLines + 1, 1}, "a scenario has at most " +
-                                                      std::to_string(kMostLines) +
-                                                      " lines, and this " + std::to_string(lines));
+    if (lines > kMostScriptLines) {
+      return error_at({file_, kMostScriptLines + 1, 1},
+                      "a scenario has at most " + std::to_string(kMostScriptLines) +
+                          " lines, and this " + std::to_string(lines));
     }
-    std::uint64_t line_number = 0;
-    while (!text.empty()) {
-      const std::size_t end = text.find('\n');
-      RAFT_TRY(take_line(text.substr(0, end), ++line_number));
-      text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    rest_ = text;
+    return ok();
+  }
+
+  std::optional<Result<Script>> go_on(const std::function<bool()>& more) {
+    constexpr std::uint64_t kLinesAtOnce = 32;
+    while (!rest_.empty()) {
+      const std::size_t end = rest_.find('\n');
+      if (const Status taken = take_line(rest_.substr(0, end), ++lines_read_); !taken)
+        return Result<Script>(taken.error());
+      rest_.remove_prefix(end == std::string_view::npos ? rest_.size() : end + 1);
+      if (lines_read_ % kLinesAtOnce == 0 && more && !more()) return std::nullopt;
     }
-    RAFT_TRY(close_header());
-    return std::move(script_);
+    if (const Status closed = close_header(); !closed) return Result<Script>(closed.error());
+    return Result<Script>(std::move(script_));
+  }
+
+  std::vector<ScriptError> all_errors(std::vector<Statement>& statements) {
+    errors_.emplace();
+    for (Statement& statement : statements) static_cast<void>(take_statement(statement));
+    static_cast<void>(close_header());
+    return *std::move(errors_);
   }
 
  private:
+  // During all_errors(), this notes the error and lets the parser go on.
+  Status refuse(const Place& place, const std::string& message) {
+    if (!errors_) return error_at(place, message);
+    errors_->push_back({place.line, message});
+    return ok();
+  }
+
   Status take_line(std::string_view line, std::uint64_t number) {
-    if (line.size() > kMostLineBytes) {
+    if (line.size() > kMostScriptLineBytes) {
       return error_at({file_, number, 1}, "the line is longer than 16 MiB");
     }
     ParsedWords parsed = parse_words(line, nullptr, file_, number);
@@ -118,9 +135,9 @@ class ScriptParser {
   // Checks that a header line comes before the first command, and only once.
   Status header_line(const Place& place, const std::string& word) {
     if (header_closed_) {
-      return error_at(place, word + " is a header line: put it before the first command");
+      return refuse(place, word + " is a header line: put it before the first command");
     }
-    if (!header_words_.insert(word).second) return error_at(place, word + " was given before");
+    if (!header_words_.insert(word).second) return refuse(place, word + " was given before");
     return ok();
   }
 
@@ -148,9 +165,9 @@ class ScriptParser {
     }
     for (const auto& [node, line] : boots_) {
       const auto& [boot, place] = line;
-      if (script_.disk_images) return error_at(place, "boot does not go with disk-images");
+      if (script_.disk_images) RAFT_TRY(refuse(place, "boot does not go with disk-images"));
       if (const Status fits = sim::check_boot(boot, script_.config.nodes); !fits)
-        return error_at(place, fits.error().message);
+        RAFT_TRY(refuse(place, fits.error().message));
       script_.config.boots.push_back(boot);
     }
     return ok();
@@ -158,15 +175,19 @@ class ScriptParser {
 
   // Applies the option to `config`. Reports a wrong key or value as a syntax error, before anything
   // runs.
-  static Status check_option(sim::ClusterConfig& config, const sim::SetOption& set,
-                             const Place& place, std::uint64_t last_node = 0) {
+  Status check_option(sim::ClusterConfig& config, const sim::SetOption& set, const Place& place,
+                      std::uint64_t last_node = 0) {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
     if (status) return ok();
+    if (errors_) return refuse(place, status.error().message);
     return error_at(
         place, status.error().message + "; try: " + offer_for(print(sim::Command(set)), nullptr));
   }
 
   std::string file_;
+  std::string_view rest_;
+  std::uint64_t lines_read_ = 0;
+  std::optional<std::vector<ScriptError>> errors_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
   std::map<raft::NodeId, std::pair<sim::Boot, Place>> boots_;
@@ -179,7 +200,34 @@ class ScriptParser {
 }  // namespace
 
 Result<Script> parse_script(std::string_view text, std::string_view file, std::uint64_t nodes) {
-  return ScriptParser(file, nodes).run(text);
+  ScriptParser parser(file, nodes);
+  RAFT_TRY(parser.begin(text));
+  return *parser.go_on({});
+}
+
+ScriptReader script_reader(std::string_view text, std::string_view file, std::uint64_t nodes) {
+  ScriptParser parser(file, nodes);
+  const Status begun = parser.begin(text);
+  return [parser, begun](const std::function<bool()>& more) mutable {
+    return begun ? parser.go_on(more) : std::optional(Result<Script>(begun.error()));
+  };
+}
+
+bool is_only_for_header(const Statement& statement) {
+  const Statement::What& what = statement.what;
+  return std::holds_alternative<Seed>(what) || std::holds_alternative<Nodes>(what) ||
+         std::holds_alternative<Rules>(what) || std::holds_alternative<DiskImages>(what) ||
+         std::holds_alternative<sim::Boot>(what);
+}
+
+bool bears_on_other_lines(const Statement& statement) {
+  const auto* const command = std::get_if<sim::Command>(&statement.what);
+  return is_only_for_header(statement) ||
+         (command != nullptr && sim::is_one_of<sim::SetOption, sim::Change>(*command));
+}
+
+std::vector<ScriptError> errors_between_lines(std::vector<Statement> statements) {
+  return ScriptParser("", sim::ClusterConfig().nodes).all_errors(statements);
 }
 
 }  // namespace scenario

@@ -401,8 +401,8 @@ struct UiState {
     raft::Index index;
     raft::Term term;
   };
-  std::optional<LogEntry> menu_entry;   // if set, the open context menu is about this entry
-  std::optional<std::string> menu_key;  // likewise for this key in the store of the target node
+  std::optional<LogEntry> menu_entry;  // if set, the open context menu is about this entry
+  std::string menu_predicate;          // if not empty, that menu only offers to expect this
   LookAt look_at;
   bool skips_idle = true;  // the user lets the window skip idle time
   bool skipping = false;   // it does so now
