@@ -18,8 +18,7 @@ scene::RingLayout ring_layout(const sim::ClusterView& view, const RingLook& look
   if (look.client_row) return scene::layout_phone_ring(view, room, look.islands);
   if (look.kind == RingKind::kBare) return scene::layout_bare_ring(view, room, look.islands);
   const bool controls = look.kind == RingKind::kSimple;
-  const bool sentence = !look.told.what.empty() || (controls && look.headline.w == 0);
-  return scene::layout_ring(view, {room, look.small, look.headline, controls, sentence});
+  return scene::layout_ring(view, {room, look.small, look.headline, controls});
 }
 
 std::optional<scene::Objection> objection_to(const sim::ClusterView& view, std::uint64_t request,
@@ -57,7 +56,6 @@ scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
   input.selected = look.selected;
   input.hovered = look.hovered;
   input.keyboard_focus = look.keyboard_focus;
-  input.told = look.told;
   input.pointed_nodes = marks.pointed.nodes;
   input.pointed_links = marks.pointed.links;
   input.broken = marks.broken;

@@ -30,7 +30,7 @@ struct Motion {
 enum class RingKind : std::uint8_t {
   kBare,    // the largest nodes that fit, without cards
   kAlone,   // a card beside each node, in the whole box
-  kSimple,  // the same, with room for controls, and for a headline or a sentence
+  kSimple,  // the same, with room for controls and a headline
 };
 
 struct RingLook {
@@ -45,7 +45,6 @@ struct RingLook {
   bool inbox = false, heartbeat_replies = false;
   scene::Target selected{}, hovered{};
   bool keyboard_focus = false;
-  scene::Told told{};
   Motion* motion = nullptr;                           // null: a still picture
   const explain::Differences* differences = nullptr;  // from another branch
   raft::NodeId differs_first{};

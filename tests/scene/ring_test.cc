@@ -445,8 +445,6 @@ TEST(Ring, NoTextLiesOverAnotherHoweverManyNodesThereAre) {
       RingInput input;
       input.stage = stage;
       input.small = stage.w < 1000;
-      input.told = {212, words::Phrase::as_is("n1 appended entry 3"),
-                    words::Phrase::as_is("the leader sent it")};
       const std::vector<Box> boxes = text_boxes(Drawn(sample.view, input));
       for (std::size_t i = 0; i < boxes.size(); ++i) {
         for (std::size_t j = i + 1; j < boxes.size(); ++j) {
@@ -456,18 +454,6 @@ TEST(Ring, NoTextLiesOverAnotherHoweverManyNodesThereAre) {
         }
       }
     }
-  }
-}
-
-TEST(Ring, TheNarrationLiesBelowTheLowestNode) {
-  for (std::size_t nodes = 1; nodes <= 5; ++nodes) {
-    Sample sample;
-    sample.view.nodes.resize(nodes);
-    const Box stage{0, 0, 684, 376};
-    const RingLayout layout =
-        layout_ring(sample.view, {.stage = stage, .small = true, .sentence = true});
-    for (const auto& [node, place] : layout.places)
-      EXPECT_LE(place.y + layout.r + layout.rim, stage.bottom() - 30) << nodes;
   }
 }
 

@@ -116,20 +116,6 @@ void draw_network(const RingContext& c) {
   if (has_wall) draw_wall(c);
 }
 
-// Shows what happened, and the reason below it.
-void draw_narration(const RingContext& c) {
-  const Told& told = c.input.told;
-  if (told.what.empty()) return;
-  const bool small = c.input.small;
-  const float x = c.input.stage.x + (small ? 16 : 24), room = c.input.stage.w - (small ? 32 : 48);
-  const float y = c.input.stage.bottom() - (small ? 13 : 18);
-  const Style what{.size = small ? 17.0f : 22.0f, .color = c.t.ink, .weight = 600},
-      why{.size = small ? 13.0f : 16.0f, .color = c.t.ink2};
-  const float first = told.why.empty() ? y : y - (small ? 19.0f : 25.0f);
-  c.list.text_within(x, first, told.what.capitalised().text(), room, what);
-  if (!told.why.empty()) c.list.text_within(x, y, told.why.capitalised().text(), room, why);
-}
-
 }  // namespace
 
 Target hit(const std::vector<HitRegion>& regions, Point p) {
@@ -203,8 +189,7 @@ RingTexts build_ring(const sim::ClusterView& view, const RingInput& input, const
   if (view.nodes.empty() || input.stage.w < 40 || input.stage.h < 40) return texts;
   std::optional<RingLayout> own;
   if (input.layout == nullptr)
-    own = layout_ring(
-        view, {.stage = input.stage, .small = input.small, .sentence = !input.told.what.empty()});
+    own = layout_ring(view, {.stage = input.stage, .small = input.small});
   const RingLayout& layout = own ? *own : *input.layout;
   std::vector<Box> taken = layout.reserved;
   const RingContext c{view, input, layout, theme, list, hits, texts, taken};
@@ -223,7 +208,6 @@ RingTexts build_ring(const sim::ClusterView& view, const RingInput& input, const
   }
   draw_messages(c);
   if (layout.bare) draw_bare_clients(c);
-  draw_narration(c);
   list.pop_clip();
   return texts;
 }

@@ -45,7 +45,7 @@ struct RingLayout {
   bool bare = false;            // no cards: see layout_bare_ring()
   Box clients;                  // empty if they have no room of their own
   bool client_row = false;      // they stand below the nodes, and not at the left
-  std::vector<Box> reserved;    // for the headline, the controls and the sentence
+  std::vector<Box> reserved;    // for the headline and the controls
 };
 // Fills the whole stage with the nodes, for web pages and phones. A node gets at most a few words
 // or its votes, because the page has its own text.

@@ -42,7 +42,6 @@ struct RingInput {
   // For each node, the fraction of a tick that has passed since its last tick. It lets the arcs of
   // the election timers move smoothly.
   std::map<NodeId, float> tick_share;
-  Told told;
   bool labels = true;
   bool clients = false;           // a ring without cards shows the clients and what they hear
   bool jumps = false;             // reduced motion: messages and timers move in steps
@@ -59,7 +58,6 @@ struct RingRoom {
   bool small = false;
   Box headline{};         // at the top left; it must not follow the text, or the nodes would jump
   bool controls = false;  // in the upper corners
-  bool sentence = false;  // along the lower edge
 };
 // Finds room for the clients, and for the largest nodes that fit beside them.
 RingLayout layout_ring(const sim::ClusterView& view, const RingRoom& room);

@@ -34,11 +34,6 @@ Box divide_stage(const sim::ClusterView& view, const RingRoom& room, RingLayout&
                   {area.right() - 170, area.y, 170, controls}};
     below_head += controls;
   }
-  if (room.sentence) {
-    const float sentence = room.small ? 50 : 66;
-    area.h -= sentence;
-    g.reserved.push_back({area.x, area.bottom(), area.w, sentence});
-  }
   // On a wide stage, the first client finds its room free.
   const bool wide = area.w >= 960;
   if (view.requests.empty() && !(wide && has_headline)) return area;

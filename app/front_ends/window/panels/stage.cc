@@ -133,10 +133,6 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
     look.selected = scene::Target::of_node(c.stepping->node());
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
-  // Step has no headline, and tells its event below the ring.
-  if (state.shown.has(Show::kStep) && state.stage_view == StageView::kRing && !c.gui.picture &&
-      !c.layout.has_caption)
-    look.told = state.told;
   return look;
 }
 
