@@ -2,6 +2,7 @@
 raftarium_tool(story_bench EXCLUDE_FROM_ALL story_bench.cc LIBS story exporter)
 raftarium_tool(lines_bench EXCLUDE_FROM_ALL lines_bench.cc LIBS step source_tree)
 raftarium_tool(logs_bench EXCLUDE_FROM_ALL logs_bench.cc LIBS drawn session)
+raftarium_tool(rerun_bench EXCLUDE_FROM_ALL rerun_bench.cc LIBS script)
 raftarium_tool(snapshot_bench EXCLUDE_FROM_ALL snapshot_bench.cc LIBS sim)
 raftarium_tool(step_bench EXCLUDE_FROM_ALL step_bench.cc LIBS step)
 raftarium_tool(why_bench EXCLUDE_FROM_ALL why_bench.cc LIBS why)

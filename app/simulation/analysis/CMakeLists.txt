@@ -1,5 +1,6 @@
 raftarium_library(analysis
   applying.cc
+  biggest_change.cc
   changes.cc
   clients.cc
   convergence.cc

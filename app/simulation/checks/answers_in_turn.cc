@@ -19,38 +19,35 @@ bool without_text_for_nothing(const std::string& nothing, Operation& op) {
 
 }  // namespace
 
-Judgement judge_answers(const History& history, const KeyHistory& key, std::uint64_t& steps,
-                        std::uint64_t max_steps) {
-  KeyOrders orders;
-  std::vector<std::uint32_t> numbers(key.operations.size());
-  const std::uint64_t begun = steps;
-  Operation changed;
-  for (std::size_t i = 0; i < key.moments.size(); ++i) {
-    const KeyMoment& moment = key.moments[i];
-    const KeyOperation& small = key.operations[moment.subject];
-    const bool is_read = small.op == HistoryOp::kGet;
-    if (is_read && !moment.is_return) continue;
-    const Operation* op = &history.operations[small.place];
-    if (history.absent) {
-      changed = *op;
-      op = &changed;
-      if (!without_text_for_nothing(*history.absent, changed)) return {Fit::kUndecided, i};
-    }
-    Fit fit = Fit::kExplained;
-    std::uint32_t& number = numbers[moment.subject];
-    if (is_read) {
-      fit = orders.read(*op);
-    } else if (moment.is_return) {
-      fit = orders.returned(number, *op);
-    } else {
-      number = orders.called(*op);
-      if (!small.done) orders.lost(number);
-    }
-    steps = begun + orders.steps() + i;
-    if (fit != Fit::kExplained) return {fit, i};
-    if (steps > max_steps) return {Fit::kUndecided, i};
+std::optional<Judgement> AnswersInTurn::next(const History& history, const KeyHistory& key,
+                                             std::uint64_t max_steps) {
+  if (moment_ == key.moments.size()) return Judgement{};
+  numbers_.resize(key.operations.size());
+  const std::size_t i = moment_++;
+  const KeyMoment& moment = key.moments[i];
+  const KeyOperation& small = key.operations[moment.subject];
+  const bool is_read = small.op == HistoryOp::kGet;
+  if (is_read && !moment.is_return) return std::nullopt;
+  const Operation* op = &history.operations[small.place];
+  std::optional<Operation> changed;
+  if (history.absent) {
+    op = &changed.emplace(*op);
+    if (!without_text_for_nothing(*history.absent, *changed)) return Judgement{Fit::kUndecided, i};
   }
-  return {};
+  Fit fit = Fit::kExplained;
+  std::uint32_t& number = numbers_[moment.subject];
+  if (is_read) {
+    fit = orders_.read(*op);
+  } else if (moment.is_return) {
+    fit = orders_.returned(number, *op);
+  } else {
+    number = orders_.called(*op);
+    if (!small.done) orders_.lost(number);
+  }
+  steps_ = orders_.steps() + i;
+  if (fit != Fit::kExplained) return Judgement{fit, i};
+  if (steps_ > max_steps) return Judgement{Fit::kUndecided, i};
+  return std::nullopt;
 }
 
 }  // namespace check

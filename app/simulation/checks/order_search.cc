@@ -86,11 +86,15 @@ class OrderSearch {
     }
   }
 
-  std::optional<bool> run(std::uint64_t& steps, std::uint64_t max_steps) {
-    bool dead = !place_reads(steps);
-    std::uint32_t at = list_[kHead].next;
+  std::optional<bool> operator()(std::uint64_t& steps, std::uint64_t max_steps) {
+    bool dead = paused_ ? paused_->dead : !place_reads(steps);
+    std::uint32_t at = paused_ ? paused_->at : list_[kHead].next;
     while (open_returns_ > 0) {
-      if (++steps > max_steps) return std::nullopt;
+      if (steps >= max_steps) {
+        paused_ = Pause{dead, at};
+        return std::nullopt;
+      }
+      ++steps;
       // Backtrack: an operation has reached its return without being placed.
       if (dead || list_[at].is_return) {
         while (!stack_.empty() && stack_.back().only_way) take_back();
@@ -123,6 +127,10 @@ class OrderSearch {
     std::uint32_t partner = kEnd;  // the return of this call; kEnd: the operation has no answer
     std::uint32_t subject = 0;     // position in KeyHistory::operations
     bool is_return = false;
+  };
+  struct Pause {
+    bool dead = false;
+    std::uint32_t at = 0;
   };
   struct Placed {
     std::uint32_t call = 0;
@@ -232,13 +240,13 @@ class OrderSearch {
   Fingerprint state_;
   std::vector<Placed> stack_;
   TriedOrders tried_;
+  std::optional<Pause> paused_;
 };
 
 }  // namespace
 
-std::optional<bool> has_order(const KeyHistory& key, std::size_t moments, std::uint64_t& steps,
-                              std::uint64_t max_steps) {
-  return OrderSearch(key, moments).run(steps, max_steps);
+OrderFinder order_finder(const KeyHistory& key, std::size_t moments) {
+  return OrderSearch(key, moments);
 }
 
 }  // namespace check

@@ -10,7 +10,7 @@ raftarium_library(session
   answers.cc
   difference.cc
   disk_images.cc
-  execute.cc
+  execution.cc
   fact_window.cc
   folder_boot.cc
   folder_keeper.cc
@@ -33,9 +33,11 @@ raftarium_library(session
   recording_file.cc
   recording_name.cc
   recording_write.cc
+  replace_branch.cc
   replay.cc
   run_end.cc
   run_scenario.cc
+  savepoint.cc
   scenario_text.cc
   session.cc
   session_branches.cc
@@ -46,6 +48,7 @@ raftarium_library(session
   target.cc
   timeline.cc
   trail.cc
+  transcriber.cc
   walk.cc
   world.cc)
 

@@ -36,6 +36,11 @@ constexpr std::pair<analysis::Intent, MilestoneKind> kMilestoneOfIntent[] = {
     {analysis::Intent::kRepair, MilestoneKind::kHeal},
 };
 
+bool stands_for(const Milestone& milestone, const check::Violation& violation) {
+  return milestone.kind == MilestoneKind::kViolation && milestone.at.events == violation.event &&
+         milestone.text == check::property_name(violation.property);
+}
+
 }  // namespace
 
 void MilestoneFinder::insert(Milestone milestone) {
@@ -96,8 +101,7 @@ void MilestoneFinder::recall(const Milestone& milestone) {
 void MilestoneFinder::see(const check::Violation& violation) {
   const std::string name(check::property_name(violation.property));
   for (const Milestone& known : list_) {
-    if (known.kind != MilestoneKind::kViolation) continue;
-    if (known.at.events == violation.event && known.text == name) return;
+    if (stands_for(known, violation)) return;
   }
   const raft::NodeId node = violation.nodes.empty() ? raft::kNoNode : violation.nodes.front();
   insert({MilestoneKind::kViolation,
@@ -125,6 +129,15 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
     if (!later) out.recall(milestone);
   }
   return out;
+}
+
+void MilestoneFinder::keep_violations(const std::vector<check::Violation>& found) {
+  std::erase_if(list_, [&found](const Milestone& milestone) {
+    return milestone.kind == MilestoneKind::kViolation &&
+           std::none_of(found.begin(), found.end(), [&milestone](const check::Violation& one) {
+             return stands_for(milestone, one);
+           });
+  });
 }
 
 void MilestoneFinder::set_bookmarks(const std::vector<Mark>& marks) {

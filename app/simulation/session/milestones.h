@@ -29,6 +29,8 @@ class MilestoneFinder {
   MilestoneFinder up_to(const sim::Position& at) const;
   // Replaces the bookmarks with those among `marks`.
   void set_bookmarks(const std::vector<Mark>& marks);
+  // Drops the violations that are not among `found`.
+  void keep_violations(const std::vector<check::Violation>& found);
 
   const std::vector<Milestone>& list() const { return list_; }
   const std::vector<Printed>& printed() const { return printed_.list(); }

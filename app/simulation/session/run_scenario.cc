@@ -9,6 +9,7 @@
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/folder_writer.h"
 #include "app/simulation/session/link_file.h"
+#include "app/simulation/session/scenario_run.h"
 #include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
 #include "os/paths.h"
@@ -19,21 +20,18 @@
 namespace session {
 namespace {
 
-const check::Violation* first_unexpected(const Session& session) {
-  for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected) return &violation;
-  }
-  return nullptr;
-}
-
 Exit exit_of(const Error& error) {
   return error.code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
 }
 
 // Reads the databases that the header's `disk-images` names.
-Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_view file) {
-  RAFT_TRY_ASSIGN(const std::string folder, files::named_by(file, *script.disk_images));
-  RAFT_TRY_ASSIGN(DiskImages images, read_disk_images(folder));
+Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_view file,
+                                  const DiskImages* given) {
+  DiskImages images = given != nullptr ? *given : DiskImages();
+  if (given == nullptr) {
+    RAFT_TRY_ASSIGN(const std::string folder, files::named_by(file, *script.disk_images));
+    RAFT_TRY_ASSIGN(images, read_disk_images(folder));
+  }
   if (script.nodes_given && images.size() != script.config.nodes) {
     return Error{Code::kInvalidArgument,
                  script.disk_images_place.text() + ": the folder has databases of " +
@@ -89,45 +87,13 @@ std::string idle_check(const std::vector<scenario::Statement>& statements,
   return {};
 }
 
-// Runs the statements until one fails.
-RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& statements,
-                     std::string_view file, const RunOptions& options) {
-  if (options.begun) {
-    const Status begun = options.begun(session);
-    if (!begun) return {Exit::kFile, begun.error().message};
-  }
-  session.set_listener(options.listener);
-  RunOutcome outcome;
-  for (const scenario::Statement& statement : statements) {
-    const Status status = session.execute(statement);
-    if (status) continue;
-    const bool order = std::holds_alternative<scenario::ExpectLinearizable>(statement.what);
-    outcome.exit = order ? Exit::kNotLinearizable : Exit::kFailed;
-    outcome.message = status.error().message;
-    break;
-  }
-  outcome.session = std::move(session);
-  const Verdict verdict = conclude(*outcome.session, file);
-  if (verdict.exit != Exit::kOk) outcome.exit = verdict.exit;
-  (outcome.message.empty() && verdict.exit != Exit::kOk ? outcome.message : outcome.note) =
-      verdict.text;
-  if (statements.empty() && outcome.note.empty())
-    outcome.note = std::string(file) + ": there is no command in it";
-  if (outcome.exit == Exit::kOk && outcome.note.empty())
-    outcome.note = idle_check(statements, outcome.session->view());
-  outcome.session->set_listener(nullptr);
-  return outcome;
-}
-
 // A link without an address begins with #, and would pass for a comment.
 RunOutcome only_a_link(const std::string& path) {
   return {Exit::kUsage, path + ": holds a link, and no scenario"};
 }
 
-}  // namespace
-
-Verdict conclude(Session& session, std::string_view file) {
-  const check::LinearizabilityReport report = session.check_linearizability();
+Verdict verdict_after(const check::LinearizabilityReport& report, const Session& session,
+                      std::string_view file) {
   if (const check::Violation* violation = first_unexpected(session)) {
     const Exit exit = violation->property == check::Property::kLinearizability
                           ? Exit::kNotLinearizable
@@ -140,49 +106,160 @@ Verdict conclude(Session& session, std::string_view file) {
                          ": it stays unknown whether it is linearizable: " + report.text.english()};
 }
 
+}  // namespace
+
+const check::Violation* first_unexpected(const Session& session) {
+  for (const check::Violation& violation : session.violations()) {
+    if (!violation.expected) return &violation;
+  }
+  return nullptr;
+}
+
+Verdict conclude(Session& session, std::string_view file) {
+  return verdict_after(session.check_linearizability(), session, file);
+}
+
+// ---------------------------------------------------------------- stage by stage
+
+ScenarioRun::ScenarioRun(std::string_view text, std::string_view file, RunOptions options)
+    : text_(text),
+      file_(file),
+      options_(std::move(options)),
+      reader_(scenario::script_reader(text, file)) {}
+
+ScenarioRun::ScenarioRun(scenario::Script script, std::string_view file, RunOptions options)
+    : file_(file), options_(std::move(options)), script_(std::move(script)) {}
+
+void ScenarioRun::refuse(Exit exit, std::string message) {
+  outcome_.exit = exit;
+  outcome_.message = std::move(message);
+}
+
+bool ScenarioRun::read(const More& more) {
+  while (reader_) {
+    std::optional<Result<scenario::Script>> parsed = reader_(more);
+    if (!parsed) return false;
+    reader_ = nullptr;
+    if (!*parsed) {
+      refuse(Exit::kUsage, parsed->error().message);
+      return true;
+    }
+    script_ = **std::move(parsed);
+    if (stored_nodes_ != 0) break;
+    find_databases();
+    if (is_refused()) return true;
+    // The databases decide the size of the cluster, and that decides which lines are valid.
+    if (stored_nodes_ != 0 && !script_.nodes_given)
+      reader_ = scenario::script_reader(text_, file_, stored_nodes_);
+  }
+  apply_options();
+  if (script_.statements.empty() && link_in(text_)) outcome_ = only_a_link(file_);
+  return true;
+}
+
+void ScenarioRun::find_databases() {
+  const std::string& directory = options_.disk_directory;
+  if (script_.disk_images && !directory.empty())
+    return refuse(Exit::kUsage, file_ + ": disk-images need simulated disks, not plain files");
+  if (script_.disk_images) {
+    auto found = disk_images_of(script_, file_, options_.images.get());
+    if (!found) return refuse(exit_of(found.error()), found.error().message);
+    images_ = *std::move(found);
+    stored_nodes_ = images_.size();
+  }
+  if (directory.empty()) return;
+  std::error_code error;
+  std::filesystem::create_directories(directory, error);
+  if (error) return refuse(Exit::kFile, directory + ": " + error.message());
+  const auto nodes = nodes_on_files(directory);
+  if (!nodes) return refuse(Exit::kFile, nodes.error().message);
+  stored_nodes_ = *nodes;
+}
+
+void ScenarioRun::apply_options() {
+  sim::ClusterConfig& config = script_.config;
+  if (options_.seed) config.seed = *options_.seed;
+  config.disk_directory = options_.disk_directory;
+  config.program = options_.program;
+  if (config.program && !config.program->may_run()) {
+    return refuse(Exit::kUsage, file_ + ": the nodes run " + config.program->command() +
+                                    ", and nothing new can happen before you start it");
+  }
+  if (config.program || options_.core.empty()) return;
+  auto program = own::Program::of_command(options_.core);
+  if (!program) return refuse(Exit::kUsage, "--core: " + program.error().message);
+  config.program = *std::move(program);
+}
+
+void ScenarioRun::boot() {
+  auto session = Session::start(script_.config, std::move(images_));
+  if (session) return begin(*std::move(session), 0);
+  refuse(options_.disk_directory.empty() ? exit_of(session.error()) : Exit::kFile,
+         file_ + ": " + session.error().message);
+}
+
+void ScenarioRun::begin(Session session, std::size_t next) {
+  if (options_.begun) {
+    const Status begun = options_.begun(session);
+    if (!begun) return refuse(Exit::kFile, begun.error().message);
+  }
+  session.set_listener(options_.listener);
+  outcome_.session = std::move(session);
+  next_ = next;
+}
+
+std::optional<std::size_t> ScenarioRun::next() const {
+  if (outcome_.failed || next_ == script_.statements.size()) return std::nullopt;
+  return next_;
+}
+
+bool ScenarioRun::run_next(const More& more) {
+  const scenario::Statement& statement = script_.statements[next_];
+  if (!execution_) execution_.emplace(statement);
+  const std::optional<Status> status = execution_->go_on(*outcome_.session, more);
+  if (!status) return false;
+  undecided_ = execution_->is_undecided();
+  execution_.reset();
+  ++next_;
+  if (*status) return true;
+  const bool order = std::holds_alternative<scenario::ExpectLinearizable>(statement.what);
+  outcome_.exit = order ? Exit::kNotLinearizable : Exit::kFailed;
+  outcome_.message = status->error().message;
+  outcome_.failed = statement;
+  return true;
+}
+
+bool ScenarioRun::conclude(const More& more) {
+  Session& session = *outcome_.session;
+  const check::LinearizabilityReport* report = answers_.go_on(session, more);
+  if (report == nullptr) return false;
+  const Verdict verdict = verdict_after(*report, session, file_);
+  if (verdict.exit != Exit::kOk) outcome_.exit = verdict.exit;
+  (outcome_.message.empty() && verdict.exit != Exit::kOk ? outcome_.message : outcome_.note) =
+      verdict.text;
+  if (script_.statements.empty() && outcome_.note.empty())
+    outcome_.note = file_ + ": there is no command in it";
+  if (outcome_.exit == Exit::kOk && outcome_.note.empty())
+    outcome_.note = idle_check(script_.statements, session.view());
+  session.set_listener(nullptr);
+  return true;
+}
+
+RunOutcome ScenarioRun::finish() {
+  if (is_refused()) return std::move(outcome_);
+  while (next()) run_next({});
+  conclude({});
+  return std::move(outcome_);
+}
+
+// ---------------------------------------------------------------- at once
+
 RunOutcome run_scenario_text(std::string_view text, std::string_view file,
                              const RunOptions& options) {
-  auto script = scenario::parse_script(text, file);
-  if (!script) return {Exit::kUsage, script.error().message};
-  if (script->disk_images && !options.disk_directory.empty()) {
-    return {Exit::kUsage,
-            std::string(file) + ": disk-images need simulated disks, not plain files"};
-  }
-  DiskImages images;
-  std::uint64_t stored = 0;  // the number of nodes in existing databases
-  if (script->disk_images) {
-    auto read = disk_images_of(*script, file);
-    if (!read) return {exit_of(read.error()), read.error().message};
-    images = *std::move(read);
-    stored = images.size();
-  }
-  if (!options.disk_directory.empty()) {
-    std::error_code error;
-    std::filesystem::create_directories(options.disk_directory, error);
-    if (error) {
-      return {Exit::kFile, options.disk_directory + ": " + error.message()};
-    }
-    const auto nodes = nodes_on_files(options.disk_directory);
-    if (!nodes) return {Exit::kFile, nodes.error().message};
-    stored = *nodes;
-  }
-  if (stored != 0 && !script->nodes_given) {
-    script = scenario::parse_script(text, file, stored);
-    if (!script) return {Exit::kUsage, script.error().message};
-  }
-  if (options.seed) script->config.seed = *options.seed;
-  if (!options.core.empty()) {
-    auto program = own::Program::of_command(options.core);
-    if (!program) return {Exit::kUsage, "--core: " + program.error().message};
-    script->config.program = *std::move(program);
-  }
-  script->config.disk_directory = options.disk_directory;
-  auto session = Session::start(script->config, std::move(images));
-  if (!session) {
-    return {options.disk_directory.empty() ? exit_of(session.error()) : Exit::kFile,
-            std::string(file) + ": " + session.error().message};
-  }
-  return carry_out(*std::move(session), script->statements, file, options);
+  ScenarioRun run(text, file, options);
+  run.read({});
+  if (!run.is_refused()) run.boot();
+  return run.finish();
 }
 
 RunOutcome run_scenario_onto(const std::string& path, const std::string& recording,
@@ -190,7 +267,7 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
   const auto text = files::read_text_file(path, kMaxFileBytes);
   if (!text) return {exit_of(text.error()), text.error().message};
   if (link_in(*text)) return only_a_link(path);
-  const auto script = scenario::parse_script(*text, path);
+  auto script = scenario::parse_script(*text, path);
   if (!script) return {Exit::kUsage, script.error().message};
   if (script->config != sim::ClusterConfig() || script->nodes_given || script->disk_images) {
     return {
@@ -215,7 +292,9 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
       return {Exit::kUsage, "--core: " + allowed.error().message};
     }
   }
-  return carry_out(*std::move(session), script->statements, path, options);
+  ScenarioRun run(*std::move(script), path, options);
+  run.begin(*std::move(session), 0);
+  return run.finish();
 }
 
 RunOutcome run_scenario(const std::string& path, const RunOptions& options) {

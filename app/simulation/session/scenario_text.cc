@@ -1,13 +1,16 @@
 #include "app/simulation/session/scenario_text.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 #include <vector>
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
+#include "app/simulation/session/transcriber.h"
 
 namespace session {
 namespace {
@@ -41,51 +44,9 @@ std::string settings(const sim::ClusterConfig& config) {
   return out;
 }
 
-// Writes the scenario while it replays the run. Only a replay shows how many events a `step` needs.
-class Writer {
- public:
-  explicit Writer(Session session) : session_(std::move(session)) {}
-
-  void go_to(const sim::Position& to) {
-    const sim::Position from = session_.position();
-    if (from.at < to.at) {
-      session_.run_until(to.at);
-      text_ += line_of(scenario::Tick{to.at - from.at});
-    }
-    const std::uint64_t done = session_.position().events;
-    if (done >= to.events) return;
-    for (std::uint64_t i = done; i < to.events; ++i) session_.step_event();
-    text_ += line_of(scenario::Step{to.events - done});
-  }
-  Status act(const RecordedCommand& command) {
-    go_to(command.at);
-    RAFT_TRY_ASSIGN(const sim::Command parsed, scenario::parse_command(command.line));
-    RAFT_TRY(session_.act(parsed));
-    text_ += scenario::print(parsed) + "\n";
-    return ok();
-  }
-  void mark(const Mark& mark) {
-    go_to(mark.at);
-    if (mark.kind == MarkKind::kBookmark) {
-      text_ += line_of(scenario::Bookmark{mark.text});
-    } else if (mark.kind == MarkKind::kNote) {
-      text_ += line_of(scenario::Say{mark.text});
-    } else if (const auto expected = parse_expectation(mark.text)) {
-      expectations_ += line_of(*expected);
-    }
-  }
-  std::string text() const { return text_ + expectations_; }
-
- private:
-  Session session_;
-  std::string text_;
-  // Expectations go at the end, because the expected violation may come after the mark.
-  std::string expectations_;
-};
-
 }  // namespace
 
-Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder) {
+std::string scenario_head(const Recording& recording, const std::string& images_folder) {
   std::string head;
   // Escape line breaks in the title, or the text after them would be read as commands.
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
@@ -96,36 +57,36 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
   for (const sim::Boot& boot : recording.config.boots) head += line_of(boot);
   head += settings(recording.config);
 
-  RAFT_TRY_ASSIGN(Session booted, Session::start(recording.config, recording.disk_images));
-  Writer writer(std::move(booted));
   const Line line(recording, recording.active);
   const std::vector<Mark> marks = line.marks();
   // A `set` command at the very start would be read as part of the header. Put a `say` before it,
   // which ends the header.
   const auto first = line.commands() > 0 ? scenario::parse_command(line.command(0).line)
                                          : Result<sim::Command>(Error{});
-  if (first && std::holds_alternative<sim::SetOption>(*first)) {
+  if (first && std::holds_alternative<sim::SetOption>(*first) &&
+      line.command(0).at == sim::Position{}) {
     const sim::Position at = line.command(0).at;
     const bool begun = std::any_of(marks.begin(), marks.end(), [&](const Mark& mark) {
       return mark.kind != MarkKind::kExpectation && !is_before(at, mark.at);
     });
     if (!begun) head += line_of(scenario::Say{"what follows was set while it ran"});
   }
-  std::size_t mark = 0;
-  for (std::size_t i = 0; i < line.commands(); ++i) {
-    const RecordedCommand& command = line.command(i);
-    // Write the marks up to the command's position before the command itself.
-    while (mark < marks.size() && !is_before(command.at, marks[mark].at)) {
-      writer.mark(marks[mark++]);
-    }
-    if (const Status done = writer.act(command); !done) {
-      return Error{Code::kCorruption,
-                   "the command '" + command.line + "' cannot be done: " + done.error().message};
-    }
-  }
-  while (mark < marks.size()) writer.mark(marks[mark++]);
-  writer.go_to(line.end());
-  return head + writer.text();
+  return head;
+}
+
+Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder) {
+  RAFT_TRY(check_disk_images(recording.disk_images));
+  RAFT_TRY_ASSIGN(sim::Cluster booted, sim::Cluster::boot(recording.config, recording.disk_images));
+  std::string text = scenario_head(recording, images_folder);
+  // The branch does not grow, so no statement is replaced.
+  Transcriber transcriber(std::make_unique<World>(std::move(booted)),
+                          [&text](std::size_t, const scenario::Statement& statement) {
+                            text += scenario::print(statement) + "\n";
+                          });
+  const Line line(recording, recording.active);
+  RAFT_TRY(transcriber.follow(line, line.marks(), line.end(), {}));
+  for (const std::string& expectation : transcriber.expectations()) text += expectation + "\n";
+  return text;
 }
 
 }  // namespace session

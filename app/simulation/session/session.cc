@@ -7,6 +7,7 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/execution.h"
 #include "app/simulation/session/session_state.h"
 
 namespace session {
@@ -187,12 +188,7 @@ const std::vector<check::Violation>& Session::violations() const {
 }
 
 check::LinearizabilityReport Session::check_linearizability() {
-  const check::History history = history_of(*this);
-  check::LinearizabilityReport report = check::check_linearizability(history);
-  if (report.verdict == check::Verdict::kNotLinearizable) {
-    state_->report_unexplained(history.operations[report.operation]);
-  }
-  return report;
+  return *AnswersCheck().go_on(*this, {});
 }
 
 void Session::State::report_unexplained(const check::Operation& operation) {

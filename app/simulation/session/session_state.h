@@ -54,12 +54,16 @@ struct MarkChange {
 };
 
 inline const World& current_world(const Session& session);
+inline auto& state_of(const Session& session);
 
 struct Session::State : sim::FactSink {
   State(DiskImages images, sim::Cluster booted);
+  // Stands at a copy of `world` on the active branch. It has no milestones and no facts yet.
+  State(Recording recording, const World& world);
 
-  // Lets this folder's free functions read the world at the session's position.
-  static const State& of(const Session& session) { return *session.state_; }
+  // Lets this folder's free functions reach the state, and the world at the session's position.
+  static State& of(const Session& session) { return *session.state_; }
+  friend auto& state_of(const Session& session) { return of(session); }
   friend const World& current_world(const Session& session) { return of(session).walk->world(); }
 
   void on_fact(const sim::Fact& fact) override;
@@ -94,6 +98,11 @@ struct Session::State : sim::FactSink {
   void fork_here(std::string name);
   void unfork(std::size_t before);  // `before` is the branch that was active
   std::string free_name() const;
+  // --- Copies (savepoint.cc)
+  // Returns a session on `recording` that stands at `world`, and shares these checkpoints.
+  Session copy_at(Recording recording, const World& world) const;
+  // Continues on the active branch with a copy of `world`.
+  void stand_at(const World& world);
   // --- Bookmarks and notes (session_marks.cc)
   // Makes the change, and keeps it for undo().
   void change_mark(MarkChange change);

@@ -1,5 +1,6 @@
 #include "app/simulation/session/timeline.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -113,6 +114,21 @@ void Timeline::forget_branch(std::size_t branch) {
       if (number != branch) (*branches)[number > branch ? number - 1 : number] = std::move(of);
     }
   }
+}
+
+void Timeline::replace_branch(std::size_t branch, const Timeline& other, const Fits& fits) {
+  const auto fitting = [&fits](const Branches& branches) {
+    Checkpoints of = branches.contains(0) ? branches.at(0) : Checkpoints();
+    std::erase_if(of, [&fits](const auto& one) { return !fits(one.second.world->position()); });
+    return of;
+  };
+  for (const auto& [key, checkpoint] : sparse_[branch]) bytes_ -= checkpoint.bytes;
+  sparse_[branch] = fitting(other.sparse_);
+  dense_[branch] = fitting(other.dense_);
+  for (const auto& [key, checkpoint] : sparse_[branch]) bytes_ += checkpoint.bytes;
+  next_dense_ = std::max(next_dense_, other.next_dense_);
+  spacing_ = sparse_.size() == 1 ? other.spacing_ : std::max(spacing_, other.spacing_);
+  thin_out();
 }
 
 std::uint64_t Timeline::bytes() const {

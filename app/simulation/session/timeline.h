@@ -28,6 +28,8 @@ class Timeline {
   bool is_due(const Line& line, const sim::Position& at) const;
   // Call this when a branch is deleted. The numbers of later branches decrease by one.
   void forget_branch(std::size_t branch);
+  // Replaces the branch's checkpoints with those of `other`'s main branch that fit.
+  void replace_branch(std::size_t branch, const Timeline& other, const Fits& fits);
 
   void set_budget(std::uint64_t bytes) {
     budget_ = bytes;
@@ -40,9 +42,9 @@ class Timeline {
 
  private:
   struct Checkpoint {
-    std::unique_ptr<World> world;
-    std::uint64_t bytes = 0;   // if sparse: memory not shared with the previous one
-    std::uint64_t number = 0;  // if dense: counts them in the order of adding
+    std::shared_ptr<World> world;  // copies of the timeline share it
+    std::uint64_t bytes = 0;       // if sparse: memory not shared with the previous one
+    std::uint64_t number = 0;      // if dense: counts them in the order of adding
   };
   // A position: event count, then time in thousandths of a tick.
   using Key = std::pair<std::uint64_t, std::uint64_t>;

@@ -1,8 +1,12 @@
-// Runs statements on a session: commands, time control and expectations.
+#include "app/simulation/session/execution.h"
+
 #include <algorithm>
+#include <string>
+#include <utility>
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/session_state.h"
 #include "raft/node_name.h"
 
@@ -14,28 +18,34 @@ std::string tick_text(const Session& session) {
   return sim::short_text({session.position().at.millis});
 }
 
-// Runs one statement. The caller adds the statement's file and line to any error message.
-struct Executor {
+}  // namespace
+
+// Runs one statement. The caller adds the statement's file and line to any error message. To pause,
+// it sets `paused` and returns an error. The next visit goes on from there.
+struct Execution::Executor {
+  Execution& execution;
   Session& session;
   sim::Instant begin;  // when the statement began
+  const More& more;
+  bool& paused;
 
   Status operator()(const sim::Command& command) const { return session.act(command); }
 
-  Status operator()(const scenario::Tick& tick) const {
-    return run_to(session.position().at + tick.by);
-  }
+  Status operator()(const scenario::Tick& tick) const { return run_to(begin + tick.by); }
 
   Status operator()(const scenario::Step& step) const {
-    for (std::uint64_t i = 0; i < step.items; ++i) {
+    while (execution.steps_ < step.items) {
       if (!session.next_instant()) return failure("nothing more will happen: no node runs");
       RAFT_TRY(check_traps(*session.next_instant()));
       session.step_event();
+      ++execution.steps_;
+      if (must_pause(more)) return pause();
     }
     return ok();
   }
 
   Status operator()(const scenario::Never& never) const {
-    const sim::Instant end = session.position().at + never.lasting;
+    const sim::Instant end = begin + never.lasting;
     RAFT_TRY_ASSIGN(const bool held, runs_into(never.predicate, end));
     if (!held) return ok();
     return failure("never failed at tick " + tick_text(session) + ": " +
@@ -43,7 +53,7 @@ struct Executor {
   }
 
   Status operator()(const scenario::Until& until) const {
-    const sim::Instant end = session.position().at + until.within;
+    const sim::Instant end = begin + until.within;
     RAFT_TRY_ASSIGN(const bool held, runs_into(until.predicate, end));
     if (held) return ok();
     return failure("until failed: " + sim::short_text(until.within) + " ticks passed, up to tick " +
@@ -59,21 +69,21 @@ struct Executor {
   }
 
   Status operator()(const scenario::ExpectNoViolations&) const {
-    session.check_linearizability();
+    RAFT_TRY(check_answers());
     if (session.violations().empty()) return ok();
     return failure("expect no violations failed at tick " + tick_text(session) + ": " +
                    violation_text(session.violations().front()));
   }
 
   Status operator()(const scenario::ExpectLinearizable&) const {
-    const check::LinearizabilityReport report = session.check_linearizability();
+    RAFT_TRY_ASSIGN(const check::LinearizabilityReport report, check_answers());
     if (report.verdict != check::Verdict::kNotLinearizable) return ok();
     return failure("expect linearizable failed at tick " + tick_text(session) + ": " +
                    report.text.english());
   }
 
   Status operator()(const scenario::ExpectViolation& expect) const {
-    session.check_linearizability();
+    RAFT_TRY(check_answers());
     const std::vector<check::Violation>& found = session.violations();
     // Skip violations that a command caused on purpose (`ordered`), unless the expectation names
     // their property.
@@ -132,6 +142,7 @@ struct Executor {
       RAFT_TRY(check_traps(*next));
       if (!session.step_event()) break;
       if (session.holds(predicate)) return true;
+      if (must_pause(more)) return pause();
     }
     RAFT_TRY(run_to(end));
     return false;
@@ -146,11 +157,35 @@ struct Executor {
     }
     while (const auto trap = next_deadline(end)) {
       // A trap can still fire exactly at its deadline, so run just past it.
-      session.run_until({trap->deadline.millis + 1});
+      RAFT_TRY(advance({trap->deadline.millis + 1}));
       RAFT_TRY(check_traps(session.position().at));
     }
-    session.run_until(end);
-    return ok();
+    return advance(end);
+  }
+
+  // Like Session::run_until(), but it may pause. Time without events is work too, for its digests.
+  Status advance(sim::Instant end) const {
+    for (;;) {
+      const sim::Instant stop =
+          std::min(end, session.position().at + sim::ticks(kDigestIntervalTicks));
+      if (session.next_instant().value_or(stop) >= stop || !session.step_event()) {
+        session.run_until(stop);
+        if (stop == end || session.position().at < stop) return ok();
+      }
+      if (must_pause(more)) return pause();
+    }
+  }
+
+  Result<check::LinearizabilityReport> check_answers() const {
+    const check::LinearizabilityReport* report = execution.answers_.go_on(session, more);
+    if (report == nullptr) return pause();
+    execution.undecided_ = report->verdict == check::Verdict::kUnknown;
+    return *report;
+  }
+
+  Error pause() const {
+    paused = true;
+    return {};
   }
 
   // Fails if a trap expires before `instant`. In that case it moves time to just after the
@@ -178,26 +213,57 @@ struct Executor {
   }
 };
 
-}  // namespace
+const check::LinearizabilityReport* AnswersCheck::go_on(Session& session, const More& more) {
+  if (!check_) {
+    history_ = history_of(session);
+    check_.emplace(history_);
+  }
+  while (!check_->go_on()) {
+    if (must_pause(more)) return nullptr;
+  }
+  const check::LinearizabilityReport& report = check_->report();
+  if (report.verdict == check::Verdict::kNotLinearizable)
+    state_of(session).report_unexplained(history_.operations[report.operation]);
+  return &report;
+}
+
+Status Execution::resolve(Session& session) {
+  if (statement_.unresolved.empty() || resolved_) return ok();
+  auto resolved = scenario::resolve(statement_, session.view());
+  if (Listener* const listener = state_of(session).listener; !resolved && listener) {
+    // The listener must not take the stand-in node in `what` for the one that was meant.
+    const scenario::Statement failed{scenario::Tick{{0}}, statement_.place, statement_.unresolved};
+    listener->on_begin(failed, session.position());
+    listener->on_done(failed, session.position(), false);
+  }
+  RAFT_TRY_ASSIGN(resolved_, std::move(resolved));
+  return ok();
+}
+
+std::optional<Status> Execution::go_on(Session& session, const More& more) {
+  if (Status resolved = resolve(session); !resolved) return resolved;
+  Listener* const listener = state_of(session).listener;
+  for (; done_ < (resolved_ ? resolved_->size() : 1); ++done_) {
+    const scenario::Statement& statement = resolved_ ? (*resolved_)[done_] : statement_;
+    if (!begin_) {
+      begin_ = session.position().at;
+      if (listener) listener->on_begin(statement, session.position());
+    }
+    bool paused = false;
+    const Status status =
+        std::visit(Executor{*this, session, *begin_, more, paused}, statement.what);
+    if (paused) return std::nullopt;
+    begin_.reset();
+    if (listener) listener->on_done(statement, session.position(), status.has_value());
+    if (!status)
+      return Status(
+          Error{Code::kUnavailable, statement.place.text() + ": " + status.error().message});
+  }
+  return ok();
+}
 
 Status Session::execute(const scenario::Statement& statement) {
-  if (!statement.unresolved.empty()) {
-    const auto resolved = scenario::resolve(statement, view());
-    if (!resolved && state_->listener) {
-      // The listener must not take the stand-in node in `what` for the one that was meant.
-      const scenario::Statement failed{scenario::Tick{{0}}, statement.place, statement.unresolved};
-      state_->listener->on_begin(failed, position());
-      state_->listener->on_done(failed, position(), false);
-    }
-    if (!resolved) return resolved.error();
-    for (const scenario::Statement& one : *resolved) RAFT_TRY(execute(one));
-    return ok();
-  }
-  if (state_->listener) state_->listener->on_begin(statement, position());
-  const Status status = std::visit(Executor{*this, position().at}, statement.what);
-  if (state_->listener) state_->listener->on_done(statement, position(), status.has_value());
-  if (status) return ok();
-  return Error{Code::kUnavailable, statement.place.text() + ": " + status.error().message};
+  return *Execution(statement).go_on(*this, {});
 }
 
 }  // namespace session

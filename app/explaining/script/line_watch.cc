@@ -1,0 +1,211 @@
+#include "app/explaining/script/line_watch.h"
+
+#include <algorithm>
+#include <string>
+#include <variant>
+
+#include "app/explaining/explain/headline.h"
+#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/reach.h"
+
+namespace script {
+
+using words::phrase;
+using words::Phrase;
+
+namespace {
+
+template <class... Kinds>
+bool is_statement_of(const scenario::Statement& statement) {
+  return (std::holds_alternative<Kinds>(statement.what) || ...);
+}
+
+Phrase request_result(const sim::RequestView& request) {
+  const std::string name = "r" + std::to_string(request.id);
+  switch (request.outcome) {
+    case sim::Outcome::kPending:
+      return phrase("{1} pending", name);
+    case sim::Outcome::kDropped:
+      return phrase("{1} dropped", name);
+    case sim::Outcome::kUnknown:
+      return phrase("{1} unknown", name);
+    case sim::Outcome::kRefused: {
+      const sim::Instant round_trip = request.called + sim::kHealthyDelay + sim::kHealthyDelay;
+      return request.returned > round_trip ? phrase("{1} refused later", name)
+                                           : phrase("{1} refused", name);
+    }
+    case sim::Outcome::kOk:
+      break;
+  }
+  if (!request.has_output || request.request.operation == sim::Operation::kScan)
+    return phrase("{1} ok", name);
+  if (!request.output) return phrase("{1} ok, absent", name);
+  const Phrase value = explain::whole_or(*request.output, {});
+  return value.empty() ? phrase("{1} ok", name) : phrase("{1} ok: {2}", name, value);
+}
+
+Phrase requests_result(const Line& line, const sim::Cluster& cluster) {
+  Phrase all;
+  for (const std::uint64_t id : line.requests) {
+    const Phrase one = request_result(*cluster.request(id));
+    all = all.empty() ? one : phrase("{1}, {2}", all, one);
+  }
+  return all;
+}
+
+std::string index_and_term(const raft::Entry& entry) {
+  return std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value);
+}
+
+// A write that its client sends again is not lost. Only its entry is.
+Phrase loss_result(const raft::Entry& entry, const sim::Cluster& cluster) {
+  const Phrase label = explain::whole_or(scene::entry_label(entry), {});
+  if (!label.empty() && analysis::is_lost_for_good(cluster.view().requests, entry))
+    return phrase("{1} is lost", label);
+  return phrase("{1} is removed", index_and_term(entry));
+}
+
+Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& cluster) {
+  using enum analysis::BiggestChange::Kind;
+  constexpr std::size_t kMostNames = 2;
+  const bool one = change.nodes.size() == 1;
+  const Phrase who = change.nodes.size() <= kMostNames ? Phrase::as_is(words::names(change.nodes))
+                                                       : phrase("{1} nodes", change.nodes.size());
+  const std::uint64_t number = change.number;
+  switch (change.kind) {
+    case kNothing:
+      break;
+    case kAnswer:
+      return request_result(*cluster.request(number));
+    case kStores:
+      return phrase("{1}: stored {2}", who, number);
+    case kApplies:
+      return phrase("{1}: applied {2}", who, number);
+    case kNodeTerm:
+      return phrase("{1}: term {2}", who, number);
+    case kVotes:
+      return phrase("{1}: vote for {2}", who, raft::NodeId{number});
+    case kAppends:
+      return phrase("{1}: entry {2}", who, index_and_term(*change.entry));
+    case kLearns:
+      return phrase("{1}: commit {2}", who, number);
+    case kTerm:
+      return phrase("term {1}", number);
+    case kCandidate:
+      return one ? phrase("{1} campaigns", who) : phrase("{1} campaign", who);
+    case kCommit:
+      return phrase("commit {1}", number);
+    case kCompacts:
+      return one ? phrase("{1} compacts", who) : phrase("{1} compact", who);
+    case kSnapshot:
+      return phrase("snapshot to {1}", who);
+    case kStepsDown:
+      return one ? phrase("{1} steps down", who) : phrase("{1} step down", who);
+    case kLeads:
+      return phrase("{1} leads", who);
+    case kLost:
+      return loss_result(*change.entry, cluster);
+    case kUp:
+      return one ? phrase("{1} is up", who) : phrase("{1} are up", who);
+    case kPaused:
+      return one ? phrase("{1} is paused", who) : phrase("{1} are paused", who);
+    case kDown:
+      return one ? phrase("{1} is down", who) : phrase("{1} are down", who);
+    case kHalted:
+      return one ? phrase("{1} halts", who) : phrase("{1} halt", who);
+  }
+  return {};
+}
+
+Phrase cut_result(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader != nullptr && analysis::is_up(*leader) && analysis::is_cut_off(view, *leader))
+    return phrase("{1}: no majority", leader->id);
+  return {};
+}
+
+}  // namespace
+
+Line begun_line(const sim::Cluster& cluster) {
+  return {LineState::kRunning, cluster.position(), cluster.position(), {}, cluster.request_count()};
+}
+
+void end_line(Line& line, const scenario::Statement& statement, const sim::Cluster& cluster) {
+  const bool checks = !is_statement_of<sim::Command, scenario::Tick, scenario::Step, scenario::Say,
+                                       scenario::Bookmark>(statement);
+  line.state = checks ? LineState::kHeld : LineState::kDone;
+  line.to = cluster.position();
+  if (std::get_if<sim::Request>(std::get_if<sim::Command>(&statement.what)) == nullptr) return;
+  for (std::uint64_t id = line.requests_before; id < cluster.request_count();)
+    line.requests.push_back(++id);
+}
+
+Phrase LineWatch::result_of_command(const sim::Command& command,
+                                    const sim::Cluster& cluster) const {
+  using enum analysis::BiggestChange::Kind;
+  if (analysis::intent_of(command) == analysis::Intent::kCut) return cut_result(cluster.view());
+  const analysis::BiggestChange change = changes_.biggest(cluster.nodes_view());
+  if (sim::is_one_of<sim::Campaign>(command) && change.kind == kCandidate &&
+      change.nodes.size() == 1) {
+    const bool pre_vote =
+        cluster.nodes_view().node(change.nodes.front())->role == sim::RoleName::kPreCandidate;
+    return pre_vote ? phrase("asks for pre-votes") : phrase("asks for votes");
+  }
+  // A change of members that is refused still appends a no-op.
+  const bool asks_raft =
+      sim::is_one_of<sim::Campaign, sim::Transfer, sim::ForgetLeader, sim::Change, sim::Compact>(
+          command);
+  if (asks_raft && changes_.saw_refusal() && change.kind <= kAppends) return phrase("refused");
+  if (sim::is_one_of<sim::Crash>(command) &&
+      std::get<sim::Crash>(command).at != sim::CrashPoint::kNow && change.kind == kNothing)
+    return phrase("trap is set");
+  return change_result(change, cluster);
+}
+
+Phrase LineWatch::result(const Line& line, const scenario::Statement& statement,
+                         const sim::Cluster& cluster, const Violations& violations) const {
+  for (const check::Violation& violation : violations) {
+    if (violation.event > line.from->events) return explain::failure_of(violation).brief;
+  }
+  if (const auto* command = std::get_if<sim::Command>(&statement.what))
+    return result_of_command(*command, cluster);
+  if (is_statement_of<scenario::Until>(statement) && line.from == line.to) return phrase("at once");
+  if (Phrase change = change_result(changes_.biggest(cluster.nodes_view()), cluster);
+      !change.empty())
+    return change;
+  if (is_statement_of<scenario::Never>(statement)) return phrase("never true");
+  return line.state == LineState::kHeld ? phrase("holds") : Phrase();
+}
+
+Phrase result_of_failure(const scenario::Statement& statement,
+                         const std::vector<explain::LinePart>& parts,
+                         const Violations& violations) {
+  if (const explain::LinePart* part = explain::first_to_blame(parts)) return part->found;
+  if (is_statement_of<sim::Command>(statement)) return phrase("not possible");
+  if (is_statement_of<scenario::ExpectLinearizable>(statement)) return phrase("not linearizable");
+  if (!is_statement_of<scenario::ExpectNoViolations, scenario::ExpectViolation>(statement))
+    return phrase("fails");
+  return violations.empty() ? phrase("no violation")
+                            : explain::failure_of(violations.front()).brief;
+}
+
+void OpenRequests::add(std::vector<Line>& lines, std::size_t place, const sim::Cluster& cluster) {
+  if (lines[place].requests.empty()) return;
+  lines[place].result = requests_result(lines[place], cluster);
+  places_.push_back(place);
+}
+
+void OpenRequests::update(std::vector<Line>& lines, const sim::Cluster& cluster) {
+  const auto is_pending = [&cluster](std::uint64_t id) {
+    return cluster.request(id)->outcome == sim::Outcome::kPending;
+  };
+  std::erase_if(places_, [&](std::size_t place) {
+    Line& line = lines[place];
+    if (std::all_of(line.requests.begin(), line.requests.end(), is_pending)) return false;
+    line.result = requests_result(line, cluster);
+    return std::none_of(line.requests.begin(), line.requests.end(), is_pending);
+  });
+}
+
+}  // namespace script

@@ -1,0 +1,1 @@
+raftarium_test(runner_tests line_claims_test.cc live_text_test.cc replace_branch_test.cc runner_test.cc LIBS script claims)
