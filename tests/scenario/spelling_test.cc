@@ -177,6 +177,11 @@ TEST(Spelling, AnUnclearLineChangesNothingAndGetsAnOffer) {
       {"set election-timeout 20", "set election-tick 20"},
       {"set pre-vot on", "set pre-vote on"},
       {"get x read=lease", "set check-quorum on"},
+      {"set apply-latency n2 5", "set n2 apply-latency 5"},
+      {"set n2 apply-latncy 5s", "set n2 apply-latency 5"},
+      {"disk full n3", "disk n3 full"},
+      {"put via n2 y 3", "put y 3 via n2"},
+      {"read x locally", "get x read=local"},
       {"tick 7s", "tick 7"},
       {"mistake vote-twice", "mistake vote-twice on"},
   };
@@ -198,6 +203,14 @@ TEST(Spelling, AScenarioLooksNodesUpWhenItGetsThereAndRecordsTheirNames) {
   const Status done = run.execute(parse_script("\ncrash leader", "f")->statements.front());
   ASSERT_FALSE(done);
   EXPECT_EQ(done.error().message, "f:2:1: no node leads now: name a node; try: crash n1");
+}
+
+TEST(Spelling, ABareRestartSaysWhenNoNodeIsDown) {
+  session::Session whole = after_scenario(kLedByN2), crashed = after_scenario("crash n4");
+  EXPECT_EQ(parse_words("restart", &whole.view()).error->message, "no node is down");
+  EXPECT_EQ(parse_words("resume", &crashed.view()).error->message, "no node is paused");
+  EXPECT_EQ(offer_for("restart", &crashed.view()), "restart n4");
+  EXPECT_EQ(offer_for("restart", nullptr), "restart all");
 }
 
 TEST(Spelling, EachCommandHasAnExample) {

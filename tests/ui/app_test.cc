@@ -7,7 +7,6 @@
 #include <set>
 
 #include "app/explaining/explain/first_start.h"
-#include "app/front_ends/window/actions/completion.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
@@ -587,24 +586,6 @@ TEST(Window, TheConsoleCompletesAndRunsPastedLines) {
   EXPECT_EQ(h.session().commands()[1].line, "put b 2");
   EXPECT_NE(h.state().console.error, "");
   EXPECT_EQ(h.state().console.text, "nonsense here");
-}
-
-TEST(Completion, FollowsTheLanguage) {
-  EXPECT_EQ(complete("par", 5).candidates, std::vector<std::string>{"partition"});
-  const Completion crash = complete("crash ", 3);
-  EXPECT_NE(crash.usage.find("crash"), std::string::npos);
-  const auto has = [](const Completion& c, const std::string& word) {
-    return std::find(c.candidates.begin(), c.candidates.end(), word) != c.candidates.end();
-  };
-  EXPECT_TRUE(has(crash, "n3"));
-  EXPECT_FALSE(has(crash, "n4"));
-  EXPECT_TRUE(has(crash, "lose=nothing"));
-  EXPECT_TRUE(has(complete("partition {n1 n2} {n", 5), "n4"));
-  EXPECT_TRUE(has(complete("set w", 5), "wire"));
-  EXPECT_FALSE(has(complete("set n2 w", 5), "wire"));  // it holds for all
-  EXPECT_TRUE(complete("", 5).usage.empty());
-  EXPECT_EQ(common_prefix({"lose=unsynced", "lose=nothing"}), "lose=");
-  EXPECT_EQ(common_prefix({}), "");
 }
 
 // A run that began by older rules goes on by them, and one sees it.

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/front_ends/window/actions/completion.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/simulation/session/run_scenario.h"
 #include "storage/node_store.h"
@@ -92,7 +91,6 @@ TEST(Step, ATypedStopIsCompletedAndCounted) {
   Harness h(started(), 1440, 900);
   step_example(h, "old-leader");
   choose(h, {"stops.more"});
-  EXPECT_EQ(complete_predicate("no le", 5).candidates, std::vector<std::string>{"leader"});
   h.type("role n1 = fo");
   h.key(key::kTab);
   h.frame(2);

@@ -16,7 +16,6 @@ raftarium_library(ui
   actions/asking.cc
   actions/choosing.cc
   actions/commands.cc
-  actions/completion.cc
   actions/console_words.cc
   actions/drawing_file.cc
   actions/exercising.cc
@@ -56,6 +55,7 @@ raftarium_library(ui
   panels/cutting.cc
   panels/databases_foot.cc
   panels/demo.cc
+  panels/expect_this.cc
   panels/dialog_box.cc
   panels/header.cc
   panels/history.cc

@@ -126,7 +126,7 @@ bool is_worth_offering(const std::string& line, const sim::ClusterView* view) {
 // `set` with a key that is nearly an option means that option. With any other key it means `put`.
 void add_option_guesses(LineWords words, const sim::ClusterView* view, LineWords& guesses) {
   if (words.size() < 2) return;
-  if (words.size() == 2) words.emplace_back("1");
+  if (words.size() == (to_node(words[1]) ? 3U : 2U)) words.emplace_back("1");
   const std::size_t at = words.size() - 2;
   const std::string key = characters::as_meant(words[at]), value = words.back();
   const std::string write = "put " + line_of_words(words, 1);
@@ -142,12 +142,33 @@ void add_option_guesses(LineWords words, const sim::ClusterView* view, LineWords
       if (!near) continue;
       words[at] = option.key;
       guesses.push_back(line_of_words(words));
-      guesses.push_back("set " + option.key + " " +
-                        value.substr(0, value.find_first_not_of("0123456789.")));
-      guesses.push_back("set " + option.key + " " + option.value);
+      const std::string number = value.substr(0, value.find_first_not_of("0123456789."));
+      const std::string other = option.value == "off" ? "on" : option.value;
+      for (const std::string& tried : {value, number, other}) {
+        if (to_node(words[1]))
+          guesses.push_back("set " + words[1] + " " + option.key + " " + tried);
+        guesses.push_back("set " + option.key + " " + tried);
+      }
     }
   }
   guesses.push_back(write);
+}
+
+// A condition is never shortened, because the rest would check less.
+void add_condition_guesses(const LineWords& words, LineWords& guesses) {
+  const std::string limit = words.front() == "never" ? "for" : "within";
+  for (std::size_t at = 2; at < words.size(); ++at) {
+    LineWords other = words;
+    other[at] = is_listed(words[at], "for within in during") ? limit : "= " + words[at];
+    guesses.push_back(line_of_words(other));
+  }
+  guesses.push_back(line_of_words(words) + " for 10");
+  // expect x = 1
+  if (words.size() > 3 && words[2] == "=" && !to_node(words[1]) &&
+      !is_listed(words[1],
+                 "leader role term vote commit applied first last length log value result"))
+    guesses.push_back(words[0] + (to_numbered('r', words[1]) ? " result " : " value n1 ") +
+                      line_of_words(words, 1));
 }
 
 // Returns what a line that is still wrong in the usual spelling may mean. The likeliest is first.
@@ -161,11 +182,16 @@ LineWords guesses_for(const LineWords& words, const sim::ClusterView* view) {
   if (verb == "restart") guesses.push_back("resume " + words[1]);
   if (verb == "resume") guesses.push_back("restart " + words[1]);
   if (parses) return guesses;
+  if (is_listed(verb, "expect until never")) {
+    add_condition_guesses(words, guesses);
+    return guesses;
+  }
   // get x n2, and compact n1 4
   const std::string but_last = line.substr(0, line.size() - words.back().size());
   for (const char* left_out : {"via ", "to "}) {
     if (words.size() > 2) guesses.push_back(but_last + left_out + words.back());
   }
+  if (words.back() == "locally") guesses.push_back(but_last + "read=local");
   if (verb == "get") guesses.push_back("get " + words[1].substr(0, words[1].find(',')));
   if (verb == "delay" && words.size() > 2) {
     const std::string end = words.size() > 3 ? words[2] : "*";
@@ -195,6 +221,61 @@ std::string as_printed(const std::string& line) {
   return statement ? print(*statement) : "";
 }
 
+// Returns the line with a node's name at each other place, as for `set apply-latency n2 5`.
+LineWords with_node_moved(const LineWords& words) {
+  constexpr std::size_t kMostReordered = 16;
+  LineWords guesses;
+  if (words.size() < 2 || words.size() > kMostReordered ||
+      parse_line(line_of_words(words)).statement)
+    return guesses;
+  for (std::size_t from = 0; from < words.size(); ++from) {
+    if (!to_node(words[from])) continue;
+    // In a request, a node without its `via` would become a key or a value.
+    const bool via = from > 1 && words[from - 1] == "via";
+    if (!via && is_listed(words[from == 0 ? 1 : 0], "put get delete scan cas append")) continue;
+    for (std::size_t to = via ? words.size() - 1 : 0; to < words.size(); ++to) {
+      LineWords moved = words;
+      moved[from].clear();
+      if (via) moved[from - 1].clear();
+      moved[to] += (via ? " via " : " ") + words[from];
+      guesses.push_back(line_of_words(moved));
+    }
+  }
+  return guesses;
+}
+
+struct GuessedMeaning {
+  std::string meant;   // empty if there is no good guess
+  std::string failed;  // the line that must not be offered, as the printer writes it
+  LineWords words;     // in the usual spelling; none if the command is unknown
+};
+
+GuessedMeaning guess_meaning(std::string_view line, const sim::ClusterView* view) {
+  Spelling spelling = usual_spelling(line, view);
+  // Without a doubt, the line in this spelling is the one that has failed.
+  const std::string failed = spelling.doubt.empty() && spelling.lines.size() == 1
+                                 ? as_printed(spelling.lines.front())
+                                 : "";
+  if (spelling.lines.empty()) spelling = usual_spelling(line.substr(0, line.find(' ')), view);
+  LineWords words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
+  if (!words.empty() && example_of(words.front(), view).empty()) {
+    words.front() = mistyped_verb(words.front());
+    spelling = usual_spelling(words.front().empty() ? "" : line_of_words(words), view);
+    words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
+  }
+  // A file is read before it runs, so nobody knows yet which node will have stopped.
+  if (view == nullptr && words.size() == 1 && is_listed(words.front(), "restart resume"))
+    return {words.front() + " all", failed, words};
+  for (const LineWords& guesses : {spelling.lines, with_node_moved(words_of_line(line)),
+                                   words.empty() ? words : guesses_for(words, view)}) {
+    for (const std::string& guess : guesses) {
+      if (is_worth_offering(guess, view) && as_printed(guess) != failed)
+        return {as_printed(guess), failed, words};
+    }
+  }
+  return {"", failed, words};
+}
+
 }  // namespace
 
 std::string example_of(std::string_view verb, const sim::ClusterView* view) {
@@ -217,35 +298,21 @@ std::string example_of(std::string_view verb, const sim::ClusterView* view) {
   return line.replace(gap, 1, raft::node_name(chosen));
 }
 
+std::string likely_meaning(std::string_view line, const sim::ClusterView* view) {
+  return guess_meaning(line, view).meant;
+}
+
 std::string offer_for(std::string_view line, const sim::ClusterView* view) {
-  Spelling spelling = usual_spelling(line, view);
-  // Without a doubt, the line in this spelling is the one that has failed.
-  const std::string failed = spelling.doubt.empty() && spelling.lines.size() == 1
-                                 ? as_printed(spelling.lines.front())
-                                 : "";
-  if (spelling.lines.empty()) spelling = usual_spelling(line.substr(0, line.find(' ')), view);
-  LineWords words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
-  if (!words.empty() && example_of(words.front(), view).empty()) {
-    words.front() = mistyped_verb(words.front());
-    spelling = usual_spelling(words.front().empty() ? "" : line_of_words(words), view);
-    words = words_of_line(spelling.lines.empty() ? "" : spelling.lines.front());
-  }
+  const auto [meant, failed, words] = guess_meaning(line, view);
+  if (!meant.empty()) return meant;
   if (words.empty()) return "put x 1";
-  const auto fits = [&](const std::string& one) {
-    return is_worth_offering(one, view) && as_printed(one) != failed;
-  };
-  for (const LineWords& guesses : {spelling.lines, guesses_for(words, view)}) {
-    for (const std::string& guess : guesses) {
-      if (fits(guess)) return as_printed(guess);
-    }
-  }
   const std::string& verb = words.front();
   // Only a node that has crashed can restart, and only a paused one can resume.
   std::string first = "restart";
   if (is_listed(verb, "restart resume")) first = verb == "restart" ? "crash" : "pause";
   for (const std::string& other :
        {example_of(verb, view), first + " " + words.back(), example_of(first, view)}) {
-    if (fits(other)) return other;
+    if (is_worth_offering(other, view) && as_printed(other) != failed) return other;
   }
   return "tick 10";
 }

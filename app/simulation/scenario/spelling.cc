@@ -150,6 +150,10 @@ class Respeller {
     if (!verb_is(
             "crash restart pause resume campaign forget-leader sync read-index disk clock timer"))
       return;
+    if (view_ != nullptr && words_.size() == 1 && verb_is("restart resume") &&
+        std::none_of(view_->nodes.begin(), view_->nodes.end(),
+                     [this](const sim::NodeView& node) { return applies_to(word(0), node); }))
+      doubt(verb_is("restart") ? "no node is down" : "no node is paused");
     splice(1, words_.size(), plain_rest(1, word(1) == "at" || word(1) == "on" ? word(1) : ""));
     add_line_for_each_node(1, verb_is("clock timer") ? 1 : 0);
   }

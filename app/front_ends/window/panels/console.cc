@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/actions/completion.h"
+#include "app/explaining/script/completion.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
@@ -15,9 +15,16 @@ bool tab_takes_offer(const ConsoleState& console) {
          console.text == console.history.back();
 }
 
+// Completion must not give away the values that a lesson hides.
+script::Completion complete_in_console(const PanelContext& c, std::string_view text) {
+  const bool open = c.run.session() != nullptr && !c.run.covers().any();
+  return script::complete(text, {c.state.console.nodes, open ? &c.view : nullptr});
+}
+
 // The text field's callback. Up and Down recall earlier lines, and Tab completes a word.
 int edit(ImGuiInputTextCallbackData* data) {
-  ConsoleState& console = *static_cast<ConsoleState*>(data->UserData);
+  const PanelContext& c = *static_cast<PanelContext*>(data->UserData);
+  ConsoleState& console = c.state.console;
   if (data->EventFlag == ImGuiInputTextFlags_CallbackAlways) {
     if (console.caret_to) {
       const std::string before = for_field(console.text.substr(0, *console.caret_to)).text;
@@ -39,7 +46,7 @@ int edit(ImGuiInputTextCallbackData* data) {
       return 0;
     }
     const std::string before = text_before_caret(*data);
-    insert_text(*data, complete(before, console.nodes).rest_of(before));
+    insert_text(*data, complete_in_console(c, before).rest_of(before));
     return 0;
   }
   if (data->EventFlag != ImGuiInputTextFlags_CallbackHistory) return 0;
@@ -83,14 +90,14 @@ scene::Box box_above(const scene::Box& console, float height) {
 // Shows the command's syntax above the line.
 void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const ConsoleState& console = c.state.console;
-  const Completion help =
-      complete(console.text.substr(0, std::min(console.caret, console.text.size())), console.nodes);
+  const script::Completion help =
+      complete_in_console(c, console.text.substr(0, std::min(console.caret, console.text.size())));
   if (help.usage.empty() && (help.candidates.empty() || console.text.empty())) return;
   const scene::Theme& t = s.t();
   scene::DisplayList list(*c.gui.fonts);
   const scene::Pen pen{list, t};
   const scene::Style mono{.size = 13, .color = t.ink, .face = scene::Face::kMono};
-  const bool words = help.candidates.size() > 1 || help.usage.empty();
+  const bool words = help.candidates.size() > 1 || help.usage.empty() || help.start > 0;
   const float h =
       (help.usage.empty() ? 0.0f : 42.0f) + (words && !help.candidates.empty() ? 22.0f : 0.0f) + 14;
   const scene::Box pane = box_above(box, h);
@@ -180,7 +187,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   const scene::Box field{box.x + 16, box.y, box.w - 16, box.h};
   s.list().rect(box, 6, {.fill = t.sunken, .stroke = t.divider, .width = 1});
   options.callback = edit;
-  options.user = &console;
+  options.user = &c;
   options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
                   ImGuiInputTextFlags_CallbackCompletion;
   const bool entered = input(s, "console", field, console.text, options);

@@ -1,10 +1,13 @@
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -17,7 +20,7 @@ struct Typed {
 
 // What choosing an entry does. A separator or a disabled entry holds monostate. A NodePage opens
 // that page of the node's menu.
-using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed, StopWhen>;
+using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed, StopWhen, RunLines>;
 struct Entry {
   MenuItem item;
   Chosen does;
@@ -51,7 +54,8 @@ void page_entries(Builder& b, NodePage page, const sim::NodeView& node,
   for (const ActionInfo& row : action_table()) {
     const OnNode* action = row.on_node();
     if (action == nullptr || action->page != page) continue;
-    if (row.separator_before && !b.entries.empty()) b.separator();
+    if (row.separator_before && !b.entries.empty() && !b.entries.back().item.name.empty())
+      b.separator();
     const std::string name = "node." + std::string(row.name.substr(row.name.find('.') + 1));
     b.add(name, node_label(*action, node), key_of(row), action->command(node, view),
           why_node_off(row.action, node, view));
@@ -156,6 +160,15 @@ void stop_entries(Builder& b, const UiState::LogEntry& entry, const sim::Cluster
       {scenario::IsCommitted{entry.index, entry.term}});
 }
 
+void expect_entry(Builder& b, const std::string& label, const std::string& text,
+                  const sim::ClusterView& view) {
+  const auto predicate = scenario::parse_predicate(text);
+  const bool holds = predicate && scenario::evaluate(*predicate, view);
+  b.entries.push_back({{"menu.expect", label, "", holds, false, tr("That is no longer true"),
+                        characters::shortened("expect " + text, 80)},
+                       RunLines{{"expect " + text}}});
+}
+
 }  // namespace
 
 void draw_context_menu(PanelContext& c) {
@@ -171,11 +184,19 @@ void draw_context_menu(PanelContext& c) {
   const scene::Target& target = c.state.menu_target;
   switch (target.kind) {
     case scene::Target::Kind::kNode:
-      if (const auto& entry = c.state.menu_entry) {
+      if (!c.state.menu_predicate.empty()) {
+        title = characters::shortened(c.state.menu_predicate, 40);
+        expect_entry(b, tr("Expect this"), c.state.menu_predicate, c.view);
+      } else if (const auto& entry = c.state.menu_entry) {
         title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
         stop_entries(b, *entry, c.view);
       } else if (const sim::NodeView* node = c.view.node(target.node)) {
         title = scene::node_label(node->id) + ", " + scene::role_label(*node);
+        if (c.state.menu_page == NodePage::kFirst && offers_expectations(c)) {
+          expect_entry(b, tr(is_stopped(*node) ? "Expect this" : "Expect this role"),
+                       script::role_predicate(*node), c.view);
+          b.separator();
+        }
         node_entries(b, c.state.menu_page, *node, c.view);
       }
       break;
@@ -214,6 +235,9 @@ void draw_context_menu(PanelContext& c) {
     c.state.console.caret_to = typed->caret;
   } else if (const auto* stop = std::get_if<StopWhen>(&does)) {
     c.out.emplace_back(*stop);
+  } else if (const auto* lines = std::get_if<RunLines>(&does)) {
+    c.state.playing = false;
+    c.out.emplace_back(*lines);
   } else if (const auto* command = std::get_if<sim::Command>(&does)) {
     c.out.emplace_back(*command);
   }

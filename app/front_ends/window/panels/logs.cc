@@ -5,9 +5,11 @@
 #include <utility>
 
 #include "app/explaining/explain/entry_words.h"
+#include "app/explaining/explain/node_page.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/setting_up.h"
+#include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/entry_label.h"
@@ -253,11 +255,20 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
       look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};
   scroll_with_mouse(c, s, touch, g, hit.part == scene::RowPart::kBar);
   const raft::NodeId id = hit.node.value_or(raft::kNoNode);
+  const sim::NodeView* const node = c.view.node(id);
   if (hit.part == scene::RowPart::kStore) {
-    s.tip("logs.store", touch, tip_of_store(c.view, c.view.node(id), hit.key));
+    Tip tip = tip_of_store(c.view, node, hit.key);
+    if (node != nullptr && hit.key != nullptr)
+      offer_expectation(c, touch, id, script::value_predicate(*node, hit.key->key), tip);
+    s.tip("logs.store", touch, tip);
     if (touch.clicked && hit.node) open_table(c.state, id, "kv");
   } else if (hit.part == scene::RowPart::kCommit || hit.part == scene::RowPart::kApplied) {
-    s.tip("logs.index", touch, tip_of_index(c.view.node(id), hit.part));
+    Tip tip = tip_of_index(node, hit.part);
+    const auto field = hit.part == scene::RowPart::kCommit ? explain::NodeField::kCommit
+                                                           : explain::NodeField::kApplied;
+    if (node != nullptr)
+      offer_expectation(c, touch, id, script::field_predicate(*node, field), tip);
+    s.tip("logs.index", touch, tip);
     if (touch.clicked && hit.node) choose_in_logs(c, id);
   } else if (hit.node) {
     touch_log(c, s, touch, look, g, hit);

@@ -35,6 +35,7 @@ bool has_audience(const UiState& state) {
 void open_menu_on(UiState& state, const scene::Target& target) {
   state.selected = state.menu_target = target;
   state.menu_entry.reset();
+  state.menu_predicate.clear();
   state.menu_at = ImGui::GetIO().MousePos;
   state.context_asked = true;
 }

@@ -1,5 +1,5 @@
 // The dialogs "Stop when…", "Add a caption" and "Branches".
-#include "app/front_ends/window/actions/completion.h"
+#include "app/explaining/script/completion.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/simulation/scenario/predicate.h"
@@ -33,9 +33,9 @@ void choose_branch(PanelContext& c, std::size_t number) {
 // Tab completes the word before the caret.
 int complete_stop(ImGuiInputTextCallbackData* field) {
   const std::string before = text_before_caret(*field);
-  insert_text(
-      *field,
-      complete_predicate(before, *static_cast<std::size_t*>(field->UserData)).rest_of(before));
+  insert_text(*field, script::complete_predicate(
+                          before, *static_cast<script::Surroundings*>(field->UserData))
+                          .rest_of(before));
   return 0;
 }
 
@@ -52,16 +52,16 @@ void draw_stops(PanelContext& c, DialogBox& box) {
         draw_stop_kind(c, half, "dialog.stop:", kind);
     });
   }
-  std::size_t nodes = c.view.nodes.size();
+  script::Surroundings around{c.view.nodes.size(), c.run.covers().any() ? nullptr : &c.view};
   const InputOptions options{.hint = "leader any    applied n3 >= 5    halted n2",
                              .focus = dialog.fresh,
                              .callback = complete_stop,
-                             .user = &nodes,
+                             .user = &around,
                              .flags = ImGuiInputTextFlags_CallbackCompletion};
   box.field(tr("Time stops just after the first event that makes this predicate true."),
             {piece::input("dialog.path", dialog.path, options, play)});
   std::string words;
-  for (const std::string& word : complete_predicate(dialog.path, nodes).candidates)
+  for (const std::string& word : script::complete_predicate(dialog.path, around).candidates)
     words += word + "  ";
   box.line({piece::label("Tab", box.type().small_code), piece::text(words, box.type().small_code)});
   box.error();

@@ -7,6 +7,7 @@
 #include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/databases_foot.h"
+#include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/node_grids.h"
 #include "app/front_ends/window/state/changes.h"
@@ -40,12 +41,18 @@ Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
 void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   Piece role = piece::text(explain::node_standing(node), type.soft);
-  // `role_since` says nothing about when a node was paused or crashed.
-  if (node.state == sim::NodeState::kUp && !node.unknown.role) {
-    const std::string since =
-        tr("{1} since tick {2}", scene::role_label(node), sim::screen_text(node.role_since));
-    role = piece::touchable("node.role", role, {since});
-  }
+  role.paint = [&c, &node, paint = role.paint](Surface& s, const scene::Box& box) {
+    paint(s, box);
+    Tip tip;
+    // `role_since` says nothing about when a node was paused or crashed.
+    if (node.state == sim::NodeState::kUp && !node.unknown.role)
+      tip.what =
+          tr("{1} since tick {2}", scene::role_label(node), sim::screen_text(node.role_since));
+    if (tip.what.empty() && !offers_expectations(c)) return;
+    const Touch touch = s.touch("node.role", box, true, false);
+    offer_expectation(c, touch, node.id, script::role_predicate(node), tip);
+    s.tip("node.role", touch, tip);
+  };
   page.line({drawing::large_term_badge(node), piece::label(scene::node_label(node.id), type.title),
              role, piece::fill(), pressing_question(c, node)});
   page.gap(Gap::kSmall);
@@ -65,7 +72,7 @@ Tip value_tip(const explain::NodeValue& value, const sim::NodeView& node) {
   return {};
 }
 
-void draw_node_values(const PanelContext& c, Column& page, const sim::NodeView& node,
+void draw_node_values(PanelContext& c, Column& page, const sim::NodeView& node,
                       const explain::NodeDatabase* database) {
   const std::vector<explain::NodeValue> values = explain::node_values(c.view, node, database);
   drawing::ValueGrid grid{.has_disk = database != nullptr};
@@ -78,8 +85,10 @@ void draw_node_values(const PanelContext& c, Column& page, const sim::NodeView& 
   const std::vector<scene::Box> rows = drawing::draw_value_grid(page, values, grid);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     if (!rows[i].contains(page.surface().mouse())) continue;
-    if (const Tip tip = value_tip(values[i], node); !tip.what.empty())
-      page.surface().tip("node.value", rows[i], tip);
+    Tip tip = value_tip(values[i], node);
+    const Touch touch = page.surface().touch("node.value", rows[i], true, false);
+    offer_expectation(c, touch, node.id, script::field_predicate(node, values[i].field), tip);
+    if (!tip.what.empty()) page.surface().tip("node.value", touch, tip);
   }
 }
 

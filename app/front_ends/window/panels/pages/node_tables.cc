@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/node_grids.h"
 #include "app/front_ends/window/panels/pages/node.h"
@@ -95,6 +96,8 @@ class TableView {
     for (const std::string& cell : line.cells) tip.what += (tip.what.empty() ? "" : ", ") + cell;
     if (asks) tip.more = tr("Where does this value come from?");
     if (!stored) tip.more = tr("Only in memory");
+    if (line.key)
+      offer_expectation(c_, touch, node_.id, script::value_predicate(node_, *line.key), tip);
     s.tip(name, touch, tip);
   }
 

@@ -1,0 +1,146 @@
+#include "app/explaining/script/edits.h"
+
+#include <algorithm>
+
+#include "app/explaining/script/renumber.h"
+#include "app/explaining/script/split.h"
+#include "app/explaining/script/written_line.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/script_errors.h"
+#include "app/support/words/phrase.h"
+#include "raft/node_name.h"
+
+namespace script {
+namespace {
+
+// What the inserted lines do.
+struct InsertedEffect {
+  std::uint64_t requests = 0;
+  bool changes_run = false;
+  bool begins_with_set = false;
+};
+
+Result<InsertedEffect> effect_of_lines(const std::vector<std::string>& lines,
+                                       const sim::ClusterView& view) {
+  InsertedEffect effect;
+  bool first = true;
+  for (const std::string& line : lines) {
+    // After an earlier line has run, `leader` may be a node that does not lead yet.
+    scenario::ParsedWords parsed = scenario::parse_words(line, &view);
+    if (parsed.error && effect.changes_run) parsed = scenario::parse_words(line, nullptr);
+    if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+    for (const scenario::Statement& statement : parsed.statements) {
+      if (scenario::is_only_for_header(statement)) {
+        return Error{
+            Code::kInvalidArgument,
+            words::phrase("This line belongs in the header, before the first command.").text()};
+      }
+      const auto& what = statement.what;
+      const auto* const command = std::get_if<sim::Command>(&what);
+      if (std::get_if<sim::Request>(command) != nullptr) ++effect.requests;
+      if (first) effect.begins_with_set = std::get_if<sim::SetOption>(command) != nullptr;
+      first = false;
+      effect.changes_run |= command != nullptr || std::holds_alternative<scenario::Tick>(what) ||
+                            std::holds_alternative<scenario::Step>(what) ||
+                            std::holds_alternative<scenario::Until>(what) ||
+                            std::holds_alternative<scenario::Never>(what);
+    }
+  }
+  return effect;
+}
+
+// Every wait fails at the deadline of a trap, so no line can run after that.
+Status check_no_trap_expired(const sim::Cluster& cluster, sim::Instant at) {
+  for (const sim::ArmedTrap& trap : cluster.traps()) {
+    if (at <= trap.deadline) continue;
+    return Error{
+        Code::kUnavailable,
+        words::phrase("No line runs after tick {1}, because the planned crash of {2} did not "
+                      "happen by then. Go back, or remove that crash.",
+                      sim::short_text({trap.deadline.millis}), raft::node_name(trap.crash.node))
+            .text()};
+  }
+  return ok();
+}
+
+}  // namespace
+
+Result<Inserted> insert_lines(std::string_view text, const Played& played, const sim::Position& at,
+                              const std::vector<std::string>& lines, std::size_t after) {
+  const auto cluster = cluster_at(played, at);
+  if (!cluster) {
+    return Error{Code::kUnavailable,
+                 words::phrase("the run cannot be played again up to event {1}", at.events).text()};
+  }
+  RAFT_TRY(check_no_trap_expired(*cluster, at.at));
+  RAFT_TRY_ASSIGN(const InsertedEffect effect, effect_of_lines(lines, cluster->view()));
+  WrittenLines all = written_lines(text), added;
+  const Seam seam = split_at(all, played, at, after);
+  // Without a statement before it, `set` would be read as part of the header.
+  if (seam.in_header && effect.begins_with_set) added.push_back({"tick 0"});
+  const std::size_t first = seam.lines + added.size() + 1;
+  for (const std::string& line : lines) added.push_back({line});
+  all.insert(all.begin() + static_cast<std::ptrdiff_t>(seam.lines), added.begin(), added.end());
+  if (effect.changes_run) {
+    name_messages_by_link(all, seam.lines, played);
+    renumber_requests(all, seam.lines, played, {at, cluster->request_count(), effect.requests, 0});
+  }
+  return Inserted{joined_like(text, all), first, seam.lines + added.size()};
+}
+
+std::string lengthened(std::string_view text, const Played& played, const sim::Position& at) {
+  for (const Line& line : played.lines) {
+    if (line.state == LineState::kNothing || line.state == LineState::kLeftOut) continue;
+    if (!has_passed(line) || !session::is_before(*line.to, at)) return std::string(text);
+  }
+  WrittenLines lines = written_lines(text);
+  split_at(lines, played, at);
+  return joined_like(text, lines);
+}
+
+std::string cut_at(std::string_view text, const Played& played, const sim::Position& at) {
+  WrittenLines lines = written_lines(text);
+  const Seam seam = split_at(lines, played, at);
+  lines.resize(seam.lines);
+  std::string cut = joined_like(text, lines);
+  if (!lines.empty() && !cut.ends_with('\n')) cut += '\n';
+  return cut;
+}
+
+LeftOut leave_out(std::string_view text, const Played& played, std::size_t line) {
+  WrittenLines lines = written_lines(text);
+  if (line == 0 || line > lines.size()) return {std::string(text)};
+  std::string& omitted = lines[line - 1].text;
+  const WrittenWords written(omitted);
+  if (written.words.empty()) return {std::string(text)};
+  omitted.insert(written.offset_of(written.code), "# ");
+  std::size_t orphan = 0;
+  if (line <= played.lines.size() && played.lines[line - 1].from) {
+    const Line& ran = played.lines[line - 1];
+    orphan = renumber_requests(lines, line, played,
+                               {*ran.from, ran.requests_before, 0, ran.requests.size()});
+  }
+  return {joined_like(text, lines), orphan};
+}
+
+std::string with_seed(std::string_view text, std::uint64_t seed) {
+  WrittenLines lines = written_lines(text);
+  const std::string number = std::to_string(seed);
+  auto first = lines.end();
+  for (auto line = lines.begin(); line != lines.end(); ++line) {
+    const WrittenWords written(line->text);
+    if (!written.words.empty()) first = std::min(first, line);
+    const auto statement = first_statement(line->text);
+    if (!statement) continue;
+    if (std::holds_alternative<scenario::Seed>(statement->what)) {
+      line->text = written.words.size() == 2 ? written.with(written.words.back(), number)
+                                             : written.with(written.code, "seed " + number);
+      return joined_like(text, lines);
+    }
+    if (!scenario::bears_on_other_lines(*statement)) break;
+  }
+  lines.insert(first, {"seed " + number});
+  return joined_like(text, lines);
+}
+
+}  // namespace script
