@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/unpainted_fonts.h"
 
@@ -17,6 +18,8 @@ Harness::Harness(session::Session session, float width, float height)
   paint_glyphs_in(*io.Fonts, false);
   imgui::add_pointer({-1, -1});
   app_ = std::make_unique<App>(session_);
+  // No test may depend on how fast the machine runs a scenario.
+  app_->scripting().set_patience({.at_once = 1000, .slow = 1000});
   frame(2);
 }
 
@@ -42,7 +45,8 @@ void Harness::frame(int count) {
 void Harness::settle() {
   do {
     frame(2);
-  } while (session_.seeking() || app_->stepping().busy() || app_->asking().experiments().busy());
+  } while (session_.seeking() || app_->scripting().busy() || app_->stepping().busy() ||
+           app_->asking().experiments().busy());
   frame(2);
 }
 

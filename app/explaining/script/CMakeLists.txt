@@ -1,23 +1,30 @@
 raftarium_library(script COLD
+  branch_text.cc
+  branch_texts.cc
   checkpoints.cc
-  line_watch.cc
-  live_text.cc
   completion.cc
   completion_predicate.cc
   completion_words.cc
+  edited_text.cc
   edits.cc
   expectations.cc
+  growing_text.cc
   inks.cc
   line_error.cc
   line_map.cc
+  line_watch.cc
+  live_text.cc
+  mark_lines.cc
   played.cc
   renumber.cc
+  run.cc
+  runner.cc
+  shown_results.cc
   split.cc
   spot.cc
   text_check.cc
+  traced_lines.cc
   written_line.cc
-  run.cc
-  runner.cc
   PRECOMPILED app/simulation/session/session.h
 )
 target_link_libraries(script PUBLIC experiment explain step why words session scenario sim PRIVATE files os own)

@@ -28,6 +28,8 @@ raftarium_library(ui
   actions/recovering.cc
   actions/requests.cc
   actions/scripting.cc
+  actions/scripting_edits.cc
+  actions/scripting_runs.cc
   actions/searching.cc
   actions/setting_up.cc
   actions/debugging.cc

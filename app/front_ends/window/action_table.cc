@@ -12,6 +12,7 @@
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/state/outside.h"
@@ -92,12 +93,14 @@ void undo(App& app) {
   if (app.state().shown.has(Show::kStory)) return app.story().undo();
   if (app.state().shown.sets_up()) return app.setting_up().draft().undo();
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
+  if (app.scripting().owns_undo(false)) return app.scripting().undo();
   app.playback().undo();
 }
 
 void redo(App& app) {
   if (app.state().shown.has(Show::kStory)) return app.story().redo();
   if (app.state().shown.sets_up()) return app.setting_up().draft().redo();
+  if (app.scripting().owns_undo(true)) return app.scripting().redo();
   app.playback().redo();
 }
 
@@ -244,6 +247,8 @@ void escape(App& app) {
     state.console.error.clear();
   } else if (state.core.asked) {
     state.core.asked = false;
+  } else if (app.scripting().cancel()) {
+    state.notice.clear();
   } else if (!app.gui().focus.empty()) {
     app.clear_focus();
   } else if (app.asking().open() != nullptr) {
@@ -316,18 +321,23 @@ std::string why_no_problem(App& app) {
 
 bool can_undo(App& app) {
   if (app.state().shown.has(Show::kStory)) return app.story().can_undo();
-  return app.state().shown.sets_up() ? app.setting_up().draft().can_undo()
-                                     : app.session().can_undo();
+  if (app.state().shown.sets_up()) return app.setting_up().draft().can_undo();
+  return app.scripting().owns_undo(false) ? app.scripting().can_undo() : app.session().can_undo();
 }
 
 bool can_redo(App& app) {
   if (app.state().shown.has(Show::kStory)) return app.story().can_redo();
-  return app.state().shown.sets_up() ? app.setting_up().draft().can_redo()
-                                     : app.session().can_redo();
+  if (app.state().shown.sets_up()) return app.setting_up().draft().can_redo();
+  return app.scripting().owns_undo(true) ? app.scripting().can_redo() : app.session().can_redo();
 }
 
 std::string why_no_undo(App& app) { return can_undo(app) ? "" : tr("Nothing to undo"); }
 std::string why_no_redo(App& app) { return can_redo(app) ? "" : tr("Nothing to redo"); }
+
+// Marks and branches would end with the trial.
+std::string why_not_in_trial(App& app) {
+  return app.scripting().trial() ? tr("Apply this trial first, or press Esc") : "";
+}
 
 std::string why_one_branch(App& app) {
   return app.session().branches() > 1
@@ -443,19 +453,19 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kNextElection, Menu::kGoTo, "session.election_behind", "Next election", "", 0, false, "To the next election, as far as the tip", "",
      OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }, .use = Use::kRun}},
     {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
-     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
+     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kCaption, Menu::kSession, "session.caption", "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
-     OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .needs = Needs::kActing, .use = Use::kCaption}},
+     OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kCaption}},
     {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing, .use = Use::kUndo}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
      OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing, .use = Use::kUndo}},
     {Action::kRunScenario, Menu::kNone, "session.run_scenario", "Run the scenario", "Ctrl+Enter", key::kEnter, true, "Run the edited text now", "After a run of more than two seconds, edits wait for this.",
-     OnWindow{.act = [](App&) {}, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
+     OnWindow{.act = [](App& app) { app.scripting().carry_out({InScript::What::kRun}); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextBranch, Menu::kNone, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
      OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
-     OnWindow{.act = ask_for_branch, .needs = Needs::kActing, .use = Use::kRun}},
+     OnWindow{.act = ask_for_branch, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}},
     {Action::kFaults, Menu::kSession, "view.faults", "Faults…", "F3", key::kF3, false, "Faults: links, network, nodes", "",
      OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kOptions, Menu::kSession, "session.options", "Raft's options…", "", 0, false, "Pre-vote, check-quorum, timeouts and log compaction", "",

@@ -99,6 +99,7 @@ App::App(session::Session& session)
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
   commands_.perform_with([this](Action action) { perform(action); });
   commands_.watch([this] { lecture_.before_action(); });
+  commands_.write_into(*scripting_);
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
@@ -121,8 +122,8 @@ bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
   return plays || story_.plays() || story_.has_typed() || exporting_.plays() || unshown_ ||
-         playback_.busy() || stepping_.busy() || guide_.busy() || classroom_.busy() ||
-         slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
+         playback_.busy() || scripting_->busy() || stepping_.busy() || guide_.busy() ||
+         classroom_.busy() || slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
          audience_.moving() || console_fades || state_.alarm > 0 || state_.console.focus ||
          state_.dialog.fresh || look_.waits();
 }
@@ -252,6 +253,7 @@ void App::frame(double seconds) {
   lecture_.pass(seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
+  scripting_->follow(seconds);
   classroom_.play(seconds);
   if (!classroom_.plays()) guide_.follow();
   puzzling_.follow();
@@ -323,6 +325,7 @@ bool App::shows_demo_parts() const {
 }
 
 void App::draw_panels() {
+  scripting_->look();
   Run& run = playback_.run();
   const words::ServerNumbers numbers(run.first_server());
   stepping_.follow();

@@ -1,6 +1,7 @@
 // Performs actions from the action table, either on the window or as commands to the cluster.
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
@@ -81,6 +82,7 @@ std::string App::why_off(Action action) {
 }
 
 void App::perform(Action action) {
+  if (action != Action::kUndo && action != Action::kEscape) scripting_->catch_up();
   if (std::string why = why_off(action); !why.empty()) {
     state_.notice = std::move(why);
     return;

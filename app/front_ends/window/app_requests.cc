@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/actions/debugging.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
@@ -54,7 +55,7 @@ struct Handler {
   void operator()(const ChangeMark& ask) {
     close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
   }
-  void operator()(const InScript&) const {}
+  void operator()(const InScript& ask) { app.scripting().carry_out(ask); }
   void operator()(const InStory& ask) { carry_out(ask, app.story()); }
   void operator()(const Unfinished&) const {}
   void operator()(const ChooseSource& ask) {

@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/analysis/changes.h"
@@ -31,6 +32,31 @@ std::string odd_key_remark(const sim::Command& command) {
             scenario::in_quotes(characters::shortened(request->key, 40)));
 }
 
+// Makes the statements lines of the scenario. The past stays as it is, and so does the selection.
+Status insert_statements(const std::vector<scenario::Statement>& statements, Scripting& scripting,
+                         Playback& playback, UiState& state) {
+  std::vector<std::string> lines;
+  sim::Cluster ahead = playback.run().session()->cluster().clone();
+  for (const scenario::Statement& statement : statements) {
+    // An impossible command would end the scenario.
+    if (const auto* command = std::get_if<sim::Command>(&statement.what))
+      RAFT_TRY(ahead.execute(*command));
+    lines.push_back(scenario::print(statement));
+  }
+  const scene::Target selected = state.selected;
+  const Changes changes = playback.readings().changes;
+  RAFT_TRY(scripting.insert(lines));
+  state.selected = selected;
+  playback.readings().changes = changes;
+  return ok();
+}
+
+bool are_all_statements(const std::vector<std::string>& lines) {
+  return std::none_of(lines.begin(), lines.end(), [](const std::string& line) {
+    return scenario::parse_words(line, nullptr).error.has_value();
+  });
+}
+
 }  // namespace
 
 // Returns the text of a node's latest refusal after the fact with id `before`, if any. A node may
@@ -56,12 +82,15 @@ void Commands::act(const sim::Command& command) {
   state_.notice = why_not();
   if (!state_.notice.empty()) return;
   playback_.make_way();
-  if (before_) before_();
+  const Result<bool> inserts = scripting_->prepare_for({command, {}});
+  if (!inserts) return show_error(state_, inserts.error());
+  if (before_ && !*inserts) before_();
   Run& run = playback_.run();
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());
   const std::uint64_t before = newest_fact(run);
-  const Status done = run.act(command);
+  const Status done = *inserts ? insert_statements({{command, {}}}, *scripting_, playback_, state_)
+                               : run.act(command);
   state_.console.echo = scenario::print(command);
   state_.console.offer.clear();
   state_.console.error = done ? "" : done.error().message;
@@ -69,12 +98,20 @@ void Commands::act(const sim::Command& command) {
     state_.core.asked = lacks_program(run.session());
     return;
   }
-  state_.notice = refusal_since(before);
+  if (state_.notice.empty()) state_.notice = refusal_since(before);
   changes.note(run.view());
   state_.welcome_open = false;
 }
 
 void Commands::run(const std::vector<std::string>& lines) {
+  // In Step, several lines are one edit with one rerun.
+  if (lines.size() > 1 && state_.shown.has(Show::kStep) && why_not().empty() &&
+      scripting_->why_read_only().empty() && are_all_statements(lines)) {
+    const Status done = scripting_->insert(lines);
+    state_.console.error = done ? "" : done.error().message;
+    if (done) state_.console.text.clear();
+    return;
+  }
   for (const std::string& line : lines) {
     run_line(line);
     if (state_.console.error.empty()) continue;
@@ -114,7 +151,12 @@ void Commands::run_statements(const std::string& line) {
   console.error = why_not();
   if (!console.error.empty()) return;
   playback_.make_way();
-  if (before_) before_();
+  const Result<bool> inserts = scripting_->prepare_for(parsed.statements.front());
+  if (!inserts) {
+    console.error = inserts.error().message;
+    return;
+  }
+  if (before_ && !*inserts) before_();
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());
   const std::uint64_t before = newest_fact(run);
@@ -129,7 +171,11 @@ void Commands::run_statements(const std::string& line) {
     // Pause, so that the user sees the moment at which `until` stops.
     if (std::holds_alternative<scenario::Until>(statement.what)) state_.playing = false;
     const std::string usual = scenario::print(statement);
-    if (const Status done = run.execute(statement); !done) {
+    Status done = *inserts ? ok() : run.execute(statement);
+    // The statements of one line are inserted together, so that one undo takes them back.
+    if (*inserts && &statement == &parsed.statements.back())
+      done = insert_statements(parsed.statements, *scripting_, playback_, state_);
+    if (!done) {
       std::string why = done.error().message;
       // The prefix "console:1:1: " is useless in the console.
       const std::string place = statement.place.text() + ": ";
@@ -144,7 +190,7 @@ void Commands::run_statements(const std::string& line) {
     console.echo += (console.echo.empty() ? "" : " · ") + usual;
     // After `tick` or `until`, a refusal may have nothing to do with this line.
     if (command == nullptr) continue;
-    state_.notice = refusal_since(before);
+    if (state_.notice.empty()) state_.notice = refusal_since(before);
     if (state_.notice.empty()) state_.notice = odd_key_remark(*command);
   }
   changes.note(run.view());

@@ -28,6 +28,8 @@ class Scripting {
 
   // Call it each frame. It notices what has happened to the run, and runs a slice of the text.
   void follow(double seconds);
+  // Only notices what has happened to the run. Call it between the keys and the panels.
+  void look();
   bool busy() const;
   // Does at once what follow() would do over the next frames. This can take long.
   void finish();
@@ -133,7 +135,7 @@ class Scripting {
   // too, and a slow one goes on in follow(). On an error nothing changes.
   Status open(Opening opening);
   // Takes the text of a changed file, as an edit that can be undone.
-  void reload(std::string text);
+  void reload(std::string changed);
   // The text was saved as this file, so it is a scenario from now on.
   void saved_as(std::string file);
   // Runs the whole text again with a newly started program, and keeps the position.

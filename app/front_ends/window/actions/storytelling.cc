@@ -72,7 +72,7 @@ void Storytelling::enter() {
       return ok();
     });
   }
-  if (std::exchange(recorded_run_, std::nullopt) == playback_.runs()) {
+  if (std::exchange(recorded_run_, std::nullopt) == playback_.openings()) {
     edit([&](story::Document& story) {
       if (std::string why = why_no_story_of(session_); !why.empty())
         return Status(Error{Code::kInvalidArgument, why});
@@ -298,7 +298,7 @@ void Storytelling::record_again() {
                                              session::AtPosition{played.span_of(step).from}));
     RAFT_TRY(run.fork());
     files_.begin(std::move(run));
-    recorded_run_ = playback_.runs();
+    recorded_run_ = playback_.openings();
     recorded_step_ = step;
     state_.file.clear();
     state_.notice = tr("Play on from step {1}. Then choose Story again", step + 1);

@@ -31,6 +31,7 @@ struct Files::Aside {
   std::optional<std::uint64_t> saved_work;
   std::string file, opened;
   LookAt look_at;
+  bool for_trial = false;  // then the belongings, the file and the view have stayed
 };
 
 Files::Files(session::Session& session, UiState& state, Playback& playback, Leaving& leaving)
@@ -42,7 +43,20 @@ Files::Files(session::Session& session, UiState& state, Playback& playback, Leav
 
 Files::~Files() = default;
 
+void Files::try_out(session::Session run) {
+  if (aside_ == nullptr) {
+    session_.cancel_seek();
+    aside_ = std::make_unique<Aside>(
+        Aside{unsaved(), std::move(session_), {}, saved_work_, {}, {}, {}, true});
+  }
+  session_ = std::move(run);
+  playback_.begin_rerun();
+}
+
+bool Files::tries_out() const { return aside_ != nullptr && aside_->for_trial; }
+
 void Files::visit(session::Session run) {
+  if (tries_out()) come_back();
   if (aside_ == nullptr) {
     session_.cancel_seek();
     aside_ =
@@ -60,16 +74,17 @@ void Files::come_back() {
   const std::unique_ptr<Aside> aside = std::move(aside_);
   if (aside == nullptr) return;
   session_ = std::move(aside->session);
+  saved_work_ = aside->saved_work;
+  if (aside->for_trial) return playback_.begin_rerun();
   playback_.begin(std::move(aside->belongings));
   forget_run(state_);
-  saved_work_ = aside->saved_work;
   state_.file = aside->file;
   state_.opened = aside->opened;
   state_.look_at = aside->look_at;
 }
 
 const session::Session* Files::set_aside() const {
-  return aside_ == nullptr ? nullptr : &aside_->session;
+  return aside_ == nullptr || tries_out() ? nullptr : &aside_->session;
 }
 
 const session::Session& Files::own_run() const {

@@ -47,6 +47,26 @@ void Playback::begin() {
   flow_ = {};
 }
 
+void Playback::begin_rerun() {
+  ++runs_;
+  end_comparison();
+  stand();
+  own_run_.finder = nullptr;  // its hits are those of the old run
+  readings_ = {};
+  arrive();
+  state_.headliner = {};
+  state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
+  state_.history_check.reset();
+  state_.history.selected = state_.history.hovered = 0;
+  state_.sequence.anchor = 0;
+  state_.step.event_of_tick.reset();
+  state_.core.unfolded.clear();
+  state_.core.closed = false;
+  // The new text may have fewer nodes.
+  if (session_.view().node(state_.selected_node()) == nullptr) state_.selected = {};
+  if (session_.view().node(state_.step.stops.node) == nullptr) state_.step.stops.node = {};
+}
+
 void Playback::open_lesson(std::unique_ptr<LessonRun> lesson) {
   state_.shown.open(Show::kLesson);
   if (lesson->is_on_trial()) state_.shown.open(Show::kTrial);

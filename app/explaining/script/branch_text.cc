@@ -1,0 +1,157 @@
+#include "app/explaining/script/branch_text.h"
+
+#include <utility>
+
+#include "app/explaining/script/mark_lines.h"
+
+namespace script {
+
+BranchText::BranchText(std::string text, Kind kind, bool has_run)
+    : kind_(kind), growth_(std::nullopt), behind_(false), rewritten_(has_run) {
+  text_.set(std::move(text));
+  text_.mark_saved();
+}
+
+void BranchText::mark_saved() {
+  kind_ = Kind::kScenario;
+  text_.mark_saved();
+}
+
+void BranchText::set_text(std::string text) {
+  const LineMap map = text_.set(std::move(text));
+  if (aim) aim = moved(*aim, map);
+  if (results_) results_->lay_beside(text_.get());
+  new_line = 0;
+}
+
+void BranchText::begin_edit(const session::Session& session, bool joins) {
+  history_.add({text_.get(), kind_, spot(session)}, joins, text_.get().size());
+  if (kind_ != Kind::kScenario) mark_saved();
+}
+
+void BranchText::change(std::string text) {
+  ++edits_;
+  rewritten_ = false;
+  set_text(std::move(text));
+}
+
+void BranchText::undo(const session::Session& session, bool redo) {
+  Undone state{text_.get(), kind_, spot(session)};
+  if (!(redo ? history_.redo(state) : history_.undo(state))) return;
+  change(std::move(state.text));
+  kind_ = state.kind;
+  aim = state.spot;
+}
+
+bool BranchText::needs_run() const {
+  if (rewritten_) return false;
+  return results_ ? results_->first_edited() != 0 : kind_ != Kind::kLive;
+}
+
+Spot BranchText::spot(const session::Session& session) const {
+  if (aim) return *aim;
+  return results_ ? results_->spot(session, session.position()) : Spot{text_.lines()};
+}
+
+void BranchText::begin_growing() {
+  const Outcome& outcome = results_->outcome();
+  const std::optional<Verdict>& verdict = outcome.run.verdict;
+  growth_.reset();
+  if (kind_ == Kind::kLive) {
+    growth_.emplace();
+  } else if (verdict && verdict->began && !verdict->failed) {
+    growth_.emplace(outcome);
+  }
+}
+
+void BranchText::take_run(Outcome outcome, const session::Session& session) {
+  ShownResults results(std::move(outcome), text_.get());
+  if (results_) results.compare_with(*results_);
+  results_ = std::move(results);
+  ++results_revision_;
+  behind_ = grown_ = rewritten_ = false;
+  marks_to_write_ = 0;
+  aim.reset();
+  actions_ = actions_in(session);
+  last_seen_ = session.position();
+  begin_growing();
+}
+
+BranchText::Actions BranchText::actions_in(const session::Session& session) {
+  return {session.work(), session.branch(session.active_branch()).commands.size(),
+          session.all_marks()};
+}
+
+void BranchText::notice_actions(const session::Session& session, bool as_edit) {
+  const sim::Position before = std::exchange(last_seen_, session.position());
+  if (actions_ && actions_->work == session.work()) return;
+  const std::optional<Actions> old = std::exchange(actions_, actions_in(session));
+  if (!old || needs_run()) return;
+  const bool commanded = old->commands != actions_->commands,
+             marked = old->marks != actions_->marks;
+  if (!commanded && !marked) return;
+  if (marked) marks_to_write_ = actions_->marks.size() + 1;
+  if (kind_ != Kind::kScenario && (!as_edit || is_behind())) {
+    history_ = {};  // an older text would take back much more than the last action
+    return;
+  }
+  ++edits_;
+  if (!results_) return;
+  history_.add({text_.get(), kind_, results_->spot(session, before)}, false, text_.get().size());
+  if (commanded && kind_ != Kind::kScenario) mark_saved();
+  has_new_command_ = commanded && as_edit;
+  new_line = 0;
+}
+
+void BranchText::update_results(Outcome outcome) {
+  ShownResults results(std::move(outcome), text_.get());
+  if (results_) results.continue_from(*results_);
+  results_ = std::move(results);
+  ++results_revision_;
+}
+
+void BranchText::follow(const session::Session& session, const std::function<bool()>& more) {
+  if (needs_run() || rewritten_) return;
+  if (auto grown = growth_ ? growth_->follow(session, more) : std::nullopt) {
+    if (results_ && kind_ != Kind::kLive) {
+      grown->options = results_->outcome().options;
+      grown->run.verdict = results_->outcome().run.verdict;
+    }
+    text_.set(grown->text);
+    update_results(*std::move(grown));
+    grown_ = true;
+  }
+  behind_ = growth_ && !growth_->has_caught_up();
+  if (behind_) return;
+  if (std::exchange(has_new_command_, false)) {
+    const auto& commands = session.branch(session.active_branch()).commands;
+    new_line = line_of_event(results_->outcome().run.lines, commands.back().at.events + 1);
+  }
+  if (marks_to_write_ > 0 && !is_written_from_run()) write_marks(session);
+}
+
+void BranchText::write_marks(const session::Session& session) {
+  std::optional<std::string> text = with_changed_marks(results_->outcome(), session);
+  marks_to_write_ = text ? marks_to_write_ - 1 : 0;
+  if (!text) return;
+  set_text(*std::move(text));
+  growth_.reset();
+  rewritten_ = true;
+}
+
+void BranchText::take_results(Outcome outcome) {
+  if (outcome.text != text_.get()) {
+    if (rewritten_ || !results_) return;
+    // Time has passed meanwhile. A failure up to there still is one.
+    Outcome longer = results_->outcome();
+    longer.run.verdict = std::move(outcome.run.verdict);
+    return update_results(std::move(longer));
+  }
+  update_results(std::move(outcome));
+  grown_ = false;
+  if (!std::exchange(rewritten_, false)) return;
+  begin_growing();
+  behind_ = true;
+}
+
+}  // namespace script
