@@ -79,11 +79,14 @@ raftarium_test(ui_together_test
   keeping_test.cc
   mistaken_input_test.cc
   random_keeping_test.cc
+  random_script_test.cc
   random_test.cc
   kept_folder_test.cc
   restartable.cc
   same_marks_test.cc
   same_moment.cc
+  scripted.cc
+  scripting_test.cc
   settling_test.cc
   shown_test.cc
   ways_test.cc

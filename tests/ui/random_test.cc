@@ -7,6 +7,7 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/server_names.h"
 #include "raft/rng.h"
@@ -139,6 +140,8 @@ class RandomUser {
       } else {
         app.commands().run({line});
       }
+    } else if (kind > 15 && h_.state().shown.has(Show::kStep)) {
+      edit_scenario();
     } else if (kind == 5) {
       ask();
     } else if (kind == 4 && app.guide().lesson() != nullptr) {
@@ -153,6 +156,24 @@ class RandomUser {
       note_what_opens(action);
       app.perform(action);
     }
+  }
+
+  // Types a line, or sends one of the editor's requests.
+  void edit_scenario() {
+    Scripting& scripting = h_.app().scripting();
+    const std::string& text = scripting.whole_text();
+    if (rng_.below(2) == 0) {
+      const std::size_t at = text.rfind('\n', rng_.below(text.size() + 1)) + 1;
+      const auto line = one_of<std::string>({"tick 2", "put z 1", "expect no leader", "# why"});
+      done_ += "type '" + line + "' at " + std::to_string(at) + ", ";
+      scripting.type(at, 0, line + "\n");
+    } else {
+      const std::uint64_t what = rng_.below(static_cast<std::uint64_t>(InScript::What::kRun) + 1);
+      const std::uint64_t number = rng_.below(scripting.line_count() + 2);
+      done_ += "request " + std::to_string(what) + " for " + std::to_string(number) + ", ";
+      scripting.carry_out({static_cast<InScript::What>(what), number});
+    }
+    scripting.finish();
   }
 
   // Clicks something in Draw logs, or presses one of its keys.

@@ -177,7 +177,8 @@ void Scripting::carry_out(const InScript& request) {
       s.apply_trial();
       return s.work_at_once();
     case InScript::What::kEndTrial:
-      return s.end_trial();
+      cancel();
+      return;
     case InScript::What::kRun:
       if (s.rerun() == nullptr) s.drop_job();
       s.document().slow = false;

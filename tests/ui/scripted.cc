@@ -1,0 +1,63 @@
+#include "tests/ui/scripted.h"
+
+#include "app/simulation/session/line.h"
+#include "app/simulation/session/run_scenario.h"
+
+namespace ui {
+namespace {
+
+std::string misfit_of_session(const session::Session& shown, session::RunOutcome& fresh) {
+  session::Session& wanted = *fresh.session;
+  const session::Recording recording = shown.recording();
+  if (session::Line(recording, recording.active).commands() != wanted.commands().size())
+    return "the text has other commands than the run";
+  // Time may pass after a failure.
+  if (!fresh.failed && shown.tip() != wanted.position())
+    return "the text ends elsewhere than the run";
+  if (!fresh.failed && shown.all_marks().size() < wanted.all_marks().size())
+    return "a mark is missing";
+  wanted.run_until(shown.tip().at);
+  while (wanted.position().events < shown.tip().events && wanted.step_event()) {
+  }
+  if (recording.branch(recording.active).end->digest != wanted.cluster().clone().digest())
+    return "the run ends with another digest";
+  if (!wanted.seek(session::AtPosition{shown.position()}) ||
+      shown.cluster().clone().digest() != wanted.cluster().clone().digest())
+    return "the shown moment is not one of the text's run";
+  return "";
+}
+
+}  // namespace
+
+void wait_for_script(Harness& h) {
+  do {
+    h.app().scripting().follow(1);
+    h.frame();
+  } while (h.app().scripting().busy() || h.session().seeking());
+}
+
+std::string misfit_of_script(Harness& h) {
+  Scripting& scripting = h.app().scripting();
+  const std::string text = scripting.trial() ? scripting.outcome()->text : scripting.whole_text();
+  const script::Outcome* shown = scripting.outcome();
+  session::RunOutcome fresh =
+      session::run_scenario_text(text, shown == nullptr ? "" : shown->options.file, {});
+  const auto misfit = [&]() -> std::string {
+    using enum Scripting::Progress;
+    if (!fresh.session) return scripting.progress() == kErrors ? "" : "it misses " + fresh.message;
+    if (scripting.progress() != kCurrent || shown == nullptr || shown->text != text)
+      return "the text has not run";
+    if (const auto& verdict = shown->run.verdict) {
+      if (verdict->exit != fresh.exit || verdict->message != fresh.message)
+        return "the verdict is '" + verdict->message + "', not '" + fresh.message + "'";
+      if (verdict->digest != fresh.session->cluster().clone().digest())
+        return "the verdict has another digest";
+    } else if (scripting.is_scenario()) {
+      return "there is no verdict";
+    }
+    return misfit_of_session(h.session(), fresh);
+  }();
+  return misfit.empty() ? "" : misfit + ", for this text:\n" + text;
+}
+
+}  // namespace ui
