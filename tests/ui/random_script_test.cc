@@ -157,7 +157,7 @@ class RandomDebugger {
 
   void move() {
     const std::uint64_t how = rng_.below(8);
-    if (how < 2) return click_any(how == 0 ? "script.stop:" : "script.result:");
+    if (how < 2) return click_any(how == 0 ? "script.stop:" : "script:");
     if (how < 4) {
       const sim::Instant at{rng_.below(h_.session().tip().at.millis + 1)};
       note("to " + sim::short_text({at.millis}));
@@ -206,7 +206,7 @@ class RandomDebugger {
       h_.replace(path_);
       h_.key(key::kEnter);
     }
-    if (h_.state().dialog.open == Dialog::kOverwrite) h_.click("dialog.ok");
+    if (h_.state().dialog.open == Dialog::kOverwrite) h_.click("dialog.yes");
     const Result<std::string> saved = files::read_file(path_, session::kMaxFileBytes);
     if (!saved || *saved != s_.text()) wrong_ = "the file does not have the text";
     ++effects_["save"];

@@ -16,7 +16,7 @@ class TextAsRun : public testing::Test {
       "nodes 3\ncampaign n1\nuntil leader n1\ntick 4 # rest\nput x 1\ntick 6\n";
 
   void open(const std::string& text) {
-    ASSERT_TRUE(app.files().play_scenario(text, "test.scenario"));
+    ASSERT_TRUE(s.open({text, "test.scenario"}));
     perform(Action::kStepMode);
   }
   void type_over(const std::string& old, const std::string& with) {
@@ -68,7 +68,7 @@ class TextAsRun : public testing::Test {
 };
 
 TEST_F(TextAsRun, AFailedFileOpensAtItsFailure) {
-  ASSERT_TRUE(app.files().play_scenario(kWrongBeliefText, "wrong.scenario"));
+  ASSERT_TRUE(s.open({kWrongBeliefText, "wrong.scenario"}));
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_EQ(h.state().step.tab, StepTab::kResult);
   EXPECT_EQ(s.current_line(), 12U);
@@ -206,6 +206,13 @@ TEST_F(TextAsRun, WatchLengthensAndAppends) {
   EXPECT_EQ(s.text(), "nodes 3\ntick 8 # rest");
 }
 
+TEST_F(TextAsRun, AnOptionThatIsSetInWatchStaysOutOfTheHeader) {
+  open("nodes 3\n");
+  perform(Action::kWatchMode);
+  say("set election-tick 30");
+  EXPECT_EQ(s.text(), "nodes 3\ntick 0\nset election-tick 30\n");
+}
+
 TEST_F(TextAsRun, ACommandInWatchAfterAFailureGetsABranch) {
   open(kWrongBeliefText);
   perform(Action::kWatchMode);
@@ -270,7 +277,7 @@ TEST_F(TextAsRun, AnEndlessRunGivesResultsAndYieldsToTheNextEdit) {
 
 TEST_F(TextAsRun, AnEndlessFileOpensAndAHugePasteCanBeUndone) {
   s.set_patience({.at_once = 0});
-  ASSERT_TRUE(app.files().play_scenario("tick 999999999\n", "long.scenario"));
+  ASSERT_TRUE(s.open({"tick 999999999\n", "long.scenario"}));
   app.perform(Action::kStepMode);
   h.frame();
   EXPECT_EQ(s.progress(), Progress::kRunning);
@@ -291,10 +298,10 @@ TEST_F(TextAsRun, ATraceListsItsFaultsAndIsReadOnly) {
   s.type(0, 0, "heal\n");
   s.carry_out({What::kTrySeed, 2});
   EXPECT_FALSE(s.trial());
-  EXPECT_EQ(s.text(), "crash n1\nrestart n1\n");
+  EXPECT_EQ(s.text(), "crash n3\nrestart n3\n");
   s.carry_out({What::kGoToLine, 1});
   h.frame();
-  EXPECT_EQ(app.view().node({1})->state, sim::NodeState::kDown);
+  EXPECT_EQ(app.view().node({3})->state, sim::NodeState::kDown);
   EXPECT_EQ(s.current_line(), 1U);
 }
 
