@@ -44,6 +44,7 @@ PARTS = [
     random_tests("random asan", "asan", 15),
     seeded("why", 600, "why_tests", 100, "WhyInCampaigns.*"),
     seeded("why claims", 900, "why_claims_tests", 2000, "-*OwnCores*:*Untidy*"),
+    seeded("failure claims", 600, "failure_claims_tests", 500, "*Untidy*"),
     seeded("why own cores", 1200, "why_claims_tests", 2000, "*OwnCores*"),
     seeded("differences", 600, "differences_tests", 40, "CorrectCode.*"),
     seeded("step", 1500, "step_tests", 200, "StepInCampaigns.*"),

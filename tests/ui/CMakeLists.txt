@@ -19,6 +19,7 @@ raftarium_test(ui_test
   dialogs_fit_test.cc
   every_size.cc
   export_test.cc
+  result_test.cc
   rows_test.cc
   search_test.cc
   headline_test.cc

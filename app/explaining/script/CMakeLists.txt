@@ -8,14 +8,20 @@ raftarium_library(script COLD
   edited_text.cc
   edits.cc
   expectations.cc
+  false_part.cc
+  fault_lines.cc
   growing_text.cc
   inks.cc
+  inquiry.cc
   line_error.cc
   line_map.cc
   line_watch.cc
   live_text.cc
   mark_lines.cc
+  missing_value.cc
+  part_reasons.cc
   played.cc
+  reason.cc
   renumber.cc
   run.cc
   runner.cc
@@ -24,6 +30,9 @@ raftarium_library(script COLD
   spot.cc
   text_check.cc
   traced_lines.cc
+  trial_words.cc
+  trials.cc
+  write_trail.cc
   written_line.cc
   PRECOMPILED app/simulation/session/session.h
 )

@@ -160,6 +160,8 @@ DebuggerWay way_with_gdb(const CommandWords& parts, const std::string& calls) {
 
 }  // namespace
 
+std::string shell_line(const std::vector<std::string>& words) { return for_shell(words); }
+
 DebuggerWay way_to_debugger(const std::string& command, const std::string& calls) {
   const Result<CommandWords> split = own::split_command(command);
   const CommandWords parts = split ? *split : CommandWords{command};

@@ -106,4 +106,7 @@ struct DebuggerWay {
 // `command` starts the core, and `calls` is the path of its file of calls.
 DebuggerWay way_to_debugger(const std::string& command, const std::string& calls);
 
+// Joins the words to a command, with the quotes that the shell of this system needs.
+std::string shell_line(const std::vector<std::string>& words);
+
 }  // namespace step

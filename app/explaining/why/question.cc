@@ -76,7 +76,7 @@ Question read_question(scenario::Cursor& c) {
   if (c.take("not")) c.fail_here("committed, applied, leader or answered");
   c.fail_here(
       "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
-      "behind n3, term n1, vote n1, commit n1, value n1 x, violated)");
+      "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)");
   return {};
 }
 
@@ -93,6 +93,15 @@ Result<Question> parse_question(std::string_view text) {
                  "column " + std::to_string(error->column) + ": " + error->message};
   }
   return question;
+}
+
+bool asks_why_failed(std::string_view text) {
+  const scenario::LexedLine line = scenario::lex(text);
+  scenario::Cursor cursor(line);
+  cursor.take("why");
+  if (line.error || !cursor.take("failed")) return false;
+  cursor.finish();
+  return !cursor.error();
 }
 
 std::vector<std::string> question_starts() {

@@ -46,6 +46,9 @@ inline bool asks_for_missing_thing(const Question& question) { return question.a
 
 // Reads a text such as "not committed 4". Errors: kInvalidArgument, with the column.
 Result<Question> parse_question(std::string_view text);
+// True for "failed". That question is about a scenario and not about a moment, so it is no
+// Question.
+bool asks_why_failed(std::string_view text);
 // Returns a text that parses back to an equal question.
 std::string print(const Question& question);
 // Returns the words with which a question can begin, for completion.

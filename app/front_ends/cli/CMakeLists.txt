@@ -34,6 +34,7 @@ raftarium_library(raftarium_cli COLD
   cmd_view.cc
   cmd_why.cc
   explain_source.cc
+  failed_run.cc
   generate.cc
   inputs.cc
   opened.cc
@@ -41,8 +42,11 @@ raftarium_library(raftarium_cli COLD
   output.cc
   printed_files.cc
   run_report.cc
+  run_seeds.cc
   tick_output.cc
   trace_report.cc
+  why_failed.cc
+  why_output.cc
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session

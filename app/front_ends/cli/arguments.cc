@@ -141,6 +141,17 @@ Result<std::optional<raft::Mistake>> Arguments::mistake() const {
   return usage_error("there is no mistake '" + *name + "'" + did_you_mean(*name, names));
 }
 
+Result<std::pair<std::uint64_t, std::uint64_t>> Arguments::seeds() const {
+  const auto text = value("--seeds");
+  if (!text) return usage_error("give the seeds to run with --seeds A..B");
+  constexpr std::uint64_t kLast = 1ull << 62;
+  auto range = number_pair(*text, "..");
+  if (const auto one = scenario::to_number(*text)) range.emplace(*one, *one);
+  if (!range || range->first > range->second || range->second > kLast)
+    return bad_value("--seeds", "A..B, from the first seed to the last", *text);
+  return *range;
+}
+
 Result<std::pair<std::uint64_t, std::uint64_t>> Arguments::shard() const {
   const std::string text = value("--shard").value_or("1/1");
   const auto part = number_pair(text, "/");

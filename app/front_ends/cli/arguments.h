@@ -39,6 +39,8 @@ class Arguments {
   // Returns "" if the option is not given. `kind` is "file" or "folder".
   Result<std::string> path(const std::string& option, const std::string& kind) const;
   Result<std::optional<raft::Mistake>> mistake() const;
+  // Reads --seeds A..B. It is an error if the option is missing.
+  Result<std::pair<std::uint64_t, std::uint64_t>> seeds() const;
   // Reads --shard I/N, which defaults to 1/1.
   Result<std::pair<std::uint64_t, std::uint64_t>> shard() const;
   Result<std::string> language(const std::string& usual) const;

@@ -63,16 +63,9 @@ Status play_seeds(session::Parcel& job, const session::Parent& parent) {
 const session::JobKind kCampaignJob("campaign", play_seeds);
 
 Status read_seeds(const Arguments& arguments, Campaign& out) {
-  const auto text = arguments.value("--seeds");
-  if (!text) return usage_error("give the seeds to run with --seeds A..B");
-  constexpr std::uint64_t kLast = 1ull << 62;
-  auto seeds = number_pair(*text, "..");
-  if (const auto one = scenario::to_number(*text)) seeds.emplace(*one, *one);
-  if (!seeds || seeds->first > seeds->second || seeds->second > kLast) {
-    return bad_value("--seeds", "A..B, from the first seed to the last", *text);
-  }
-  out.first = seeds->first;
-  out.count = seeds->second - seeds->first + 1;
+  RAFT_TRY_ASSIGN(const auto seeds, arguments.seeds());
+  out.first = seeds.first;
+  out.count = seeds.second - seeds.first + 1;
   RAFT_TRY_ASSIGN(const auto shard, arguments.shard());
   const auto [i, n] = shard;
   out.first += i - 1;

@@ -1,5 +1,8 @@
 // raftarium run: plays a scenario, and prints a narration or JSON.
+#include "app/explaining/explain/failure.h"
 #include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/failed_run.h"
+#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
 #include "storage/plain_database.h"
@@ -7,6 +10,7 @@
 namespace cli {
 
 Result<Exit> run_command(const Arguments& arguments) {
+  if (arguments.has("--seeds")) return run_seeds(arguments);
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto seed, arguments.number("--seed"));
   RunReport report(arguments);
@@ -33,14 +37,29 @@ Result<Exit> run_command(const Arguments& arguments) {
     message(database + ": another program has locked it; the run goes on once it lets go");
   });
   RAFT_TRY(report.begin());
+  // A pipe can be read only once, and the trials need the text again.
+  RAFT_TRY_ASSIGN(const std::string text,
+                  onto ? Result<std::string>(std::string()) : scenario_in(file));
   auto outcome = onto ? session::run_scenario_onto(file, *onto, target, options)
-                      : session::run_scenario(file, options);
+                      : session::run_scenario_text(text, file, options);
   if (outcome.session) report.tell_rest(*outcome.session);
   if (!outcome.message.empty()) message(outcome.message);
   if (!outcome.note.empty()) message(outcome.note);
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
-  return report.finish(*outcome.session, outcome.exit, outcome.message);
+  const bool has_failed = outcome.exit != Exit::kOk;
+  if (has_failed) {
+    tell_cause(outcome);
+    tell_how_to_ask(arguments, seed);
+  }
+  return report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
+    std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
+    if (const auto* violation = explain::first_unexpected(outcome.session->violations()))
+      line = report.line_of_event(violation->event);
+    object.add("line", line_json(line));
+    object.add("passes_without",
+               has_failed ? quick_passes_without(arguments, text, *outcome.session) : std::nullopt);
+  });
 }
 
 }  // namespace cli

@@ -8,9 +8,11 @@
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/run_file.h"
 #include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/failed_run.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/front_ends/cli/why_output.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/characters/json_writer.h"
@@ -20,54 +22,12 @@
 namespace cli {
 namespace {
 
-json::Object cause_json(const why::Cause& cause) {
-  return {{"event", cause.at.events},
-          {"tick", json::thousandths(cause.at.at.millis)},
-          {"text", cause.text.english()}};
-}
-
-json::Object node_line_json(const why::NodeLine& line) {
-  return {{"node", line.node.value},
-          {"state", why::standing_name(line.standing)},
-          {"text", why::sentence(line.text).english()},
-          {"event", line.cause ? json::Value(line.cause->at.events) : json::Value(nullptr)}};
-}
-
-json::Object condition_json(const why::Condition& condition) {
-  return {{"text", condition.text.english()}, {"holds", condition.holds}};
-}
-
-json::Value why_difference_json(const std::optional<why::Difference>& difference) {
-  if (!difference) return nullptr;
-  return json::Object{{"name", difference->name},
-                      {"node", difference->node.value},
-                      {"event", difference->cause.at.events},
-                      {"suspicion", difference->suspicion}};
-}
-
-json::Object why_answer_json(const why::Answer& answer, const why::WayOn& way) {
-  return json::Object{{"question", why::print(answer.question)},
-                      {"answer", why::text_of(answer).english()},
-                      {"holds", answer.holds},
-                      {"conditions", json::list_of(answer.conditions, condition_json)},
-                      {"nodes", json::list_of(answer.nodes, node_line_json)},
-                      {"events", json::list_of(answer.events, cause_json)},
-                      {"can_happen", way.can_happen},
-                      {"how", json::text_or_null(way.text.english())},
-                      {"difference", why_difference_json(answer.difference)},
-                      {"reported", answer.reported}};
+json::Object asked_answer_json(const why::Answer& answer, const why::WayOn& way) {
+  return why_answer_json(why::print(answer.question), why::text_of(answer).english(), answer, way);
 }
 
 void print_answer_json(const why::Answer& answer, const why::WayOn& way) {
-  print_line(why_answer_json(answer, way).text());
-}
-
-void print_causes(const std::string& title, const std::vector<why::Cause>& causes) {
-  if (!causes.empty()) print_line("\n" + title);
-  for (const why::Cause& cause : causes) {
-    print_one_line("  event:" + std::to_string(cause.at.events) + "  tick " +
-                   sim::screen_text(cause.at.at) + "  " + cause.text.english());
-  }
+  print_line(asked_answer_json(answer, way).text());
 }
 
 void print_answer(const why::Answer& answer, const why::WayOn& way) {
@@ -90,7 +50,7 @@ void print_needs_json(why::Answer answer, const experiment::Finding* finding) {
   answer.more.insert(answer.more.end(), needs.remarks.begin(), needs.remarks.end());
   const auto line_of = [](const why::Cause& command) { return command.text.english(); };
   const bool known = !answer.holds || (finding != nullptr && finding->enough);
-  json::Object object = why_answer_json(answer, {});
+  json::Object object = asked_answer_json(answer, {});
   object.add("needs", known ? json::Value(json::list_of(needs.commands, line_of)) : nullptr);
   json::Value search = nullptr;
   if (finding != nullptr) {
@@ -216,6 +176,9 @@ Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
 }  // namespace
 
 Result<Exit> why_command(const Arguments& arguments) {
+  if (why::asks_why_failed(joined({arguments.rest().begin() + 1, arguments.rest().end()}, " ")))
+    return why_failed(arguments);
+  if (arguments.has("--seed")) return usage_error("--seed goes with the question 'failed'");
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));

@@ -98,11 +98,22 @@ Opened open_recording(const std::string& file, const session::Target& target) {
   return {std::nullopt, fail(replay_exit(session.error()), file + ": " + session.error().message)};
 }
 
+bool is_recording(const std::string& file) {
+  return session::is_link(file) || files::ending_of(file) == ".raftrec" ||
+         session::holds_link(file);
+}
+
+Result<std::string> scenario_in(const std::string& file) {
+  Result<std::string> text = files::read_text_file(file, session::kMaxFileBytes);
+  if (!text && text.error().code != Code::kInvalidArgument) return file_error(text.error().message);
+  if (text && session::link_in(*text)) return usage_error(file + ": holds a link, and no scenario");
+  return text;
+}
+
 Opened open_run(const std::string& file, const session::Target& target, const std::string& core,
                 step::Script* script) {
-  const bool is_recording =
-      session::is_link(file) || files::ending_of(file) == ".raftrec" || session::holds_link(file);
-  return is_recording ? open_recording(file, target) : open_scenario(file, target, core, script);
+  return is_recording(file) ? open_recording(file, target)
+                            : open_scenario(file, target, core, script);
 }
 
 Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {

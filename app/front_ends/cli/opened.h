@@ -25,6 +25,10 @@ struct Opened {
 Opened open_run(const std::string& file, const session::Target& target,
                 const std::string& core = {}, step::Script* script = nullptr);
 Opened open_recording(const std::string& file, const session::Target& target);
+// True for a recording, a link, and a file that holds a link.
+bool is_recording(const std::string& file);
+// Returns the text of a scenario.
+Result<std::string> scenario_in(const std::string& file);
 // Reads a recording without replaying it. Prints a note if the file was cut short. Errors: kIo.
 Result<session::Recording> load_recording(const std::string& file);
 

@@ -26,6 +26,7 @@ constexpr std::array kRoomOptions = {
 
 constexpr std::array kRunOptions = {
     OptionSpec{"--seed", "S", "use this seed instead of the file's"},
+    OptionSpec{"--seeds", "A..B", "run it with each of these seeds, and print a verdict for each"},
     OptionSpec{"--record", "OUT.raftrec", "save the run as a recording"},
     OptionSpec{"--state", "", "print the final state as JSON, instead of the events"},
     OptionSpec{"--log-tail", "N",
@@ -85,7 +86,8 @@ constexpr std::string_view kQuestions =
     "  behind n3              why is this node behind?\n"
     "  term n1                where does this value come from? Also vote n1, commit n1, value n1 "
     "x\n"
-    "  violated               which commands are enough for the first violation?\n";
+    "  violated               which commands are enough for the first violation?\n"
+    "  failed                 why does this scenario fail, and which lines does that depend on?\n";
 
 constexpr std::string_view kLogForms =
     "the file\n"
@@ -121,6 +123,7 @@ constexpr std::array kWhyOptions = {
     OptionSpec{"--out", "RUN.scenario",
                "write a run in which the missing thing, or the violation, happens"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node and in the search"},
+    OptionSpec{"--seed", "S", "with failed: use this seed instead of the file's"},
 };
 
 constexpr std::array kLinkOptions = {

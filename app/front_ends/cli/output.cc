@@ -64,6 +64,17 @@ void tell_start(const session::Session& session, std::string_view file) {
   if (!warning.empty()) message(std::string(file) + ": " + warning.english());
 }
 
+json::Object outcome_json(const session::Session& session, Exit exit, std::string_view text) {
+  const sim::Position at = session.position();
+  return {{"exit", static_cast<int>(exit)},
+          {"message", json::text_or_null(text)},
+          {"tick", json::thousandths(at.at.millis)},
+          {"event", at.events},
+          {"digest", session.cluster().digest().text()}};
+}
+
+json::Value line_json(std::uint64_t line) { return line != 0 ? json::Value(line) : nullptr; }
+
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
                    std::string_view text) {
   if (arguments.has("--state")) {
@@ -71,13 +82,7 @@ bool print_as_json(const Arguments& arguments, session::Session& session, Exit e
     const auto log_tail = *arguments.number("--log-tail");
     print_line(session::state_json(session, {log_tail.value_or(session::StateOptions().log_tail)}));
   } else if (arguments.has("--json")) {
-    const sim::Position at = session.position();
-    const json::Object outcome{{"exit", static_cast<int>(exit)},
-                               {"message", json::text_or_null(text)},
-                               {"tick", json::thousandths(at.at.millis)},
-                               {"event", at.events},
-                               {"digest", session.cluster().digest().text()}};
-    print_line(outcome.text());
+    print_line(outcome_json(session, exit, text).text());
   }
   return arguments.has("--state") || arguments.has("--json");
 }

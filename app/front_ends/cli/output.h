@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/front_ends/cli/options.h"
+#include "app/support/characters/json_writer.h"
 #include "raft/result.h"
 
 namespace cli {
@@ -26,6 +27,9 @@ Exit fail(Exit exit, std::string_view text);
 void tell_rules(const session::Session& session, std::string_view file);
 // Prints a warning if the run boots from drawn logs that cannot occur.
 void tell_start(const session::Session& session, std::string_view file);
+json::Object outcome_json(const session::Session& session, Exit exit, std::string_view text);
+// Line 0 becomes null.
+json::Value line_json(std::uint64_t line);
 // Prints the state for --state, or the outcome for --json. Returns false if neither is given.
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
                    std::string_view text);

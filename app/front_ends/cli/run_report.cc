@@ -1,6 +1,7 @@
 #include "app/front_ends/cli/run_report.h"
 
 #include <iostream>
+#include <iterator>
 
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/trace_file.h"
@@ -108,6 +109,7 @@ void RunReport::on_fact(const sim::Fact& fact) {
 }
 
 void RunReport::on_begin(const scenario::Statement& statement, const sim::Position& at) {
+  lines_[at.events] = statement.place.line;
   if (narrator_) narrator_->on_begin(statement, at);
 }
 
@@ -128,9 +130,21 @@ Status RunReport::write_outputs(session::Session& session) {
   return ok();
 }
 
-Exit RunReport::finish(session::Session& session, Exit exit, const std::string& text) {
+std::uint64_t RunReport::line_of_event(std::uint64_t event) const {
+  const auto later = lines_.lower_bound(event);
+  return later == lines_.begin() ? 0 : std::prev(later)->second;
+}
+
+Exit RunReport::finish(session::Session& session, Exit exit, const std::string& text,
+                       const std::function<void(json::Object&)>& add_fields) {
   const Status written = write_outputs(session);
   if (!written) return fail(Exit::kFile, written.error());
+  if (add_fields && arguments_->has("--json") && !arguments_->has("--state")) {
+    json::Object outcome = outcome_json(session, exit, text);
+    add_fields(outcome);
+    print_line(outcome.text());
+    return exit;
+  }
   if (!print_as_json(*arguments_, session, exit, text)) print_summary(session);
   return exit;
 }

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,6 +13,7 @@
 #include "app/simulation/session/growing_recording.h"
 #include "app/simulation/session/narration.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/support/characters/json_writer.h"
 
 namespace cli {
 
@@ -29,7 +32,11 @@ class RunReport : public session::Listener {
   void tell_rest(session::Session& session);
   // Writes the outputs and prints how the run ended. Returns `exit`, or Exit::kFile if an output
   // could not be written.
-  Exit finish(session::Session& session, Exit exit, const std::string& text);
+  // `add_fields` extends the object of --json.
+  Exit finish(session::Session& session, Exit exit, const std::string& text,
+              const std::function<void(json::Object&)>& add_fields = {});
+  // Returns the line of the scenario that ran this event, or 0.
+  std::uint64_t line_of_event(std::uint64_t event) const;
 
  private:
   void on_fact(const sim::Fact& fact) override;
@@ -48,6 +55,7 @@ class RunReport : public session::Listener {
   bool problem_told_ = false;
   std::optional<session::Narrator> narrator_;  // not set with --state or --json
   std::string trace_;
+  std::map<std::uint64_t, std::uint64_t> lines_;  // by the number of events before the line
 };
 
 }  // namespace cli

@@ -19,6 +19,7 @@ raftarium_library(ui
   actions/console_words.cc
   actions/drawing_file.cc
   actions/exercising.cc
+  actions/diagnosing.cc
   actions/experimenting.cc
   actions/exporting.cc
   actions/lecture_slides.cc
@@ -74,6 +75,7 @@ raftarium_library(ui
   panels/stage_headline.cc
   panels/tape_marks.cc
   panels/transport.cc
+  panels/verdict.cc
   panels/waiting.cc
   panels/window.cc
   platform/composing.cc

@@ -100,6 +100,8 @@ App::App(session::Session& session)
   commands_.perform_with([this](Action action) { perform(action); });
   commands_.watch([this] { lecture_.before_action(); });
   commands_.write_into(*scripting_);
+  diagnosing_ = std::make_unique<Diagnosing>(
+      session, state_, *scripting_, [this](const Waiting& waiting) { return wait(waiting); });
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
@@ -125,7 +127,7 @@ bool App::moving() const {
          playback_.busy() || scripting_->busy() || stepping_.busy() || guide_.busy() ||
          classroom_.busy() || slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
          audience_.moving() || console_fades || state_.alarm > 0 || state_.console.focus ||
-         state_.dialog.fresh || look_.waits();
+         state_.dialog.fresh || look_.waits() || diagnosing_->busy();
 }
 
 Work& App::shown_work() {
@@ -262,6 +264,7 @@ void App::frame(double seconds) {
   slides_.follow();
   searching_.follow();
   asking_.experiments().work();
+  diagnosing_->work();
   cores_.follow();
   if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
   files_.pulse();
@@ -414,7 +417,8 @@ void App::draw_panels() {
                         &story_,
                         &exporting_,
                         &audience_,
-                        scripting_.get()};
+                        scripting_.get(),
+                        diagnosing_.get()};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

@@ -109,6 +109,12 @@ bool Commands::go_back(const LineWords& typed) {
 
 bool Commands::ask(const std::string& line, const LineWords& typed) {
   if (typed[0] != "why") return false;
+  if (why::asks_why_failed(line)) {
+    if (!state_.shown.has(Show::kStep)) perform_(Action::kStepMode);
+    state_.step.tab = StepTab::kResult;
+    state_.console.echo = "why failed";
+    return true;
+  }
   const sim::ClusterView& view = playback_.run().view();
   const std::string example =
       view.leader == raft::kNoNode ? "why no leader" : "why commit " + raft::node_name(view.leader);

@@ -3,7 +3,7 @@
 
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/menu_bar.h"
-#include "app/front_ends/window/panels/stage_headline.h"
+#include "app/front_ends/window/panels/verdict.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -92,28 +92,6 @@ float draw_modes(PanelContext& c, Surface& s, float left, bool centred) {
   return x + wide + 12;
 }
 
-// Draws a failure that ends at `right`, in as many words as fit. A click goes to its moment.
-void draw_failure_in_header(PanelContext& c, Surface& s, const explain::Failure& failure,
-                            float right, float room) {
-  const scene::Theme& t = s.t();
-  const Style style{.size = 13, .color = t.on_status, .weight = 600};
-  std::string words = failure.brief.text();
-  if (s.list().width(words, style) + 40 > room)
-    words = tr(c.checks.unexpected > 0 ? "Violated" : "Failed");
-  if (s.list().width(words, style) + 40 > room) words.clear();
-  const float w = words.empty() ? 28 : s.list().width(words, style) + 40;
-  if (w > room) return;
-  const scene::Box box{right - w, 8, w, 28};
-  const Touch touch = s.touch("failure", box);
-  s.list().rect(
-      box, 14,
-      {.fill = t.danger, .stroke = touch.hovered ? t.ink : scene::Color{}, .width = 1.5F * t.line});
-  scene::draw_warning(s.pen(), box.x + 14, 22, 0.8F, t.on_status, false);
-  s.list().text(box.x + 28, 26.5F, words, style);
-  s.tip("failure", touch, {failure.headline.first.text(), tr("Click to go to this event"), ""});
-  if (touch.clicked) c.out.emplace_back(GoToEvent{failure.event});
-}
-
 }  // namespace
 
 void draw_header(PanelContext& c) {
@@ -133,10 +111,10 @@ void draw_header(PanelContext& c) {
                       : dense                                    ? 20.0F
                                                                  : 28.0F),
                  gap_between);
-  const explain::Failure failure = shown_failure(c);
-  const bool has_failed = !failure.brief.empty();
-  constexpr float kRoomForFailure = 1800, kRoomToCentre = 1260;
-  x = draw_modes(c, s, x, !dense && s.w() >= (has_failed ? kRoomForFailure : kRoomToCentre));
+  const ShownVerdict verdict = shown_verdict(c);
+  const bool has_verdict = verdict.kind != ShownVerdict::Kind::kNone;
+  constexpr float kRoomForVerdict = 1800, kRoomToCentre = 1260;
+  x = draw_modes(c, s, x, !dense && s.w() >= (has_verdict ? kRoomForVerdict : kRoomToCentre));
   if (c.state.shown.hides_run()) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
@@ -187,11 +165,12 @@ void draw_header(PanelContext& c) {
       w += s.list().width(fact.label, label) + 8 + s.list().width(fact.value, style_of(fact)) + gap;
     return w;
   };
-  const float for_failure = dense ? 56 : 120, kept_free = has_failed ? for_failure : 12;
+  const float for_verdict = dense ? 56 : verdict_width(s, verdict) + gap + 10;
+  const float kept_free = has_verdict ? for_verdict : 12;
   // Drop what does not fit: first the other leaders, then the commit index.
   while (!facts.empty() && total() > right - x - kept_free) facts.pop_back();
   float at = right - total() - (dense ? 4.0F : 12.0F);
-  if (has_failed) draw_failure_in_header(c, s, failure, at - gap, at - gap - x + 4);
+  if (has_verdict) draw_verdict(c, s, verdict, at - gap, at - gap - x + 4);
   for (const HeaderFigure& fact : facts) {
     if (fact.lacks_leader) {
       const float w =

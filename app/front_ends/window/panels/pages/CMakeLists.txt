@@ -6,6 +6,7 @@ target_sources(ui PRIVATE
   drawings/disk_pictures.cc
   drawings/matrices.cc
   drawings/node_grids.cc
+  drawings/result_marks.cc
   drawings/raft_log.cc
   drawings/scaled_copy.cc
   drawings/share_preview.cc
@@ -25,6 +26,8 @@ target_sources(ui PRIVATE
   node_tables.cc
   own_core.cc
   request_list.cc
+  result.cc
+  result_trials.cc
   right_pane.cc
   script.cc
   shared.cc

@@ -1,4 +1,4 @@
-// Draws how a scenario ends: the tab Result, the fold Other seeds, and the verdict in the header.
+// Draws how a scenario ends: the tab Result, and the fold Other seeds.
 #pragma once
 
 #include <string>
@@ -8,10 +8,12 @@
 
 namespace ui {
 
-void draw_result(PanelContext& c, Column& column);
+void draw_result(PanelContext& c, Column& page);
+// The lower part of that tab: What it depends on.
+void draw_dependence(const PanelContext& c, Column& page);
 
 // The words at the right of the fold's heading. Empty if the run has no seeds to try.
 std::string other_seeds_summary(const PanelContext& c);
-void draw_other_seeds(PanelContext& c, Column& column);
+void draw_other_seeds(PanelContext& c, Column& page);
 
 }  // namespace ui

@@ -1,0 +1,143 @@
+#include "app/explaining/script/false_part.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "app/explaining/explain/part_words.h"
+#include "app/explaining/script/part_reasons.h"
+#include "app/simulation/scenario/parser.h"
+
+namespace script {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+// Returns the value that a line's `get` would have had to find for this result.
+std::optional<scenario::ValueIs> value_to_read(const Witnessed& seen,
+                                               const scenario::ResultIs& expected) {
+  const auto* text = std::get_if<std::string>(&expected.output);
+  if (text == nullptr && !std::holds_alternative<scenario::AbsentOutput>(expected.output))
+    return std::nullopt;
+  const auto line = std::find_if(seen.lines.begin(), seen.lines.end(), [&](const Line& one) {
+    return !one.requests.empty() && one.requests.front() == expected.request;
+  });
+  const auto* recorded =
+      line != seen.lines.end() ? seen.session.command_at(line->from->events + 1) : nullptr;
+  if (recorded == nullptr) return std::nullopt;
+  const auto command = scenario::parse_command(recorded->line);
+  const auto* request = command ? std::get_if<sim::Request>(&*command) : nullptr;
+  if (request == nullptr || request->operation != sim::Operation::kGet) return std::nullopt;
+  return scenario::ValueIs{{}, request->key, text != nullptr ? std::optional(*text) : std::nullopt};
+}
+
+Phrase false_part_title(const explain::LinePart& part, const scenario::Statement& failed) {
+  const std::uint64_t line = failed.place.line;
+  const bool waits = std::holds_alternative<scenario::Until>(failed.what);
+  // A key keeps its case.
+  const Phrase found = std::holds_alternative<scenario::ValueIs>(part.predicate.what)
+                           ? part.found
+                           : part.found.capitalised();
+  if (!part.wanted) {
+    return waits ? phrase("{1}, but line {2} waits for that to end", found, line)
+                 : phrase("{1}, but line {2} rules that out", found, line);
+  }
+  const Phrase expected = std::holds_alternative<scenario::Converged>(part.predicate.what)
+                              ? phrase("the nodes to converge")
+                              : part.expected;
+  return waits ? phrase("{1}, but line {2} waits for {3}", found, line, expected)
+               : phrase("{1}, but line {2} expects {3}", found, line, expected);
+}
+
+}  // namespace
+
+FalsePart::FalsePart(explain::LinePart part, const Witnessed& at_boot) : part_(std::move(part)) {
+  held_ = at_boot.session.holds(part_.predicate) == part_.wanted;
+  if (!part_.wanted) return;
+  if (const auto* value = std::get_if<scenario::ValueIs>(&part_.predicate.what))
+    value_.emplace(*value);
+  if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
+    read_ = value_to_read(at_boot, *result);
+  if (read_) value_.emplace(*read_);
+}
+
+void FalsePart::on_fact(const sim::Fact& fact) {
+  if (fact.kind == sim::FactKind::kSend && waiting_client_ != 0 &&
+      fact.to.client == waiting_client_)
+    replier_ = fact.from.node;
+}
+
+void FalsePart::look(const Witnessed& seen) {
+  const bool holds = seen.session.holds(part_.predicate) == part_.wanted;
+  if (std::exchange(held_, holds) && !holds) {
+    explain::LinePart then = part_;
+    explain::describe_part(then, seen.session.view());
+    turn_ = {seen.session.position(), 0,
+             phrase("it was as expected until here; now {1}", then.found)};
+  }
+  if (value_) value_->look(seen);
+  if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
+    follow_request(seen, *result);
+}
+
+void FalsePart::follow_request(const Witnessed& seen, const scenario::ResultIs& expected) {
+  const sim::Requests& requests = seen.session.view().requests;
+  if (expected.request == 0 || expected.request > requests.size()) return;
+  const sim::RequestView& request = requests[expected.request - 1];
+  waiting_client_ = request.outcome == sim::Outcome::kPending ? request.client : 0;
+  if (!write_ && sim::is_write(request.request.operation))
+    write_.emplace(request.id, raft::kNoNode);
+  if (write_) write_->look(seen.session, seen.lives, seen.faults);
+  const raft::NodeId node = std::exchange(replier_, {});
+  if (!read_ || node == raft::kNoNode) return;
+  replies_.erase(node);
+  if (seen.session.holds({scenario::ValueIs{node, read_->key, read_->value}})) return;
+  Reason& reason = replies_[node] = value_->explain(seen, node);
+  const sim::Position at = seen.session.position();
+  reason.clauses.insert(reason.clauses.begin(),
+                        phrase("here is how things stand at tick {1}, when {2} answers r{3}",
+                               sim::short_text({at.at.millis}), node, expected.request));
+  reason.events.push_back({at, 0, phrase("{1} answers r{2}", node, expected.request)});
+}
+
+Reason FalsePart::reason_without_title(const Witnessed& seen) const {
+  const sim::ClusterView& view = seen.session.view();
+  const auto* value = std::get_if<scenario::ValueIs>(&part_.predicate.what);
+  if (value != nullptr && view.node(value->node) != nullptr) {
+    if (value_) return value_->explain(seen, value->node);
+    const Phrase origin = origin_words(seen, value->node, value->key);
+    if (!origin.empty()) return {.clauses = {origin}};
+  }
+  if (!replies_.empty()) {
+    const sim::RequestView& read =
+        view.requests[std::get<scenario::ResultIs>(part_.predicate.what).request - 1];
+    if (read.outcome == sim::Outcome::kOk && replies_.contains(read.answered))
+      return replies_.at(read.answered);
+  }
+  Reason reason = reason_at_failure(seen.session, part_);
+  if (!write_) return reason;
+  if (write_->refusal()) reason.answer = write_->refusal();
+  reason.events_title =
+      phrase("what happened to the write of {1}", phrase("r{1}", write_->request()));
+  reason.events = write_->events();
+  return reason;
+}
+
+Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& failed) const {
+  Reason reason = reason_without_title(seen);
+  reason.title = false_part_title(part_, failed);
+  reason.wrong = part_.actual;
+  if (reason.events.empty() && reason.answer) {
+    reason.events_title = {};
+    reason.events = reason.answer->events;
+  }
+  // Any write disturbs a converged cluster for a moment, so that event explains nothing.
+  if (turn_ && !std::holds_alternative<scenario::Converged>(part_.predicate.what))
+    reason.events.push_back(*turn_);
+  sort_by_time(reason.events);
+  return reason;
+}
+
+}  // namespace script

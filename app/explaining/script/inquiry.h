@@ -1,0 +1,62 @@
+// Explains why a scenario has failed. It replays the recording up to the failure, a few events at a
+// time, so it never starts an own core.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "app/explaining/script/false_part.h"
+
+namespace script {
+
+struct Explanation {
+  sim::Position at{};             // of the failure
+  std::vector<Reason> reasons{};  // at least one; a condition has one for each false part
+  // A clause that says when the condition would have come true with a longer wait. May be empty.
+  words::Phrase later{};
+  // The faults that are in force. For a violation: the commands against Raft's assumptions.
+  words::Phrase faults_title{};
+  std::vector<why::Cause> faults{};
+};
+
+class Inquiry : private session::Listener {
+ public:
+  // The recording's active branch must begin with the run. REQUIRES: the run began, and failed.
+  Inquiry(const session::Recording& recording, const Run& run);
+  Inquiry(const Inquiry&) = delete;
+  Inquiry& operator=(const Inquiry&) = delete;
+
+  // Works until `more` returns false. An empty `more` never stops it. Returns true at the end.
+  bool work(const std::function<bool()>& more = {});
+  // Until the end, it has only a title.
+  const Explanation& explanation() const { return explanation_; }
+
+ private:
+  void on_fact(const sim::Fact& fact) override;
+  void on_begin(const scenario::Statement&, const sim::Position&) override {}
+  void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
+
+  Witnessed seen() { return {*replay_, lines_, lives_, faults_}; }
+  void replay_one_event();
+  void conclude();
+  void explain_violation(const check::Violation& violation);
+  void explain_expected_violations();
+  void explain_refusal();
+  bool has_trap_expired() const;
+  void look_one_event_ahead();
+
+  std::vector<Line> lines_;
+  Verdict verdict_;
+  std::optional<session::Session> replay_;  // until it has reached the failure
+  analysis::EntryLives lives_;
+  FaultLines faults_{lines_};
+  std::vector<FalsePart> parts_;
+  std::optional<why::Cause> earlier_;  // the fact that the violation contradicts
+  std::optional<sim::Cluster> ahead_;  // goes on after the failure, until `awaited_` holds
+  scenario::Predicate awaited_;
+  Explanation explanation_;
+};
+
+}  // namespace script

@@ -1,0 +1,31 @@
+#include "app/explaining/script/reason.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace script {
+
+std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question) {
+  // The answer blames no mistake, because only the replays without lines show which ones matter.
+  Result<why::Answer> answer = why::answer(session, question, raft::MistakeSet{});
+  if (!answer) return std::nullopt;
+  return *std::move(answer);
+}
+
+void sort_by_time(std::vector<why::Cause>& events) {
+  std::stable_sort(events.begin(), events.end(), [](const why::Cause& a, const why::Cause& b) {
+    return a.at.events < b.at.events;
+  });
+}
+
+words::Phrase text_of(const Reason& reason) {
+  words::Phrase text;
+  const auto add = [&text](const words::Phrase& next) {
+    text = text.empty() ? next : words::phrase("{1} {2}", text, next);
+  };
+  for (const words::Phrase& clause : reason.clauses) add(why::sentence(clause));
+  if (reason.answer) add(why::text_of(*reason.answer));
+  return text;
+}
+
+}  // namespace script

@@ -1,0 +1,28 @@
+// One section of a failure's explanation: a few sentences, and events that the user can go to.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/explaining/why/answer.h"
+
+namespace script {
+
+// All texts but the two titles are clauses, as in why::Answer.
+struct Reason {
+  words::Phrase title{};  // "x on n3 is 1, but line 12 expects 2"
+  words::Phrase wrong{};  // the value in the title that is not as expected; may be empty
+  std::vector<words::Phrase> clauses{};
+  std::optional<why::Answer> answer{};  // it follows the clauses
+  words::Phrase events_title{};         // "what happened to x=2"; may be empty
+  std::vector<why::Cause> events{};     // oldest first
+};
+
+// Asks `why` at the session's moment. Returns nullopt if the question names something that does not
+// exist.
+std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question);
+void sort_by_time(std::vector<why::Cause>& events);
+// Returns the clauses and the answer as sentences. It may be empty.
+words::Phrase text_of(const Reason& reason);
+
+}  // namespace script

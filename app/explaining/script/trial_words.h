@@ -1,0 +1,20 @@
+// Says what the trials have found so far, for the window and the command line.
+#pragma once
+
+#include "app/explaining/script/trials.h"
+
+namespace script {
+
+// "The scenario ran 9 more times, each without one line."
+words::Phrase lines_summary(const Trials& trials);
+// The title above the lines whose trials end so: "It passes if you leave out one of these lines".
+words::Phrase group_title(const Trials& trials, TrialEnd end);
+// What the lines' results do not show at first sight. It may be empty.
+words::Phrase lines_remark(const Trials& trials);
+
+// "all 20 fail at line 12, too"
+words::Phrase seeds_summary(const Trials& trials);
+// "This failure is not bad luck." Empty while that is open.
+words::Phrase seeds_remark(const Trials& trials);
+
+}  // namespace script

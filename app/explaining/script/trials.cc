@@ -1,0 +1,193 @@
+#include "app/explaining/script/trials.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "app/explaining/script/edits.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/scenario/parser.h"
+
+namespace script {
+namespace {
+
+using words::phrase;
+
+// A line that has run no event and taken no time cannot change the run. Other seeds have trials of
+// their own.
+bool is_worth_leaving_out(std::string_view text, const Line& line) {
+  if (line.state != LineState::kNothing) return line.from != line.to;
+  const scenario::ParsedWords parsed = scenario::parse_words(text, nullptr);
+  return !parsed.statements.empty() &&
+         !std::holds_alternative<scenario::Seed>(parsed.statements.front().what);
+}
+
+// Returns the first false part of `tried` that the scenario as it is does not have. May be null.
+const explain::LinePart* new_false_part(const Verdict& original, const Verdict& tried) {
+  for (std::size_t i = 0; i < tried.parts.size(); ++i) {
+    const explain::LinePart& part = tried.parts[i];
+    if (part.to_blame && (i >= original.parts.size() || !original.parts[i].to_blame ||
+                          original.parts[i].actual != part.actual))
+      return &part;
+  }
+  return nullptr;
+}
+
+void judge_trial(const Verdict& original, const Verdict& tried, Trial& trial) {
+  trial.end = TrialEnd::kPasses;
+  if (tried.exit == session::Exit::kOk) return;
+  trial.line = tried.line;
+  trial.result = phrase("line {1} fails", tried.line);
+  bool is_alike = tried.exit == original.exit && tried.line == original.line;
+  if (!tried.began) {
+    trial.result = phrase("it does not start");
+  } else if (tried.violation) {
+    trial.result = explain::failure_of(*tried.violation).brief;
+    is_alike = original.violation && original.violation->property == tried.violation->property;
+  } else if (const explain::LinePart* part = is_alike ? new_false_part(original, tried) : nullptr) {
+    trial.result = part->found;
+    is_alike = false;
+  }
+  trial.end = is_alike ? TrialEnd::kFailsAlike : TrialEnd::kFailsOtherwise;
+}
+
+}  // namespace
+
+std::size_t count_of(const std::vector<Trial>& trials, TrialEnd end) {
+  return static_cast<std::size_t>(std::count_if(
+      trials.begin(), trials.end(), [end](const Trial& trial) { return trial.end == end; }));
+}
+
+Trials::Trials(std::string text, Options options, Run run, session::Recording recording,
+               std::function<bool()> patience)
+    : text_(std::move(text)),
+      options_(std::move(options)),
+      run_(std::move(run)),
+      recording_(std::move(recording)),
+      patience_(std::move(patience)) {
+  options_.verdict_only = true;
+  options_.run.listener = nullptr;
+  options_.run.begun = {};
+  if (options_.run.program && options_.run.program->may_run())
+    options_.run.core = std::exchange(options_.run.program, nullptr)->command();
+  core_differs_ = verdict().core_differs;
+  if (!options_.run.core.empty()) run_.checkpoints.reset();
+  // The failed line itself is no cause. A line during which a property is violated can be one.
+  std::size_t last = run_.lines.size();
+  if (verdict().line != 0) last = verdict().line - (verdict().violation ? 0 : 1);
+  std::string_view rest = text_;
+  for (std::size_t line = 1; line <= last; ++line) {
+    std::string_view one = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(rest.size(), one.size() + 1));
+    one.remove_prefix(std::min(one.size(), one.find_first_not_of(" \t")));
+    if (one.ends_with('\r')) one.remove_suffix(1);
+    if (is_worth_leaving_out(one, run_.lines[line - 1])) lines_.push_back({line, std::string(one)});
+  }
+  for (std::uint64_t other = 1; seeds_.size() < kOtherSeeds; ++other) {
+    if (other != recording_.config.seed) seeds_.push_back({other});
+  }
+}
+
+bool Trials::done(Only only) const {
+  return core_differs_ || ((only == Only::kSeeds || lines_tried_ == lines_.size()) &&
+                           (only == Only::kLines || seeds_tried_ == seeds_.size()));
+}
+
+std::uint64_t Trials::effort() {
+  const session::Session* session = runner_ ? runner_->session() : nullptr;
+  return effort_ + (session != nullptr ? session->position().events - runner_->reused_events() : 0);
+}
+
+bool Trials::work(const std::function<bool()>& more, Only only) {
+  const auto goes_on = [&] { return !impatient_ && (!more || more()); };
+  if (only != Only::kAll && running_ != Only::kAll && running_ != only) runner_.reset();
+  while (!done(only)) {
+    if (!runner_) begin_next(only);
+    if (runner_->work(goes_on) && !impatient_) conclude();
+    if (!goes_on()) break;
+  }
+  // This ends an own core's processes. A call that the user has cut short must not count as its
+  // answer.
+  if (std::exchange(impatient_, false) || done()) {
+    runner_.reset();
+    options_.run.program = nullptr;
+    core_repeated_ = false;
+  }
+  return done(only);
+}
+
+void Trials::begin_next(Only only) {
+  constexpr std::uint64_t kEffortOfStart = 200;
+  effort_ += kEffortOfStart + run_.lines.size();
+  orphan_ = 0;
+  if (!options_.run.core.empty() && !core_repeated_) {
+    if (auto program = own::Program::of_command(options_.run.core)) {
+      options_.run.program = *std::move(program);
+      options_.run.program->set_patience([this] {
+        impatient_ = impatient_ || (patience_ && !patience_());
+        return !impatient_;
+      });
+    }
+    checked_calls_ = 0;
+    running_ = Only::kAll;
+    runner_.emplace(text_, options_);
+  } else if (only != Only::kSeeds && !done(Only::kLines)) {
+    // The last lines come first, because their trials share the most with the run.
+    const Trial& trial = lines_[lines_.size() - 1 - lines_tried_];
+    if (!original_) {
+      if (auto booted = session::Session::replay(recording_, session::AtEvent{0}))
+        original_ = *std::move(booted);
+    }
+    LeftOut shorter = leave_out(text_, {run_.lines, original_ ? &*original_ : nullptr},
+                                static_cast<std::size_t>(trial.number));
+    orphan_ = shorter.orphan;
+    running_ = Only::kLines;
+    runner_.emplace(std::move(shorter.text), options_, &run_);
+  } else {
+    Options options = options_;
+    options.run.seed = seeds_[seeds_tried_].number;
+    running_ = Only::kSeeds;
+    runner_.emplace(text_, std::move(options));
+  }
+}
+
+bool Trials::has_core_changed_answers() {
+  if (!options_.run.program) return false;
+  for (; checked_calls_ < options_.run.program->steps().size(); ++checked_calls_) {
+    if (options_.run.program->steps()[checked_calls_].not_repeated) return true;
+  }
+  return false;
+}
+
+void Trials::conclude() {
+  const Verdict tried = *runner_->run().verdict;
+  effort_ = effort();
+  runner_.reset();
+  core_repeated_ = true;
+  core_differs_ =
+      has_core_changed_answers() || (running_ == Only::kAll && tried.digest != verdict().digest);
+  if (core_differs_) {
+    for (std::vector<Trial>* trials : {&lines_, &seeds_}) {
+      for (Trial& trial : *trials) trial = {trial.number, trial.text};
+    }
+  }
+  if (core_differs_ || running_ == Only::kAll) return;
+  Trial& trial =
+      running_ == Only::kLines ? lines_[lines_.size() - ++lines_tried_] : seeds_[seeds_tried_++];
+  judge_trial(verdict(), tried, trial);
+  if (orphan_ == 0 || trial.line != orphan_ || tried.violation) return;
+  trial.end = TrialEnd::kFailsOtherwise;
+  trial.result = phrase("line {1} needs its request", orphan_);
+}
+
+std::optional<std::vector<std::uint64_t>> Trials::passes_without() const {
+  if (core_differs_ || !done(Only::kLines)) return std::nullopt;
+  std::vector<std::uint64_t> numbers;
+  for (const Trial& trial : lines_) {
+    if (trial.end == TrialEnd::kPasses) numbers.push_back(trial.number);
+  }
+  return numbers;
+}
+
+}  // namespace script

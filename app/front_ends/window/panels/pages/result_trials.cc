@@ -1,0 +1,150 @@
+// The trials of a scenario: What it depends on, and Other seeds.
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "app/explaining/script/trial_words.h"
+#include "app/front_ends/window/actions/diagnosing.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/drawings/node_grids.h"
+#include "app/front_ends/window/panels/pages/drawings/result_marks.h"
+#include "app/front_ends/window/panels/pages/result.h"
+
+namespace ui {
+namespace {
+
+using script::TrialEnd;
+
+// After an edit, the numbers of the lines may have moved.
+const script::Trials* trials_of_text(const PanelContext& c) {
+  const bool is_current =
+      c.scripting->progress() == Scripting::Progress::kCurrent || c.scripting->trial();
+  return is_current ? c.diagnosing->trials() : nullptr;
+}
+
+void draw_trials_button(const PanelContext& c, Column& page, Diagnosing::Only which,
+                        const std::vector<script::Trial>& trials) {
+  const bool waits = c.diagnosing->waits_for_click(which);
+  if (!waits && !c.diagnosing->is_unlimited(which)) return;
+  std::string label = tr(waits ? "Continue" : "Stop");
+  if (waits && c.view.config.program && count_of(trials, TrialEnd::kNotTried) == trials.size())
+    label = tr("Try them with your core");
+  page.flow({piece::button(which == Diagnosing::Only::kLines ? "result.continue" : "seeds.continue",
+                           {.label = label}, [&] { c.diagnosing->allow(which, waits); })},
+            Gap::kSmall);
+}
+
+void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials& trials,
+                      TrialEnd end, bool stands_out) {
+  const std::string widest =
+      std::to_string(std::max<std::uint64_t>(10, trials.without_lines().back().number));
+  const scene::Theme& t = page.theme();
+  std::vector<const script::Trial*> rows;
+  for (const script::Trial& trial : trials.without_lines()) {
+    if (trial.end == end) rows.push_back(&trial);
+  }
+  page.gap(Gap::kTight);
+  page.long_list(rows.size(), [&](Column& row, std::size_t i) {
+    const script::Trial& trial = *rows[i];
+    const std::string number = std::to_string(trial.number), name = "result.without:" + number;
+    const bool is_shown =
+        c.scripting->trial() == ScriptTrial{ScriptTrial::Kind::kWithoutLine, trial.number};
+    const std::string label = tr(is_shown ? "Back" : "Try without");
+    const Callback click = c.sends(
+        InScript{is_shown ? InScript::What::kEndTrial : InScript::What::kTryWithout, trial.number});
+    const Tip tip{trial.text, trial.result.text(), ""};
+    const Piece code = piece::text(
+        trial.text,
+        with_face(colored(page.type().small_code, stands_out ? t.ink : t.ink2), trial.text));
+    const bool has_result = end == TrialEnd::kFailsOtherwise;
+    row.padded(0, stands_out ? Gap::kTight : Gap::kSmall, [&](Column& inside) {
+      inside.line({piece::right_aligned(number, page.type().faint, widest),
+                   has_result ? piece::exactly(Share::kThird, code) : code,
+                   has_result ? piece::text(trial.result.text(), page.type().faint) : piece::none(),
+                   piece::fill(),
+                   stands_out ? piece::button(name, {.label = label, .tip = tip}, click)
+                              : piece::touchable(
+                                    name, drawing::link(piece::label(label, page.type().small)),
+                                    tip, click)});
+    });
+  });
+}
+
+void draw_trial_group(const PanelContext& c, Column& page, const script::Trials& trials,
+                      TrialEnd end) {
+  if (count_of(trials.without_lines(), end) == 0) return;
+  const scene::Theme& t = page.theme();
+  const auto draw_head = [&](Column& column, const Piece& sign, const scene::Style& style) {
+    column.between({sign},
+                   [&](Column& text) { text.text(group_title(trials, end).text(), style); });
+  };
+  if (end == TrialEnd::kFailsOtherwise) {
+    page.gap(Gap::kMedium);
+    draw_head(page, piece::icon(scene::Icon::kCross, t.danger), page.type().body);
+    return draw_tried_lines(c, page, trials, end, false);
+  }
+  if (end == TrialEnd::kPasses && trials.verdict().exit != session::Exit::kOk) {
+    page.gap(Gap::kMedium);
+    page.item("", {.paint = {.fill = t.select}, .padding = Gap::kMedium}, [&](Column& card) {
+      draw_head(card, piece::icon(scene::Icon::kCheck, t.ink), page.type().heading);
+      draw_tried_lines(c, card, trials, end, true);
+    });
+    return;
+  }
+  bool& is_open = c.diagnosing->lists_all_lines;
+  page.gap(Gap::kMedium);
+  if (drawing::draw_fold_title(page, "result.alike", is_open,
+                               piece::text(group_title(trials, end).text(), page.type().soft), ""))
+    is_open = !is_open;
+  if (is_open) draw_tried_lines(c, page, trials, end, false);
+}
+
+}  // namespace
+
+void draw_dependence(const PanelContext& c, Column& page) {
+  const script::Trials* trials = trials_of_text(c);
+  if (trials == nullptr || (trials->without_lines().empty() && !trials->core_differs())) return;
+  page.rule();
+  page.text(tr(c.scripting->trial() ? "What your scenario depends on" : "What it depends on"),
+            page.type().subtitle);
+  page.text(lines_summary(*trials).text(),
+            trials->core_differs() ? page.type().body : page.type().faint);
+  draw_trials_button(c, page, Diagnosing::Only::kLines, trials->without_lines());
+  const bool passes = trials->verdict().exit == session::Exit::kOk;
+  if (!passes) draw_trial_group(c, page, *trials, TrialEnd::kPasses);
+  page.paragraph(lines_remark(*trials).text(), page.type().soft);
+  draw_trial_group(c, page, *trials, TrialEnd::kFailsOtherwise);
+  draw_trial_group(c, page, *trials, passes ? TrialEnd::kPasses : TrialEnd::kFailsAlike);
+}
+
+std::string other_seeds_summary(const PanelContext& c) {
+  if (const script::Trials* trials = trials_of_text(c)) return seeds_summary(*trials).text();
+  if (!c.scripting->is_scenario()) return "";
+  const std::vector<std::size_t>& wrong = c.scripting->check().wrong_lines();
+  return wrong.empty() ? tr("waiting for the run") : tr("waiting for line {1}", wrong.front());
+}
+
+void draw_other_seeds(PanelContext& c, Column& page) {
+  const script::Trials* trials = trials_of_text(c);
+  // Empty tiles keep the fold's height while the user types.
+  const std::vector<script::Trial> seeds =
+      trials != nullptr ? trials->other_seeds()
+                        : std::vector<script::Trial>(script::Trials::kOtherSeeds);
+  const auto& trial = c.scripting->trial();
+  const std::uint64_t shown = trial && trial->kind == ScriptTrial::Kind::kSeed ? trial->number : 0;
+  if (const std::uint64_t seed = result_marks::draw_seed_tiles(page, seeds, shown); seed != 0)
+    c.out.emplace_back(
+        InScript{seed == shown ? InScript::What::kEndTrial : InScript::What::kTrySeed, seed});
+  page.gap(Gap::kTight);
+  if (trials == nullptr)
+    return page.text(tr("A seed decides all delays and timeouts."), page.type().faint);
+  const words::Phrase remark = seeds_remark(*trials),
+                      click = words::phrase("Click a seed to open its run.");
+  page.text((remark.empty() ? click : words::phrase("{1} {2}", remark, click)).text(),
+            page.type().faint);
+  draw_trials_button(c, page, Diagnosing::Only::kSeeds, seeds);
+}
+
+}  // namespace ui

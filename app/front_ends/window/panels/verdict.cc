@@ -1,0 +1,113 @@
+#include "app/front_ends/window/panels/verdict.h"
+
+#include <cstddef>
+
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/panels/stage_headline.h"
+
+namespace ui {
+namespace {
+
+constexpr scene::Style kVerdictStyle{.size = 14, .weight = 600};
+constexpr float kAroundVerdict = 42;
+
+ShownVerdict verdict_of_scenario(const Scripting& scripting, const script::Verdict& verdict) {
+  using words::phrase;
+  ShownVerdict shown{
+      .kind = ShownVerdict::Kind::kFails, .brief = tr("Fails"), .opens_result = true};
+  words::Phrase text;
+  if (verdict.exit == session::Exit::kOk) {
+    shown.kind = ShownVerdict::Kind::kPasses;
+    text = phrase("passes");
+    shown.brief = text.capitalised().text();
+    shown.detail = tr("The scenario passes");
+  } else if (verdict.violation) {
+    text = explain::failure_of(*verdict.violation).brief;
+    shown.brief = tr("Violated");
+    shown.detail = verdict.violation->text.text();
+    shown.go_there.emplace(GoToEvent{verdict.violation->event});
+  } else {
+    const std::size_t line = scripting.line_now(verdict.line);
+    text = line != 0 ? phrase("line {1} fails", line) : phrase("a deleted line fails");
+    shown.detail = verdict.failure.headline.first.text();
+    shown.go_there.emplace(GoToPosition{verdict.end});
+  }
+  const Scripting::Progress progress = scripting.progress();
+  shown.is_old = progress != Scripting::Progress::kCurrent;
+  if (shown.is_old) {
+    text = phrase("Last run: {1}", text);
+  } else if (const auto& trial = scripting.trial()) {
+    text = trial->kind == ScriptTrial::Kind::kSeed
+               ? phrase("{1} with seed {2}", text, trial->number)
+               : phrase("{1} without line {2}", text, trial->number);
+  }
+  shown.words = text.capitalised().text();
+  return shown;
+}
+
+}  // namespace
+
+ShownVerdict shown_verdict(const PanelContext& c) {
+  const Scripting& scripting = *c.scripting;
+  const script::Outcome* outcome = scripting.outcome();
+  const bool has_verdict =
+      outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;
+  const explain::Failure failure = shown_failure(c);
+  // Time that passes after the last line may still violate a property.
+  if (has_verdict && (outcome->run.verdict->exit != session::Exit::kOk || failure.brief.empty()))
+    return verdict_of_scenario(scripting, *outcome->run.verdict);
+  if (!failure.brief.empty()) {
+    return {ShownVerdict::Kind::kFails,    false,
+            failure.brief.text(),          tr(c.checks.unexpected > 0 ? "Violated" : "Fails"),
+            failure.headline.first.text(), GoToEvent{failure.event}};
+  }
+  if (!scripting.is_scenario()) return {};
+  const std::string text =
+      tr(scripting.progress() == Scripting::Progress::kRunning ? "Running …" : "No verdict yet");
+  return {ShownVerdict::Kind::kOpen, true, text, text, text, {}, true};
+}
+
+float verdict_width(Surface& s, const ShownVerdict& verdict) {
+  return s.list().width(verdict.words, kVerdictStyle) + kAroundVerdict;
+}
+
+void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, float right,
+                  float room) {
+  const scene::Theme& t = s.t();
+  const auto width_with = [&](const std::string& text) {
+    return text.empty() ? 28 : s.list().width(text, kVerdictStyle) + kAroundVerdict;
+  };
+  std::string text = verdict.words;
+  if (width_with(text) > room) text = verdict.brief;
+  if (width_with(text) > room) text.clear();
+  if (width_with(text) > room) return;
+  const scene::Box box{right - width_with(text), 8, width_with(text), 28};
+  const bool fails = verdict.kind == ShownVerdict::Kind::kFails;
+  const std::string name = fails ? "failure" : "verdict";
+  const Touch touch = s.touch(name, box);
+  scene::Color ink = fails ? t.danger : t.ink;
+  scene::Paint paint{.stroke = fails ? t.danger : t.control, .width = t.line};
+  if (verdict.is_old) {
+    paint.dash_on = 4;
+    paint.dash_off = 3;
+  } else if (fails) {
+    paint.fill = t.danger;
+    ink = t.on_status;
+  }
+  if (touch.hovered) paint.stroke = t.ink;
+  s.list().rect(box, 14, paint);
+  scene::Icon icon = fails ? scene::Icon::kCross : scene::Icon::kCheck;
+  if (verdict.kind == ShownVerdict::Kind::kOpen) icon = scene::Icon::kRestart;
+  scene::draw_icon(s.pen(), icon, box.x + (text.empty() ? 14.0F : 17.0F), 22, ink, 0.85F);
+  s.list().text(box.x + 30, 27, text, colored(kVerdictStyle, ink));
+  const bool opens_result = verdict.opens_result && c.state.shown.why_not(Show::kStep).empty();
+  s.tip(name, touch,
+        {verdict.detail, tr(opens_result ? "Click to see the result" : "Click to go to this event"),
+         ""});
+  if (!touch.clicked) return;
+  if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kStepMode);
+  if (opens_result) c.state.step.tab = StepTab::kResult;
+  if (verdict.go_there) c.out.push_back(*verdict.go_there);
+}
+
+}  // namespace ui

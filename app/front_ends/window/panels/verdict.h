@@ -1,0 +1,28 @@
+// The verdict in the header: how the scenario ends, or which property a run has violated.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "app/front_ends/window/panels/panels.h"
+
+namespace ui {
+
+struct ShownVerdict {
+  enum class Kind : std::uint8_t { kNone, kPasses, kFails, kOpen };
+  Kind kind = Kind::kNone;
+  bool is_old = false;                     // it belongs to an earlier text, and so is drawn dashed
+  std::string words{}, brief{}, detail{};  // "Line 12 fails", "Fails", and the tooltip
+  std::optional<Request> go_there{};
+  bool opens_result = false;
+};
+ShownVerdict shown_verdict(const PanelContext& c);
+
+// The width that it needs for all its words.
+float verdict_width(Surface& s, const ShownVerdict& verdict);
+// Draws it so that it ends at `right`, in as many words as fit.
+void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, float right,
+                  float room);
+
+}  // namespace ui

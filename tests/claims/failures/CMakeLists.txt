@@ -1,0 +1,4 @@
+raftarium_test(failure_claims_tests
+  failure_claims.cc
+  failure_test.cc
+  LIBS claims script)

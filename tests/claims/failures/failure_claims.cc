@@ -1,0 +1,408 @@
+#include "tests/claims/failures/failure_claims.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+#include <variant>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/support/words/tr.h"
+
+namespace claims {
+
+FailedRun::FailedRun(std::string scenario)
+    : text(std::move(scenario)),
+      outcome(session::run_scenario_text(text, "scenario", {{}, this})),
+      record(outcome.session.value().recording()) {}
+
+std::size_t FailedRun::line_of(Event event) const {
+  return std::prev(lines_.lower_bound(event))->second;
+}
+
+const sim::ClusterView& FailedRun::view_at(Event event) {
+  session::Session& played = *outcome.session;
+  if (played.position().events != event && !played.seek(session::AtEvent{event}))
+    throw std::logic_error("the run has no such event");
+  return played.view();
+}
+
+bool FailureScene::holds(const std::string& predicate) const {
+  const auto parsed = scenario::parse_predicate(predicate);
+  if (!parsed) throw std::logic_error(predicate + ": " + parsed.error().message);
+  return scenario::evaluate(*parsed, run->view_at(now));
+}
+
+const sim::RequestView& FailureScene::request_of(const Said& writer) const {
+  if (writer.key() == "r{1}") return run->record.requests().at(writer.number(1) - 1);
+  for (const sim::RequestView& request : run->record.requests()) {
+    if (run->line_of(request.call_event) == writer.number(1)) return request;
+  }
+  throw std::logic_error("that line makes no request");
+}
+
+namespace {
+
+using FailureBook = Book<FailureScene>;
+using At = FailureScene;
+
+std::string filled_from(std::string_view form, const Said& s) {
+  std::vector<std::string> values;
+  while (s.key().find("{" + std::to_string(values.size() + 1) + "}") != std::string_view::npos)
+    values.push_back(s.text(values.size() + 1));
+  return words::filled(form, values);
+}
+
+// These clauses claim what a predicate of the scenario language can test.
+void claim_predicates(FailureBook& book) {
+  static const std::map<std::string_view, std::string_view> kSubjects = {
+      {"role of {1}", "role {1}"},
+      {"vote of {1}", "vote {1}"},
+      {"log of {1}", "log {1}"},
+      {"{1} on {2}", "value {2} {1}"},
+      {"result of r{1}", "result r{1}"},
+      {"{1} messages in flight from {2} to {3}", "in-flight {1} {2}->{3}"},
+      {"progress of {1} at {2}", "progress {2} {1}"},
+      {"match of {1} at {2}", "match {2} {1}"},
+      {"snapshots from {1} to {2}", "snapshots {1}->{2}"},
+      {"disks with entry {1}", "disks {1}"},
+      {"peers of {1}", "peers {1}"},
+      {"term of {1}", "term {1}"},
+      {"commit of {1}", "commit {1}"},
+      {"applied index of {1}", "applied {1}"},
+      {"first index of {1}", "first {1}"},
+      {"last index of {1}", "last {1}"},
+      {"stored index of {1}", "durable {1}"},
+      {"log length of {1}", "length {1}"}};
+  for (const auto& [subject, form] : kSubjects) book.states_nothing({subject});
+  for (const char* key : {"{1} is {2}", "the number of {1} is {2}"}) {
+    book.claim(key, [](const Said& s, At& a) {
+      const Said subject = s.clause(1);
+      if (subject.key() == "state of {1}")
+        return sim::node_state_name(a.run->record.node(subject.node(1), a.now).state) == s.text(2);
+      // A shortened value cannot be read back.
+      return s.text(2).find("…") != std::string::npos ||
+             a.holds(filled_from(kSubjects.at(subject.key()), subject) + " = " + s.text(2));
+    });
+  }
+  const std::pair<const char*, const char*> clauses[] = {
+      {"there is no leader", "no leader"},
+      {"the leader is {1}", "leader {1}"},
+      {"r{1} is pending", "result r{1} = pending"},
+      {"the cluster has converged", "converged"},
+      {"{1} has not committed entry {2}", "commit {1} < {2} and last {1} >= {2}"},
+      {"{1} has not applied entry {2}", "applied {1} < {2} and commit {1} >= {2}"},
+      {"no entry is committed at index {1}", "not committed {1}"},
+      {"entry {1} is committed", "committed {1}"},
+      {"entry {1} is committed in place of {2}", "committed {1} and not committed {2}"},
+      {"entry {1} is on no disk", "disks {1} = 0"},
+      {"the voters are {1}", "voters = { {1} }"},
+      {"there is no node {1}", "not term {1} >= 0"},
+      {"{1} reports no progress of {2}", "not match {1} {2} >= 0"},
+      {"{1}'s snapshot has replaced the entries before {2}", "first {1} = {2}"},
+      {"{1}'s log is not compacted", "first {1} = 1"},
+      {"{1} is down", "not up {1}"},
+      {"{1} is halted", "halted {1}"},
+      {"{1} is halted ({2})", "halted {1}"}};
+  for (const auto& clause : clauses)
+    book.quotation(clause.first, [clause](const Said& s, At& a) {
+      return a.holds(filled_from(clause.second, s));
+    });
+}
+
+template <class Fits>
+std::size_t count_nodes(const At& a, const std::vector<NodeId>& nodes, Fits fits) {
+  return static_cast<std::size_t>(std::count_if(
+      nodes.begin(), nodes.end(), [&](NodeId id) { return fits(a.run->record.node(id, a.now)); }));
+}
+
+void claim_states(FailureBook& book) {
+  book.claim("the leaders are {1}", [](const Said& s, At& a) {
+    return count_nodes(a, s.nodes(1), [](const NodeState& n) { return !n.leads(); }) == 0;
+  });
+  book.claim("there is no request r{1}", [](const Said& s, At& a) {
+    return a.run->view_at(a.now).requests.size() < s.number(1);
+  });
+  book.claim("{1} of {2} nodes are down", [](const Said& s, At& a) {
+    const auto all = a.run->record.nodes(a.now);
+    return all.size() == s.number(2) && 2 * s.number(1) >= all.size() &&
+           count_nodes(a, all, [](const NodeState& n) {
+             return n.state == sim::NodeState::kDown;
+           }) == s.number(1);
+  });
+  book.claim("too few of the voters {1} are running: {2} of {3}", [](const Said& s, At& a) {
+    return s.nodes(1).size() == s.number(3) && 2 * s.number(2) <= s.number(3) &&
+           count_nodes(a, s.nodes(1), [](const NodeState& n) { return n.runs(); }) == s.number(2);
+  });
+  book.claim("{1} does not follow the leader {2}", [](const Said& s, At& a) {
+    return a.run->record.leader(a.now) == s.node(2) &&
+           a.run->record.node(s.node(1), a.now).leader != s.node(2);
+  });
+  book.claim("{1}'s log ends at {2}, and the leader's at {3}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    return r.node(s.node(1), a.now).last == s.number(2) &&
+           r.node(r.leader(a.now), a.now).last == s.number(3);
+  });
+  book.claim("{1}'s store differs from the leader's", [](const Said& s, At& a) {
+    const sim::ClusterView& view = a.run->view_at(a.now);
+    return *view.node(s.node(1))->rows != *view.node(view.leader)->rows;
+  });
+  book.claim("no log reaches index {1}", [](const Said& s, At& a) {
+    return count_nodes(a, a.run->record.nodes(a.now),
+                       [&](const NodeState& n) { return n.last >= s.number(1); }) == 0;
+  });
+  book.claim("{1}'s log ends with {2}", [](const Said& s, At& a) {
+    const EntryName last = a.run->record.node(s.node(1), a.now).last_entry();
+    const std::string item = is_list(s.phrase(2)) ? s.clause(2).text(1) : s.text(2);
+    return item.starts_with(std::to_string(last.index) + ":" + std::to_string(last.term) + " ");
+  });
+  book.claim("{1} is paused", [](const Said& s, At& a) {
+    return a.run->record.node(s.node(1), a.now).state == sim::NodeState::kPaused;
+  });
+  book.claim("it was as expected until here; now {1}", [](const Said&, At& a) {
+    return At{a.run, a.now - 1}.holds(a.part) && !a.holds(a.part);
+  });
+}
+
+// Returns the index at which the write has taken effect, or 0.
+std::uint64_t index_of_effect(const At& a, const sim::RequestView& write) {
+  for (const EntryName entry : a.run->record.entries_of(write)) {
+    if (a.run->record.commit(entry, a.now)) return entry.index;
+  }
+  return 0;
+}
+
+// Returns the index of the entry that has written the node's row, or 0.
+std::uint64_t index_of_row(const At& a, NodeId node, const std::string& key) {
+  const kv::Rows& rows = *a.run->view_at(a.now).node(node)->rows;
+  return rows.contains(key) ? rows.at(key).index.value : 0;
+}
+
+// "x=2", or "x" for a delete.
+std::string written_by(const sim::Request& write) {
+  return write.key + (write.operation == sim::Operation::kDelete ? "" : "=" + write.value);
+}
+
+std::size_t count_writes(const At& a, const std::string& written) {
+  const auto& all = a.run->record.requests();
+  return static_cast<std::size_t>(
+      std::count_if(all.begin(), all.end(), [&](const sim::RequestView& one) {
+        return one.call_event <= a.now && sim::is_write(one.request.operation) &&
+               (written.empty() || written_by(one.request) == written);
+      }));
+}
+
+void claim_writes(FailureBook& book) {
+  for (const char* key : {"only {1}, and {2}", "{1}, and {2}"}) {
+    book.claim(key, [](const Said& s, At& a) {
+      a.write = &a.request_of(s.clause(1).clause(1));
+      return !s.key().starts_with("only") || count_writes(a, written_by(a.write->request)) == 1;
+    });
+  }
+  for (const char* key : {"{1} writes {2}", "{1} deletes the key {2}"})
+    book.claim(key,
+               [](const Said& s, At& a) { return shows(s.text(2), written_by(a.write->request)); });
+  book.claim("{1} appends {2} to the key {3}", [](const Said& s, At& a) {
+    return shows(s.text(3) + "=" + s.text(2), written_by(a.write->request));
+  });
+  for (const char* key : {"no request so far writes {1}", "no request so far deletes {1}"})
+    book.claim(key, [](const Said& s, At& a) { return count_writes(a, s.text(1)) == 0; });
+  book.claim("{1} requests could have made it, and these are the latest",
+             [](const Said& s, At& a) { return count_writes(a, "") >= s.number(1); });
+  for (const char* key : {"that write is not committed", "that write was never committed"})
+    book.claim(key, [](const Said&, At& a) { return index_of_effect(a, *a.write) == 0; });
+  book.claim("that write has reached no log", [](const Said&, At& a) {
+    return a.run->record.first(0, a.now, [&](const Fact& fact) {
+      return std::any_of(
+          fact.entries.begin(), fact.entries.end(), [&](const raft::EntryPtr& entry) {
+            return a.run->record.request_in({entry->index.value, entry->term.value}) == a.write;
+          });
+    }) == nullptr;
+  });
+  book.claim("that cas changed nothing, because {1} was not {2}", [](const Said& s, At& a) {
+    return a.write->output == "false" && a.write->request.expect.value_or("absent") == s.text(2);
+  });
+  book.claim("that write is committed, but is not applied on {1}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    const std::uint64_t index = index_of_effect(a, *a.write);
+    return index != 0 && (index > r.node(s.node(1), a.now).applied ||
+                          r.request_in({index, r.term_at(s.node(1), index, a.now)}) != a.write);
+  });
+  book.claim("that write is committed, but has left no value on {1}", [](const Said& s, At& a) {
+    const std::uint64_t index = index_of_effect(a, *a.write);
+    return index != 0 && index != index_of_row(a, s.node(1), a.write->request.key);
+  });
+  book.claim("that write left another value", [](const Said&, At& a) {
+    return index_of_effect(a, *a.write) == index_of_row(a, a.node, a.write->request.key);
+  });
+  book.claim("{1} changed the key after that write", [](const Said& s, At& a) {
+    const sim::RequestView& later = a.request_of(s.clause(1));
+    const std::uint64_t index = index_of_effect(a, *a.write);
+    return later.request.key == a.write->request.key && later.output != "false" && index != 0 &&
+           index_of_effect(a, later) > index;
+  });
+  book.claim("{1} has {2} from {3}", [](const Said& s, At& a) {
+    const sim::RequestView& write = a.request_of(s.clause(3));
+    const kv::Row row = a.run->view_at(a.now).node(s.node(1))->rows->at(write.request.key);
+    return row.index.value == index_of_effect(a, write) &&
+           shows(s.text(2), write.request.key + "=" + row.value);
+  });
+  book.claim("{1} has applied the delete of {2}", [](const Said& s, At& a) {
+    const sim::RequestView& write = a.request_of(s.clause(2));
+    const std::uint64_t index = index_of_effect(a, write);
+    return write.request.operation == sim::Operation::kDelete && index != 0 &&
+           index <= a.run->record.node(s.node(1), a.now).applied;
+  });
+}
+
+void claim_trail(FailureBook& book) {
+  book.claim("{1} appends it as entry {2}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    return r.request_in(s.entry(2)) == a.write && r.holds(s.node(1), s.entry(2), a.now) &&
+           !r.holds(s.node(1), s.entry(2), a.now - 1);
+  });
+  book.claim("entry {1} is stored on {2}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    auto holders = r.nodes(a.now);
+    std::erase_if(holders, [&](NodeId id) {
+      return !r.holds(id, s.entry(1), a.now) || r.node(id, a.now).durable < s.entry(1).index;
+    });
+    return holders == s.nodes(2);
+  });
+  book.claim("{1}'s store reaches entry {2}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    return r.node(s.node(1), a.now).applied >= s.entry(2).index &&
+           r.node(s.node(1), a.now - 1).applied < s.entry(2).index;
+  });
+  book.claim("by now, entry {1} has been dropped by {2}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    auto nodes = s.nodes(2);
+    for (Event at = a.write->call_event + 1; at <= a.now; ++at)
+      std::erase_if(nodes, [&](NodeId id) {
+        return lists(r.nodes(at - 1), id) && r.holds(id, s.entry(1), at - 1) &&
+               !r.holds(id, s.entry(1), at);
+      });
+    return nodes.empty();
+  });
+  // The cluster is played on. Answers that are already on their way may still commit the entry.
+  book.quotation("a commit needs a majority, but {1}", [](const Said&, At& a) {
+    a.run->view_at(a.now);
+    sim::Cluster copy = a.run->outcome.session->cluster().clone();
+    const sim::Instant end = copy.position().at + sim::ticks(2);
+    while (copy.has_next() && copy.next_instant() < end) copy.step();
+    const auto entries = a.run->record.entries_of(*a.write);
+    return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
+      return !scenario::evaluate({scenario::IsCommitted{{entry.index}, {entry.term}}}, copy.view());
+    });
+  });
+  book.claim("the client's message to {1} is lost", [](const Said& s, At& a) {
+    return a.run->record.first(a.now, a.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kDrop && fact.from.client == a.write->client &&
+             fact.to.node == s.node(1);
+    }) != nullptr;
+  });
+  book.claim("the client gives up waiting for an answer", [](const Said&, At& a) {
+    return a.holds("result r" + std::to_string(a.write->id) + " = unknown");
+  });
+  book.claim("the client gets the answer “{1}” from {2}", [](const Said& s, At& a) {
+    return a.write->return_event == a.now && a.write->answered == s.node(2) &&
+           a.holds("result r" + std::to_string(a.write->id) + " = " + s.text(1));
+  });
+  book.claim("{1} answers r{2}", [](const Said& s, At& a) {
+    const sim::RequestView& read = a.run->record.requests().at(s.number(2) - 1);
+    return read.answered == s.node(1) && a.run->record.first(a.now, a.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.to.client == read.client;
+    }) != nullptr;
+  });
+  book.claim("here is how things stand at tick {1}, when {2} answers r{3}",
+             [](const Said& s, At& a) { return a.run->record.time_of(a.now) == s.tick(1); });
+}
+
+void claim_lines(FailureBook& book) {
+  for (const char* key :
+       {"{1}, but line {2} waits for that to end", "{1}, but line {2} rules that out",
+        "{1}, but line {2} waits for {3}", "{1}, but line {2} expects {3}"}) {
+    book.claim(key, [](const Said& s, At& a) {
+      return a.run->outcome.failed.value().place.line == s.number(2) &&
+             (a.part.empty() || !a.holds(a.part));
+    });
+  }
+  book.claim("line {1}: {2}", [](const Said& s, At& a) {
+    const auto* command = a.run->outcome.session->command_at(a.now);
+    return command != nullptr && command->line == s.text(2) && a.run->line_of(a.now) == s.number(1);
+  });
+  book.claim("{1} (line {2})", [](const Said& s, At& a) {
+    const auto since = a.run->record.since(s.clause(1).node(1), a.now,
+                                           [](const NodeState& n) { return !n.runs(); });
+    return since && a.run->line_of(*since) == s.number(2);
+  });
+  for (const char* key :
+       {"the condition comes true {1} ticks later, so a larger “within” would reach it",
+        "the condition comes true {1} ticks later; “until” waits for that, and “expect” does "
+        "not"}) {
+    book.claim(key, [](const Said& s, At& a) {
+      auto again = session::run_scenario_text(a.run->text, "scenario", {});
+      const auto* until = std::get_if<scenario::Until>(&again.failed->what);
+      const sim::Instant began = again.session->position().at;
+      const scenario::Until wait{until != nullptr
+                                     ? until->predicate
+                                     : std::get<scenario::Expect>(again.failed->what).predicate};
+      return again.session->execute({wait, {}}) &&
+             (again.session->position().at - began).millis == s.tick(1).millis;
+    });
+  }
+  book.claim("{1} is violated during line {2}", [](const Said& s, At& a) {
+    const auto& all = a.run->record.violations();
+    return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
+      return check::words_of(one.property).title == s.text(1) &&
+             a.run->line_of(one.event) == s.number(2);
+    });
+  });
+  book.claim("Line {1} expects a violation of {2}, but there is none", [](const Said& s, At& a) {
+    const auto& all = a.run->record.violations();
+    return std::none_of(all.begin(), all.end(), [&](const check::Violation& one) {
+      return check::property_name(one.property) == s.text(2);
+    });
+  });
+  book.claim("Line {1} cannot be carried out", [](const Said& s, At& a) {
+    return a.run->outcome.failed.value().place.line == s.number(1);
+  });
+  book.claim("the error is: {1}",
+             [](const Said& s, At& a) { return a.run->outcome.message.ends_with(s.text(1)); });
+}
+
+}  // namespace
+
+Book<FailureScene> failure_book() {
+  FailureBook book;
+  book.states_nothing(
+      {"{1}",
+       "{1}; {2}",
+       "line {1}",
+       "r{1}",
+       "not {1}",
+       "one",
+       "none",
+       "absent",
+       "empty",
+       "yes",
+       "no",
+       "leader",
+       "voters",
+       "converged",
+       "committed entry {1}",
+       "state of {1}",
+       "the nodes to converge",
+       "what happened to the write of {1}",
+       "faults that are still in force",
+       "commands that break Raft's assumptions",
+       "a change of members takes effect when it is applied",
+       "a leader sends a snapshot only to a node that needs entries which it has compacted"});
+  claim_predicates(book);
+  claim_states(book);
+  claim_writes(book);
+  claim_trail(book);
+  claim_lines(book);
+  return book;
+}
+
+}  // namespace claims

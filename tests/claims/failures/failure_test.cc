@@ -1,0 +1,285 @@
+// Explains scenarios that fail, and checks each sentence and each trial against plain runs.
+#include <gtest/gtest.h>
+
+#include <sstream>
+#include <string>
+#include <variant>
+
+#include "app/explaining/script/inquiry.h"
+#include "app/explaining/script/trial_words.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/text.h"
+#include "raft/rng.h"
+#include "tests/claims/failures/failure_claims.h"
+#include "tests/claims/untidy.h"
+
+namespace claims {
+namespace {
+
+class FailureClaims : public testing::Test {
+ protected:
+  // Returns all words of the explanation, after it has checked them.
+  std::string explained(const std::string& text) {
+    script::Runner runner(text, {.verdict_only = true});
+    runner.work();
+    const script::Verdict& verdict = *runner.run().verdict;
+    EXPECT_TRUE(verdict.began) << verdict.message;
+    if (!verdict.began || verdict.exit == session::Exit::kOk) return "";
+    script::Inquiry inquiry(runner.session()->recording(), runner.run());
+    while (!inquiry.work([] { return false; })) {
+    }
+    const script::Explanation& explanation = inquiry.explanation();
+    FailedRun run(text);
+    std::vector<explain::LinePart> parts = verdict.parts;
+    std::erase_if(parts, [&](const auto& part) { return !part.to_blame || verdict.violation; });
+    said_.clear();
+    for (std::size_t i = 0; i < explanation.reasons.size(); ++i)
+      check_reason(explanation.reasons[i], i < parts.size() ? &parts[i] : nullptr,
+                   {&run, explanation.at.events});
+    check_said(explanation.later, {&run});
+    for (const why::Cause& fault : explanation.faults)
+      check_said(fault.text, {&run, fault.at.events});
+    for (const std::string& claim : book_.take_false_claims())
+      ADD_FAILURE() << claim << "\n" << text;
+    return said_;
+  }
+
+  Book<FailureScene> book_ = failure_book();
+
+ private:
+  void check_said(const words::Phrase& phrase, const FailureScene& scene) {
+    book_.check(phrase, scene);
+    said_ += phrase.english() + "\n";
+  }
+
+  void check_reason(const script::Reason& reason, const explain::LinePart* part,
+                    FailureScene scene) {
+    if (part != nullptr)
+      scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
+    check_said(reason.title, scene);
+    said_ += text_of(reason).english() + "\n";
+    if (part == nullptr) return;  // the clauses are those of a check, or of an error
+    if (const auto* value = std::get_if<scenario::ValueIs>(&part->predicate.what))
+      scene.node = value->node;
+    if (!reason.events_title.empty())
+      scene.write = &scene.request_of(Said(reason.events_title).clause(1));
+    FailureScene of_clauses = scene;
+    for (const why::Cause& event : reason.events) {
+      const auto is_this = [&](const why::Cause& other) { return other.text == event.text; };
+      if (reason.answer &&
+          std::any_of(reason.answer->events.begin(), reason.answer->events.end(), is_this))
+        continue;
+      scene.now = event.at.events;
+      check_said(event.text, scene);
+      if (event.text.key() != "{1} answers r{2}") continue;
+      of_clauses.now = scene.now;
+      of_clauses.node = Said(event.text).node(1);
+    }
+    for (const words::Phrase& clause : reason.clauses) book_.check(clause, of_clauses);
+  }
+
+  std::string said_;
+};
+
+TEST_F(FailureClaims, EachTemplateHasAClaim) {
+  EXPECT_EQ(
+      book_.unclaimed(templates_in(
+          {"app/explaining/explain/part_words.cc", "app/simulation/scenario/convergence_words.cc",
+           "app/explaining/script/false_part.cc", "app/explaining/script/fault_lines.cc",
+           "app/explaining/script/inquiry.cc", "app/explaining/script/missing_value.cc",
+           "app/explaining/script/part_reasons.cc", "app/explaining/script/write_trail.cc"})),
+      "");
+}
+
+TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
+  // The first of these lines is line 5.
+  const std::pair<const char*, const char*> cases[] = {
+      {"expect value n3 x = 2", "No request so far writes x=2. n3 has x=1 from line 3."},
+      {"expect value n3 x = absent", "No request so far deletes x."},
+      {"put x 2\nexpect value n3 x = 2", "“until” waits for that"},
+      {"put x 2\nuntil value n3 x = 2 within 0.5", "a larger “within”"},
+      {"put x 2\ntick 5\nexpect value n3 x = 1", "line 5 changed the key after that write"},
+      {"delete x\ntick 5\ndelete x\ntick 5\nexpect value n3 x = 1",
+       "n3 has applied the delete of line 5"},
+      {"cas x 7 2\ntick 5\nexpect value n3 x = 2", "because x was not 7"},
+      {"append x 2\ntick 5\nexpect value n3 x = 2", "that write left another value"},
+      {"put x 2 via n2\nput x 2 via n3\ntick 5\nexpect value n3 x = 2",
+       "n3 did not lead when it answered"},
+      {"crash n1\nput x 2 via n1\ntick 5\nexpect value n3 x = 2",
+       "the client's message to n1 is lost"},
+      {"pause n3\nput x 2\ntick 5\nexpect value n3 x = 2", "is not applied on n3"},
+      {"partition {n1 n2}\nput x 2\ntick 5\nexpect value n1 x = 2", "is cut (line 5)"},
+      {"partition {n1}\nput x 2 via n1\ntick 30\nheal\ntick 9\nexpect result r2 = ok",
+       "committed in place of 3:1"},
+      {"get x\ntick 5\nput x 2\ntick 5\nexpect result r2 = ok 2", "No request so far writes x=2"},
+      {"expect commit n2 = 1", "1:1 (no-op)"},
+      {"expect commit n2 >= 3", "No log reaches index 3"},
+      {"crash n1 n2 n3\nuntil leader any within 30", "3 of 5 nodes are down"},
+      {"pause n2 n3 n4\nput x 2\nuntil converged within 9", "are running: 2 of 5"},
+      {"partition {n5}\nput x 2\nuntil converged within 5", "from n1 to n5 is cut"},
+      {"put x 2\nnever value n2 x = 2 for 9", "x on n2 is 2, but line 6 rules that out"},
+      {"crash n2\ncrash n2", "line 5: crash n2"},
+      {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
+      {"crash n2 at=mid-apply\nuntil not up n2", "was not sprung"},
+      {"expect violation election-safety", "but there is none"},
+      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3", "r3 read 1"},
+      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3\nexpect violation "
+       "linearizability\nexpect linearizable",
+       "during line 9, but line 11 rules that out"},
+      {"mistake vote-twice on\ncampaign n2\ncampaign n3\ntick 5", "line 5: mistake vote-twice on"}};
+  for (const auto& [lines, wanted] : cases) {
+    const std::string said = explained(
+        std::string("campaign n1\nuntil converged\nput x 1\nuntil converged\n") + lines + "\n");
+    EXPECT_NE(said.find(wanted), std::string::npos) << lines << "\n\n" << said;
+  }
+}
+
+TEST(LineParts, NameTheirTextAndWhetherTheyAreToBlame) {
+  auto booted = session::Session::start({});
+  const auto table = [&](const std::string& line) {
+    std::string rows;
+    for (const auto& part :
+         explain::parts_of(*scenario::parse_statement(line), booted->view(), line)) {
+      rows += (part.to_blame ? "![" : "[") + line.substr(part.begin, part.end - part.begin) + "|" +
+              part.expected.english() + "|" + part.actual.english() + "]";
+    }
+    return rows;
+  };
+  EXPECT_EQ(table("expect (leader n1 or up n2)  and not term n1 < 2 # or so"),
+            "[leader n1|n1|none][up n2|up|up]![not term n1 < 2|≥ 2|0]");
+  EXPECT_EQ(table("never not (value n1 键 = \"a or b\" and no leader) for 3"),
+            "![value n1 键 = \"a or b\"|\"a or b\"|absent][no leader|none|none]");
+  EXPECT_EQ(table("  until voters = {n1} or up n9 within 3"),
+            "![voters = {n1}|n1|n1 n2 n3 n4 n5]![up n9|up|none]");
+}
+
+// Returns conditions of every kind, and some about each request of the run.
+std::vector<std::string> beliefs_about(const sim::ClusterView& view, raft::Rng& dice) {
+  std::vector<std::string> beliefs = {"leader n2",
+                                      "no leader",
+                                      "role n3 = candidate",
+                                      "up n1",
+                                      "halted n2",
+                                      "term n1 = 1",
+                                      "commit n3 >= 4",
+                                      "applied n2 = 2",
+                                      "first n1 > 1",
+                                      "last n3 < 3",
+                                      "durable n1 > 5",
+                                      "length n2 = 3",
+                                      "vote n3 = n1",
+                                      "log n1 = 1:1",
+                                      "in-flight append n1->n2 > 0",
+                                      "progress n1 n2 = probe",
+                                      "match n1 n3 >= 4",
+                                      "snapshots *->n3 = 1",
+                                      "disks 3 >= 5",
+                                      "committed 3:1",
+                                      "peers n1 = 4",
+                                      "voters = {n1 n2}",
+                                      "converged"};
+  for (const sim::RequestView& one : view.requests) {
+    const std::string result = "result r" + std::to_string(one.id) + " = ok";
+    if (!sim::is_write(one.request.operation)) {
+      beliefs.push_back(result + " 2");
+      continue;
+    }
+    beliefs.push_back(result);
+    beliefs.insert(beliefs.end(), 3,
+                   "value n" + std::to_string(1 + dice.below(3)) + " " +
+                       scenario::printed_value(one.request.key) + " = " +
+                       scenario::printed_value(one.request.value));
+  }
+  return beliefs;
+}
+
+// Returns an untidy run that ends with a line of so many false parts.
+std::string with_wrong_beliefs(std::uint64_t seed, int parts) {
+  raft::Rng dice(seed);
+  std::istringstream lines(untidy_run(seed).scenario);
+  std::string text;
+  for (std::string line; std::getline(lines, line);) {
+    text += line + "\n";
+    if (text.size() > 150 && dice.below(25) == 0) break;
+  }
+  auto played = session::run_scenario_text(text, "scenario", {});
+  const std::vector<std::string> beliefs = beliefs_about(played.session->view(), dice);
+  for (int part = 0; part < parts;) {
+    const std::string& belief = beliefs[dice.below(beliefs.size())];
+    const bool holds = played.session->holds(*scenario::parse_predicate(belief));
+    if (holds && dice.below(4) != 0) continue;
+    text += std::string(part++ == 0 ? "expect " : " or ") + (holds ? "not " : "") + belief;
+  }
+  return text + "\n";
+}
+
+TEST_F(FailureClaims, HoldOnUntidyRuns) {
+  for (const std::uint64_t seed : seeds_to_play(30)) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    EXPECT_NE(explained(with_wrong_beliefs(seed, 9)), "");
+  }
+  book_.print_reach();
+}
+
+std::string without_that_line(const std::string& text, std::uint64_t line) {
+  std::size_t at = 0;
+  while (--line > 0) at = text.find('\n', at) + 1;
+  return text.substr(0, at) + text.substr(text.find('\n', at));
+}
+
+TEST(FailureTrials, ExactlyTheNamedLinesMakeUntidyRunsPass) {
+  std::size_t passing = 0;
+  for (const std::uint64_t seed : seeds_to_play(8)) {
+    const std::string text = with_wrong_beliefs(seed, 1);
+    // Deleting a line does not renumber the requests. The next test is about that.
+    if (text.find("result r") != std::string::npos) continue;
+    script::Runner runner(text, {});
+    runner.work();
+    script::Trials trials(text, {}, runner.run(), runner.session()->recording());
+    while (!trials.work([] { return false; }, script::Trials::Only::kLines))
+      ASSERT_FALSE(trials.passes_without());
+    const script::Verdict& verdict = trials.verdict();
+    std::vector<std::uint64_t> passes;
+    for (std::uint64_t line = 1; line < verdict.line + (verdict.violation ? 1 : 0); ++line) {
+      auto plain = session::run_scenario_text(without_that_line(text, line), "scenario", {});
+      if (plain.exit == session::Exit::kOk &&
+          plain.session->view().config.seed == runner.session()->view().config.seed)
+        passes.push_back(line);
+    }
+    EXPECT_EQ(trials.passes_without(), passes) << text;
+    passing += passes.size();
+  }
+  EXPECT_GT(passing, 0U);
+}
+
+TEST(FailureTrials, ARequestKeepsItsMeaningAndLuckIsNamed) {
+  const auto tried = [](const std::string& text) {
+    script::Runner runner(text, {});
+    runner.work();
+    auto trials = std::make_unique<script::Trials>(text, script::Options{}, runner.run(),
+                                                   runner.session()->recording());
+    trials->work();
+    return trials;
+  };
+  auto trials = tried(
+      "campaign n1\ntick 5\nput x 1\ntick 5\nget x\nget y\ntick 5\nexpect result r2 = ok absent\n");
+  EXPECT_EQ(trials->without_lines().at(2).end, script::TrialEnd::kPasses);
+  EXPECT_EQ(trials->without_lines().at(4).result.english(), "line 8 needs its request");
+  EXPECT_EQ(seeds_summary(*trials).english(), "all 20 fail at line 8, too");
+
+  const std::string lucky = "until leader any\nexpect leader n2\n";
+  trials = tried(lucky);
+  int failing = 0;
+  for (const script::Trial& trial : trials->other_seeds()) {
+    const bool passes =
+        session::run_scenario_text(lucky, "", {trial.number}).exit == session::Exit::kOk;
+    EXPECT_EQ(trial.end == script::TrialEnd::kPasses, passes);
+    failing += passes ? 0 : 1;
+  }
+  EXPECT_EQ(seeds_summary(*trials).english(),
+            "it fails with " + std::to_string(failing) + " of 20");
+  EXPECT_EQ(seeds_remark(*trials).english(), "The result depends on timing.");
+}
+
+}  // namespace
+}  // namespace claims

@@ -1,0 +1,84 @@
+// The tab Result, the fold Other seeds, and the verdict in the header.
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "app/front_ends/window/actions/diagnosing.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/support/files/text_file.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+void finish_diagnosis(Harness& h) {
+  h.frame();
+  h.app().scripting().finish();
+  h.frame();
+  while (h.app().diagnosing().busy()) h.app().diagnosing().work();
+  h.frame(2);
+}
+
+// No trial starts without a click, so the test does not depend on the machine's speed.
+void open_in_result(Harness& h, const std::string& text) {
+  h.app().diagnosing().set_allowance(0);
+  ASSERT_TRUE(h.app().scripting().open({.text = text, .file = "wrong.scenario"}));
+  finish_diagnosis(h);
+  ASSERT_TRUE(h.click("failure") || h.click("verdict"));
+  finish_diagnosis(h);
+}
+
+TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
+  Harness h(started(), 1440, 900);
+  const std::string text =
+      *files::read_text_file(in_source_tree("tests/claims/failures/wrong.scenario"), 1000);
+  open_in_result(h, text);
+  EXPECT_TRUE(h.draws("Line 12 fails"));
+  EXPECT_TRUE(h.draws(", but line 12 expects 2"));
+  EXPECT_TRUE(h.draws("Lines tried so far: 0 of 9."));
+  ASSERT_TRUE(h.click("result.event:0:0"));
+  h.settle();
+  EXPECT_EQ(h.view().position.at.millis, 5969U);
+  ASSERT_TRUE(h.click("result.continue"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("It passes if you leave out one of these lines"));
+  EXPECT_FALSE(h.has("result.continue") || h.has("result.without:4"));
+
+  ASSERT_TRUE(h.click("result.without:7"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes without line 7"));
+  EXPECT_EQ(h.app().scripting().text(), text);
+  ASSERT_TRUE(h.click("result.without:7"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Line 12 fails"));
+
+  h.app().scripting().type(0, 0, "heel\n");
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Last run: line 13 fails"));
+  EXPECT_TRUE(h.has("result.error"));
+  EXPECT_FALSE(h.has("result.without:7"));
+}
+
+TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h, "until leader any\nexpect leader n2\n");
+  EXPECT_TRUE(h.draws("The scenario passes"));
+  EXPECT_TRUE(h.draws("0 of 20 tried"));
+  ASSERT_TRUE(h.has("seeds.continue") || h.click("script.seeds"));
+  h.frame(2);
+  ASSERT_TRUE(h.click("seeds.continue"));
+  finish_diagnosis(h);
+  std::uint64_t unlucky = 0;
+  for (const script::Trial& trial : h.app().diagnosing().trials()->other_seeds()) {
+    if (trial.line == 2) unlucky = trial.number;
+  }
+  ASSERT_TRUE(h.click("seed:" + std::to_string(unlucky)));
+  finish_diagnosis(h);
+  EXPECT_EQ(h.view().config.seed, unlucky);
+  EXPECT_TRUE(h.draws("Line 2 fails with seed " + std::to_string(unlucky)));
+}
+
+}  // namespace
+}  // namespace ui
