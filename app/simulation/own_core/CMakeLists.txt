@@ -1,7 +1,7 @@
 if(EMSCRIPTEN)
-  set(process pipeline_js.cc process_js.cc)
+  set(process build_js.cc pipeline_js.cc process_js.cc)
 else()
-  set(process pipeline.cc process.cc)
+  set(process build.cc pipeline.cc process.cc)
 endif()
 raftarium_library(own
   answer.cc
@@ -14,6 +14,7 @@ raftarium_library(own
   ${process}
   program.cc
   reference.cc
+  source_watch.cc
   split_command.cc
   take_over.cc)
-target_link_libraries(own PUBLIC kv raft PRIVATE characters os nlohmann_json::nlohmann_json)
+target_link_libraries(own PUBLIC kv raft PRIVATE characters files os nlohmann_json::nlohmann_json)

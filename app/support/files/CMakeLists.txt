@@ -6,6 +6,8 @@ raftarium_library(files
   program_files.cc
   scratch_folder.cc
   text_file.cc
+  text_form.cc
+  utf16.cc
   whole_file.cc
   zip.cc)
 include(GNUInstallDirs)
