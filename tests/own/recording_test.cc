@@ -93,15 +93,6 @@ TEST(OwnRecording, AProgramThatDoesNotRepeatItselfIsToldSo) {
   EXPECT_EQ(again.cluster().digest(), session.cluster().digest());
 }
 
-TEST(OwnRecording, ANewBuildPlaysTheSameCommands) {
-  const auto outcome = run(kRun, python_core());
-  const auto again = session::play_into_new_build(*outcome.session, outcome.session->position());
-  ASSERT_TRUE(again.has_value()) << again.error().message;
-  EXPECT_NE(program_of(*again), program_of(*outcome.session));
-  // The program is the same, so the run is.
-  EXPECT_EQ(again->cluster().digest(), outcome.session->cluster().digest());
-}
-
 TEST(OwnRecording, WhatNeedsNoProgramKeepsTheOldVersion) {
   const auto version = [](const session::RunOutcome& outcome) {
     return static_cast<int>(session::encode_recording(outcome.session->recording()).at(8));

@@ -83,6 +83,8 @@ raftarium_test(ui_together_test
   random_script_test.cc
   random_test.cc
   kept_folder_test.cc
+  core_loop_test.cc
+  scenario_file_test.cc
   restartable.cc
   same_marks_test.cc
   same_moment.cc

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "app/explaining/explain/forecast.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
@@ -209,20 +210,19 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
   h.frame(3);
   const check::Difference* first = first_difference_of(&h.session());
   ASSERT_NE(first, nullptr);
-  const sim::Position at = first->at;
+  const sim::Position at = h.session().position();
   build("assets/cores/raft.py");
   h.state().page = Page::kProgram;  // the violation has drawn attention to another one
   h.frame(2);
   ASSERT_TRUE(h.click("core.again"));
   h.frame(3);
-  // The run that was there is in no file.
-  if (h.state().dialog.open == Dialog::kUnsaved) {
-    ASSERT_TRUE(h.click("dialog.discard"));
-  }
+  h.app().scripting().finish();
   h.frame(3);
+  EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_EQ(first_difference_of(&h.session()), nullptr);
   EXPECT_EQ(h.view().position.at, at.at);
-  EXPECT_NE(h.state().notice.find("nothing differs"), std::string::npos) << h.state().notice;
+  EXPECT_EQ(h.state().notice, "The scenario holds now");
+  EXPECT_TRUE(h.state().core.loop.detail.english().starts_with("Nothing in this run differs"));
 }
 
 TEST(OwnCore, WhoeverTakesLongCanBeGivenUp) {

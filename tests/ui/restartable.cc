@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
@@ -37,6 +38,7 @@ void Restartable::restart() {
   journal_ = *session::Journal::create(session::journal_folder(), [] { return 0.0; });
   app().files().keep(journal_.get());
   app().story().file().keep_in(folder_ + "state/stories");
+  app().scenario_file().keep_in(folder_ + "state/scenarios");
   app().drawing().keep_in(folder_ + "state/drawings");
   state().folder = folder_;
   app().begin_first_start();

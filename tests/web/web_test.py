@@ -153,6 +153,43 @@ class Cases:
         user.browser.call("forward", {})
         user.wait("raftarium.state().digest === arguments[0]", before["digest"])
 
+    def test_a_typed_scenario_runs_survives_a_reload_and_is_downloaded(self) -> None:
+        user = self.user
+        self.start("?lang=en")
+        self.pause()
+        self.addCleanup(user.get, "(localStorage.removeItem('raftarium.scenario'), true)")  # type: ignore[attr-defined]
+        user.click("menu:File")
+        user.click("file.new_scenario")
+        user.click("script.text")
+        user.type("tick 5")
+        for keys in ("Control+a", "Control+x"):
+            user.press(keys)
+        user.type("campaign n2 # mine")
+        text = "campaign n2 # mine"
+        if self.browser.name == "chromium":  # Firefox offers no input method to tests
+            self.browser.call("cdp", {"cmd": "Input.imeSetComposition", "params": {"text": "ni", "selectionStart": 2, "selectionEnd": 2}})
+            self.browser.call("cdp", {"cmd": "Input.insertText", "params": {"text": "你好"}})
+            user.rest()
+            text += "你好"
+        for keys in ("Enter", "Control+v", "Enter"):
+            user.press(keys)
+        text += "\ntick 5\n"
+        kept = "localStorage.getItem('raftarium.scenario') === arguments[0]"
+        user.wait(kept, text)
+        user.press("Control+Enter")
+        user.wait("(raftarium.seek('end'), raftarium.state().nodes[1].role === 'leader')")
+        digest = user.state()["digest"]
+        self.show("scenario")
+        user.browser.call("refresh", {})
+        user.ready()
+        user.wait("'script.text' in raftarium.places() && raftarium.state().digest === arguments[0]", digest)
+        user.press("Control+s")
+        user.press("Enter")
+        saved = self.wait_for_file("new.scenario")
+        assert saved.read_text(encoding="utf-8") == text
+        assert json.loads(run_program("run", str(saved), "--state"))["digest"] == digest
+        user.wait(kept, "")
+
     def wait_for_file(self, name: str) -> Path:
         for _ in range(300):
             found = [path for path in self.folder.glob(name) if path.stat().st_size > 0]

@@ -1,7 +1,6 @@
 // The command that opens the window, and raftarium shot, which draws the window into a file.
 #include <filesystem>
 
-#include "app/explaining/step/script.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -26,9 +25,8 @@ namespace {
 }
 
 [[maybe_unused]] Opened open_run_or_folder(const std::string& path, const session::Target& target,
-                                           const std::string& core,
-                                           step::Script* script = nullptr) {
-  if (!names_folder(path)) return open_run(path, target, core, script);
+                                           const std::string& core, std::string* text = nullptr) {
+  if (!names_folder(path)) return open_run(path, target, core, text);
   auto booted = session::boot_folder(path, {}, target, core);
   if (booted) return {*std::move(booted), Exit::kOk};
   const bool usage = booted.error().code == Code::kInvalidArgument;
@@ -94,10 +92,10 @@ Result<Exit> shot_command(const Arguments& arguments) {
   }
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (is_trace(file)) return exit_of(ui::render_trace_png(file, target, options, out));
-  step::Script script;
-  Opened opened = open_run_or_folder(file, target, arguments.value("--core").value_or(""), &script);
+  std::string text;
+  Opened opened = open_run_or_folder(file, target, arguments.value("--core").value_or(""), &text);
   if (!opened.session) return opened.exit;
-  return exit_of(ui::render_window_png(*opened.session, options, out, &script), opened.exit);
+  return exit_of(ui::render_window_png(*opened.session, options, out, {text, file}), opened.exit);
 }
 
 #else

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 
-#include "app/explaining/step/script.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/disk_images.h"
@@ -17,14 +16,25 @@
 namespace cli {
 namespace {
 
+// A pipe can be read only once.
+session::RunOutcome run_and_keep_text(const std::string& file, const session::RunOptions& options,
+                                      std::string& text) {
+  Result<std::string> read = files::read_text_file(file, session::kMaxFileBytes);
+  if (!read) {
+    const bool no_text = read.error().code == Code::kInvalidArgument;
+    return {no_text ? Exit::kUsage : Exit::kFile, read.error().message};
+  }
+  if (session::link_in(*read)) return {Exit::kUsage, file + ": holds a link, and no scenario"};
+  text = *std::move(read);
+  return session::run_scenario_text(text, file, options);
+}
+
 Opened open_scenario(const std::string& file, const session::Target& target,
-                     const std::string& core, step::Script* script) {
+                     const std::string& core, std::string* text) {
   session::RunOptions options;
-  options.listener = script;
   options.core = core;
-  auto outcome = session::run_scenario(file, options);
-  if (script != nullptr && outcome.session)
-    script->explain_failure(*outcome.session, outcome.message);
+  auto outcome = text == nullptr ? session::run_scenario(file, options)
+                                 : run_and_keep_text(file, options, *text);
   if (!outcome.message.empty()) message(outcome.message);
   if (!outcome.session || std::holds_alternative<session::AtEnd>(target)) {
     return {std::move(outcome.session), outcome.exit};
@@ -111,9 +121,9 @@ Result<std::string> scenario_in(const std::string& file) {
 }
 
 Opened open_run(const std::string& file, const session::Target& target, const std::string& core,
-                step::Script* script) {
+                std::string* text) {
   return is_recording(file) ? open_recording(file, target)
-                            : open_scenario(file, target, core, script);
+                            : open_scenario(file, target, core, text);
 }
 
 Result<drawn::Drawing> drawing_in(const std::string& file, std::vector<words::Phrase>& remarks) {

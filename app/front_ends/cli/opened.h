@@ -7,10 +7,6 @@
 #include "app/checking/drawn/reader.h"
 #include "app/simulation/session/run_scenario.h"
 
-namespace step {
-class Script;
-}
-
 namespace cli {
 
 // `exit` says how the run ended. If there is no session, the reason has been printed.
@@ -21,9 +17,9 @@ struct Opened {
 
 // Replays a recording up to `target`. Runs any other file as a scenario, and then goes to `target`.
 // `core` is the program that the nodes of a scenario run; empty means the built-in core.
-// A `script` learns which line of a scenario has failed.
+// If `text` is set, it gets a scenario's text.
 Opened open_run(const std::string& file, const session::Target& target,
-                const std::string& core = {}, step::Script* script = nullptr);
+                const std::string& core = {}, std::string* text = nullptr);
 Opened open_recording(const std::string& file, const session::Target& target);
 // True for a recording, a link, and a file that holds a link.
 bool is_recording(const std::string& file);

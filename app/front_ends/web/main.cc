@@ -19,6 +19,7 @@
 #include "app/front_ends/web/learning_store.h"
 #include "app/front_ends/web/tab_state.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -154,6 +155,7 @@ Status begin_window() {
   window->app.look().adopt(window->kept);
   if (own::starts_programs()) window->app.set_display(show_waiting);
   window->app.learning().memory().keep_in(std::make_unique<LearningStore>());
+  keep_spares(window->app.scenario_file(), "scenario", ".scenario");
   keep_spares(window->app.story().file(), "story", ".md");
   keep_spares(window->app.drawing(), "drawing", std::string(drawn::kSavedEnding));
   return ok();
@@ -167,8 +169,8 @@ std::string fragment() {
 // "puzzle=PATH:MOVES" for a built-in puzzle, "" for a trace, and otherwise the run as a link.
 std::string kept_run() {
   ui::App& app = window->app;
-  if (const session::Session* own = app.files().set_aside())
-    return session::link_fragment(own->recording(), own->position());
+  if (const session::Session& own = app.files().own_run(); &own != &app.session())
+    return session::link_fragment(own.recording(), own.position());
   if (app.playback().run().session() == nullptr) return "";
   const ui::LessonRun* lesson = app.guide().lesson();
   if (lesson != nullptr && lesson->path().starts_with(lesson::lessons_folder()))

@@ -4,7 +4,9 @@
 #include <sstream>
 #include <string_view>
 
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
+#include "app/simulation/own_core/base64.h"
 
 namespace web {
 namespace {
@@ -47,6 +49,27 @@ bool restore_work(ui::TextWork& work, std::istream& in) {
          work.restore(text, source, unsaved);
 }
 
+// Writes five lines. The page keeps only valid UTF-8, which a scenario's file need not be.
+std::string kept_scenario(ui::ScenarioFile& file) {
+  file.catch_up();
+  if (!file.is_open()) return "";
+  std::string lines = file.is_unsaved() ? "1\n" : "0\n";
+  for (const std::string& part : {file.name(), file.path(), file.origin().bytes, file.text()})
+    lines += own::base64(part) + "\n";
+  return lines;
+}
+
+void restore_scenario(ui::App& app, std::istream& in) {
+  std::string unsaved, name, path, bytes, text;
+  std::getline(in, unsaved);
+  for (std::string* part : {&name, &path, &bytes, &text}) {
+    if (!std::getline(in, *part)) return;
+    *part = own::from_base64(*part).value_or("");
+  }
+  const ui::TextWork::Origin origin{.source = path, .writable = !path.empty(), .bytes = bytes};
+  ui::show_error(app.state(), app.scenario_file().resume(text, name, origin, unsaved == "1"));
+}
+
 }  // namespace
 
 std::string tab_state(ui::App& app) {
@@ -63,7 +86,7 @@ std::string tab_state(ui::App& app) {
                      app.setting_up().draft().origin() == "empty" &&
                      !app.setting_up().draft().can_undo();
   return state + "\n" + kept_work(drawing, blank ? "" : drawing.text()) +
-         kept_work(story, drafted ? "" : story.text());
+         kept_work(story, drafted ? "" : story.text()) + kept_scenario(app.scenario_file());
 }
 
 void restore_tab(ui::App& app, const std::string& state) {
@@ -72,6 +95,7 @@ void restore_tab(ui::App& app, const std::string& state) {
   std::getline(in, name);
   const bool drawn = restore_work(app.drawing(), in);
   const bool told = restore_work(app.story().file(), in);
+  restore_scenario(app, in);
   for (const KeptMode& mode : kKeptModes) {
     if (mode.name != name || app.state().shown.has(mode.show) || !app.why_off(mode.action).empty())
       continue;

@@ -17,6 +17,7 @@ raftarium_library(ui
   actions/choosing.cc
   actions/commands.cc
   actions/console_words.cc
+  actions/core_loop.cc
   actions/drawing_file.cc
   actions/exercising.cc
   actions/diagnosing.cc
@@ -27,6 +28,7 @@ raftarium_library(ui
   actions/node_actions.cc
   actions/own_cores.cc
   actions/recovering.cc
+  actions/scenario_file.cc
   actions/requests.cc
   actions/scripting.cc
   actions/scripting_edits.cc
@@ -102,6 +104,7 @@ raftarium_library(ui
   state/puzzle_run.cc
   state/recent.cc
   state/reworded_offers.cc
+  state/scenario_disks.cc
   state/session_run.cc
   state/settings.cc
   state/shown.cc

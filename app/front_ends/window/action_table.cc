@@ -9,9 +9,11 @@
 #include <utility>
 
 #include "app/explaining/explain/causes.h"
+#include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
@@ -73,8 +75,22 @@ void ask_when_to_stop(App& app) {
 
 // A recording may name any program, so the user must confirm it in the dialog before it starts.
 void build_again(App& app) {
-  if (!app.cores().runs()) return ask_for_core(app);
-  app.cores().build_again();
+  if (!app.core_loop().may_run()) return ask_for_core(app);
+  app.core_loop().again();
+}
+
+void begin_new_scenario(App& app) {
+  app.files().leave([&app] { return app.scenario_file().begin_empty(); });
+}
+
+// A lesson or a comparison ends with its run, so only a class keeps Step from opening.
+std::string why_no_new_scenario(App& app) {
+  return has_audience(app.state()) ? app.state().shown.why_not(Show::kStep) : "";
+}
+
+void save_as_scenario(App& app) {
+  app.scenario_file().save_under_another_name();
+  app.scenario_file().choose_shown_branch();
 }
 
 void ask_for_branch(App& app) { open_dialog(app, Dialog::kBranches); }
@@ -239,7 +255,7 @@ void escape(App& app) {
     app.leaving().stay();
   } else if (state.welcome_open) {
     app.welcome().go_back();
-  } else if (app.playback().cancel_seek() || app.stepping().cancel() ||
+  } else if (app.playback().cancel_seek() || app.stepping().cancel() || app.core_loop().cancel() ||
              app.classroom().cancel_home() || app.setting_up().close_chooser()) {
     return;
   } else if (state.console.active) {
@@ -383,7 +399,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kNewRun, Menu::kFile, "file.new", "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
      OnWindow{.act = ask_for_run}},
     {Action::kNewScenario, Menu::kFile, "file.new_scenario", "New scenario", "", 0, false, "Type a scenario, and see the result of each line", "",
-     OnWindow{.act = ask_for_run}},
+     OnWindow{.act = begin_new_scenario, .why_off = why_no_new_scenario}},
     {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a recording, a scenario or a folder of databases", "The run is replayed to its end.",
      OnWindow{.act = ask_for_file}, kAfterLine},
     {Action::kRecent, Menu::kFile, "file.recent", "Open recent", "", 0, false, "Runs, scenarios and folders that you have opened or saved", "",
@@ -392,12 +408,12 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kExamples); }}},
     {Action::kRecover, Menu::kFile, "file.recover", "Recover…", "", 0, false, "Open work that was not saved when Raftarium ended", "",
      OnWindow{.act = [](App& app) { offer_spares(app.leaving(), app.state()); }}},
-    {Action::kSave, Menu::kFile, "file.save", "Save", "Ctrl+S", 'S', true, "Save the run, story or drawing that you see", "",
+    {Action::kSave, Menu::kFile, "file.save", "Save", "Ctrl+S", 'S', true, "Save the scenario, run, story or drawing that you see", "",
      OnWindow{.act = [](App& app) { app.shown_work().save_again(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
     {Action::kSaveAs, Menu::kFile, "file.save_as", "Save as…", "", 0, false, "Save it under another name", "",
      OnWindow{.act = [](App& app) { app.shown_work().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
     {Action::kSaveScenario, Menu::kFile, "file.save_scenario", "Save as scenario…", "", 0, false, "Save this branch as a text that you can edit", "",
-     OnWindow{.act = [](App& app) { app.files().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kRun}},
+     OnWindow{.act = save_as_scenario, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kSaveRecording, Menu::kFile, "file.save_recording", "Save as recording…", "", 0, false, "Save the run with all its branches", "",
      OnWindow{.act = [](App& app) { app.files().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kKeepFolder, Menu::kFile, "file.keep", "Keep the SQLite databases in a folder…", "", 0, false, "Write each node's database to a file, and keep it up to date", "",
@@ -474,7 +490,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing, .use = Use::kOtherRun}},
     {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
      OnWindow{.act = ask_for_core, .why_off = why_no_own_core, .use = Use::kOtherRun}},
-    {Action::kBuildAgain, Menu::kNone, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
+    {Action::kBuildAgain, Menu::kNone, "session.build_again", "Run your core again", "", 0, false, "Replay this run with the current version of your program", "The whole scenario runs, and your position stays.",
      OnWindow{.act = build_again, .why_off = why_not_again, .use = Use::kRun}},
     {Action::kCompare, Menu::kNone, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
      OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kComparison}, kAfterLine},

@@ -96,7 +96,9 @@ App::App(session::Session& session)
              [this](const Waiting& waiting) { return wait(waiting); }),
       exporting_(session, state_, story_),
       searching_(session, state_, files_),
-      cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
+      cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }),
+      core_loop_(std::make_unique<CoreLoop>(session, state_, playback_, *scripting_, cores_)),
+      scenario_file_(std::make_unique<ScenarioFile>(state_, files_, *scripting_)) {
   commands_.perform_with([this](Action action) { perform(action); });
   commands_.watch([this] { lecture_.before_action(); });
   commands_.write_into(*scripting_);
@@ -130,16 +132,27 @@ bool App::moving() const {
          state_.dialog.fresh || look_.waits() || diagnosing_->busy();
 }
 
+bool App::watches_files() {
+  return guide_.lesson() != nullptr || scenario_file_->watches() || core_loop_->watches();
+}
+
+bool App::look_at_files() {
+  return guide_.reload() || scenario_file_->look() || core_loop_->look();
+}
+
 Work& App::shown_work() {
   if (state_.shown.has(Show::kStory) || state_.shown.has(Show::kTrial)) return story_.file();
   if (state_.shown.has(Show::kSetUp)) return drawing();
+  if (scenario_file_->is_open() && files_.set_aside() == nullptr) return *scenario_file_;
   return files_;
 }
 
 std::string App::title() {
-  if (const Work& work = shown_work(); &work != &files_ && !work.path().empty())
+  if (const Work& work = shown_work();
+      &work != &files_ && &work != scenario_file_.get() && !work.path().empty())
     return scene::printable(split_path(work.path()).rest) + " · Raftarium";
-  const std::string file = state_.file.empty() ? state_.opened : split_path(state_.file).rest;
+  std::string file = state_.file.empty() ? state_.opened : split_path(state_.file).rest;
+  if (&shown_work() == scenario_file_.get() && !file.empty()) file = scenario_file_->name();
   std::string text = file.empty() ? "" : scene::printable(file) + " · ";
   if (playback_.run().session() != nullptr) text += tr("seed {1}", view().config.seed) + " · ";
   return text + "Raftarium";
@@ -266,6 +279,8 @@ void App::frame(double seconds) {
   asking_.experiments().work();
   diagnosing_->work();
   cores_.follow();
+  core_loop_->follow(seconds);
+  scenario_file_->follow(seconds);
   if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
   files_.pulse();
   ImGuiIO& io = ImGui::GetIO();
@@ -295,6 +310,7 @@ void App::frame(double seconds) {
   carry_out();
   files_.pulse();  // a command may have advanced time
   drawing().catch_up();
+  scenario_file_->follow(0);
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {

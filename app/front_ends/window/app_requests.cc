@@ -1,8 +1,10 @@
 // Passes each request from a panel to the part of the window that handles it.
 #include <filesystem>
 
+#include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/debugging.h"
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/keeping.h"
@@ -102,11 +104,20 @@ struct Handler {
       app.state().kept.typed = ask.path;
       return show_dialog(app.state(), Dialog::kKeepFolder);
     }
+    // The name's ending decides between a run's two forms.
+    const std::string ending = files::ending_of(ask.path);
+    if (dialog.writing == Writing::kRun && ending == ".scenario") {
+      dialog.writing = Writing::kScenario;
+      app.scenario_file().choose_shown_branch();
+    } else if (dialog.writing == Writing::kScenario &&
+               (ending == ".raftrec" || files::names_lesson(ask.path))) {
+      dialog.writing = Writing::kRun;
+    }
     if (!name_fits(dialog.writing, ask.path)) {
       dialog.open = Dialog::kSave;
       dialog.fresh = true;  // the field takes the keyboard again
-      dialog.error = tr("A {1} file cannot hold this. Choose a name that ends in {2}.",
-                        files::ending_of(ask.path), dialog.ending);
+      dialog.error =
+          tr("A {1} file cannot hold this. Choose a name that ends in {2}.", ending, dialog.ending);
       return;
     }
     const bool exists = std::filesystem::exists(ask.path, ignored);
@@ -172,7 +183,7 @@ struct Handler {
     copy_link_with(app, ask.sentence);
   }
   void operator()(const LeaveWork& ask) { app.leaving().answer(ask.save); }
-  void operator()(const AnswerChangedFile&) const {}
+  void operator()(const AnswerChangedFile& ask) { app.scenario_file().answer(ask.load); }
   void operator()(const RecoverSpare& ask) { recover_spare(ask.spare, app.leaving(), app.state()); }
   void operator()(const DeleteSpare& ask) { delete_spare(ask.spare, app.leaving(), app.state()); }
   void operator()(const StartExport&) { report(app.exporting().begin()); }
@@ -189,7 +200,7 @@ struct Handler {
   void operator()(const OpenDownloads&) { report(open_link(app.state().downloads)); }
   void operator()(const StartSearch&) { report(app.searching().begin()); }
   void operator()(const StartCore& ask) {
-    if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) report(begun);
+    if (const Status begun = app.core_loop().allow(ask); !begun) report(begun);
     // If the dialog is still open, focus its field again so that the user can fix a typo.
     DialogState& dialog = app.state().dialog;
     dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
@@ -254,7 +265,8 @@ struct Handler {
   static bool name_fits(Writing what, const std::string& path) {
     if (what == Writing::kRun)
       return files::names_lesson(path) || session::check_recording_name(path).has_value();
-    // Only a drawing is saved in the language of scenarios.
+    if (what == Writing::kScenario) return files::ending_of(path) == ".scenario";
+    // A drawing is also saved in the language of scenarios.
     return what == Writing::kDrawing || files::ending_of(path) != ".scenario";
   }
   std::string objection_to(const std::string& path) {

@@ -4,6 +4,8 @@
 #include <random>
 #include <utility>
 
+#include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/keeping.h"
@@ -100,7 +102,8 @@ void ask_for_core(App& app) {
   const auto& program = session::program_of(app.session());
   if (program != nullptr) core.command = program->command();
   if (core.command.empty()) core.command = core.started;
-  core.go_on = app.cores().there() && !app.cores().runs();
+  core.go_on = app.cores().there() || app.scenario_file().is_open();
+  app.core_loop().fill_dialog();
   open_dialog(app, Dialog::kOwnCore);
 }
 

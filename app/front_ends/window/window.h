@@ -9,10 +9,6 @@
 #include "app/simulation/session/session.h"
 #include "raft/result.h"
 
-namespace step {
-class Script;
-}
-
 namespace ui {
 
 struct ShotOptions {
@@ -24,11 +20,16 @@ struct ShotOptions {
   std::string language = "en";  // en, zh
 };
 
+// Where the run of a picture comes from.
+struct ShotSource {
+  std::string scenario{};  // its text, or empty
+  std::string file{};
+};
+
 // Draws the whole window for `session` and writes it to `path` as PNG. Does not change the session.
-// With the run's `script`, the picture shows a line that has failed.
 // Errors: kInvalidArgument for options, kIo for fonts or the file.
 Status render_window_png(session::Session& session, const ShotOptions& options,
-                         const std::string& path, const step::Script* script = nullptr);
+                         const std::string& path, const ShotSource& source = {});
 
 // Like render_window_png(), but shows a trace at a tick, after a line (AtEvent) or at its end. Also
 // fails if the trace is invalid.

@@ -37,6 +37,7 @@ class Page {
       ['learning', progress],
       ['learning.damaged', path.join(progress, '../learning.damaged-in-page.jsonl')],
       ['settings', path.join(progress, '../page-settings.txt')],
+      ['scenario', path.join(progress, '../page-unsaved.scenario')],
     ]);
   }
 

@@ -124,8 +124,11 @@ const openOwn = () => {
   return run !== '' && openKept(run) === '';
 };
 
-/** The mode, the drawing and the story. They begin with their place, so that only a reload brings them back. */
-const keepTab = () => tab.set('shown', place + ' ' + ask('tab_state'));
+/** The mode, the scenario, the drawing and the story. They begin with their place, so that only a reload brings them back. */
+const keepTab = () => {
+  // If there is no room, an older state must not come back instead.
+  if (!tab.set('shown', place + ' ' + ask('tab_state'))) tab.remove('shown');
+};
 
 const restoreTab = () => {
   const shown = tab.get('shown');

@@ -7,7 +7,6 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "os/paths.h"
-#include "raft/assert.h"
 
 namespace ui {
 namespace {
@@ -32,11 +31,6 @@ Status try_to_start(const std::string& command) {
 }
 
 }  // namespace
-
-sim::Position again_at(const session::Session& session) {
-  const check::Difference* first = first_difference_of(&session);
-  return first != nullptr ? first->evidence : session.position();
-}
 
 OwnCores::OwnCores(session::Session& session, UiState& state, Files& files, Wait wait)
     : session_(session), state_(state), files_(files), wait_(std::move(wait)) {}
@@ -65,11 +59,12 @@ void OwnCores::follow() {
   const auto& program = session::program_of(session_);
   if (!lacks_program(&session_)) state_.core.asked = false;
   if (program == followed_.lock()) return;
+  const bool rerun = state_.core.loop.stage != CoreState::Loop::Stage::kIdle;
   followed_ = program;
   if (program == nullptr) return;
   wait_for(*program);
   // The user wants to see the program's output, so open its page.
-  open_page(state_, Page::kProgram);
+  if (!rerun || !state_.shown.has(Show::kStep)) open_page(state_, Page::kProgram);
 }
 
 Status OwnCores::begin(const std::string& command, bool go_on) {
@@ -109,42 +104,6 @@ Status OwnCores::allow(const std::string& command) {
   remember(command);
   state_.core.asked = false;
   state_.notice = tr("The program starts with the next event");
-  return ok();
-}
-
-void OwnCores::build_again() {
-  RAFT_ASSERT(runs());
-  files_.leave([this] { return play_again(); });
-}
-
-Status OwnCores::play_again() {
-  const std::string command = session::program_of(session_)->command();
-  RAFT_TRY(try_to_start(command));
-  const sim::Position at = again_at(session_);
-  // Redraw the progress only this often, to leave time for the replay.
-  constexpr std::chrono::milliseconds kPicture{50};
-  auto drawn = Clock::now();
-  bool given_up = false;
-  const auto progress = [&](std::uint64_t permille) {
-    const auto now = Clock::now();
-    if (now - drawn < kPicture) return true;
-    given_up = !wait_({tr("The run is played into your program again"),
-                       tr("Esc cancels and keeps your run"), command, permille});
-    drawn = Clock::now();
-    return !given_up;
-  };
-  auto played = session::play_into_new_build(session_, at, progress,
-                                             [this](own::Program& made) { wait_for(made); });
-  if (given_up) return Error{Code::kUnavailable, tr("Cancelled: your run is unchanged")};
-  RAFT_TRY_ASSIGN(session::Session again, std::move(played));
-  RAFT_TRY(check_program(again));
-  const bool differs = first_difference_of(&again) != nullptr;
-  files_.begin(std::move(again));
-  state_.file.clear();
-  remember(command);
-  if (!differs)
-    state_.notice = tr("Played up to event {1}, and nothing differs from the reference core",
-                       session_.position().events);
   return ok();
 }
 

@@ -1,5 +1,7 @@
 #include "app/front_ends/window/actions/recovering.h"
 
+#include <chrono>
+#include <filesystem>
 #include <string>
 #include <utility>
 
@@ -7,12 +9,30 @@
 #include "app/front_ends/window/state/work.h"
 
 namespace ui {
+namespace {
+
+// A browser writes its copies anew at each start, so their age says nothing.
+std::string age_of_spare(const std::string& path) {
+  std::error_code failed;
+  const std::filesystem::file_time_type written = std::filesystem::last_write_time(path, failed);
+  if (failed || kInBrowser) return "";
+  const auto age = std::filesystem::file_time_type::clock::now() - written;
+  const auto minutes = std::chrono::duration_cast<std::chrono::minutes>(age).count();
+  constexpr int kHour = 60, kDay = 24 * kHour;
+  if (minutes >= 2 * kDay) return words::tr("{1} days ago", minutes / kDay);
+  if (minutes >= 2 * kHour) return words::tr("{1} hours ago", minutes / kHour);
+  return minutes >= 2 ? words::tr("{1} minutes ago", minutes) : words::tr("a moment ago");
+}
+
+}  // namespace
 
 bool find_spares(Leaving& leaving, UiState& state) {
   state.dialog.spares.clear();
   for (const Work* work : leaving.guarded()) {
     for (Spare& spare : work->spares()) {
       spare.name = shown_name(spare.name);
+      const std::string age = age_of_spare(spare.path);
+      spare.detail += (spare.detail.empty() || age.empty() ? "" : " · ") + age;
       state.dialog.spares.push_back(std::move(spare));
     }
   }
@@ -36,7 +56,7 @@ void mention_spares(Leaving& leaving, UiState& state) {
 
 void recover_spare(const Spare& spare, Leaving& leaving, UiState& state) {
   Work& work = *leaving.work_of(spare.kind);
-  if (spare.kind != Writing::kRun) {
+  if (spare.kind == Writing::kStory || spare.kind == Writing::kDrawing) {
     state.dialog.error =
         state.shown.why_not(spare.kind == Writing::kStory ? Show::kStory : Show::kSetUp);
     if (!state.dialog.error.empty()) return;

@@ -1,8 +1,100 @@
-// The scenario's text as a file.
+// The scenario's text as a file: it opens and saves the text that Scripting owns, keeps a spare
+// copy of it, and notices when another program changes the file.
 #pragma once
+
+#include <cstdint>
+#include <list>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/window/state/run_text.h"
+#include "app/front_ends/window/state/text_work.h"
+#include "app/support/files/file_stamp.h"
 
 namespace ui {
 
-class ScenarioFile {};
+class Files;
+class Scripting;
+
+class ScenarioFile final : public TextWork, public RunText {
+ public:
+  // The references must outlive this object.
+  ScenarioFile(UiState& state, Files& files, Scripting& scripting);
+
+  // Call it each frame. It updates the spare copy and UiState::scenario_file.
+  void follow(double seconds);
+  // True if follow() has work for one of the next frames.
+  bool busy() const;
+  bool watches() const;
+  // Looks at the file now, and returns true if it has changed. follow() then reads it.
+  bool look();
+  // Load it, or Keep mine.
+  void answer(bool load);
+
+  Status begin_empty();
+  // From now on the editor's text is compared with this origin.
+  void adopt(Origin origin);
+  // The open Save dialog will write the shown branch, even if that is a live run or a recording.
+  void choose_shown_branch() { asked_for_shown_ = true; }
+  // Puts the text that a browser has kept on the run that it has kept. The origin needs no `saved`.
+  Status resume(const std::string& text, const std::string& name, Origin origin, bool unsaved);
+
+  Status open_file(const std::string& path, const session::Target& at,
+                   const std::string& core) override;
+  Status open_text(const std::string& text, const std::string& name, const session::Target& at,
+                   const std::string& core) override;
+  void finish() override;
+  bool is_open() const override;
+  bool has_unsaved_text() const override;
+  void allow_loss(bool allowed) override { may_lose_ = allowed; }
+  void close() override;
+
+  std::string name() const override;
+  std::string text() const override { return text_; }
+  void show() override;
+  void catch_up() override;
+  void leave(std::function<Status()> next) override;
+  void give_up() override;
+  Status save(const std::string& path) override;
+  std::string objection_to(const std::string& path) override;
+  std::vector<Spare> spares() const override;
+  Status recover(const std::string& spare) override;
+
+ private:
+  // The spare copy of unsaved text that is no longer in the editor.
+  struct Parked {
+    std::string path{}, text{};
+    NoteWriter note{};
+  };
+
+  std::string first_file_name() const override;
+  Status take(const std::string& text, const std::string& file) override;
+  Status write(const std::string& path, const std::string& bytes) const override;
+  std::string encoded(const std::string& text) const override;
+  std::uint64_t most_bytes() const override { return session::kMaxFileBytes; }
+
+  bool is_in_editor() const;
+  bool saves_shown_text() const;
+  bool would_lose_text() const;
+  void take_edits();
+  void park();
+  void read_changed_file();
+  void load();
+
+  Files& files_;
+  Scripting& scripting_;
+  std::string name_;  // of a text without a file, such as an example
+  // These follow Scripting, except while another run is visited.
+  std::string text_;
+  std::uint64_t text_id_ = 0, revision_ = 0, edits_ = 0;
+  bool open_ = false;
+  bool unkept_ = false;  // the spare copy lacks an edit
+  bool may_lose_ = false;
+  bool asked_for_shown_ = false;
+  double keep_in_ = 0, look_in_ = 0;  // seconds
+  files::FileStamp known_, seen_;     // the file when it was last read, and at the last look
+  std::list<Parked> parked_;
+};
 
 }  // namespace ui

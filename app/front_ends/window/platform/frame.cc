@@ -1,5 +1,7 @@
 #include "app/front_ends/window/platform/frame.h"
 
+#include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/puzzle_run.h"
@@ -23,6 +25,7 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
   if (const PuzzleRun* puzzle = app_.puzzling().puzzle(); puzzle != nullptr && puzzle->searches())
     return kProgress;
   if (app_.files().keeping().busy()) return kProgress;
+  if (app_.scenario_file().busy() || app_.core_loop().busy()) return files::kSettlesWithin;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().shown.has(Show::kNotes)) return kClock;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/recovering.h"
+#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -250,11 +251,10 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
       glfwPollEvents();
     } else if (rest) {
       glfwWaitEventsTimeout(*rest);
-    } else if (app.guide().lesson() != nullptr) {
-      // The author may be editing the lesson. Poll its file, and draw only if it has changed.
-      constexpr double kPoll = 0.5;
-      glfwWaitEventsTimeout(kPoll);
-      if (listener.heard == before_wait && !app.guide().reload()) continue;
+    } else if (app.watches_files()) {
+      // The user may be editing in another program. Draw only if a file has changed.
+      glfwWaitEventsTimeout(files::kLookEvery);
+      if (listener.heard == before_wait && !app.look_at_files()) continue;
       frame.heard();
     } else {
       glfwWaitEvents();
@@ -425,6 +425,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   if (journal) {
     app.files().keep(journal->get());
     app.story().file().keep_in(os::state_folder() + "/raftarium/stories");
+    app.scenario_file().keep_in(os::state_folder() + "/raftarium/scenarios");
     app.drawing().keep_in(os::state_folder() + "/raftarium/drawings");
   }
   const bool bare = !file && options.core.empty() && options.room.empty();

@@ -4,6 +4,8 @@
 #include <functional>
 
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/actions/scenario_file.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
@@ -12,6 +14,7 @@
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
+#include "app/simulation/session/link.h"
 
 namespace ui {
 namespace {
@@ -87,6 +90,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
        ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
+    app.scripting().finish();
     finish_sliders(app.guide().lesson());
   }
   RAFT_TRY(app.complete_frame(io.DisplaySize.x, io.DisplaySize.y, [] {}));
@@ -112,8 +116,15 @@ Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
 }  // namespace
 
 Status render_window_png(session::Session& session, const ShotOptions& options,
-                         const std::string& path, const step::Script* /*script*/) {
-  return render(session, options, path, [](App&) { return ok(); });
+                         const std::string& path, const ShotSource& source) {
+  return render(session, options, path, [&source](App& app) {
+    app.state().opened = session::is_link(source.file) ? "" : split_path(source.file).rest;
+    if (source.scenario.empty()) return ok();
+    app.playback().script() = {source.scenario, source.file};
+    app.scripting().finish();
+    app.scenario_file().adopt({source.file, true, source.scenario, source.scenario});
+    return ok();
+  });
 }
 
 Status render_trace_png(const std::string& trace, const session::Target& target,

@@ -11,11 +11,13 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/recent.h"
+#include "app/front_ends/window/state/run_text.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
-#include "app/simulation/session/run_scenario.h"
+#include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/story/draft.h"
@@ -47,7 +49,7 @@ void Files::try_out(session::Session run) {
   if (aside_ == nullptr) {
     session_.cancel_seek();
     aside_ = std::make_unique<Aside>(
-        Aside{unsaved(), std::move(session_), {}, saved_work_, {}, {}, {}, true});
+        Aside{has_unsaved_recording(), std::move(session_), {}, saved_work_, {}, {}, {}, true});
   }
   session_ = std::move(run);
   playback_.begin_rerun();
@@ -59,9 +61,9 @@ void Files::visit(session::Session run) {
   if (tries_out()) come_back();
   if (aside_ == nullptr) {
     session_.cancel_seek();
-    aside_ =
-        std::make_unique<Aside>(Aside{unsaved(), std::move(session_), playback_.take_belongings(),
-                                      saved_work_, state_.file, state_.opened, state_.look_at});
+    aside_ = std::make_unique<Aside>(Aside{has_unsaved_recording(), std::move(session_),
+                                           playback_.take_belongings(), saved_work_, state_.file,
+                                           state_.opened, state_.look_at});
   }
   session_ = std::move(run);
   playback_.begin();
@@ -95,16 +97,30 @@ void Files::begin(session::Session run) {
   come_back();
   keeping_->leave(session_);
   if (leaves_) leaves_();
+  text_->close();
   session_ = std::move(run);
   playback_.begin();
   settle();
 }
 
 void Files::replace(session::Session run) {
+  // The journal holds one run. So that a kill loses no branch, the other run gets a file beside it.
+  const auto copy_of = [this](const std::string& bytes) {
+    return files::with_mark(journal_->path(),
+                            "-" + std::to_string(std::hash<std::string>()(bytes)));
+  };
+  if (journal_ != nullptr && session_.branches() > 1 && session_.work() != saved_work_) {
+    const std::string bytes = session::encode_recording(session_.recording());
+    show_error(state_, files::write_file(copy_of(bytes), bytes));
+    NoteWriter().write(copy_of(bytes), {.name = name()});
+  }
   keeping_->leave(session_);
   session_ = std::move(run);
   saved_work_.reset();
-  if (journal_ != nullptr) session_.set_journal(journal_);
+  if (journal_ == nullptr) return;
+  session_.set_journal(journal_);
+  if (session_.branches() > 1 && journal_->problem().empty())
+    remove_spare(copy_of(session::encode_recording(session_.recording())));
 }
 
 // Clears the state that belonged to the previous run.
@@ -131,10 +147,7 @@ Status Files::start(std::uint64_t seed, std::uint64_t nodes,
 
 Status Files::open_scenario(const std::string& path, const session::Target& at,
                             const std::string& core) {
-  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
-  RAFT_TRY(begin_scenario(text, path, at, core));
-  note_recent(state_.recent, path);
-  return ok();
+  return text_->open_file(path, at, core);
 }
 
 Status Files::open_folder(const std::string& path, const session::Target& at,
@@ -185,35 +198,21 @@ void Files::stop_keeping() {
   keeping_->stop(own_run());
 }
 
-Status Files::begin_scenario(std::string_view text, const std::string& name,
-                             const session::Target& at, const std::string& core) {
-  session::RunOptions options;
-  options.core = core;
-  session::RunOutcome outcome = session::run_scenario_text(text, name, options);
-  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
-  if (!std::holds_alternative<session::AtEnd>(at)) {
-    RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
-  }
-  begin(*std::move(outcome.session));
-  playback_.script() = {std::string(text), name};
-  state_.opened = split_path(name).rest;
-  // If an expectation fails, the scenario still opens. It stops at that expectation, and the notice
-  // shows why.
-  state_.notice = outcome.message;
-  state_.file.clear();
-  return ok();
-}
-
 Status Files::play_scenario(const std::string& text, const std::string& name,
                             const std::string& core) {
-  return begin_scenario(text, name, session::AtEnd{}, core);
+  RAFT_TRY(scenario::parse_script(text, name));
+  RAFT_TRY(text_->open_text(text, name, session::AtEnd{}, core));
+  text_->finish();
+  return ok();
 }
 
 Status Files::open_example(const std::string& name) {
   for (const files::Embedded& example : example_files()) {
     if (example.name != name) continue;
     state_.pane_open = false;
-    return begin_scenario(example.text, name, session::AtEnd{}, "");
+    RAFT_TRY(text_->open_text(std::string(example.text), name, session::AtEvent{0}, ""));
+    text_->finish();
+    return ok();
   }
   return Error{Code::kNotFound, tr("there is no example {1}", name)};
 }
@@ -270,6 +269,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
   const std::string remark = remarks.empty() ? "" : tr("remark: {1}", remarks.front());
   come_back();
   keeping_->leave(session_);
+  text_->close();
   playback_.begin(std::move(trace));
   settle();
   state_.file = path;
@@ -305,19 +305,30 @@ Status Files::save_database(raft::NodeId node, const std::string& path) {
   return ok();
 }
 
-bool Files::unsaved() const {
+// A scenario's text holds all of its run, but no other branch.
+bool Files::has_unsaved_recording() const {
   if (aside_ != nullptr) return aside_->unsaved;
+  if (text_->is_open() && session_.branches() == 1) return false;
   return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
 }
+
+bool Files::unsaved() const { return has_unsaved_recording() || text_->has_unsaved_text(); }
 
 void Files::forgive() { saved_work_ = session_.work(); }
 
 void Files::leave(std::function<Status()> next) {
   come_back();
-  Work::leave(std::move(next));
+  Work::leave([this, next = std::move(next)] {
+    text_->allow_loss(true);
+    Status done = next();
+    text_->allow_loss(false);
+    return done;
+  });
 }
 
-bool Files::would_be_lost() const { return unsaved() && !(restorable_ && restorable_()); }
+bool Files::would_be_lost() const {
+  return has_unsaved_recording() && !(restorable_ && restorable_());
+}
 
 std::string Files::name() const {
   if (!state_.file.empty()) return split_path(state_.file).rest;
@@ -335,8 +346,9 @@ void Files::give_up() {
 
 void Files::describe_journal() {
   if (aside_ != nullptr || state_.quit) return;
-  const std::tuple now{name(), path(), unsaved()};
-  if (std::exchange(described_, now) != now) describe(journal_->path(), path(), unsaved());
+  const std::tuple now{name(), path(), has_unsaved_recording()};
+  if (std::exchange(described_, now) != now)
+    describe(journal_->path(), path(), has_unsaved_recording());
 }
 
 void Files::keep(session::Journal* journal) {
@@ -368,8 +380,10 @@ std::vector<Spare> Files::spares() const {
   if (journal_ == nullptr) return found;
   for (const session::LeftBehind& left : session::left_behind(session::journal_folder())) {
     const SpareNote note = note_of(left.path);
-    if (note.unsaved && session::is_worth_offering(left))
-      found.push_back({kind(), left.path, note.name.empty() ? left.title : note.name});
+    if (!note.unsaved || !session::is_worth_offering(left)) continue;
+    std::string detail = tr("up to tick {1}", sim::screen_text(left.at.at));
+    if (left.branches > 1) detail += " · " + tr("{1} branches", left.branches);
+    found.push_back({kind(), left.path, note.name.empty() ? left.title : note.name, detail});
   }
   remove_stray_notes(session::journal_folder());
   return found;

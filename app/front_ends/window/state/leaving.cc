@@ -1,5 +1,6 @@
 #include "app/front_ends/window/state/leaving.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/front_ends/window/state/ui_state.h"
@@ -9,10 +10,13 @@
 namespace ui {
 namespace {
 
-std::string question_about(const Work& work) {
+std::string question_about(const Work& work, const UiState& state) {
   const std::string name = shown_name(work.name());
   if (work.kind() == Writing::kStory) return words::tr("Save the story “{1}”?", name);
   if (work.kind() == Writing::kDrawing) return words::tr("Save the drawing “{1}”?", name);
+  if (work.kind() == Writing::kScenario) return words::tr("Save the scenario “{1}”?", name);
+  if (state.scenario_file.saved != ScenarioFileState::Saved::kNoFile)
+    return words::tr("Save all branches of “{1}” as a recording?", name);
   return words::tr("Save the run “{1}”?", name);
 }
 
@@ -33,6 +37,12 @@ Work* Leaving::work_of(Writing kind) const {
 
 void Leaving::leave(std::vector<Work*> given_up, std::function<Status()> next) {
   undecided_ = std::move(given_up);
+  // A run's scenario goes with it. The text comes first, since saving it may save all of the run.
+  if (Work* scenario = work_of(Writing::kScenario)) {
+    std::erase(undecided_, scenario);
+    const auto run = std::find(undecided_.begin(), undecided_.end(), work_of(Writing::kRun));
+    if (run != undecided_.end()) undecided_.insert(run, scenario);
+  }
   next_ = std::move(next);
   for (Work* work : undecided_) work->catch_up();
   go_on();
@@ -45,7 +55,7 @@ void Leaving::go_on() {
   if (undecided_.empty()) return close_dialog_if(state_, std::exchange(next_, nullptr)());
   state_.playing = false;
   state_.tour.reset();
-  state_.dialog.unsaved_question = question_about(*undecided_.front());
+  state_.dialog.unsaved_question = question_about(*undecided_.front(), state_);
   show_dialog(state_, Dialog::kUnsaved);
 }
 
@@ -56,6 +66,8 @@ void Leaving::answer(bool save) {
     if (!saved) return close_dialog_if(state_, saved.error());
     if (!*saved) return;
   } else {
+    if (undecided_.front()->kind() == Writing::kScenario)
+      std::erase(undecided_, work_of(Writing::kRun));
     undecided_.erase(undecided_.begin());
   }
   state_.dialog.open = Dialog::kNone;

@@ -15,8 +15,6 @@
 namespace ui {
 namespace {
 
-// UTF-16 takes twice the bytes of the longest text, which is a drawing of 1 MiB.
-constexpr std::uint64_t kMostWorkBytes = (2U << 20) + 2;
 constexpr std::string_view kSparePrefix = "unsaved-";
 
 bool lies_in(const std::string& path, const std::string& folder) {
@@ -43,7 +41,7 @@ Status TextWork::open(const std::string& path) {
   const std::string whole = os::absolute(path);
   if (lies_in(whole, folder_) && split_path(whole).rest.starts_with(kSparePrefix))
     return recover(whole);
-  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, kMostWorkBytes));
+  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, most_bytes()));
   RAFT_TRY_ASSIGN(const std::string read, text_of_file(path, bytes));
   RAFT_TRY(take(read, path));
   remember(whole);
@@ -52,7 +50,7 @@ Status TextWork::open(const std::string& path) {
 }
 
 Status TextWork::recover(const std::string& spare) {
-  RAFT_TRY_ASSIGN(const std::string bytes, files::read_file(spare, kMostWorkBytes));
+  RAFT_TRY_ASSIGN(const std::string bytes, files::read_file(spare, most_bytes()));
   RAFT_TRY_ASSIGN(const std::string read, text_of_file(spare, bytes));
   const std::string source = note_of(spare).source;
   RAFT_TRY(take(read, source.empty() ? spare : source));
@@ -67,7 +65,7 @@ Status TextWork::recover(const std::string& spare) {
 Status TextWork::restore(const std::string& text, const std::string& source, bool unsaved) {
   RAFT_TRY(take(text, source.empty() ? first_file_name() : source));
   for (const Spare& spare : spares()) {
-    const Result<std::string> bytes = files::read_file(spare.path, kMostWorkBytes);
+    const Result<std::string> bytes = files::read_file(spare.path, most_bytes());
     if (bytes && *bytes == text) remove_spare(spare.path);
   }
   const std::string saved = unsaved ? "" : this->text();
@@ -114,7 +112,7 @@ void TextWork::give_up() {
 Status TextWork::save(const std::string& path) {
   catch_up();
   std::string now = text();
-  std::string bytes = now == origin_.saved ? origin_.bytes : now;
+  std::string bytes = now == origin_.saved ? origin_.bytes : encoded(now);
   RAFT_TRY(write(path, bytes));
   hand_over(path);
   remember(path);

@@ -6,6 +6,7 @@ namespace {
 
 std::string kind_of_spare(const Spare& spare) {
   if (spare.kind == Writing::kStory) return tr("a story");
+  if (spare.kind == Writing::kScenario) return tr("a scenario");
   return spare.kind == Writing::kDrawing ? tr("a drawing of logs") : tr("a run");
 }
 
@@ -24,7 +25,7 @@ void draw_recover(PanelContext& c, DialogBox& box) {
     // The first click on Delete only asks.
     const bool sure = dialog.overwrite == spare.path;
     const Callback ask = [&] { dialog.overwrite = spare.path; };
-    box.row(spare.name, kind_of_spare(spare),
+    box.row(spare.name, kind_of_spare(spare) + (spare.detail.empty() ? "" : " · " + spare.detail),
             {piece::button("recover.delete:" + number,
                            {.label = sure ? tr("Delete for good") : tr("Delete"),
                             .kind = sure ? ButtonKind::kDanger : ButtonKind::kPlain},

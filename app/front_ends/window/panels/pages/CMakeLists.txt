@@ -24,6 +24,7 @@ target_sources(ui PRIVATE
   node.cc
   node_disk.cc
   node_tables.cc
+  core_round.cc
   own_core.cc
   request_list.cc
   result.cc

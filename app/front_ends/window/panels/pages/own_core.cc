@@ -4,6 +4,7 @@
 
 #include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/panels/pages/core_round.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/pictures/scene/ring.h"
@@ -27,24 +28,6 @@ void draw_first_difference(PanelContext& c, Column& page, const check::Differenc
     card.between({}, [&](Column& left) { left.text(first.rule.capitalised().text(), type.small); },
                  {piece::label(cite_words(first.cite), type.faint)});
   });
-}
-
-// Draws the button that replays the run after the user has rebuilt the program.
-void draw_try_again(PanelContext& c, Column& page, const session::Session& session) {
-  const std::string event = scene::grouped(again_at(session).events);
-  bool pressed = false;
-  page.flow(
-      {piece::button("core.again",
-                     {.label = tr("Build it again and try event {1}", event),
-                      .key = "Enter",
-                      .kind = ButtonKind::kPrimary,
-                      .tip = {tr("Replays the same run with the current version of your program"),
-                              tr("Compile it first, if it needs that"), ""}},
-                     [&] { pressed = true; })});
-  const bool enter_is_taken = c.state.selected.kind == scene::Target::Kind::kMessage ||
-                              c.state.dialog.open != Dialog::kNone || c.gui.menu_open ||
-                              c.state.tour;
-  if (pressed || (!enter_is_taken && enter_is_free(c.gui))) c.out.emplace_back(Action::kBuildAgain);
 }
 
 // Returns a piece for each printed line. If there are more than `most` lines, returns only the
@@ -140,7 +123,7 @@ void draw_program(PanelContext& c, Column& page) {
   if (session == nullptr || c.view.config.program == nullptr) return;
   if (const check::Difference* first = first_difference_of(session))
     draw_first_difference(c, page, *first);
-  draw_try_again(c, page, *session);
+  draw_core_loop(c, page);
   draw_printed(c, page, session->printed());
 }
 

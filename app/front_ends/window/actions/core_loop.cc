@@ -1,0 +1,273 @@
+#include "app/front_ends/window/actions/core_loop.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/explaining/script/outcome.h"
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/state/playback.h"
+#include "os/paths.h"
+
+namespace ui {
+namespace {
+
+using LoopStage = CoreState::Loop::Stage;
+
+bool has_milestone(const session::Session& run, session::MilestoneKind kind) {
+  return std::any_of(run.milestones().begin(), run.milestones().end(),
+                     [kind](const session::Milestone& one) { return one.kind == kind; });
+}
+
+const script::Verdict* last_verdict(const Scripting& scripting) {
+  const script::Outcome* last = scripting.own_outcome();
+  return last != nullptr && last->run.verdict ? &*last->run.verdict : nullptr;
+}
+
+CoreState::Loop passed_round(bool failed_before, bool differed_before, bool differs) {
+  using words::phrase;
+  const words::Phrase holds =
+      failed_before ? phrase("The scenario holds now") : phrase("The scenario still holds");
+  if (!differs) {
+    if (!differed_before) return {LoopStage::kHolds, holds};
+    return {LoopStage::kHolds, holds, phrase("Nothing in this run differs from Raft's rules now.")};
+  }
+  return {LoopStage::kFails,
+          differed_before ? phrase("Your core still differs from Raft's rules")
+                          : phrase("Your core differs from Raft's rules now"),
+          phrase("No line of the scenario fails.")};
+}
+
+}  // namespace
+
+CoreLoop::CoreLoop(session::Session& session, UiState& state, Playback& playback,
+                   Scripting& scripting, OwnCores& cores)
+    : session_(session), state_(state), playback_(playback), scripting_(scripting), cores_(cores) {}
+
+std::string CoreLoop::command_of_run() const {
+  const bool shown = playback_.run().session() != nullptr && cores_.there();
+  return shown ? session::program_of(session_)->command() : "";
+}
+
+bool CoreLoop::may_run() const {
+  return !command_of_run().empty() && (cores_.runs() || allowed_.contains(command_of_run()));
+}
+
+void CoreLoop::fill_dialog() {
+  const auto known = allowed_.find(state_.core.command);
+  if (known == allowed_.end()) return;
+  state_.core.build = known->second.build;
+  state_.core.folder = known->second.folder;
+}
+
+Status CoreLoop::allow(const StartCore& wish) {
+  RAFT_TRY(own::split_command(wish.command));
+  std::error_code ignored;
+  if (!wish.folder.empty() && !std::filesystem::is_directory(wish.folder, ignored)) {
+    return Error{
+        Code::kNotFound,
+        words::tr("There is no folder “{1}”. Give the one that holds your source.", wish.folder)};
+  }
+  cancel();
+  state_.core.loop = {};
+  round_ = wish;
+  if (wish.build.find_first_not_of(' ') == std::string::npos) {
+    round_.build.clear();
+    return use(round_);
+  }
+  RAFT_TRY_ASSIGN(build_, own::Build::start(wish.build));
+  from_dialog_ = true;
+  state_.dialog.error.clear();
+  report({LoopStage::kBuilding, words::phrase("Building your core…")});
+  return ok();
+}
+
+// Does what the dialog has asked for, once the program is built.
+Status CoreLoop::use(const StartCore& wish) {
+  if (wish.go_on && (!lacks_program(&session_) || scripting_.is_scenario())) {
+    RAFT_TRY(play(wish.command));
+    close_dialog_if(state_, ok());
+  } else {
+    RAFT_TRY(cores_.begin(wish.command, wish.go_on));
+  }
+  allowed_[wish.command] = wish;
+  watched_command_.clear();
+  watch_.reset();
+  return ok();
+}
+
+void CoreLoop::watch(const StartCore& wish) {
+  state_.core.watched = wish.folder.empty() ? own::source_folder_of(wish.command, wish.build)
+                                            : os::normal(os::absolute(wish.folder));
+  watch_.emplace(state_.core.watched, wish.command);
+}
+
+// A recording's command is not watched until the user lets that very run use it.
+void CoreLoop::follow_run() {
+  if (std::exchange(openings_, playback_.openings()) != playback_.openings()) {
+    build_.reset();
+    state_.core.loop = {};
+  }
+  const std::string command = cores_.runs() ? command_of_run() : "";
+  if (command.empty()) state_.core.watched.clear();
+  if (std::exchange(watched_command_, command) == command) return;
+  watch_.reset();
+  saved_.clear();
+  if (command.empty()) return;
+  // A command from the command line is allowed, too.
+  const StartCore& wish = allowed_.try_emplace(command, StartCore{command}).first->second;
+  if (!kInBrowser) watch(wish);
+}
+
+bool CoreLoop::look() {
+  if (!watch_ || build_ != nullptr) return false;
+  const std::vector<std::string> saved = watch_->look();
+  saved_.insert(saved_.end(), saved.begin(), saved.end());
+  look_in_ = watch_->settles() ? files::kSettlesWithin : files::kLookEvery;
+  return watch_->settles() || !saved.empty();
+}
+
+bool CoreLoop::busy() const { return build_ != nullptr || (watch_ && watch_->settles()); }
+
+void CoreLoop::follow(double seconds) {
+  follow_run();
+  if (build_ != nullptr) return follow_build();
+  if (state_.core.loop.stage != LoopStage::kIdle) report_run();
+  look_in_ -= seconds;
+  if (look_in_ <= 0) look();
+  // The run must not change under a dialog, or in a mode that does not show it.
+  if (saved_.empty() || state_.dialog.open != Dialog::kNone || state_.shown.hides_run() ||
+      !scripting_.why_read_only().empty())
+    return;
+  const std::vector<std::string> saved = std::exchange(saved_, {});
+  const std::string compiled = own::compiled_program_of(watched_command_);
+  if (compiled.empty() || !allowed_[watched_command_].build.empty() ||
+      std::find(saved.begin(), saved.end(), compiled) != saved.end())
+    return again();
+  // To play the old program would blame the new source for its faults.
+  report({LoopStage::kBroken, words::phrase("Your core is not built yet"),
+          words::phrase("The scenario runs again when {1} changes. Session > Own core… takes a "
+                        "build command.",
+                        split_path(compiled).rest)});
+}
+
+void CoreLoop::again() {
+  follow_run();
+  if (watch_) watch_->catch_up();
+  saved_.clear();
+  builds_in_a_row_ = 0;
+  begin_round(command_of_run());
+}
+
+void CoreLoop::begin_round(const std::string& command) {
+  round_ = allowed_.at(command);
+  from_dialog_ = false;
+  build_.reset();
+  if (round_.build.empty()) return (void)play(round_.command);
+  ++builds_in_a_row_;
+  Result<std::unique_ptr<own::Build>> started = own::Build::start(round_.build);
+  if (!started) {
+    return report({LoopStage::kBroken, words::phrase("The build failed"),
+                   words::Phrase::as_is(started.error().message)});
+  }
+  build_ = *std::move(started);
+  report({LoopStage::kBuilding, words::phrase("Building your core…")});
+}
+
+bool CoreLoop::cancel() {
+  if (build_ == nullptr) return false;
+  build_.reset();
+  if (watch_) watch_->catch_up();
+  state_.core.loop = {};
+  state_.notice = words::tr("Cancelled: your run is unchanged");
+  return true;
+}
+
+void CoreLoop::follow_build() {
+  if (from_dialog_ && state_.dialog.open != Dialog::kOwnCore) return (void)cancel();
+  std::optional<own::Build::Outcome> outcome = build_->poll();
+  if (!outcome) return;
+  build_.reset();
+  // The user may have saved again meanwhile. But a build may also write source files each time.
+  constexpr int kMostBuilds = 4;
+  const bool outdated = watch_ && watch_->catch_up();
+  if (outdated && !from_dialog_ && builds_in_a_row_ < kMostBuilds)
+    return begin_round(watched_command_);
+  if (!outcome->failure.empty()) {
+    return report({LoopStage::kBroken, words::phrase("The build failed"),
+                   words::Phrase::as_is(round_.build + ": " + outcome->failure),
+                   std::move(outcome->printed)});
+  }
+  if (!from_dialog_) return (void)play(round_.command);
+  report({});
+  if (const Status used = use(round_); !used) state_.dialog.error = used.error().message;
+}
+
+// One node is booted first, so that the last run stays if the program does not even start.
+Status CoreLoop::play(const std::string& command) {
+  sim::ClusterConfig alone;
+  alone.nodes = 1;
+  RAFT_TRY_ASSIGN(alone.program, own::Program::of_command(command));
+  cores_.wait_for(*alone.program);
+  RAFT_TRY_ASSIGN(session::Session booted, session::Session::start(alone));
+  if (Status started = check_program(booted); !started) {
+    const auto& calls = alone.program->steps();
+    report({LoopStage::kBroken, words::phrase("Your core does not start"),
+            words::Phrase::as_is(started.error().message),
+            calls.empty() ? std::vector<std::string>{} : calls.back().printed});
+    return started;
+  }
+  const script::Verdict* before = last_verdict(scripting_);
+  failed_before_ = before != nullptr ? before->exit != session::Exit::kOk
+                                     : has_milestone(session_, session::MilestoneKind::kViolation);
+  differed_before_ = has_milestone(session_, session::MilestoneKind::kDifference);
+  RAFT_TRY_ASSIGN(const std::shared_ptr<own::Program> program, own::Program::of_command(command));
+  cores_.wait_for(*program);
+  cores_.remember(command);
+  state_.file.clear();  // Ctrl+S must not replace the recording of the old build
+  played_ = program;
+  outcomes_ = scripting_.own_outcomes();
+  report({LoopStage::kPlaying, words::phrase("Playing the scenario with your core…")});
+  scripting_.rerun_with(program);
+  return ok();
+}
+
+void CoreLoop::report_run() {
+  using words::phrase;
+  const LoopStage stage = state_.core.loop.stage;
+  const bool newer =
+      std::exchange(outcomes_, scripting_.own_outcomes()) != scripting_.own_outcomes();
+  if (stage != LoopStage::kPlaying) {
+    // The report was about the text before this edit.
+    if (newer && stage != LoopStage::kBroken) report({});
+    return;
+  }
+  const Scripting::Progress progress = scripting_.progress();
+  if (progress == Scripting::Progress::kTyping || progress == Scripting::Progress::kRunning) return;
+  const script::Verdict* verdict = last_verdict(scripting_);
+  if (verdict == nullptr || played_.expired() || played_.lock() != session::program_of(session_)) {
+    report({});
+    state_.notice = words::tr("The scenario has not run with your new core yet.");
+    return;
+  }
+  if (verdict->exit == session::Exit::kOk) {
+    return report(passed_round(failed_before_, differed_before_,
+                               has_milestone(session_, session::MilestoneKind::kDifference)));
+  }
+  report({LoopStage::kFails,
+          failed_before_ ? phrase("The scenario still fails") : phrase("The scenario fails now"),
+          verdict->line == 0 ? words::Phrase{} : phrase("See line {1}.", verdict->line)});
+}
+
+void CoreLoop::report(CoreState::Loop loop) {
+  if (!loop.title.empty() || state_.notice == state_.core.loop.title.text())
+    state_.notice = loop.title.text();
+  if (loop.stage == LoopStage::kBroken && state_.dialog.open == Dialog::kNone) {
+    state_.step.tab = StepTab::kResult;
+    if (!state_.shown.has(Show::kStep)) open_page(state_, Page::kProgram);
+  }
+  state_.core.loop = std::move(loop);
+}
+
+}  // namespace ui

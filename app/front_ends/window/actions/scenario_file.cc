@@ -1,0 +1,408 @@
+#include "app/front_ends/window/actions/scenario_file.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <utility>
+
+#include "app/explaining/script/line_map.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/recent.h"
+#include "app/front_ends/window/state/scenario_disks.h"
+#include "app/presenting/wrong_file.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/support/characters/lines.h"
+#include "app/support/files/new_file.h"
+#include "app/support/files/text_file.h"
+#include "app/support/files/text_form.h"
+#include "app/support/files/whole_file.h"
+#include "os/paths.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+constexpr const char* kScenarioEnding = ".scenario";
+
+Result<TextWork::Origin> read_scenario(const std::string& path) {
+  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, session::kMaxFileBytes));
+  Result<std::string> text = files::plain_text(bytes);
+  if (!text) return Error{text.error().code, path + ": " + text.error().message};
+  return TextWork::Origin{os::absolute(path), true, *std::move(text), std::move(bytes)};
+}
+
+// A trace or a lesson with a scenario's name is refused, because it would show only errors.
+Status check_is_scenario(const std::string& path, const std::string& text) {
+  for (const std::string_view line : characters::lines_of(text)) {
+    const scenario::ParsedWords parsed = scenario::parse_words(line, nullptr);
+    if (!parsed.statements.empty()) break;
+    if (!parsed.error) continue;
+    std::string why = presenting::wrong_file(path, presenting::window_as_taker()).instead;
+    if (why.empty()) break;
+    return Error{Code::kInvalidArgument, std::move(why)};
+  }
+  return ok();
+}
+
+}  // namespace
+
+ScenarioFile::ScenarioFile(UiState& state, Files& files, Scripting& scripting)
+    : TextWork(state, files.leaving(), Writing::kScenario, kScenarioEnding),
+      files_(files),
+      scripting_(scripting) {
+  files_.pair_with(*this);
+}
+
+// --- Opening
+
+Status ScenarioFile::open_text(const std::string& text, const std::string& name,
+                               const session::Target& at, const std::string& core) {
+  RAFT_TRY(scripting_.open({.text = text, .file = name, .core = core, .at = at}));
+  name_ = split_path(name).rest;
+  adopt({.saved = text, .bytes = text});
+  return ok();
+}
+
+Status ScenarioFile::open_file(const std::string& path, const session::Target& at,
+                               const std::string& core) {
+  if (files::is_stream(path)) {
+    RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, most_bytes()));
+    return open_text(text, path, at, core);
+  }
+  if (!folder().empty() && os::resolved(path).starts_with(os::resolved(folder()) + "/"))
+    return recover(os::absolute(path));
+  RAFT_TRY_ASSIGN(Origin read, read_scenario(path));
+  RAFT_TRY(check_is_scenario(path, read.saved));
+  const files::FileStamp stamp = files::stamp_of_file(path);
+  remember(path);
+  RAFT_TRY(open_text(read.saved, path, at, core));
+  adopt(std::move(read));
+  known_ = seen_ = stamp;
+  note_recent(state().recent, path);
+  return ok();
+}
+
+Status ScenarioFile::begin_empty() {
+  RAFT_TRY(open_text("", "new.scenario", session::AtEnd{}, ""));
+  show();
+  return ok();
+}
+
+void ScenarioFile::finish() { scripting_.finish(); }
+
+void ScenarioFile::show() {
+  if (state().shown.why_not(Show::kStep).empty()) state().shown.open(Show::kStep);
+}
+
+void ScenarioFile::adopt(Origin origin) {
+  text_ = scripting_.text();
+  revision_ = scripting_.revision();
+  edits_ = scripting_.edits();
+  text_id_ = scripting_.text_id();
+  open_ = true;
+  unkept_ = state().scenario_file.changed_outside = false;
+  known_ = seen_ = files::stamp_of_file(origin.source);
+  begin(std::move(origin));
+}
+
+// --- Following the editor
+
+bool ScenarioFile::is_in_editor() const { return files_.set_aside() == nullptr; }
+
+bool ScenarioFile::is_open() const { return is_in_editor() ? scripting_.is_scenario() : open_; }
+
+bool ScenarioFile::would_lose_text() const {
+  return (is_unsaved() || unkept_) && text_ != origin().saved;
+}
+
+bool ScenarioFile::has_unsaved_text() const {
+  if (!is_open() || !is_in_editor()) return is_unsaved();
+  const bool edited = is_unsaved() || unkept_ || edits_ != scripting_.edits();
+  return edited && scripting_.text() != origin().saved;
+}
+
+std::string ScenarioFile::name() const {
+  if (!origin().source.empty()) return split_path(origin().source).rest;
+  return name_.empty() ? files_.name() : name_;
+}
+
+void ScenarioFile::take_edits() {
+  if (!is_in_editor()) return;
+  const bool open = scripting_.is_scenario();
+  if (revision_ == scripting_.revision() && open == open_) return;
+  revision_ = scripting_.revision();
+  const bool switched = scripting_.text_id() != text_id_;
+  // A branch that was made in Watch has no typed text, so the last scenario remains the work.
+  if (switched && !open) {
+    open_ = false;
+    return;
+  }
+  if (switched && would_lose_text()) park();
+  text_id_ = scripting_.text_id();
+  // The edited run is no longer that of the recording's file.
+  if (open && !open_ && !state().file.empty())
+    state().opened = split_path(std::exchange(state().file, "")).rest;
+  // Time that passes lengthens the text, but that alone is nothing to ask about.
+  const bool edited = std::exchange(edits_, scripting_.edits()) != scripting_.edits();
+  if (edited || switched || (open_ && !open)) unkept_ = true;
+  open_ = open;
+  text_ = open ? scripting_.text() : origin().saved;
+}
+
+void ScenarioFile::catch_up() {
+  take_edits();
+  if (!std::exchange(unkept_, false)) return;
+  const auto begun = std::chrono::steady_clock::now();
+  keep();
+  parked_.remove_if([this](const Parked& parked) {
+    if (parked.text == text_) remove_spare(parked.path);
+    return parked.text == text_;
+  });
+  // Each key is kept at once, unless the disk is so slow that typing would wait for it.
+  constexpr double kRestsFor = 10, kLongestRest = 0.5;
+  const std::chrono::duration<double> taken = std::chrono::steady_clock::now() - begun;
+  keep_in_ = std::min(kRestsFor * taken.count(), kLongestRest);
+}
+
+void ScenarioFile::follow(double seconds) {
+  keep_in_ -= seconds;
+  look_in_ -= seconds;
+  if (state().dialog.open == Dialog::kNone) asked_for_shown_ = false;
+  take_edits();
+  if (keep_in_ <= 0) catch_up();
+  if (look_in_ <= 0 && watches()) {
+    const files::FileStamp before = seen_;
+    if (look() && seen_ == before) read_changed_file();
+  }
+  using Saved = ScenarioFileState::Saved;
+  ScenarioFileState& shown = state().scenario_file;
+  shown.name = is_in_editor() ? name() : files_.name();
+  shown.saved = Saved::kNoFile;
+  if (!open_ || !is_in_editor()) return;
+  if (!path().empty()) shown.saved = Saved::kSaved;
+  if (text_ != origin().saved) shown.saved = Saved::kEdited;
+}
+
+bool ScenarioFile::busy() const { return unkept_ || (watches() && seen_ != known_); }
+
+// --- Changes by other programs
+
+bool ScenarioFile::watches() const { return !kInBrowser && !path().empty() && is_in_editor(); }
+
+bool ScenarioFile::look() {
+  if (!watches()) return false;
+  seen_ = files::stamp_of_file(path());
+  look_in_ = seen_ == known_ ? files::kLookEvery : files::kSettlesWithin;
+  return seen_ != known_;
+}
+
+void ScenarioFile::read_changed_file() {
+  known_ = seen_;
+  catch_up();
+  Result<Origin> read = read_scenario(path());
+  state().scenario_file.changed_outside = false;
+  if (!read) {
+    state().notice = tr("Ctrl+S writes your text again. {1}", read.error().message);
+    // The editor has the only copy now. The old bytes stay, so that saving keeps their form.
+    begin({.source = path(), .writable = true, .bytes = origin().bytes});
+    return;
+  }
+  // Some editors, and git, remove a file before they write it.
+  if (const Result<std::string> old = files::plain_text(origin().bytes);
+      old && *old != origin().saved)
+    begin({path(), true, *old, origin().bytes});
+  if (read->bytes == origin().bytes) return;
+  if (scripting_.holds_file() && (read->saved == text_ || !is_unsaved())) return load();
+  state().scenario_file.changed_outside = true;
+  if (!state().shown.has(Show::kStep))
+    state().notice = tr("Another program changed {1}. You can load it in Step.", name());
+}
+
+void ScenarioFile::load() {
+  const files::FileStamp stamp = files::stamp_of_file(path());
+  Result<Origin> read = read_scenario(path());
+  if (!read) {
+    state().notice = read.error().message;
+    return;
+  }
+  remember(path());
+  state().notice = tr("Loaded the changes to {1}", name());
+  scripting_.reload(read->saved);
+  take_edits();
+  adopt(*std::move(read));
+  known_ = seen_ = stamp;
+}
+
+void ScenarioFile::answer(bool load) {
+  if (!watches() || !std::exchange(state().scenario_file.changed_outside, false)) return;
+  if (load) return this->load();
+  // The text is unsaved even if the user undoes all edits, since the file has another one now.
+  if (Result<Origin> read = read_scenario(path())) begin(*std::move(read));
+}
+
+// --- Saving
+
+std::string ScenarioFile::first_file_name() const {
+  const std::filesystem::path known(name());
+  return (known.has_extension() ? os::text_of(known.stem()) : "run") + kScenarioEnding;
+}
+
+std::string ScenarioFile::encoded(const std::string& text) const {
+  const Result<std::string> old = files::plain_text(origin().bytes);
+  const script::LineMap lines(old ? *old : "", text);
+  return files::in_form_of(origin().bytes, text,
+                           [&lines](std::size_t line) { return lines.was(line); });
+}
+
+std::string ScenarioFile::objection_to(const std::string& path) {
+  if (std::string why = Work::objection_to(path); !why.empty()) return why;
+  const bool other = saves_shown_text() && !scripting_.holds_file();
+  return other && os::absolute(path) == origin().source
+             ? tr("The file holds the text of another branch.")
+             : "";
+}
+
+bool ScenarioFile::saves_shown_text() const {
+  return is_open() || asked_for_shown_ || !is_unsaved();
+}
+
+Status ScenarioFile::save(const std::string& path) {
+  if (!is_in_editor()) return Error{Code::kUnavailable, tr("Go back to your own run first")};
+  const bool shown = saves_shown_text();
+  std::string text = shown ? scripting_.whole_text() : text_;
+  catch_up();
+  const std::string whole = os::absolute(path);
+  // A reload of the page has emptied the browser's file system.
+  if (kInBrowser) (void)files::make_private_folder(split_path(whole).folder);
+  RAFT_TRY(files::check_can_write(path));
+  if (whole != origin().source) {
+    if (kInBrowser && !files_.own_run().recording().disk_images.empty()) {
+      return Error{Code::kUnavailable,
+                   tr("A browser cannot save the databases with a scenario. Save a recording.")};
+    }
+    RAFT_TRY_ASSIGN(text, with_databases_beside(whole, std::move(text), files_.own_run()));
+  }
+  std::string bytes = encoded(text);
+  RAFT_TRY(files::write_file(path, bytes));
+  hand_over(path);
+  remember(path);
+  note_recent(state().recent, path);
+  if (!shown) {
+    text_ = text;
+    begin({whole, true, std::move(text), std::move(bytes)});
+    return ok();
+  }
+  if (!open_ && would_lose_text()) park();
+  const bool renamed_disks = text != scripting_.text();
+  scripting_.saved_as(whole);
+  if (renamed_disks) scripting_.reload(text);
+  state().opened = split_path(whole).rest;
+  adopt({whole, true, std::move(text), std::move(bytes)});
+  return ok();
+}
+
+// --- Leaving and recovering
+
+void ScenarioFile::leave(std::function<Status()> next) { files_.leave(std::move(next)); }
+
+// The texts of other branches stay for File > Recover, unless the user has discarded the scenario.
+void ScenarioFile::give_up() {
+  for (const Parked& parked : parked_) {
+    if (is_unsaved()) remove_spare(parked.path);
+  }
+  parked_.clear();
+  TextWork::give_up();
+}
+
+void ScenarioFile::close() {
+  const bool rescues = !may_lose_ && would_lose_text();
+  if (may_lose_) give_up();
+  if (rescues) park();
+  parked_.clear();
+  const std::string last = std::exchange(text_, "");
+  name_.clear();
+  open_ = unkept_ = false;
+  state().scenario_file = {};
+  begin({});
+  if (rescues && on_spare) on_spare(last);
+}
+
+void ScenarioFile::park() {
+  if (folder().empty()) return;
+  const auto time = std::chrono::system_clock::now().time_since_epoch().count();
+  Parked& parked = parked_.emplace_back();
+  parked.path = folder() + "/unsaved-" + std::to_string(time) + kScenarioEnding;
+  parked.text = text_;
+  parked.note.write(parked.path, {.name = name(),
+                                  .source = origin().source,
+                                  .fingerprint = std::hash<std::string>()(origin().bytes),
+                                  .writable = origin().writable});
+  Status kept = files::make_private_folder(folder());
+  if (kept) kept = write(parked.path, text_);
+  if (!kept) state().notice = kept.error().message;
+}
+
+// Only spare copies are written here.
+Status ScenarioFile::write(const std::string& path, const std::string& bytes) const {
+  if (!origin().source.empty()) return files::write_file(path, bytes);
+  RAFT_TRY_ASSIGN(const std::string text, with_databases_beside(path, bytes, files_.own_run()));
+  return files::write_file(path, text);
+}
+
+Status ScenarioFile::take(const std::string& text, const std::string& file) {
+  RAFT_TRY(open_text(text, file, session::AtEnd{}, ""));
+  // Without a file of its own, the text keeps the name that it had.
+  if (!folder().empty() && file.starts_with(folder())) {
+    name_ = note_of(file).name;
+    state().opened = name_;
+  }
+  return ok();
+}
+
+std::vector<Spare> ScenarioFile::spares() const {
+  std::vector<Spare> found = TextWork::spares();
+  if (!folder().empty()) remove_stray_databases(folder());
+  for (Spare& spare : found) {
+    const Result<std::string> text = files::read_file(spare.path, most_bytes());
+    const std::size_t lines = text ? characters::lines_of(*text).size() : 0;
+    if (text) spare.detail = lines == 1 ? tr("1 line") : tr("{1} lines", lines);
+  }
+  return found;
+}
+
+Status ScenarioFile::recover(const std::string& spare) {
+  RAFT_TRY(TextWork::recover(spare));
+  // The file shows the encoding and the line ends, which the spare copy lacks.
+  Result<Origin> read = read_scenario(path());
+  if (!read) return ok();
+  adopt(*std::move(read));
+  state().scenario_file.changed_outside = is_unsaved() && !Work::objection_to(path()).empty();
+  return ok();
+}
+
+Status ScenarioFile::resume(const std::string& text, const std::string& name, Origin origin,
+                            bool unsaved) {
+  const session::Session& run = files_.own_run();
+  const std::string file = origin.source.empty() ? name : origin.source;
+  if (run.branches() == 1 && run.cluster().config().program == nullptr) {
+    RAFT_TRY(open_text(text, file, session::AtPosition{run.position()}, ""));
+  } else {
+    scripting_.whole_text();
+    scripting_.saved_as(file);
+    scripting_.reload(text);
+    state().opened = name_ = name;
+  }
+  for (const Spare& spare : TextWork::spares()) {
+    const Result<std::string> bytes = files::read_file(spare.path, most_bytes());
+    if (bytes && *bytes == text) remove_spare(spare.path);
+  }
+  RAFT_TRY_ASSIGN(origin.saved, files::plain_text(origin.bytes));
+  adopt(std::move(origin));
+  if (!unsaved) TextWork::give_up();
+  return ok();
+}
+
+}  // namespace ui
