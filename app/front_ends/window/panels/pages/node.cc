@@ -40,9 +40,11 @@ Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
 
 void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
-  Piece role = piece::text(explain::node_standing(node), type.soft);
-  role.paint = [&c, &node, paint = role.paint](Surface& s, const scene::Box& box) {
-    paint(s, box);
+  const Piece standing = piece::text(explain::node_standing(node), type.soft);
+  Piece role{.stretch = standing.stretch};
+  role.measure = [&standing](Surface& s, float room) { return standing.size(s, room); };
+  role.paint = [&](Surface& s, const scene::Box& box) {
+    standing.draw(s, box);
     Tip tip;
     // `role_since` says nothing about when a node was paused or crashed.
     if (node.state == sim::NodeState::kUp && !node.unknown.role)
