@@ -68,6 +68,17 @@ QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
           sim::Restart{node}};
 }
 
+QuickOffer quick_resume(const sim::ClusterView& view, raft::NodeId chosen) {
+  raft::NodeId paused;
+  for (const sim::NodeView& node : view.nodes) {
+    if (is_paused(node) && (paused == raft::kNoNode || node.id == chosen)) paused = node.id;
+  }
+  if (paused == raft::kNoNode) return {};
+  const std::string name = scene::node_label(paused);
+  return {"resume", tr("Resume {1}", name), tr("{1} goes on where it was paused", name),
+          sim::Resume{paused}};
+}
+
 QuickOffer quick_partition(const sim::ClusterView& view, raft::NodeId chosen) {
   if (view.nodes.size() < 2)
     return {"partition", tr("Partition"), tr("A single node has no links to cut"), {}};
@@ -106,13 +117,10 @@ const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chose
 }
 
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
-  return {quick_write(view, chosen),
-          quick_read(view, chosen),
-          quick_crash(view, chosen),
-          quick_partition(view, chosen),
-          quick_compact(view),
-          quick_restart(view, chosen),
-          can_heal(view) ? quick_heal() : QuickOffer{}};
+  return {quick_write(view, chosen),  quick_read(view, chosen),
+          quick_crash(view, chosen),  quick_partition(view, chosen),
+          quick_compact(view),        quick_restart(view, chosen),
+          quick_resume(view, chosen), can_heal(view) ? quick_heal() : QuickOffer{}};
 }
 
 std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,

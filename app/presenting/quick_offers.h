@@ -22,9 +22,9 @@ struct QuickOffer {
 // Returns the chosen node, else the leader, else the first node, or null if there is no node.
 const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
 
-// The buttons of the window's bar. `restart` and `heal` have a command only when they are needed.
+// The buttons of the window's bar. The last three have a command only when they are needed.
 struct BarOffers {
-  QuickOffer write, read, crash, partition, compact, restart, heal;
+  QuickOffer write, read, crash, partition, compact, restart, resume, heal;
 };
 // REQUIRES: the view has a node.
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen);

@@ -57,6 +57,7 @@ raftarium_test(ui_test
   stand_ins_test.cc
   stage_test.cc
   step_own_test.cc
+  step_tick_test.cc
   stepping_test.cc
   trace_test.cc
   unsaved_test.cc

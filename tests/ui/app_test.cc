@@ -42,9 +42,11 @@ TEST(Window, OneEventAndOneTick) {
   EXPECT_EQ(h.session().position().events, 1u);
   const auto at = h.session().position().at;
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis, at.millis + 1000);
   ASSERT_TRUE(h.click("event"));
   ASSERT_TRUE(h.click("tick"));
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis / 1000, (at.millis + 2000) / 1000);
 }
 
@@ -57,6 +59,7 @@ TEST(Window, TimeGoesBackByKeyAndOnTheTape) {
   Harness h(with_leader());
   h.session().tick(sim::ticks(60));
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   const sim::Position tip = h.session().position();
   h.key(key::kLeft);
   settle(h);
@@ -86,6 +89,7 @@ TEST(Window, ActingInThePastMakesABranchAndUndoGoesBack) {
   h.key('C');
   ASSERT_EQ(h.session().commands().size(), 1u);
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   const sim::Position tip = h.session().position();
   h.key('Z', true);
   EXPECT_EQ(h.session().commands().size(), 0u);
@@ -281,6 +285,7 @@ TEST(Window, MenusListWhatTheTableHas) {
   EXPECT_TRUE(h.has("session.tick"));
   const auto at = h.session().position().at;
   ASSERT_TRUE(h.click("session.tick"));
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis, at.millis + 1000);
   EXPECT_FALSE(h.has("session.tick"));
 }

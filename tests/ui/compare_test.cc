@@ -171,6 +171,7 @@ TEST(Compare, BFollowsForwardAndBack) {
   ASSERT_TRUE(h.frames_until(400, [&] { return !h.session().seeking(); }));
   EXPECT_TRUE(together());
   for (int i = 0; i < 5; ++i) h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_TRUE(together());
 }
 
@@ -183,8 +184,10 @@ TEST(StudentsWay, ByKeyboard) {
   }
   h.key('T');
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_GT(h.view().term.value, 0u);
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   h.key(key::kHome);
   ASSERT_TRUE(h.frames_until(400, [&] { return !h.session().seeking(); }));
   h.key('M');
@@ -192,6 +195,7 @@ TEST(StudentsWay, ByKeyboard) {
   h.key('F');
   EXPECT_EQ(h.session().branches(), 2u);
   for (int i = 0; i < 3; ++i) h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   h.key('V');
   ASSERT_TRUE(found(h));
   ASSERT_TRUE(h.app().playback().comparison()->first());

@@ -52,6 +52,7 @@ TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   const std::string failed = "Line 4 fails: x on n3 is 1";
   EXPECT_TRUE(h.draws(failed));
   ASSERT_TRUE(h.click("tick"));
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_TRUE(h.draws(failed));
   h.state().playing = true;
   EXPECT_TRUE(within_seconds(h, 6, [&] { return h.state().headliner.first_line() != failed; }));

@@ -103,7 +103,8 @@ class RandomUser {
         Action::kEventBack,    Action::kToStart,          Action::kToTip,
         Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart,
         Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop,
-        Action::kSetUpMode,    Action::kWatchMode,        Action::kStoryMode};
+        Action::kSetUpMode,    Action::kWatchMode,        Action::kStoryMode,
+        Action::kTickBack,     Action::kNextLine,         Action::kPreviousLine};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {

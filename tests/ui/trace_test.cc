@@ -168,6 +168,7 @@ TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   h.key(key::kRight);
   EXPECT_EQ(line(), 1u);
   h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(line(), 5u);  // up to tick 2
   h.state().speed = 9;
   h.key(key::kSpace);

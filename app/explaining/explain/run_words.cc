@@ -166,7 +166,9 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
       open_ = true;
     }
     for (const auto& [kind, mark] : kTapeMarks) {
-      if (kind == milestone.kind) input.events.push_back(tape_event(milestone, mark));
+      if (kind != milestone.kind) continue;
+      input.events.push_back(tape_event(milestone, mark));
+      input.events.back().event = milestone.at.events;
     }
   }
   input.now = now;

@@ -111,7 +111,7 @@ class DeedFinder {
       add(Weight::kTerm, phrase("enters term {1}", term), phrase("enter term {1}", term));
     if (vote != raft::kNoNode && vote != change_.node &&
         (is_new_term || change_.changed(Aspect::kVote)))
-      add(Weight::kVotes, phrase("votes for {1}", vote), phrase("vote for {1}", vote));
+      add(Weight::kVotes, phrase("gives {1} its vote", vote), phrase("give {1} their votes", vote));
   }
 
   void add_snapshot() {

@@ -178,7 +178,7 @@ std::vector<const char*> unreported_names(const analysis::NodeChange& node) {
     if (aspect != Aspect::kState && (!node.before[aspect] || !node.after[aspect]))
       names.push_back(aspect_name(aspect, false));
   }
-  if (!node.knows_entries) names.push_back(tr_later("entries"));
+  if (!node.knows_entries) names.push_back(tr_later("log"));
   if (!node.knows_store) names.push_back(tr_later("keys"));
   return names;
 }

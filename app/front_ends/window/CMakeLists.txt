@@ -36,6 +36,7 @@ raftarium_library(ui
   actions/searching.cc
   actions/setting_up.cc
   actions/debugging.cc
+  actions/shown_tick.cc
   actions/stepping.cc
   actions/story_file.cc
   actions/story_replacing.cc
@@ -53,6 +54,7 @@ raftarium_library(ui
   panels/answer_look.cc
   panels/bar.cc
   panels/class_view.cc
+  panels/step_bar.cc
   panels/step_stage.cc
   panels/comparison.cc
   panels/console.cc

@@ -70,7 +70,8 @@ void ask_when_to_stop(App& app) {
     return open_dialog(app, Dialog::kStops, "");
   if (!may_show(app.state(), Show::kStep)) return;
   begin_stepping(app);
-  app.state().step.tab = StepTab::kStops;
+  app.state().step.stops_open = true;
+  if (app.state().tabbed) app.state().step.tab = StepTab::kStops;
 }
 
 // A recording may name any program, so the user must confirm it in the dialog before it starts.
@@ -441,7 +442,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kPreviousStop, Menu::kNone, "session.previous_stop", "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
      OnWindow{.act = [](App& app) { app.stepping().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextLine, Menu::kNone, "session.next_line", "Next line", "F10", key::kF10, false, "In Step: run one line of the scenario", "With Shift, it goes back by one line.",
-     OnWindow{.act = [](App& app) { app.stepping().go_by_line(true); }, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
+     OnWindow{.act = [](App& app) { app.stepping().go_by_line(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
     {Action::kPreviousLine, Menu::kNone, "session.previous_line", "Previous line", "", 0, false, "In Step: go back by one line of the scenario", "",
      OnWindow{.act = [](App& app) { app.stepping().go_by_line(false); }, .use = Use::kRun, .within = Show::kStep}},
     {Action::kNextAtNode, Menu::kNone, "session.next_at_node", "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
@@ -451,11 +452,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kOneEvent, Menu::kGoTo, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
      OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().forward(); app.playback().one_event(); }, .use = Use::kRun}},
     {Action::kOneTick, Menu::kGoTo, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",
-     OnWindow{.act = [](App& app) { app.playback().one_tick(); }, .use = Use::kRun}},
+     OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().go_by_tick(true); app.playback().play_tick(); }, .use = Use::kRun}},
     {Action::kEventBack, Menu::kGoTo, "session.event_back", "One event back", "Left", key::kLeft, false, "One event back", "The future is kept. Acting here makes a new branch.",
      OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().back(); app.playback().event_back(); }, .use = Use::kRun}},
     {Action::kTickBack, Menu::kGoTo, "session.tick_back", "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
-     OnWindow{.act = [](App& app) { app.playback().tick_back(); }, .use = Use::kRun}},
+     OnWindow{.act = [](App& app) { if (app.state().shown.has(Show::kStep)) return app.stepping().go_by_tick(false); app.playback().tick_back(); }, .use = Use::kRun}},
     {Action::kToStart, Menu::kGoTo, "session.start", "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
      OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }, .use = Use::kRun}, kAfterLine},
     {Action::kToTip, Menu::kGoTo, "session.tip", "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",

@@ -99,6 +99,7 @@ App::App(session::Session& session)
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }),
       core_loop_(std::make_unique<CoreLoop>(session, state_, playback_, *scripting_, cores_)),
       scenario_file_(std::make_unique<ScenarioFile>(state_, files_, *scripting_)) {
+  stepping_.read_lines_from(*scripting_);
   commands_.perform_with([this](Action action) { perform(action); });
   commands_.watch([this] { lecture_.before_action(); });
   commands_.write_into(*scripting_);
@@ -359,7 +360,7 @@ void App::draw_panels() {
   unshown_ = checks.checking;
   const presenting::Stage& stage = playback_.stage();
   playback_.lay_tape();
-  playback_.readings().tape.input.stops = stepping_.marks();
+  stepping_.mark_tape(playback_.readings().tape.input);
   if (state_.shown.has(Show::kDemo) || state_.presenter.wall) playback_.tell_demo();
   LessonRun* lesson = guide_.lesson();
   if (lesson != nullptr && lesson->presented) lesson = nullptr;

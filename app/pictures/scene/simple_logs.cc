@@ -5,6 +5,7 @@
 #include <cmath>
 #include <string>
 
+#include "app/pictures/scene/entry_card.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/log_cells.h"
@@ -482,12 +483,31 @@ void SimpleDrawing::legend() {
 
 }  // namespace
 
+void draw_entry_card(const Pen& pen, Box box, const raft::EntryPtr& entry,
+                     const analysis::Aspects& node) {
+  using analysis::Aspect;
+  LogMark safety = LogMark::kHeld;
+  if (node[Aspect::kStored] && node[Aspect::kStored] < entry->index.value)
+    safety = LogMark::kUnsynced;
+  if (node[Aspect::kCommit] >= entry->index.value) safety = LogMark::kCommitted;
+  // A single card needs nothing of the rows but its height.
+  const sim::ClusterView view{};
+  const SimpleLogsInput input{};
+  SimpleLogsLayout layout;
+  layout.cell_h = box.h;
+  SimpleLabel label{entry};
+  SimpleDrawing{view, input, layout, pen.t, pen.list}.card(box, entry->term, label, safety);
+}
+
 void build_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input,
                        const SimpleLogsLayout& layout, const Theme& theme, DisplayList& list) {
   SimpleDrawing drawing{view, input, layout, theme, list};
   list.push_clip(input.panel);
   for (const SimpleRow& row : layout.rows) {
-    if (row.node == input.selected)
+    const bool lit =
+        std::any_of(input.changed.begin(), input.changed.end(),
+                    [&row](const auto& one) { return one.row && one.node == row.node; });
+    if (lit || row.node == input.selected)
       list.rect(
           {layout.left - 10, row.y - 2, layout.right - layout.left + 20, row.bottom - row.y + 4}, 6,
           {.fill = theme.select});

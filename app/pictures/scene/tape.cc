@@ -167,11 +167,29 @@ std::vector<Box> draw_bands(const Pen& pen, const TapeInput& input, const TapeSc
   return labels;
 }
 
+// The frame around the tick that Step shows. REQUIRES: there is one.
+Box shown_tick_box(const TapeInput& input, const TapeScale& scale, float y) {
+  const std::uint64_t end = input.tick_end->millis;
+  const float to = scale.x_of({end}),
+              from = scale.x_of({end - std::min(end, sim::ticks(1).millis)});
+  return {std::min(from, to - 4), y - 1, std::max(4.0F, to - from), band_height(input) + 2};
+}
+
 void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
+  float taken_at = 0, taken = 0;
+  if (input.tick_end) {
+    const Style style{.size = 13, .color = pen.t.ink, .weight = 600, .anchor = Anchor::kMiddle};
+    const Box tick = shown_tick_box(input, scale, y);
+    const float half = pen.list.width(tr("this tick"), style) / 2;
+    taken_at = std::max(scale.x0 + half - 6, std::min(tick.x + tick.w / 2, scale.x1 - half));
+    taken = half + 30;
+    pen.list.text(taken_at, y + band_height(input) + 16, tr("this tick"), style);
+  }
   const std::uint64_t step = axis_step(scale);
   const std::uint64_t first = (scale.start.millis + step - 1) / step * step;
   for (std::uint64_t at = first; at <= scale.start.millis + scale.span; at += step) {
     const float x = scale.x_of({at});
+    if (std::abs(x - taken_at) < taken) continue;
     const std::string label = std::to_string(at / 1000);
     if (x + pen.list.width(label, {.size = 13, .face = Face::kMono}) / 2 <= scale.x1 + 6) {
       pen.list.text(
@@ -260,6 +278,10 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
     list.rect({now, y - 2, tip - now, band_height(input) + 4}, 0,
               {.fill = theme.panel.faded(0.55f)});
     list.line({tip, y - 2}, {tip, y + band_height(input) + 2}, {.stroke = theme.ink2, .width = 2});
+  }
+  if (input.tick_end) {
+    list.rect(shown_tick_box(input, scale, y), 1,
+              {.fill = theme.accent.faded(0.3F), .stroke = theme.accent, .width = 1.5F});
   }
   if (input.differs)
     draw_not_equal(pen, scale.x_of(*input.differs), y + band_height(input) / 2, 9, true);

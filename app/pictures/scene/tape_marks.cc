@@ -76,6 +76,8 @@ std::size_t nodes_in_mark(const TapeInput& input, const TapeEvent* first) {
 
 std::string shared_mark_words(const TapeInput& input, const TapeEvent* first) {
   const std::size_t nodes = nodes_in_mark(input, first);
+  if (nodes == 1 && first->line != 0)
+    return words::tr("line {1}: {2}", first->line, mark_words(*first));
   if (nodes == 1) return mark_words(*first);
   return words::tr(first->mark == TapeMark::kCrash ? "{1} nodes crash" : "{1} nodes restart",
                    nodes);
@@ -90,10 +92,12 @@ TakenStretches draw_mark_words(const Pen& pen, const TapeInput& input,
                                float baseline) {
   constexpr float kBeside = kSignWidth / 2 + 3, kApart = 6, kLeastRoom = 30, kWidest = 200;
   TakenStretches stretches;
-  const Style style{.size = 13, .color = pen.t.ink2};
   float taken = scale.x0 - kBeside;
   for (std::size_t i = 0; i < marks.size(); ++i) {
     const float x = marks[i].x;
+    const bool fails = marks[i].event->mark == TapeMark::kFailure;
+    const Style style{
+        .size = 13, .color = fails ? pen.t.danger : pen.t.ink2, .weight = fails ? 600 : 400};
     const float end = i + 1 < marks.size() ? marks[i + 1].x - kBeside - kApart : scale.x1;
     const float right = end - x - kBeside, left = x - kBeside - taken;
     taken = x + kBeside + kApart;
@@ -183,10 +187,11 @@ std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& sca
   for (const TapeEvent* event : events) {
     const float moment = scale.x_of(event->at);
     const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
+    const bool is_alarm = event->mark == TapeMark::kViolation || event->mark == TapeMark::kFailure;
     if (x - moment <= kMostShift && x <= scale.x1) {
       placed.push_back({event, moment, x});
-    } else if (event->mark == TapeMark::kViolation && !placed.empty() && moment <= scale.x1) {
-      placed.back() = {event, moment, placed.back().x};  // a violation is never crowded out
+    } else if (is_alarm && !placed.empty() && moment <= scale.x1) {
+      placed.back() = {event, moment, placed.back().x};  // it is never crowded out
     }
   }
   return placed;

@@ -1,10 +1,13 @@
 #include "app/front_ends/window/actions/stepping.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string_view>
 #include <utility>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/actions/shown_tick.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -15,8 +18,25 @@ namespace ui {
 
 using words::tr;
 
+namespace {
+
+// The tab follows the kind of step, unless it stands for a pane that a small window lacks.
+void turn_to_step_tab(StepState& step, StepTab tab) {
+  step.event_of_tick.reset();
+  if (step.tab <= StepTab::kNode || step.tab == StepTab::kStops) step.tab = tab;
+}
+
+// Returns where the run of the text has failed, or null.
+const script::Verdict* failing_verdict(const Scripting& scripting) {
+  const script::Outcome* const outcome = scripting.outcome();
+  if (outcome == nullptr || !outcome->run.verdict || !outcome->run.verdict->failed) return nullptr;
+  return &*outcome->run.verdict;
+}
+
+}  // namespace
+
 Stepping::Stepping(session::Session& session, UiState& state, Playback& playback)
-    : session_(session), state_(state), playback_(playback) {}
+    : session_(session), state_(state), playback_(playback), tick_(std::make_shared<ShownTick>()) {}
 
 bool Stepping::is_shown() const { return state_.shown.has(Show::kStep); }
 
@@ -31,6 +51,7 @@ Stepping::Basis Stepping::basis() const {
 void Stepping::follow() {
   if (std::exchange(run_, playback_.runs()) != run_) {
     accountant_ = {};
+    *tick_ = {};
     hits_ = {};
     lines_.clear();
     jump_.reset();
@@ -40,6 +61,9 @@ void Stepping::follow() {
   // "Look inside" brings the stop of its lesson.
   if (!state_.step.chose_stops && state_.look_at.lesson.empty()) choose_first_stops();
   playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
+  for (const Scripting::Stop& stop : scripting_->stops()) {
+    if (is_shown() && stop.at) playback_.own_run().stops.lines.push_back({stop.line, *stop.at});
+  }
   playback_.own_run().finder = is_shown() && !is_traced() ? &hits_ : nullptr;
   if (!is_shown()) jump_.reset();
   if (is_shown() && is_traced()) hits_.follow(*playback_.run().trace(), frame_share());
@@ -48,7 +72,36 @@ void Stepping::follow() {
   if (is_shown()) finish_going_to_stop();
   if (is_shown() && !is_traced()) follow_lines();
   follow_account();
+  follow_tick();
   follow_source();
+}
+
+const step::Stops& Stepping::stops() const { return playback_.own_run().stops; }
+
+void Stepping::follow_tick() {
+  if (!is_shown() || state_.step.tab != StepTab::kTick) return;
+  if (state_.playing) return tick_->drop(tr("Press Space to stop time, and see the latest tick."));
+  tick_->follow(playback_.run(), state_.step.event_of_tick,
+                {[this](std::uint64_t event) { return line_of_event(event); }});
+}
+
+const step::TickAccount* Stepping::tick() const {
+  return is_shown() && state_.step.tab == StepTab::kTick ? tick_->account() : nullptr;
+}
+
+const std::string& Stepping::why_no_tick() const { return tick_->why_none(); }
+
+const step::TickAccount* Stepping::tick_on_stage() const {
+  return tick() != nullptr && tick()->to == playback_.run().view().position ? tick() : nullptr;
+}
+
+std::size_t Stepping::line_of_event(std::uint64_t event) const {
+  const script::Outcome* const outcome = scripting_->outcome();
+  if (outcome == nullptr || is_traced() || session_.command_at(event) == nullptr) return 0;
+  const std::size_t number = script::line_of_event(outcome->run.lines, event);
+  if (number == 0) return 0;
+  const std::optional<sim::Position>& end = outcome->run.lines[number - 1].to;
+  return end && end->events >= event ? scripting_->line_now(number) : 0;
 }
 
 // A trace knows all its hits, so it may play past one and come back within the frame.
@@ -56,7 +109,13 @@ void Stepping::halt_trace_at_stop() {
   const std::optional<std::size_t> from = std::exchange(played_to_, std::nullopt);
   if (!is_shown() || !is_traced()) return;
   const auto hit = from && state_.playing ? hits_.next(state_.step.stops, *from) : std::nullopt;
-  if (hit && hit->at.events <= traced_line()) {
+  const auto line = std::find_if(stops().lines.begin(), stops().lines.end(), [&](const auto& one) {
+    return from && state_.playing && *from < one.at.events && one.at.events <= traced_line();
+  });
+  if (line != stops().lines.end() && (!hit || line->at.events < hit->at.events)) {
+    playback_.go_to(session::AtPosition{line->at});
+    state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
+  } else if (hit && hit->at.events <= traced_line()) {
     playback_.go_to(session::AtEvent{hit->at.events});
     state_.notice = tr("stopped: {1}", hits_.words(*hit));
   }
@@ -177,6 +236,35 @@ std::vector<scene::TapeEvent> Stepping::marks() const {
   return marks;
 }
 
+void Stepping::mark_tape(scene::TapeInput& tape) const {
+  // The marks of a longer run have no room for words.
+  constexpr std::size_t kMostNumbered = 200;
+  const bool numbers = is_shown() && tape.events.size() <= kMostNumbered;
+  for (scene::TapeEvent& event : tape.events) {
+    const bool is_fault = event.mark < scene::TapeMark::kWrite;
+    event.line = numbers && is_fault ? line_of_event(event.event) : 0;
+  }
+  tape.tick_end = tick() != nullptr ? std::optional(tick()->to.at) : std::nullopt;
+  tape.stops = marks();
+  if (!is_shown()) return;
+  for (const step::LineStop& stop : stops().lines) {
+    const bool is_named = std::any_of(tape.events.begin(), tape.events.end(),
+                                      [&](const auto& one) { return one.line == stop.line; });
+    tape.stops.push_back(
+        {stop.at.at, scene::TapeMark::kStop, {}, is_named ? "" : tr("line {1}", stop.line)});
+  }
+  if (const script::Verdict* verdict = failing_verdict(*scripting_);
+      verdict && !verdict->violation) {
+    const std::size_t line = scripting_->line_now(verdict->line);
+    tape.stops.push_back({verdict->end.at,
+                          scene::TapeMark::kFailure,
+                          {},
+                          line == 0 ? "" : tr("line {1} fails", line)});
+  }
+  std::stable_sort(tape.stops.begin(), tape.stops.end(),
+                   [](const auto& a, const auto& b) { return a.at < b.at; });
+}
+
 bool Stepping::step_until(const std::function<bool()>& arrived) {
   constexpr int kMostEvents = 5000;
   for (int i = 0; i < kMostEvents; ++i) {
@@ -189,6 +277,7 @@ bool Stepping::step_until(const std::function<bool()>& arrived) {
 }
 
 void Stepping::forward() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
   if (is_traced()) {
     const std::optional<std::size_t> next =
         step::next_change(*playback_.run().trace(), traced_line());
@@ -198,6 +287,7 @@ void Stepping::forward() {
 }
 
 void Stepping::back() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
   if (is_traced()) {
     const auto previous = step::previous_change(*playback_.run().trace(), traced_line());
     return playback_.go_to(session::AtEvent{previous.value_or(0)});
@@ -213,22 +303,48 @@ void Stepping::back() {
   playback_.go_to(session::AtEvent{event});
 }
 
+void Stepping::go_by_tick(bool ahead) {
+  turn_to_step_tab(state_.step, StepTab::kTick);
+  if (ahead) return playback_.one_tick();
+  const sim::Position here = playback_.run().view().position;
+  if (here == sim::Position{}) return playback_.tick_back();
+  playback_.go_to(session::AtTick{step::start_of_tick(here.at)});
+}
+
+// A line that takes no time, such as `expect`, has no position of its own and is passed.
 void Stepping::go_by_line(bool ahead) {
-  const sim::Position here = session_.position();
-  std::optional<sim::Position> goal;
-  for (const step::ScriptLine& line : lines_) {
-    if (!line.to) continue;
-    if (ahead ? !goal && session::is_before(here, *line.to) : session::is_before(*line.to, here))
-      goal = line.to;
+  const sim::Position here = playback_.run().view().position;
+  const script::Outcome* const outcome = scripting_->outcome();
+  sim::Position from, goal;
+  bool found = !ahead && here != goal;
+  for (std::size_t i = 0; outcome != nullptr && i < outcome->run.lines.size(); ++i) {
+    const script::Line& line = outcome->run.lines[i];
+    if (!line.from || !line.to || *line.to == goal) continue;
+    if (ahead ? found || !session::is_before(here, *line.to) : !session::is_before(*line.to, here))
+      continue;
+    from = *line.from;
+    goal = *line.to;
+    found = true;
   }
-  if (goal) playback_.go_to(session::AtPosition{*goal});
+  if (!found) {
+    state_.playing = false;
+    state_.notice = ahead ? tr("No later line has run") : tr("This is the beginning");
+    return;
+  }
+  const script::Verdict* const failure = failing_verdict(*scripting_);
+  StepTab tab = from.at == goal.at ? StepTab::kEvent : StepTab::kTick;
+  if (failure != nullptr && failure->end == goal) tab = StepTab::kResult;
+  turn_to_step_tab(state_.step, tab);
+  playback_.go_to(session::AtPosition{goal});
 }
 
 void Stepping::go_to_stop(bool ahead) {
   state_.playing = false;
-  if (state_.step.stops.kinds.none() && (is_traced() || session_.breakpoints().empty())) {
+  if (state_.step.stops.kinds.none() && stops().lines.empty() &&
+      (is_traced() || session_.breakpoints().empty())) {
     state_.notice = tr("Choose a stop first");
-    state_.step.tab = StepTab::kStops;
+    state_.step.stops_open = true;
+    if (state_.tabbed) state_.step.tab = StepTab::kStops;
     return;
   }
   jump_ = {ahead, basis().event};
@@ -237,26 +353,37 @@ void Stepping::go_to_stop(bool ahead) {
 void Stepping::finish_going_to_stop() {
   if (jump_ && jump_->from != basis().event) jump_.reset();  // the user has moved on
   if (!jump_) return;
-  const step::Stops& stops = state_.step.stops;
   std::optional<step::Hit> hit =
-      jump_->ahead ? hits_.next(stops, basis().event) : hits_.previous(stops, basis().event);
+      jump_->ahead ? hits_.next(stops(), basis().event) : hits_.previous(stops(), basis().event);
   // Later evidence can add a difference before a hit that is known already.
   if (!hits_.done() && (!hit || !jump_->ahead || is_foreign())) {
     state_.notice = tr("Searching: {1} %. Press Esc to cancel", hits_.permille() / 10);
     return;
   }
   const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
-  if (hit) return playback_.go_to(session::AtEvent{hit->at.events});
+  const step::LineStop* const line =
+      step::nearest_line_stop(stops(), playback_.run().view().position, ahead);
+  if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
+                                         : session::is_before(hit->at, line->at)))) {
+    playback_.go_to(session::AtPosition{line->at});
+    state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
+    return;
+  }
+  if (hit) {
+    turn_to_step_tab(state_.step, StepTab::kEvent);
+    return playback_.go_to(session::AtEvent{hit->at.events});
+  }
   if (ahead && is_foreign() && !is_traced()) {
     // Only the run itself may call the user's program, so nothing is known past its end.
     state_.notice = tr("No later stop yet. Press Space to play on");
     return;
   }
-  if (ahead && !is_traced()) hit = hits_.after_end(session_, stops);
+  if (ahead && !is_traced()) hit = hits_.after_end(session_, stops());
   if (!hit) {
     state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");
     return;
   }
+  turn_to_step_tab(state_.step, StepTab::kEvent);
   playback_.run_to_event(hit->at.events);
 }
 
@@ -266,6 +393,7 @@ raft::NodeId Stepping::node() const {
 }
 
 void Stepping::go_to_next_event_at_node() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
   const raft::NodeId at = node();
   if (is_traced()) {
     const auto next = step::next_change_at(*playback_.run().trace(), traced_line(), at);

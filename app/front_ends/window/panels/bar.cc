@@ -29,6 +29,13 @@ bool bar_part(Surface& s, const std::string& name, const scene::Box& box,
   return touch.clicked;
 }
 
+Tip bar_tip(Action action) {
+  const ActionInfo& row = info(action);
+  std::string what = tr(row.what);
+  if (const std::string key = key_of(row); !key.empty()) what += " [" + key + "]";
+  return {what, tr(row.more), ""};
+}
+
 float bar_label_width(Surface& s, const std::string& label) {
   return s.list().width(label, {.size = 14});
 }

@@ -71,6 +71,7 @@ void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& 
       open_menu_on(state, target);
     } else if (touch.clicked) {
       state.selected = state.selected == target ? scene::Target{} : target;
+      if (state.shown.has(Show::kStep) && state.selected == target) show_selection(state);
     }
   }
   if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};

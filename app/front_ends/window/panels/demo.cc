@@ -141,7 +141,7 @@ void draw_caption(PanelContext& c) {
   std::string first = said ? c.state.demo.note : told.what.text();
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
-  if (!c.state.shown.has(Show::kDemo) && !c.state.shown.has(Show::kStep) && !c.gui.picture) {
+  if (!c.state.shown.has(Show::kDemo) && !c.gui.picture) {
     first = c.state.headliner.first_line();
     second.clear();
     for (const std::string& sentence : c.state.headliner.sentences()) second += sentence + " ";

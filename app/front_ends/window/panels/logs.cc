@@ -7,8 +7,10 @@
 #include "app/explaining/explain/entry_words.h"
 #include "app/explaining/explain/node_page.h"
 #include "app/explaining/explain/row_note.h"
+#include "app/explaining/step/tick.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/setting_up.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
@@ -150,6 +152,19 @@ void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId en
   }
 }
 
+std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
+  using analysis::Aspect;
+  const step::TickAccount* const tick = c.stepping->tick_on_stage();
+  if (tick == nullptr) return c.changes.changed();
+  std::vector<scene::ChangedIndexes> rows;
+  for (const analysis::NodeChange& node : tick->nodes) {
+    if (!node.any()) continue;
+    rows.push_back({node.node, node.changed(Aspect::kCommit), node.changed(Aspect::kApplied),
+                    node.changed(Aspect::kStored), true});
+  }
+  return rows;
+}
+
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
   c.state.selected = scene::Target::of_node(node);
   c.state.keyboard_focus = false;
@@ -238,7 +253,7 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
       .progress = c.state.details,
       .merges = regroups,
       .selected = c.state.selected_node(),
-      .changed = c.changes.changed()};
+      .changed = changed_rows(c)};
   const std::uint64_t last = scene::last_index(c.view);
   if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
   if (const auto index = std::exchange(state.show, std::nullopt)) {

@@ -1,49 +1,17 @@
-// Write, Read, Crash, Partition, Compact, Restart and Heal: a row of buttons beside or above the
-// time controls. Each works without a selected node. In Step, the buttons for stops take their
-// place.
+// Write, Read, Crash, Partition, Compact, Restart, Resume and Heal: a row of buttons beside or
+// above the time controls. Each works without a selected node. Step has less room, and adds the
+// menu More.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <vector>
 
-#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/bar.h"
-#include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
 #include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
 namespace {
-
-float draw_step_buttons(PanelContext& c, Surface& s, const scene::Box& room, float between) {
-  const raft::NodeId node = c.stepping->node();
-  const std::string at_node = node == raft::kNoNode
-                                  ? tr("Next event at a node")
-                                  : tr("Next event at {1}", scene::node_label(node));
-  const std::array<std::pair<Action, std::string>, 3> buttons = {
-      {{Action::kPreviousStop, tr("Previous stop")},
-       {Action::kNextStop, tr("Next stop")},
-       {Action::kNextAtNode, at_node}}};
-  const std::array widths = {button_width(s, buttons[0].second, ""),
-                             button_width(s, buttons[1].second, "U"),
-                             button_width(s, tr("Next event at a node"), "")};
-  const float shrink = std::min(1.0F, (room.w - 2 * between) / (widths[0] + widths[1] + widths[2]));
-  float x = room.x;
-  for (std::size_t i = 0; i < buttons.size(); ++i) {
-    const auto& [action, label] = buttons[i];
-    const ActionInfo& row = info(action);
-    const std::string why_off = c.why_off(action);
-    const ButtonOptions options{.label = label,
-                                .key = shrink < 1 ? "" : key_of(row),
-                                .enabled = why_off.empty(),
-                                .tip = {why_off.empty() ? tr(row.what) : why_off, tr(row.more)}};
-    const scene::Box box{x, room.y, widths[i] * shrink, room.h};
-    if (button(s, "quick." + std::string(row.name), box, options)) c.out.emplace_back(action);
-    x = box.right() + between;
-  }
-  return x - between;
-}
 
 struct QuickButton {
   const presenting::QuickOffer* offer = nullptr;
@@ -82,14 +50,26 @@ std::vector<QuickButton> quick_buttons(PanelContext& c, Surface& s,
   std::vector<QuickButton> all = {plain(offers.write), plain(offers.read), crash,
                                   plain(offers.partition), plain(offers.compact)};
   if (offers.restart.command) all.push_back(restart);
-  if (offers.heal.command) all.push_back(plain(offers.heal, !offers.restart.command));
+  if (offers.resume.command) all.push_back(plain(offers.resume, !offers.restart.command));
+  if (offers.heal.command)
+    all.push_back(plain(offers.heal, !offers.restart.command && !offers.resume.command));
+  if (c.state.shown.has(Show::kStep)) {
+    // The menu More has those that find no room.
+    for (const presenting::QuickOffer* spare :
+         {&offers.compact, &offers.partition, &offers.read, &offers.resume, &offers.heal}) {
+      if (QuickSpacing{0.25F}.width(all) <= room) break;
+      std::erase_if(all, [spare](const QuickButton& one) { return one.offer == spare; });
+    }
+    return all;
+  }
   if (QuickSpacing{0}.width(all) <= room) return all;
-  // On a phone, Restart and Heal take the places of Crash and Partition.
+  // On a phone, Restart, Heal and Resume take the places of Crash, Partition and Compact.
   const sim::NodeView* const chosen = c.view.node(c.state.selected_node());
   const bool restarts =
       offers.restart.command && (chosen == nullptr || presenting::is_stopped(*chosen));
   return {plain(offers.write), plain(offers.read), restarts ? restart : crash,
-          plain(offers.heal.command ? offers.heal : offers.partition), plain(offers.compact)};
+          plain(offers.heal.command ? offers.heal : offers.partition),
+          plain(offers.resume.command ? offers.resume : offers.compact)};
 }
 
 // Draws the arrow at the right end of the button `whole`. Its menu begins with the button's
@@ -118,15 +98,50 @@ void draw_menu_arrow(PanelContext& c, Surface& s, const std::string& name, const
   form.via = request.via;
 }
 
+void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
+                       const presenting::BarOffers& offers, const std::vector<QuickButton>& shown) {
+  constexpr const char* kMenu = "menu.more_actions";
+  draw_bar_frame(s, box);
+  if (bar_part(s, "quick.more", box, {})) ImGui::OpenPopup(kMenu);
+  s.list().text(box.x + 9, box.y + box.h / 2 + 5, tr("More"), {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {box.right() - 12, box.y + box.h / 2}, BarArrow::kDown);
+  if (!ImGui::IsPopupOpen(kMenu)) return;
+  std::vector<MenuItem> items;
+  std::vector<Request> requests;
+  for (const presenting::QuickOffer* offer :
+       {&offers.read, &offers.partition, &offers.compact, &offers.resume, &offers.heal}) {
+    const auto is_it = [offer](const QuickButton& one) { return one.offer == offer; };
+    if (!offer->command || std::any_of(shown.begin(), shown.end(), is_it)) continue;
+    items.push_back({.name = std::string("more.") + offer->name,
+                     .label = offer->label,
+                     .line = scenario::print(*offer->command)});
+    requests.emplace_back(*offer->command);
+  }
+  const auto add = [&](Action action, const std::string& label) {
+    const std::string why_off = c.why_off(action);
+    items.push_back({"more." + std::string(info(action).name), label, key_of(info(action)),
+                     why_off.empty(), false, why_off});
+    requests.emplace_back(action);
+  };
+  for (const Action action : {Action::kFaults, Action::kOptions})
+    add(action, tr(info(action).label));
+  add(Action::kPropose, tr("Type a command"));
+  add(Action::kNextAtNode, next_at_node_words(c));
+  const float height = 30 * static_cast<float>(items.size()) + 24;
+  const int chosen = menu(c.gui, kMenu, s.at(box.x, box.y - height), "", items);
+  if (chosen >= 0) c.out.push_back(requests[static_cast<std::size_t>(chosen)]);
+}
+
 }  // namespace
 
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   if (c.view.nodes.empty()) return room.x;
-  if (c.state.shown.has(Show::kStep)) return draw_step_buttons(c, s, room, 6);
+  const bool steps = c.state.shown.has(Show::kStep);
+  const float more = steps ? std::round(bar_label_width(s, tr("More"))) + 37 : 0;
   const presenting::BarOffers offers = presenting::bar_offers(c.view, c.state.selected_node());
-  const std::vector<QuickButton> buttons = quick_buttons(c, s, offers, room.w);
+  const std::vector<QuickButton> buttons = quick_buttons(c, s, offers, room.w - more);
   const float least = QuickSpacing{0}.width(buttons), most = QuickSpacing{1}.width(buttons);
-  const QuickSpacing spacing{std::clamp((room.w - least) / (most - least), 0.0F, 1.0F)};
+  const QuickSpacing spacing{std::clamp((room.w - more - least) / (most - least), 0.0F, 1.0F)};
   float x = room.x - spacing.gap(buttons.front());
   for (const QuickButton& one : buttons) {
     const presenting::QuickOffer& offer = *one.offer;
@@ -148,7 +163,8 @@ float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
     if (arrow > 0) draw_menu_arrow(c, s, name + ".more", whole, arrow, *one.request());
     x = whole.right();
   }
-  return x;
+  if (steps) draw_more_actions(c, s, {x + 5, room.y, more - 5, room.h}, offers, buttons);
+  return x + more;
 }
 
 }  // namespace ui

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/stage_headline.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
@@ -124,11 +125,11 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .keyboard_focus = state.keyboard_focus,
                             .motion = &c.motion,
                             .skipping = state.skipping};
-  if (!state.shown.has(Show::kStep) && head.w > 0) {
+  if (head.w > 0) {
     look.request = state.headliner.headline().request;
     if (look.kind == presenting::RingKind::kSimple) look.headline = head;
   }
-  if (state.shown.has(Show::kStep) && state.selected.kind == scene::Target::Kind::kNone &&
+  if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
       c.stepping->node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.stepping->node());
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)

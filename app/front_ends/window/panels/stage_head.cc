@@ -232,12 +232,13 @@ float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at
 }  // namespace
 
 scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
-  const bool steps = c.state.shown.has(Show::kStep), small = c.layout.small;
+  const bool small = c.layout.small;
   const bool over_ring = c.state.stage_view == StageView::kRing && !c.layout.class_stage;
-  if (!steps) follow_headline(c);
-  // Step tells its event below the ring, and an upright phone has a caption for the headline.
+  follow_headline(c);
+  // The class picture has its own line for the headline, and an upright phone has a caption.
   constexpr float kBesideFrom = 560, kLowestStage = 120, kWidestText = 596;
-  const bool has_headline = !steps && !c.layout.has_caption && s.h() - top >= kLowestStage;
+  const bool has_headline =
+      !c.layout.class_stage && !c.layout.has_caption && s.h() - top >= kLowestStage;
   const bool beside = has_headline && s.w() >= kBesideFrom;
   const float margin = small && !beside ? 12 : 24;
   scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
@@ -271,7 +272,7 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
     head.h += 64;
   }
   if (c.state.skipping)
-    draw_skip_sign(c, s, steps ? scene::Point{margin, head.bottom() + 6} : sign);
+    draw_skip_sign(c, s, c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
   return head;
 }
 

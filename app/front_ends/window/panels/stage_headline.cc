@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/step/tick.h"
 #include "app/front_ends/window/actions/setting_up.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/session/session.h"
@@ -45,14 +47,27 @@ explain::Failure shown_failure(const PanelContext& c) {
   return failure;
 }
 
+bool shows_one_event(const PanelContext& c) {
+  const StepTab tab = c.state.step.tab;
+  return c.state.shown.has(Show::kStep) && tab != StepTab::kResult && tab != StepTab::kTick &&
+         tab != StepTab::kNode;
+}
+
 void follow_headline(PanelContext& c) {
   using enum presenting::Headliner::Events;
   UiState& state = c.state;
+  // After a quiet tick, the situation says more.
+  if (const step::TickAccount* tick = c.stepping->tick_on_stage(); tick && tick->mattering > 0) {
+    const scene::Told told{tick->to.events, tick->what, tick->why};
+    return state.headliner.follow({c.view, c.run.session(), told, {}, kOnly});
+  }
   const explain::Failure failure = shown_failure(c);
   presenting::Headliner::Now now{c.view, c.run.session(), state.told, failure};
   const bool has_jumped = !state.playing && now.session != nullptr && now.session->in_past();
-  const bool has_stepped = (has_jumped || state.stepped == c.view.position) &&
-                           state.told.event == c.view.position.events;
+  const bool is_at_event = state.shown.has(Show::kStep)
+                               ? shows_one_event(c) && !state.playing
+                               : has_jumped || state.stepped == c.view.position;
+  const bool has_stepped = is_at_event && state.told.event == c.view.position.events;
   // The notice above the stage may report this event already.
   const check::Difference* above = told_difference(c);
   if ((has_stepped && (above == nullptr || above->at.events != state.told.event)) ||

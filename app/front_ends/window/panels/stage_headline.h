@@ -8,6 +8,8 @@ namespace ui {
 
 // Returns the run's first failed check, or else the failed line of its scenario.
 explain::Failure shown_failure(const PanelContext& c);
+// True if Step is about its latest event, and not about a tick, the result or a node.
+bool shows_one_event(const PanelContext& c);
 // Brings UiState::headliner to this frame.
 void follow_headline(PanelContext& c);
 // Draws both lines within `box`. The second has only `second_room` of its width.

@@ -10,27 +10,24 @@
 namespace ui {
 namespace {
 
-Tip tip_for(Action action) {
-  const ActionInfo& row = info(action);
-  std::string what = tr(row.what);
-  if (const std::string key = key_of(row); !key.empty()) what += " [" + key + "]";
-  return {what, tr(row.more), ""};
+void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
+                      const scene::Box& box) {
+  const float lines = static_cast<float>(place.all), value = static_cast<float>(place.now) / lines;
+  const float now = slider(s, "trace.place", box.x, box.y + box.h / 2, box.w, value);
+  if (now != value)
+    c.out.emplace_back(
+        GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
 }
 
 // A slider for the current line of a trace, with a note beside it.
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
   const scene::Theme& t = s.t();
-  const float lines = static_cast<float>(place.all);
   const std::string of = tr("of {1} events", scene::grouped(place.all));
   const scene::Style style{.size = 13, .color = t.ink2};
   const float w = std::min(420.0f, box.w - s.list().width(of, style) - 40);
   float end = box.x;
   if (w > 60) {
-    const float value = static_cast<float>(place.now) / lines;
-    const float now = slider(s, "trace.place", box.x + 8, box.y + 15, w, value);
-    if (now != value)
-      c.out.emplace_back(
-          GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
+    draw_line_slider(c, s, place, {box.x + 8, box.y, w, box.h});
     end += w + 26;
   }
   s.list().text(end, box.y + 20, of, style);
@@ -70,28 +67,32 @@ std::string event_words(const PanelContext& c) {
   return tr(c.run.speech().place, scene::grouped(c.view.position.events));
 }
 
-// The buttons for play, one tick, and one event back or forward. Returns their right edge.
-float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
-  constexpr float kArrow = 23;
+scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
   const scene::Box play{x, cy - 15, 44, 30};
   if (button(s, "play", play,
-             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = tip_for(Action::kPlayPause)}))
+             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = bar_tip(Action::kPlayPause)}))
     c.out.emplace_back(Action::kPlayPause);
+  return play;
+}
 
+// The buttons for play, one tick, and one event back or forward. Returns their right edge.
+float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
+  constexpr float kArrow = 23;
+  const scene::Box play = draw_play(c, s, x, cy);
   const scene::Box tick{play.right() + 6, play.y, std::round(bar_label_width(s, tr("Tick"))) + 26,
                         30};
   draw_bar_frame(s, tick);
-  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = tip_for(Action::kOneTick)}))
+  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = bar_tip(Action::kOneTick)}))
     c.out.emplace_back(Action::kOneTick);
 
   const scene::Box back{tick.right() + 6, play.y, kArrow, 30};
   const scene::Box event{back.right(), play.y,
                          std::round(bar_label_width(s, tr("Event"))) + kArrow + 6, 30};
   draw_bar_frame(s, {back.x, back.y, back.w + event.w, back.h});
-  if (bar_part(s, "event_back", back, {.tip = tip_for(Action::kEventBack)}))
+  if (bar_part(s, "event_back", back, {.tip = bar_tip(Action::kEventBack)}))
     c.out.emplace_back(Action::kEventBack);
-  Tip tip = tip_for(Action::kOneEvent);
+  Tip tip = bar_tip(Action::kOneEvent);
   tip.rule = event_words(c);
   if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(Action::kOneEvent);
   s.list().text(event.x + 3, cy + 5, tr("Event"), {.size = 14, .color = s.t().ink});
@@ -137,20 +138,15 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   return box.right();
 }
 
-// Draws the position in the run at the right edge, where it matters: in the past, in Step, in a
+// Draws the position in the run at the right edge, where it matters: in the past, in a
 // trace and under All details. Returns the width that it takes.
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
-  const bool past = c.tape.input.now < c.tape.input.tip, steps = c.state.shown.has(Show::kStep);
+  const bool past = c.tape.input.now < c.tape.input.tip;
   const session::Session* const session = c.run.session();
-  // Mark the whole pane while it shows the past.
-  if (past) s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
-  if (c.layout.narrow || !(past || steps || c.state.details || session == nullptr)) return 0;
+  if (c.layout.narrow || !(past || c.state.details || session == nullptr)) return 0;
   std::string place = event_words(c);
-  if (past && steps && session != nullptr) {
-    place = tr("event {1} of {2}", scene::grouped(c.view.position.events),
-               scene::grouped(session->tip().events));
-  } else if (past) {
+  if (past) {
     place = tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
                sim::short_text({c.tape.input.tip.millis}));
   }
@@ -233,13 +229,8 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
   return tip;
 }
 
-void draw_bar_and_tape(PanelContext& c) {
+void draw_watch_bar(PanelContext& c, Surface& s, float pad, float cy) {
   constexpr float kLeastConsole = 190;
-  Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
-  const scene::Theme& t = s.t();
-  const float pad = pane_margin(c.layout), cy = c.layout.quick_above + 24;
-  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
-
   const float right = s.w() - pad - draw_moment(c, s, pad, cy);
   float x = draw_speed(c, s, draw_steps(c, s, pad, cy) + 6, cy) + 14;
   if (c.layout.quick_beside) {
@@ -253,6 +244,58 @@ void draw_bar_and_tape(PanelContext& c) {
   } else if (line.w > (c.layout.narrow ? 120 : 60)) {
     draw_console(c, s, line);
   }
+}
+
+// Draws the number of the event, and below it where an action would go. Returns the right edge.
+float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room) {
+  const session::Session* const session = c.run.session();
+  const std::uint64_t all = session != nullptr ? session->tip().events : c.run.lines()->all;
+  const auto place_words = [all](std::uint64_t event) {
+    return tr("event {1} of {2}", scene::grouped(event), scene::grouped(all));
+  };
+  const bool past = c.view.position.events < all;
+  const std::string insertion = insertion_words(c);
+  const scene::Style style{.size = 13, .color = past ? s.t().warn : s.t().ink2};
+  // The least width keeps the buttons still while the digits change.
+  const float wide =
+      std::max({132.0F, s.list().width(place_words(all), style), s.list().width(insertion, style)});
+  if (wide > room.w) return room.x;
+  s.list().text(room.x, room.y + (insertion.empty() ? 20.0F : 11.0F),
+                past ? place_words(c.view.position.events) : event_words(c), style);
+  s.list().text(room.x, room.y + 28, insertion, {.size = 13, .color = s.t().ink3});
+  return room.x + wide;
+}
+
+void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
+  constexpr float kSpeedFrom = 640, kConsole = 280;
+  const auto rest = [&](float x) { return scene::Box{x, cy - 15, s.w() - pad - x, 30}; };
+  const bool has_console = step_bar_has_console(c);
+  const bool has_actions = c.layout.quick_beside || c.layout.quick_above > 0;
+  float x = draw_play(c, s, pad, cy).right() + 4;
+  if (has_console && !has_actions) return draw_console(c, s, rest(x));
+  if (s.w() >= kSpeedFrom) x = draw_speed(c, s, x, cy) + 4;
+  x = draw_step_place(c, s, rest(draw_step_pairs(c, s, rest(x)) + 12)) + 8;
+  if (!has_actions) return;
+  scene::Box room = c.layout.quick_beside ? rest(x) : scene::Box{pad, 9, s.w() - 2 * pad, 30};
+  if (const auto lines = c.run.lines()) return draw_line_slider(c, s, *lines, room.inset(8));
+  if (c.layout.w >= kStepConsoleFrom) {
+    room = rest(draw_quick_row(c, s, {room.x, room.y, room.w - kConsole, room.h}) + 16);
+  } else if (!has_console) {
+    draw_quick_row(c, s, room);
+  }
+  if (has_console) draw_console(c, s, room);
+}
+
+void draw_bar_and_tape(PanelContext& c) {
+  Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
+  const scene::Theme& t = s.t();
+  const float pad = pane_margin(c.layout), cy = c.layout.quick_above + 24;
+  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
+  // Mark the whole pane while it shows the past.
+  if (c.tape.input.now < c.tape.input.tip)
+    s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
+  const bool steps = c.state.shown.has(Show::kStep) && c.compare == nullptr;
+  (steps ? draw_step_bar : draw_watch_bar)(c, s, pad, cy);
 
   scene::TapeInput& input = c.tape.input;
   input.form = tape_form(c.layout.h);

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 
 #include <limits>
+#include <utility>
 #include "app/checking/drawn/occurrence.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/timer_words.h"
@@ -17,6 +19,9 @@
 
 namespace ui {
 using words::tr;
+
+// So long does play_tick() take.
+constexpr double kTickSeconds = 1;
 
 std::function<bool()> frame_share() {
   constexpr std::chrono::milliseconds kSlice{8};
@@ -92,6 +97,7 @@ void Playback::close_puzzle() {
 
 void Playback::stand() {
   walk_.reset();
+  if (std::exchange(tick_end_, std::nullopt)) state_.playing = false;
   movement_.reset();
 }
 
@@ -167,6 +173,7 @@ void Playback::finish_moving() {
 }
 
 void Playback::make_way() {
+  if (tick_end_) play_tick_on(kTickSeconds);
   if (!movement_) return;
   if (session_.in_past()) return finish_moving();
   stand();
@@ -176,6 +183,8 @@ void Playback::make_way() {
 void Playback::pass(double seconds) {
   state_.skipping = false;
   if (movement_) return move_on(seconds);
+  if (!state_.playing) tick_end_.reset();
+  if (tick_end_) return play_tick_on(std::min(seconds, 0.25));
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
     flow_ = {};
@@ -309,6 +318,7 @@ void Playback::tell_demo() {
 }
 
 void Playback::one_event() {
+  if (tick_end_) play_tick_on(kTickSeconds);
   halt();
   readings_.changes.remember(run().view());
   if (const Status done = run().step(); !done) {
@@ -323,6 +333,32 @@ void Playback::one_tick() {
   halt();
   readings_.changes.remember(run().view());
   run().tick();
+  readings_.changes.note(run().view());
+  ask_for_program();
+}
+
+void Playback::play_tick() {
+  if (tick_end_) play_tick_on(kTickSeconds);
+  if (state_.reduced_motion || own_run_.puzzle != nullptr) return one_tick();
+  halt();
+  readings_.changes.unmark();
+  readings_.changes.remember(run().view());
+  tick_end_ = run().view().position.at + sim::ticks(1);
+  state_.playing = true;
+}
+
+// Unlike playing, this passes the stops.
+void Playback::play_tick_on(double seconds) {
+  const sim::Duration share{static_cast<std::uint64_t>(std::ceil(1000 * seconds / kTickSeconds))};
+  const sim::Instant to = std::min(*tick_end_, run().view().position.at + share);
+  if (trace_) {
+    trace_->trace()->run_until(to);
+  } else {
+    session_.run_until(to);
+  }
+  // A trace or the recording of an own core may end sooner.
+  if (to < *tick_end_ && run().view().position.at == to) return;
+  stand();
   readings_.changes.note(run().view());
   ask_for_program();
 }
@@ -466,6 +502,7 @@ Status Playback::change_mark(const session::Mark& mark, const std::optional<std:
 Status Playback::stop_when(const std::string& predicate) {
   RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_goal(predicate));
   session_.breakpoints().push_back(std::move(wanted));
+  tick_end_.reset();
   // In Step the user goes from stop to stop.
   state_.playing = !state_.shown.has(Show::kStep);
   state_.notice.clear();

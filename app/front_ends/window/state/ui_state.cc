@@ -72,6 +72,7 @@ void put_run_away(UiState& state) {
 }
 
 void open_page(UiState& state, Page page) {
+  if (page == Page::kNode && state.shown.has(Show::kStep)) state.step.tab = StepTab::kNode;
   state.page = page;
   state.pane_open = true;
 }
@@ -80,7 +81,7 @@ void show_selection(UiState& state) {
   // The page of the user's program shows the output of the selected node.
   const bool stays = state.pane_open && state.page == Page::kProgram && !state.tabbed &&
                      state.selected_node() != raft::kNoNode;
-  if (!stays) open_page(state, Page::kNode);
+  if (!stays || state.shown.has(Show::kStep)) open_page(state, Page::kNode);
 }
 
 void open_table(UiState& state, raft::NodeId node, const std::string& table) {
@@ -134,15 +135,19 @@ Status show_panels(UiState& state, std::string_view list) {
       wanted.logs_open = wanted.logs.wanted = true;
     } else if (name == "step") {
       wanted.shown.open(Show::kStep);
+    } else if (name == "tick") {
+      wanted.shown.open(Show::kStep);
+      wanted.step.tab = StepTab::kTick;
     } else if (name == "faults") {
       wanted.faults_open = true;
     } else if (turn_to_panel(wanted, name)) {
       wanted.pane_open = true;
     } else {
-      return Error{Code::kInvalidArgument,
-                   tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, step, "
-                      "node, store, disk, clients, checks, moments",
-                      name)};
+      return Error{
+          Code::kInvalidArgument,
+          tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, step, tick, "
+             "node, store, disk, clients, checks, moments",
+             name)};
     }
   }
   state = std::move(wanted);

@@ -12,6 +12,7 @@ target_sources(ui PRIVATE
   drawings/share_preview.cc
   drawings/signs.cc
   drawings/tab_bar.cc
+  drawings/tick_changes.cc
   fact_page.cc
   faults.cc
   followers.cc
@@ -38,6 +39,7 @@ target_sources(ui PRIVATE
   step_rules.cc
   step_source.cc
   step_state.cc
+  step_tick.cc
   stops.cc
   wire_bytes.cc
 )

@@ -108,6 +108,7 @@ Piece decisions_button(PanelContext& c, raft::NodeId node) {
     c.state.event_filter = {explain::with_node_toggled("", node), explain::EventGroup::kDecisions};
     c.state.every_event = true;
     open_page(c.state, Page::kMoments);
+    if (c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kWatchMode);
   });
 }
 

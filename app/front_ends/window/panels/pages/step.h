@@ -6,8 +6,14 @@
 
 namespace ui {
 
+// --- right_pane.cc
+// The English title of the tab that shows what is selected.
+const char* selection_title(const PanelContext& c);
+
 // --- step_panes.cc
-// The right pane. In a small window it has tabs, and also holds the scenario and the stops.
+// Shows the console's notice or error while the bar has no console. It takes its room from `rest`.
+void draw_step_notice(PanelContext& c, scene::Box& rest);
+// The right pane. In a small window its tabs also hold the scenario and the stops.
 void draw_step_pane(PanelContext& c, scene::Box rest);
 // The left pane of a wide window: the scenario above the stops.
 void draw_step_side(PanelContext& c);

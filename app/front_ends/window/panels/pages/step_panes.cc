@@ -1,7 +1,11 @@
 #include <algorithm>
 
+#include "app/front_ends/window/panels/bar.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
+#include "app/front_ends/window/panels/pages/result.h"
 #include "app/front_ends/window/panels/pages/step.h"
+#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -20,54 +24,56 @@ void draw_involved(PanelContext& c, Column& page, const step::Account& account) 
   page.flow(chips);
 }
 
-// Draws the input, the rules and the state if `first`, and the Ready and the log if
-// `second`.
-void draw_account(PanelContext& c, Column& page, bool first, bool second) {
+void draw_account(PanelContext& c, Column& page) {
   const step::Account* const account = c.stepping->account();
   if (account == nullptr) return page.paragraph(c.stepping->why_no_account(), page.type().soft);
   const step::NodeAccount* const node = c.stepping->shown_part();
-  if (first) {
-    draw_step_input(c, page, *account);
-    draw_involved(c, page, *account);
-    draw_step_findings(c, page);
-  }
+  draw_step_input(c, page, *account);
+  draw_involved(c, page, *account);
+  draw_step_findings(c, page);
   if (node == nullptr)
     return page.paragraph(tr("No node takes part in this event."), page.type().soft);
-  if (first) {
-    // The built-in core's rules say what it did. The reference's only say what another would do.
-    if (!c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
-    draw_step_state(c, page, *node);
-    if (c.stepping->is_foreign()) {
-      draw_step_outgoing(c, page, *node);
-      draw_step_rules(c, page, *account, *node);
-    }
+  // The built-in core's rules say what it did. The reference's only say what another would do.
+  if (!c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
+  draw_step_state(c, page, *node);
+  if (c.stepping->is_foreign()) {
+    draw_step_outgoing(c, page, *node);
+    draw_step_rules(c, page, *account, *node);
   }
-  if (!second) return;
   if (c.run.session() != nullptr) draw_step_ready(c, page, *node);
   draw_step_log(c, page, *node);
   if (!c.stepping->is_foreign()) draw_step_outgoing(c, page, *node);
 }
 
-void draw_step_tabs(PanelContext& c, scene::Box& rest) {
-  constexpr float kHeight = 46;
+std::vector<PageTab> step_tabs(const PanelContext& c) {
   StepTab& tab = c.state.step.tab;
-  const bool source = c.stepping->shows_source() && c.layout.source.h == 0;
-  const bool logs = (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage;
-  if ((tab == StepTab::kLogs && !logs) || (tab == StepTab::kSource && !source) ||
-      (tab == StepTab::kScenario && c.run.session() == nullptr))
-    tab = StepTab::kEvent;
-  std::vector<piece::Option> options;
-  const auto offer = [&](const char* label, StepTab which) {
-    options.push_back({label, tab == which, [&tab, which] { tab = which; }});
+  std::vector<PageTab> all;
+  const auto offer = [&](const char* name, StepTab which, bool is_needed = true) {
+    if (!is_needed && tab == which) tab = StepTab::kEvent;
+    if (!is_needed) return;
+    all.push_back({which == StepTab::kNode ? selection_title(c) : name,
+                   std::string("step.tab:") + name, tab == which, [&tab, which] { tab = which; }});
   };
-  offer(tr_later("Step"), StepTab::kEvent);
-  offer(tr_later("Ready"), StepTab::kNode);
-  if (source) offer(tr_later("Source"), StepTab::kSource);
-  if (c.run.session() != nullptr) offer(tr_later("Scenario"), StepTab::kScenario);
-  offer(tr_later("Stops"), StepTab::kStops);
-  if (logs) offer(tr_later("Logs"), StepTab::kLogs);
-  Pane s(c.gui, "###step_tabs", cut_top(rest, kHeight), c.gui.theme->panel);
-  Column(s, length(Gap::kSmall), Gap::kSmall).line({piece::choice("step.tab", std::move(options))});
+  offer(tr_later("Result"), StepTab::kResult);
+  offer(tr_later("Tick"), StepTab::kTick);
+  offer(tr_later("Event"), StepTab::kEvent);
+  offer(tr_later("Node"), StepTab::kNode);
+  offer(tr_later("Source"), StepTab::kSource, c.stepping->shows_source() && c.layout.source.h == 0);
+  offer(tr_later("Scenario"), StepTab::kScenario, !c.layout.has_script);
+  offer(tr_later("Stops"), StepTab::kStops, !c.layout.has_script);
+  offer(tr_later("Logs"), StepTab::kLogs,
+        (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage);
+  return all;
+}
+
+Piece next_at_node_link(const PanelContext& c) {
+  const StepTab tab = c.state.step.tab;
+  if ((tab != StepTab::kEvent && tab != StepTab::kNode) || !c.why_off(Action::kNextAtNode).empty())
+    return piece::none();
+  return piece::touchable(
+      "quick.session.next_at_node",
+      drawing::link(piece::label(next_at_node_words(c), Type(*c.gui.theme).small)),
+      bar_tip(Action::kNextAtNode), c.sends(Action::kNextAtNode));
 }
 
 void draw_debug_button(PanelContext& c, scene::Box& rest) {
@@ -103,25 +109,41 @@ void draw_step_section(const PanelContext& c, Column& page, const std::string& t
   page.gap(Gap::kTight);
 }
 
+void draw_step_notice(PanelContext& c, scene::Box& rest) {
+  constexpr std::size_t kLongest = 400;
+  const bool is_error = !c.state.console.error.empty();
+  std::string& note = is_error ? c.state.console.error : c.state.notice;
+  if (note.empty() || step_bar_has_console(c)) return;
+  const float margin = pane_margin(c.layout);
+  const Column::Content content = [&](Column& column) {
+    column.text(characters::shortened(note, kLongest),
+                is_error ? column.type().error : column.type().body);
+  };
+  const float height = height_of(c.gui, rest.w, margin, Gap::kSmall, content);
+  Pane s(c.gui, "###step_notice", cut_bottom(rest, std::min(height, rest.h / 2)),
+         c.gui.theme->select);
+  Column column(s, margin, Gap::kSmall);
+  content(column);
+  if (s.touch("step.notice", column.used(), true, false).clicked) note.clear();
+}
+
 void draw_step_pane(PanelContext& c, scene::Box rest) {
-  draw_debug_button(c, rest);
-  if (!c.layout.tabbed) {
-    return draw_scrolling(c, "step", rest, [](PanelContext& in, Column& page) {
-      draw_account(in, page, true, true);
-    });
-  }
-  draw_step_tabs(c, rest);
-  switch (c.state.step.tab) {
+  const TabBar bar(c, step_tabs(c), rest);
+  // Stepping has prepared this frame for the tab that was chosen when it began.
+  const StepTab tab = c.state.step.tab;
+  const Piece aside = next_at_node_link(c);
+  bar.draw(cut_top(rest, bar.height()), &aside);
+  if (tab != c.state.step.tab) c.out.emplace_back(Unfinished{});
+  if (tab == StepTab::kEvent || tab == StepTab::kSource) draw_debug_button(c, rest);
+  switch (tab) {
     case StepTab::kResult:
+      return draw_scrolling(c, "result", rest, draw_result);
     case StepTab::kTick:
+      return draw_scrolling(c, "step_tick", rest, draw_step_tick);
     case StepTab::kEvent:
-      return draw_scrolling(c, "step", rest, [](PanelContext& in, Column& page) {
-        draw_account(in, page, true, false);
-      });
+      return draw_scrolling(c, "step", rest, draw_account);
     case StepTab::kNode:
-      return draw_scrolling(c, "step_ready", rest, [](PanelContext& in, Column& page) {
-        draw_account(in, page, false, true);
-      });
+      return draw_selected(c, rest);
     case StepTab::kScenario:
       return draw_script(c, rest);
     case StepTab::kStops:

@@ -1,4 +1,5 @@
 // The list of stops, with the number of hits of each.
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
 
@@ -72,10 +73,21 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
 }
 
 std::string stops_summary(const PanelContext& c) {
-  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
-    if (c.state.step.stops.kinds[i]) return tr(step::stop_kinds()[i].text);
+  std::vector<std::string> all;
+  for (const Scripting::Stop& stop : c.scripting->stops()) all.push_back(tr("line {1}", stop.line));
+  // A line's number leaves room for one more name.
+  const std::size_t most = all.empty() ? 1 : 2;
+  if (session::Session* const session = c.run.session()) {
+    for (const scenario::Predicate& typed : session->breakpoints())
+      all.push_back(scenario::print(typed));
   }
-  return tr("none");
+  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
+    if (c.state.step.stops.kinds[i] && (i != step::kDifferenceStop || c.stepping->is_foreign()))
+      all.push_back(tr(step::stop_kinds()[i].text));
+  }
+  if (all.empty()) return tr("none");
+  const std::string named = most > 1 && all.size() > 1 ? tr("{1}, {2}", all[0], all[1]) : all[0];
+  return all.size() > most ? tr("{1}, and {2} more", named, all.size() - most) : named;
 }
 
 void draw_stop_list(PanelContext& c, Column& page) {
@@ -86,9 +98,15 @@ void draw_stop_list(PanelContext& c, Column& page) {
 void draw_stop_choices(PanelContext& c, Column& page) {
   session::Session* const session = c.run.session();
   draw_node_filter(c, page);
+  for (const Scripting::Stop& stop : c.scripting->stops()) {
+    if (draw_stop_row(page, "stop:line" + std::to_string(stop.line), true,
+                      tr("line {1} is next", stop.line), page.type().body,
+                      stop.at ? "1×" : tr("never")))
+      c.out.emplace_back(InScript{InScript::What::kToggleStop, stop.line});
+  }
   if (c.stepping->is_foreign()) draw_stop_kind(c, page, "stop:", step::kDifferenceStop);
   draw_stop_kind(c, page, "stop:", step::kViolationStop);
-  // A trace has no scenario above its stops, and so room for all.
+  // A trace has no dialog with more stops, so it lists them all.
   for (std::size_t i = 0; i < step::kViolationStop; ++i) {
     const std::string_view name = step::stop_kinds()[i].name;
     const bool usual = name == "append-refused" || name == "leader" ||

@@ -44,17 +44,17 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
 }
 
 // Draws a tab's title, underlined if the tab is chosen. Returns its right edge.
-float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, bool on, Page& chosen) {
+float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab) {
+  const bool on = tab.chosen;
   const scene::Theme& t = s.t();
   const std::string word = tr(tab.title);
   // Reserve the width of the title in bold, so that the tabs do not move when one is chosen.
   const float w = s.list().width(word, {.size = size, .weight = 600});
-  const Touch touch =
-      s.touch(std::string("tab:") + info(tab.page).title, {at.x - 4, at.y - 8, w + 8, 32});
+  const Touch touch = s.touch(tab.name, {at.x - 4, at.y - 8, w + 8, 32});
   const scene::Color ink = on || touch.hovered ? t.ink : t.ink2;
   s.list().text(at.x, at.y + 12, word, {.size = size, .color = ink, .weight = on ? 600 : 400});
   if (on) s.list().rect({at.x, at.y + 23, w, 2 * t.line}, 0, {.fill = t.accent});
-  if (touch.clicked) chosen = tab.page;
+  if (touch.clicked) tab.choose();
   return at.x + w;
 }
 
@@ -94,33 +94,39 @@ float TabBar::gap_for(const std::vector<PageTab>& row) const {
   float spare = width_ - 2 * pane_margin(c_.layout) - kTabButton / 2;
   for (const PageTab& tab : row) {
     spare -= c_.gui.fonts->width(tr(tab.title), size_, scene::Face::kSans, 600);
-    if (tab.page == Page::kChecks) spare -= check_mark_room(c_);
+    if (tab.has_verdict) spare -= check_mark_room(c_);
   }
   return std::clamp(spare / static_cast<float>(row.size()), 2.0f, 22.0f);
 }
 
 float TabBar::height() const { return 12 + kTabRowStep * static_cast<float>(rows_.size()); }
 
-void TabBar::draw(const scene::Box& box, Page& chosen) const {
+void TabBar::draw(const scene::Box& box, const Piece* aside) const {
   Pane s(c_.gui, "###pane_tabs", box, c_.gui.theme->panel);
   const float x = pane_margin(c_.layout);
-  const Page before = chosen;
-  float y = 13;
+  float y = 13, end = x;
   for (const std::vector<PageTab>& row : rows_) {
-    const float gap = gap_for(row);
+    const float gap = aside != nullptr ? std::min(gap_for(row), 16.0F) : gap_for(row);
     float left = x;
     for (const PageTab& tab : row) {
-      left = draw_tab(s, {left, y}, size_, tab, tab.page == before, chosen);
-      if (tab.page == Page::kChecks) {
+      left = draw_tab(s, {left, y}, size_, tab);
+      if (tab.has_verdict) {
         draw_check_mark(c_, s, left, y + 7);
         left += check_mark_room(c_);
       }
+      end = left;
       left += gap;
     }
     y += kTabRowStep;
   }
   const scene::Box last{s.w() - x - kTabButton / 2, y - kTabRowStep - 7, kTabButton, kTabRowStep};
-  if (!c_.layout.narrow) draw_close_button(s, last, c_.state.pane_open);
+  if (aside != nullptr) {
+    const scene::Point size = aside->size(s, s.w());
+    if (end + 12 + size.x <= s.w() - x)
+      aside->draw(s, {s.w() - x - size.x, last.y + (last.h - size.y) / 2, size.x, size.y});
+  } else if (!c_.layout.narrow) {
+    draw_close_button(s, last, c_.state.pane_open);
+  }
   const float edge = s.h() - 1.5f;
   s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});
 }

@@ -1,6 +1,7 @@
 // The tabs of the right pane, with the button at their right.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "app/front_ends/window/panels/panels.h"
@@ -8,8 +9,11 @@
 namespace ui {
 
 struct PageTab {
-  Page page;
-  const char* title;  // in English: it is translated
+  const char* title = "";  // in English: it is translated
+  std::string name{};      // of its widget
+  bool chosen = false;
+  Callback choose{};
+  bool has_verdict = false;  // the mark of the checks follows its title
 };
 
 // The tabs wrap into two rows if needed. If `room` is too short for two rows, the font shrinks.
@@ -18,7 +22,8 @@ class TabBar {
   TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room);
 
   float height() const;
-  void draw(const scene::Box& box, Page& chosen) const;
+  // `aside` takes the place of the button that closes the pane, if it has room there.
+  void draw(const scene::Box& box, const Piece* aside = nullptr) const;
 
  private:
   // The widest gap with which the tabs fit into one row.

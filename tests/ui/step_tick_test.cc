@@ -1,0 +1,205 @@
+// Debugging tick by tick: the tab Tick, Step's bar, and the stops in the gutter.
+#include <gtest/gtest.h>
+
+#include <initializer_list>
+#include <string>
+#include <vector>
+
+#include "app/explaining/step/tick.h"
+#include "app/front_ends/window/actions/scripting.h"
+#include "tests/source_tree.h"
+#include "tests/ui/every_size.h"
+
+namespace ui {
+namespace {
+
+constexpr const char* kLostWriteBelief = R"(# I believe that a write at a cut-off leader survives.
+seed 7
+campaign n1
+until leader n1 and converged
+put x 1
+until converged
+partition {n1 n2} {n3 n4 n5}
+put x 2 via n1
+tick 30
+heal
+until converged
+expect value n3 x = 2 and commit n3 >= 3
+)";
+
+void ask_of_line(Harness& h, InScript::What what, std::uint64_t line) {
+  h.app().scripting().carry_out({what, line});
+  h.settle();
+}
+
+void step_lost_write(Harness& h, std::uint64_t line) {
+  ASSERT_TRUE(h.app().scripting().open({kLostWriteBelief, "wrong.scenario"}));
+  h.app().scripting().finish();
+  h.app().perform(Action::kStepMode);
+  h.settle();
+  ask_of_line(h, InScript::What::kGoToLine, line);
+}
+
+void press_in_step(Harness& h, int code, bool shift = false) {
+  h.key(code, false, shift);
+  h.settle();
+}
+
+void click_in_step(Harness& h, const std::string& widget) {
+  ASSERT_TRUE(h.click(widget)) << widget;
+  h.settle();
+}
+
+void expect_step_draws(Harness& h, std::initializer_list<const char*> texts) {
+  for (const char* text : texts) EXPECT_TRUE(h.draws(text)) << text;
+}
+
+TEST(StepTick, TwoTicksDeposeTheLeaderAndRemoveItsWrite) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 9);
+  expect_step_draws(h, {"Insert before line 10", "line 7: links cut", "line 12 fails"});
+  press_in_step(h, 'T');
+  EXPECT_EQ(h.state().headliner.first_line(), "n1 is deposed");
+  press_in_step(h, 'T');
+  expect_step_draws(h, {"n1 and n2 remove x=2", "36.313 → 37.313", "n3, n4 and n5 did not change.",
+                        "Every store still has x=1.", "6 of 29", "n3 sends its entry 3 to n2",
+                        "a stop", "23 other events changed none of this", "event 589 of 596",
+                        "Insert at 37.313", "this tick"});
+  EXPECT_EQ(h.words_over_words(), std::vector<std::string>());
+  press_in_step(h, key::kDown);
+  expect_step_draws(h, {"n1 is deposed", "35.313 → 36.313"});
+}
+
+TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 10);
+  press_in_step(h, 'T');
+  press_in_step(h, 'T');
+  const step::TickAccount tick = *h.app().stepping().tick();
+  std::string last;
+  for (const step::TickEvent& event : tick.events) {
+    if (event.matters) last = event.text.english();
+    if (!event.in_headline) continue;
+    click_in_step(h, "tick.event:" + std::to_string(event.at.events));
+    EXPECT_EQ(h.session().position(), event.at);
+    expect_step_draws(h, {"Do entries conflict? Then remove them."});
+    click_in_step(h, "step.tab:Tick");
+    expect_step_draws(h, {"36.313 → 37.313"});
+  }
+  EXPECT_EQ(last, "n1 stores and applies entry 3, and refuses the write of line 8");
+  click_in_step(h, "tick.end");
+  EXPECT_EQ(h.session().position(), tick.to);
+  press_in_step(h, key::kLeft);
+  EXPECT_EQ(h.state().step.tab, StepTab::kEvent);
+}
+
+TEST(StepTick, AClickOnANodeOpensItsPage) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 9);
+  for (const char* view : {"view:Ring", "view:Class"}) {
+    press_in_step(h, key::kEscape);
+    press_in_step(h, 'T');
+    click_in_step(h, view);
+    EXPECT_FALSE(h.has("node.fold:log"));
+    click_in_step(h, "node:n2");
+    EXPECT_TRUE(h.has("node.fold:log")) << view;
+  }
+}
+
+TEST(StepTick, LinesGoBackAndForthAndEndAtTheResult) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 6);
+  const auto end_of = [&h](std::size_t line) { return *h.app().scripting().line(line).run->to; };
+  for (std::size_t line = 7; line <= 11; ++line) {
+    press_in_step(h, key::kF10);
+    EXPECT_EQ(h.session().position(), end_of(line));
+  }
+  EXPECT_EQ(h.state().step.tab, StepTab::kResult);
+  press_in_step(h, key::kF10);
+  expect_step_draws(h, {"No later line has run"});
+  press_in_step(h, key::kF10, true);
+  EXPECT_EQ(h.session().position(), end_of(10));
+  click_in_step(h, "line_back");
+  EXPECT_EQ(h.session().position(), end_of(9));
+}
+
+TEST(StepTick, StopsInTheGutterHaltPlayingAndNextStopButNoTick) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 5);
+  h.state().step.stops.kinds.reset();
+  h.state().step.chose_stops = true;
+  const auto start_of = [&h](std::size_t line) {
+    return *h.app().scripting().line(line).run->from;
+  };
+  // Line 8 begins between two commands of one instant.
+  for (const std::size_t line : {8U, 10U}) {
+    ask_of_line(h, InScript::What::kToggleStop, line);
+    h.state().speed = 11;
+    h.state().playing = true;
+    ASSERT_TRUE(h.frames_until(400, [&] { return !h.state().playing; }));
+    EXPECT_EQ(h.session().position(), start_of(line));
+    EXPECT_EQ(h.state().notice, "stopped: before line " + std::to_string(line));
+  }
+  click_in_step(h, "quick.session.previous_stop");
+  EXPECT_EQ(h.session().position(), start_of(8));
+  press_in_step(h, 'U');
+  EXPECT_EQ(h.session().position(), start_of(10));
+  h.app().playback().go_to(session::AtTick{{35000}});
+  h.settle();
+  press_in_step(h, 'T');
+  EXPECT_EQ(h.session().position().at, sim::Instant{36000});
+  click_in_step(h, "tick.line:10");
+  EXPECT_EQ(h.session().position(), start_of(10));
+}
+
+TEST(StepTick, ATraceGoesBackByTicksAndNamesWhatItLacks) {
+  Harness h(started(), 1440, 900);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
+  h.app().perform(Action::kStepMode);
+  h.settle();
+  const sim::Instant end = h.app().view().position.at;
+  press_in_step(h, key::kDown);
+  const step::TickAccount* const tick = h.app().stepping().tick_on_stage();
+  ASSERT_NE(tick, nullptr);
+  EXPECT_EQ(tick->to.at + sim::ticks(1), end);
+  EXPECT_TRUE(tick->remarks.back().english().starts_with("not reported"));
+  EXPECT_FALSE(h.has("quick.write"));
+}
+
+TEST(StepTick, TheBarResumesAPausedNode) {
+  for (const Action mode : {Action::kWatchMode, Action::kStepMode}) {
+    Harness h(with_leader(), 1280, 720);
+    h.app().commands().run({"pause n2"});
+    h.app().perform(mode);
+    h.settle();
+    click_in_step(h, "quick.resume");
+    EXPECT_EQ(h.view().node({2})->state, sim::NodeState::kUp);
+    EXPECT_FALSE(h.has("quick.resume"));
+  }
+}
+
+TEST(StepFits, TheAccountOfATick) {
+  expect_fits_everywhere([] { return started(); },
+                         [](Harness& h) {
+                           step_lost_write(h, 9);
+                           h.app().perform(Action::kOneTick);
+                           h.settle();
+                           return std::string("###step_tick");
+                         });
+}
+
+TEST(Watch, TPlaysOneTickAndASecondPressAddsOne) {
+  Harness h(with_leader(), 1280, 720);
+  const sim::Instant start = h.session().position().at;
+  h.frame();
+  h.key('T');
+  h.frame(10);
+  EXPECT_GT(h.session().position().at, start);
+  EXPECT_LT(h.session().position().at, start + sim::Duration{500});
+  h.key('T');
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
+  EXPECT_EQ(h.session().position().at, start + sim::ticks(2));
+}
+
+}  // namespace
+}  // namespace ui
