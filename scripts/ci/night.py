@@ -48,6 +48,7 @@ PARTS = [
     seeded("why own cores", 1200, "why_claims_tests", 2000, "*OwnCores*"),
     seeded("differences", 600, "differences_tests", 40, "CorrectCode.*"),
     seeded("step", 1500, "step_tests", 200, "StepInCampaigns.*"),
+    seeded("tick claims", 600, "tick_claims_tests", 500),
     seeded("drawn", 600, "drawn_tests", 210),
     seeded("class picture", 300, "class_picture_tests", 400),
     seeded("class claims", 600, "class_claims_tests", 2000, "-*Untidy*"),

@@ -30,6 +30,35 @@ class Explain(CliCase):
         self.assertEqual(self.account(OLD_LEADER, "--at", "event:513")["input"]["fields"]["entries"], "6·3")
         self.assertIn("6:3", self.run_cli("explain", OLD_LEADER, "--at", "event:513").out)
 
+    def test_a_tick_lists_what_differs_between_two_states(self):
+        self.assertEqual(self.run_cli("run", OLD_LEADER, "--record", self.path("r.raftrec")).exit, 0)
+        removal = self.account(OLD_LEADER, "--at", "event:558")["tick"]
+        start, end = (f"{removal + offset:.3f}" for offset in (-0.8, 0.2))
+        tick = self.account(OLD_LEADER, "--tick", "--at", end)
+        self.assertEqual(tick, self.account(self.path("r.raftrec"), "--tick", "--at", "tick:" + end))
+        before, after = (json.loads(self.run_cli("replay", self.path("r.raftrec"), "--state", "--at", at).out)["nodes"] for at in (start, end))
+        names = ("role", "term", "commit", "applied")
+        for was, now, node in zip(before, after, tick["nodes"]):
+            self.assertEqual([change for change in node["changes"] if change["name"] in names],
+                             [{"name": name, "before": was[name], "after": now[name]} for name in names if was[name] != now[name]])
+        self.assertIn("n1 removes", tick["text"])
+        self.assertIn("entries-removed", next(event for event in tick["events"] if event["event"] == 558)["stops"])
+        self.assertEqual(len(tick["events"] + tick["other_events"]), tick["to"]["event"] - tick["from"]["event"])
+
+    def test_a_tick_as_text_and_its_wrong_uses(self):
+        result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[2], comments=True)[1:], cwd=ROOT)
+        self.assertRegex(result.out, r"^tick 3.000 to 4.000: (.|\n)*what changed on n")
+        for wrong in (["--at", "0"], ["--at", "9999"], ["--hits", "leader"], ["--source", "."]):
+            self.assertEqual(self.run_cli("explain", OLD_LEADER, "--tick", *wrong).exit, 2, wrong)
+
+    def test_what_a_lying_disk_confirms_is_not_called_stored(self):
+        scenario = self.write("lie.scenario", "nodes 1\ncampaign n1\ntick 2\ndisk n1 lie\nnetwork perfect\nput x 1 via n1\ntick 1\n")
+        appends, confirms = self.account(scenario, "--tick")["events"][:2]
+        self.assertIn("has entry 2 confirmed by a disk that lies", confirms["text"])
+        text = self.run_cli("explain", scenario, "--at", f"event:{appends['event']}").out
+        self.assertIn("confirmed by a disk that lies at tick", text)
+        self.assertNotIn("stored at", text)
+
     def test_a_finished_write_is_named_by_what_it_stored(self):
         scenario = self.write("vote.scenario", "set election-tick 100\nboot n1 log=1,2 term=3\nboot n2 log=1,2 term=3\nboot n3 log=1 term=3\n"
                               "network perfect\ncampaign n1\ntick 3\n")

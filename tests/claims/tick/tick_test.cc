@@ -225,6 +225,18 @@ TEST_F(TickClaims, HoldForALyingDiskAndANodeThatChangesBack) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) expect_true_ticks(book, run, seed);
 }
 
+// Untidy runs seldom get here.
+TEST_F(TickClaims, HoldWhereEntriesAreReplaced) {
+  std::string lost;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    if (seed % 2 == 1) lost += "put x 2 via n1\n";
+    const claims::Run run =
+        run_of_text("seed 7\ncampaign n1\nput x 1\ntick 8\npartition {n1 n2}\n" + lost +
+                    "tick 2\ncampaign n3\ntick 5\nheal\ntick 5\n");
+    expect_true_ticks(book, run, seed);
+  }
+}
+
 TEST(TracedTicks, ListWhatIsReportedAndCallNothingUnchanged) {
   for (const std::uint64_t seed : seeds_to_play(kDetails.size())) {
     const Record record(untidy_run(seed).recording);
