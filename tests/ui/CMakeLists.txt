@@ -21,6 +21,7 @@ raftarium_test(ui_test
   export_test.cc
   result_test.cc
   rows_test.cc
+  script_pane_test.cc
   search_test.cc
   headline_test.cc
   history_test.cc

@@ -61,6 +61,19 @@ class StoryFields : public ::testing::Test {
   std::string first;
 };
 
+TEST_F(StoryFields, UndoTakesBackOneWordAndShiftDeleteCuts) {
+  open("01-first-election");
+  append("story.text", " One sentence. Another one.");
+  const story::TextEditor& editor = story().typed.fields[*story().editing.field].editor;
+  h.key('Z', true);
+  EXPECT_THAT(story::plain_of(editor.text()), testing::EndsWith(" One sentence. Another "));
+  h.key(key::kLeft, true, true);
+  h.key(key::kDelete, false, true);
+  h.key('V', true);
+  h.key('V', true);
+  EXPECT_THAT(story::plain_of(editor.text()), testing::EndsWith("sentence. Another Another "));
+}
+
 TEST_F(StoryFields, SavingWhileTypingChangesNoParagraph) {
   open("01-first-election");
   press({"story.for:Readers"});

@@ -100,7 +100,7 @@ int scancode_of(std::string_view place) {
 bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
-    return std::string_view("ABCIKXYZ").find(static_cast<char>(code)) != std::string::npos;
+    return std::string_view(" ABCIKXYZ").find(static_cast<char>(code)) != std::string::npos;
   // Leave Ctrl with Tab, Page Up, Page Down or a function key to the browser. It uses them to
   // switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
@@ -133,6 +133,10 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
 }
 
 bool is_ours(const ui::Keyboard::Event& event, bool typing) {
+  // On a Mac, Option moves and erases by words.
+  const bool by_words = event.code == key::kLeft || event.code == key::kRight ||
+                        event.code == key::kBackspace || event.code == key::kDelete;
+  if (typing && by_words && (event.mods & kSuper) == 0) return true;
   // Leave Alt to the browser, which uses it for its history and its menus.
   if (event.code <= 0 || (event.mods & (kAlt | kSuper)) != 0) return false;
   if (event.code >= key::kFirstModifier && event.code <= key::kLastModifier) return true;

@@ -26,6 +26,7 @@
 #include "app/front_ends/window/platform/gl_renderer.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/text_field.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
@@ -272,6 +273,9 @@ EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double
 
 // Returns true if the window takes the key. The browser must then ignore it.
 EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool down, int mods) {
+  // The page reports both Cmd and Ctrl as Ctrl. The one that went down last counts.
+  if (const std::string_view name = prints; down && (name == "Meta" || name == "Control"))
+    ui::use_mac_keys(name == "Meta");
   const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
   if (down && window->waiting) {
     window->gave_up |= std::string_view(prints) == "Escape";

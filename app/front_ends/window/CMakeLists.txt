@@ -143,6 +143,7 @@ raftarium_library(ui
 add_subdirectory(panels/dialogs)
 add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
+add_subdirectory(panels/script)
 add_subdirectory(panels/set_up)
 add_subdirectory(panels/story)
 # The browser build compiles two halves, so that two cores can share the work. cmake/folders.cmake cuts the sources finer.

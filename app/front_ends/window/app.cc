@@ -391,6 +391,7 @@ void App::draw_panels() {
   wishes.quick = (run.why_not(Needs::kActing).empty() || wishes.step) &&
                  puzzling_.puzzle() == nullptr && !wishes.compare;
   wishes.pane_width = state_.pane_width;
+  wishes.script_width = state_.script_width;
   wishes.logs_height = state_.logs_height;
   // The lecturer's screen gets the whole window, unless something else has opened in it.
   wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo && !list && !wishes.compare &&

@@ -33,20 +33,6 @@ constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kRecent, Action::kRecent
                                                  {Menu::kThisLesson, Action::kThisLesson},
                                                  {Menu::kThisPuzzle, Action::kThisPuzzle}};
 
-MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
-  const auto* window = std::get_if<OnWindow>(&row.does);
-  const bool opens_menu = std::any_of(std::begin(kSubmenus), std::end(kSubmenus),
-                                      [&row](const auto& one) { return one.second == row.action; });
-  MenuItem item{.name = std::string(row.name),
-                .label = tr(row.label),
-                .key = opens_menu ? "›" : key_of(row),
-                .checked = window != nullptr && window->on != nullptr && window->on(c.state),
-                .why_off = c.why_off(row.action)};
-  item.enabled = item.why_off.empty();
-  item.line = item.enabled ? c.line_of(row.action) : "";
-  return item;
-}
-
 // An action on a lesson, a puzzle or a lecture is listed only while one is open.
 bool is_in_menu_now(const ActionInfo& row, const Shown& shown) {
   const auto* window = std::get_if<OnWindow>(&row.does);
@@ -84,6 +70,20 @@ void draw_menu(PanelContext& c, Menu which, const char* id, std::string_view tit
 }
 
 }  // namespace
+
+MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
+  const auto* window = std::get_if<OnWindow>(&row.does);
+  const bool opens_menu = std::any_of(std::begin(kSubmenus), std::end(kSubmenus),
+                                      [&row](const auto& one) { return one.second == row.action; });
+  MenuItem item{.name = std::string(row.name),
+                .label = tr(row.label),
+                .key = opens_menu ? "›" : key_of(row),
+                .checked = window != nullptr && window->on != nullptr && window->on(c.state),
+                .why_off = c.why_off(row.action)};
+  item.enabled = item.why_off.empty();
+  item.line = item.enabled ? c.line_of(row.action) : "";
+  return item;
+}
 
 // While a menu is open, hovering over another title opens that menu.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {

@@ -57,6 +57,11 @@ void draw_splitters(PanelContext& c) {
     if (splitter(c, "###split_pane", "split.pane", box, true, at))
       c.state.pane_width = at < 0 ? 0 : std::clamp(l.w - at, 300.0f, 1200.0f);
   }
+  if (l.has_script) {
+    const Box box{l.script.right() - 1, l.script.y, kGrab, l.script.h};
+    if (splitter(c, "###split_script", "split.script", box, true, at))
+      c.state.script_width = std::max(at, 0.0F);
+  }
   if (l.has_logs && !l.narrow) {
     const Box box{l.logs.x, l.logs.y - kGrab / 2, l.logs.w, kGrab};
     if (splitter(c, "###split_logs", "split.logs", box, false, at))

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/script/script.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/front_ends/window/panels/story/story.h"
 

@@ -23,6 +23,7 @@
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
+#include "app/front_ends/window/widgets/text_field.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/journal.h"
@@ -411,6 +412,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   session::Session session = *std::move(started);
   const imgui::Context context;
   App app(session);
+  use_mac_keys(os::kMacOs);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);
   if (options.language) app.look().lend_language(language);

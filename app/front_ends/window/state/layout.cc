@@ -104,6 +104,21 @@ float rows_height(const Layout& l, const LayoutWishes& wishes, float body_h) {
   return std::max(wishes.rows.least, std::min(wanted, body_h - kFairStage));
 }
 
+// Step's side panes grow with the window. At 1280 they are 444 and 384 wide.
+float step_pane_width(const Layout& l) {
+  if (l.tabbed) return std::round(std::clamp(l.w - 520, 340.0F, 444.0F));
+  return std::round(std::min(456.0F, 384 + (l.w - 1280) / 5));
+}
+
+float script_width(const Layout& l, const LayoutWishes& wishes) {
+  constexpr float kLeast = 300, kStage = 420, kStageWithSource = 560;
+  const float shared = l.w - step_pane_width(l);
+  if (wishes.script_width > 0)
+    return std::clamp(wishes.script_width, kLeast, std::max(kLeast, shared - kStage));
+  const float wanted = std::round(std::min(620.0F, 444 + (l.w - 1280) / 5));
+  return std::max(kLeast, std::min(wanted, shared - (wishes.source ? kStageWithSource : kStage)));
+}
+
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
@@ -143,16 +158,17 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
     l.has_script = wishes.script && !wishes.faults;
-    const float script = l.small ? 240 : 268;
+    const float script = script_width(l, wishes);
     left = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
     (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, left, body_h};
   }
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
   l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || wishes.step || instead);
   if (l.has_pane) {
-    float pane_w = wishes.step || w >= 1800 ? 456 : 376;
+    float pane_w = w >= 1800 ? 456 : 376;
     if (instead) pane_w = l.small ? 400 : 456;
     if (l.tabbed) pane_w = 340;
+    if (wishes.step) pane_w = step_pane_width(l);
     constexpr float kLeast = 300, kStage = 420;  // minimum widths of the pane and the stage
     if (wishes.pane_width > 0)
       pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/front_ends/window/widgets/own_field.h"
-#include "os/system.h"
 
 namespace ui {
 namespace {
@@ -30,10 +29,7 @@ TextPlace place_at_share(const characters::EditableText& text, double share) {
 }  // namespace
 
 TextFields& text_fields(Gui& gui) {
-  if (!gui.fields) {
-    gui.fields = std::make_shared<TextFields>();
-    gui.fields->mac_keys = os::kMacOs;
-  }
+  if (!gui.fields) gui.fields = std::make_shared<TextFields>();
   return *gui.fields;
 }
 
@@ -190,6 +186,9 @@ void TextField::draw_scroll_bar(const scene::Box& area) {
   const float width = touch.hovered || touch.held ? 5 : 3;
   s_.list().rect({track.right() - 3 - width, top, width, length}, width / 2,
                  {.fill = s_.t().control.faded(touch.held ? 1 : 0.6F)});
+  // The bar takes the keyboard from the field while the mouse holds it.
+  if (touch.held && !memory_.thumb)
+    memory_.resumes = ImGui::GetIO().WantTextInput && s_.gui().edited == name_;
   if (!touch.held) return memory_.thumb.reset();
   if (memory_.thumb && ImGui::GetIO().MouseDelta.y == 0) return;
   const float mouse = s_.mouse().y;

@@ -27,6 +27,7 @@ struct FieldMemory {
   scene::Point clicked_at;
   double click_time = 0, key_time = 0;
   std::optional<float> thumb;  // where the mouse holds the scroll bar
+  bool resumes = false;        // the field gets the keyboard back when the bar is let go
   bool passing = false;        // Tab has led here, and the user has done nothing else yet
   int frame = 0;               // in which the field was drawn last
   characters::PlainText copy;  // for plain_field()
@@ -34,8 +35,6 @@ struct FieldMemory {
 
 struct TextFields {
   std::map<std::string, FieldMemory> by_name;
-  // Cmd, which arrives as Ctrl, moves to the ends of a row or of the text, and not by words.
-  bool mac_keys = false;
   std::string editor;  // the field with FieldOptions::is_editor that had the keyboard last
   bool editor_takes_tab = false;
 };
@@ -44,6 +43,8 @@ TextFields& text_fields(Gui& gui);
 bool editor_has_keys(const Gui& gui);
 // True if Tab now completes or types a tab, and does not move the focus.
 bool editor_takes_tab(const Gui& gui);
+// With a Mac's keys, Cmd (which arrives as Ctrl) moves to the ends of a row or of the text.
+void use_mac_keys(bool mac);
 // True if the key was pressed together with Ctrl.
 bool control_key_pressed(int code, bool repeat = false);
 

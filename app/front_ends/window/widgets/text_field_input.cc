@@ -15,7 +15,9 @@
 namespace ui {
 namespace {
 
-bool mac_command_is_down(Gui& gui) { return ImGui::GetIO().KeyCtrl && text_fields(gui).mac_keys; }
+bool has_mac_keys = false;
+
+bool mac_command_is_down() { return ImGui::GetIO().KeyCtrl && has_mac_keys; }
 bool word_key_is_down() { return ImGui::GetIO().KeyCtrl || ImGui::GetIO().KeyAlt; }
 
 TextRange whole_paragraph(const characters::EditableText& text, std::size_t paragraph) {
@@ -23,6 +25,8 @@ TextRange whole_paragraph(const characters::EditableText& text, std::size_t para
 }
 
 }  // namespace
+
+void use_mac_keys(bool mac) { has_mac_keys = mac; }
 
 bool control_key_pressed(int code, bool repeat) {
   // Windows reports AltGr as Ctrl and Alt.
@@ -96,7 +100,7 @@ void TextField::move_down(float distance) {
 
 void TextField::take_moves(bool pages) {
   const ImGuiIO& io = ImGui::GetIO();
-  const bool command = mac_command_is_down(s_.gui());
+  const bool command = mac_command_is_down();
   const auto take = [&](int by, int sideways, int upright, int far, int page) {
     if ((io.KeyCtrl && key_pressed(far)) || (command && key_pressed(upright))) {
       text_.move_to(by < 0 ? TextPlace{} : text_.end(), io.KeyShift);
@@ -130,7 +134,7 @@ void TextField::take_moves(bool pages) {
 
 void TextField::take_erasing() {
   if (key_pressed(key::kBackspace)) {
-    if (mac_command_is_down(s_.gui()) && !text_.selects())
+    if (mac_command_is_down() && !text_.selects())
       text_.move_to(row_showing(text_.caret()).begin(), true);
     text_.erase(-1, word_key_is_down());
   }
@@ -178,10 +182,11 @@ void TextField::take_input(const FieldOptions& options) {
   constexpr double kPause = 1;  // seconds without a key that end a step of the undo history
   Gui& gui = s_.gui();
   const bool reached = gui.focus == name_ && gui.focus_moved, focus = reached || options.focus;
+  const bool resumes = !memory_.thumb && std::exchange(memory_.resumes, false);
   const ImVec2 low = s_.at(options.box.x, options.box.y);
   const ImVec2 high = s_.at(options.box.right(), options.box.bottom());
   const imgui::FieldHold hold =
-      imgui::hold_field(name_.c_str(), low, options.covered ? low : high, focus);
+      imgui::hold_field(name_.c_str(), low, options.covered ? low : high, focus || resumes);
   gui.order.push_back(name_);
   gui.widgets.add(name_, low, high, true);
   active_ = hold.active;

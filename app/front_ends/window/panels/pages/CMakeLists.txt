@@ -31,7 +31,6 @@ target_sources(ui PRIVATE
   result.cc
   result_trials.cc
   right_pane.cc
-  script.cc
   shared.cc
   step_findings.cc
   step_panes.cc

@@ -15,8 +15,6 @@ const char* selection_title(const PanelContext& c);
 void draw_step_notice(PanelContext& c, scene::Box& rest);
 // The right pane. In a small window its tabs also hold the scenario and the stops.
 void draw_step_pane(PanelContext& c, scene::Box rest);
-// The left pane of a wide window: the scenario above the stops.
-void draw_step_side(PanelContext& c);
 // Begins one of the parts of an account.
 void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
                        const std::string& aside = "");
@@ -57,8 +55,5 @@ void draw_stop_choices(PanelContext& c, Column& page);
 void draw_stop_list(PanelContext& c, Column& page);
 // The words beside the title of the fold Stops, such as "line 10, entries removed, and 3 more".
 std::string stops_summary(const PanelContext& c);
-
-// --- script.cc
-void draw_script(PanelContext& c, scene::Box box);
 
 }  // namespace ui

@@ -5,6 +5,7 @@
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
 #include "app/front_ends/window/panels/pages/result.h"
 #include "app/front_ends/window/panels/pages/step.h"
+#include "app/front_ends/window/panels/script/script.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {
@@ -153,23 +154,6 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
     case StepTab::kLogs:
       return draw_logs(c, rest);
   }
-}
-
-void draw_step_side(PanelContext& c) {
-  constexpr float kBorder = 1;
-  scene::Box rest = c.layout.script;
-  rest.w -= kBorder;
-  const float margin = pane_margin(c.layout);
-  const float stops = height_of(c.gui, rest.w, margin, Gap::kMedium,
-                                [&](Column& hidden) { draw_stop_choices(c, hidden); });
-  if (c.run.session() != nullptr) {
-    draw_script(c, cut_top(rest, rest.h - std::min(stops + 2 * kBorder, rest.h / 2)));
-    const Pane line(c.gui, "###stops_edge", cut_top(rest, kBorder), c.gui.theme->divider);
-  }
-  draw_scrolling(c, "stops", rest, draw_stop_list);
-  const Pane edge(c.gui, "###script_edge",
-                  {rest.right(), c.layout.script.y, kBorder, c.layout.script.h},
-                  c.gui.theme->divider);
 }
 
 }  // namespace ui

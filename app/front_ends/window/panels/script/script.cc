@@ -1,0 +1,109 @@
+// Divides the pane among its parts, and draws the two folds at its foot.
+#include "app/front_ends/window/panels/script/script.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/result.h"
+#include "app/front_ends/window/panels/pages/step.h"
+#include "app/front_ends/window/panels/script/script_pane.h"
+
+namespace ui {
+namespace {
+
+constexpr float kFoldMargin = 12;
+
+struct ScriptFold {
+  std::string name{}, title{}, summary{};
+  bool has_stop_sign = false;
+  bool open = false;
+  DrawPage measure = nullptr, draw = nullptr;
+};
+
+void draw_fold_body(PanelContext& c, const ScriptFold& fold, scene::Box& rest, float most) {
+  const float wanted =
+      height_of(c.gui, rest.w - 2 * kFoldMargin, [&](Column& hidden) { fold.measure(c, hidden); }) +
+      10;
+  Pane s(c.gui, ("###" + fold.name).c_str(), cut_bottom(rest, std::min(wanted, most)),
+         c.gui.theme->panel, true);
+  Column body(s, kFoldMargin, Gap::kNone);
+  fold.draw(c, body);
+  if (wanted > most) body.scroll_if_needed();
+}
+
+// Takes the fold from the bottom of `rest`. Returns true if the user opens or closes it.
+bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest) {
+  const float head = c.layout.tabbed ? 28 : 36, middle = head / 2;
+  if (fold.open) draw_fold_body(c, fold, rest, std::max(1.0F, (rest.h - head) * 0.55F));
+  Pane s(c.gui, ("###fold_" + fold.name).c_str(), cut_bottom(rest, head), c.gui.theme->panel);
+  const Touch touch = s.touch("script." + fold.name, {4, 4, s.w() - 8, head - 8});
+  if (touch.hovered) s.list().rect({0, 0, s.w(), head}, 0, {.fill = s.t().raised});
+  drawing::draw_top_border(s);
+  draw_chevron(s, {17, middle}, fold.open);
+  const float left = s.list().text(28, middle + 5, fold.title, {.color = s.t().ink, .weight = 600});
+  const scene::Style style{.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kEnd};
+  const float right = s.w() - kFoldMargin;
+  const std::string summary =
+      scene::shortened(*c.gui.fonts, fold.summary, right - left - 30, style);
+  if (summary != fold.summary) s.tip("script." + fold.name, touch, {fold.summary});
+  s.list().text(right, middle + 5, summary, style);
+  if (fold.has_stop_sign)
+    draw_stop_square(s, {right - s.list().width(summary, style) - 12, middle}, s.t().ink);
+  return touch.clicked;
+}
+
+void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  constexpr float kRoomForBoth = 640;
+  const bool roomy = rest.h >= kRoomForBoth;
+  bool& stops_open = c.state.step.stops_open;
+  if (draw_script_fold(c,
+                       {"stops", tr("Stops"), stops_summary(c), true, stops_open, draw_stop_choices,
+                        draw_stop_list},
+                       rest))
+    stops_open = !stops_open;
+  const std::string summary = other_seeds_summary(c);
+  if (summary.empty()) return;
+  const script::Outcome* const outcome = c.scripting->own_outcome();
+  const bool fails = outcome != nullptr && outcome->run.verdict && outcome->run.verdict->line != 0;
+  const bool open =
+      pane.seeds_open.value_or(fails && roomy && !stops_open) && (roomy || !stops_open);
+  if (!draw_script_fold(
+          c, {"seeds", tr("Other seeds"), summary, false, open, draw_other_seeds, draw_other_seeds},
+          rest))
+    return;
+  pane.seeds_open = !open;
+  stops_open = stops_open && roomy;
+}
+
+}  // namespace
+
+void draw_chevron(Surface& s, scene::Point centre, bool down) {
+  const auto at = [&](float across, float along) {
+    return down ? scene::Point{centre.x + across, centre.y + along}
+                : scene::Point{centre.x + along, centre.y + across};
+  };
+  s.list().path({at(-4, -2), at(0, 2), at(4, -2)}, false, s.pen().stroked(s.t().ink3, 1.6F));
+}
+
+void draw_stop_square(Surface& s, scene::Point centre, scene::Color color) {
+  s.list().rect({centre.x - 4.5F, centre.y - 4.5F, 9, 9}, 2, {.fill = color});
+}
+
+void draw_script(PanelContext& c, scene::Box box) {
+  constexpr float kLeastForFolds = 130;
+  if (!c.state.script_pane) c.state.script_pane = std::make_shared<ScriptPane>();
+  ScriptPane& pane = *c.state.script_pane;
+  draw_script_head(c, pane, box);
+  if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
+  if (c.run.shown_trace() != nullptr) return draw_trace_list(c, pane, box);
+  draw_script_editor(c, pane, box);
+}
+
+void draw_step_side(PanelContext& c) {
+  scene::Box rest = c.layout.script;
+  draw_script(c, cut_left(rest, rest.w - 1));
+  const Pane edge(c.gui, "###script_edge", rest, c.gui.theme->divider);
+}
+
+}  // namespace ui

@@ -1,0 +1,13 @@
+// Step's pane with the scenario's editor.
+#pragma once
+
+#include "app/front_ends/window/panels/panel_context.h"
+
+namespace ui {
+
+// Draws the title, the banners, the editor and the folds. A trace has a list instead of the editor.
+void draw_script(PanelContext& c, scene::Box box);
+// The same as the left pane of a wide window.
+void draw_step_side(PanelContext& c);
+
+}  // namespace ui

@@ -1,0 +1,190 @@
+// Connects a TextField with the scenario's text, and keeps the line that matters in sight.
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/front_ends/window/widgets/own_field.h"
+
+namespace ui {
+namespace {
+
+constexpr const char* kScriptField = "script.text";
+constexpr float kColumnHeads = 24;
+
+ScriptColumns script_columns(const PanelContext& c, Surface& s, std::size_t lines) {
+  constexpr float kLeastForTimes = 410, kUsualWidth = 476;
+  const float number =
+      s.list().width(std::to_string(std::max<std::size_t>(lines, 10)), script_style({}));
+  const bool has_times = s.w() >= kLeastForTimes;
+  const float results = has_times ? 164 + std::max(0.0F, s.w() - kUsualWidth) / 2 : 116;
+  return {.text = std::round(number) + 30,
+          .results = std::round(s.w() - results),
+          .right = s.w() - kScrollBar,
+          .has_times = has_times,
+          .air = c.layout.small ? 1.5F : 3};
+}
+
+// Takes over what has changed outside the field. Returns true if that has moved the caret.
+bool follow_script_text(PanelContext& c, ScriptPane& pane) {
+  const Scripting& scripting = *c.scripting;
+  const bool undone = std::exchange(pane.awaits_undo, false);
+  const bool other = std::exchange(pane.text_id, scripting.text_id()) != scripting.text_id();
+  if (std::exchange(pane.revision, scripting.revision()) == scripting.revision() && !other)
+    return false;
+  const bool same = pane.text.text() == scripting.text();
+  const TextRange changed = pane.text.follow(scripting.text());
+  if (undone) {
+    pane.text.move_to(changed.second);
+    pane.typed_line = changed.second.paragraph + 1;
+    pane.awaits_run = true;
+  } else if (other && !same) {
+    pane.text.move_to({});
+    text_fields(c.gui).by_name.erase(kScriptField);
+    pane.followed_line = pane.typed_line = 0;
+    pane.awaits_run = false;
+  }
+  // A new scenario is there to be typed.
+  if (other && scripting.is_scenario() && scripting.text().empty()) pane.focus = true;
+  return undone;
+}
+
+characters::PlainText::Owner script_owner(PanelContext& c, ScriptPane& pane) {
+  const auto change = [&c, &pane](const characters::TextChange& typed) {
+    if (const std::string why = c.scripting->why_read_only(); !why.empty()) {
+      c.state.notice = why;
+    } else {
+      c.scripting->type(typed.from, typed.to - typed.from, typed.text, typed.joins);
+    }
+    pane.typed_line = pane.text.caret().paragraph + 1;
+    pane.awaits_run = true;
+    // The text can differ from what was typed, because an edit also applies a trial.
+    pane.text.follow(c.scripting->text());
+    pane.completions.notice(typed, pane.text);
+  };
+  const auto asks = [&c, &pane](Action action) {
+    return [&c, &pane, action] {
+      c.out.emplace_back(action);
+      pane.awaits_undo = true;
+    };
+  };
+  return {change, asks(Action::kUndo), asks(Action::kRedo)};
+}
+
+void mend_line(const PanelContext& c, characters::PlainText& text, std::size_t line) {
+  const script::LineError* const error = line == 0 ? nullptr : c.scripting->check().error_of(line);
+  if (error == nullptr || error->offer.empty()) return;
+  text.select({{line - 1, 0}, {line - 1, text.length(line - 1)}});
+  text.type(std::string(error->mended));
+  text.end_undo_step();
+}
+
+TextLook script_look(const PanelContext& c, Surface& s, const ScriptPane& pane,
+                     const ScriptColumns& columns) {
+  const auto begins_clause = [&pane](TextPlace place) {
+    const std::string_view line = pane.text.line(place.paragraph), rest = line.substr(place.letter);
+    return !line.starts_with('#') && !line.starts_with("say") &&
+           (rest.starts_with("and ") || rest.starts_with("or ") || rest.starts_with("within "));
+  };
+  return {
+      .width_of = plain_widths(s, pane.text, script_style({})),
+      .row = kScriptRow,
+      .gap = 2 * columns.air,
+      .hanging = 16,
+      .room_below =
+          [&](std::size_t paragraph) { return line_note_height(c, pane, columns, paragraph + 1); },
+      .prefers_break = begins_clause};
+}
+
+void reveal_script_line(const ScriptPane& pane, TextField& field, std::size_t line) {
+  if (line == 0 || line > pane.text.paragraphs()) return;
+  field.reveal({line - 1, pane.text.length(line - 1)}, 2 * kScriptRow);
+  field.reveal({line - 1, 0}, kScriptRow);
+}
+
+// `note` is the height of the note below the position's line.
+void follow_script_position(const Scripting& scripting, ScriptPane& pane, TextField& field,
+                            float note) {
+  const std::size_t line = scripting.current_line();
+  const bool moved = std::exchange(pane.followed_line, line) != line;
+  const bool grown = std::exchange(pane.followed_note, note) < note && !field.active();
+  const bool typing = pane.awaits_run && field.active();
+  if ((moved || grown) && !typing) reveal_script_line(pane, field, line);
+  if (!scripting.busy()) pane.awaits_run = false;
+  if (moved || pane.awaits_run || ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+    pane.framed_line = 0;
+  const Scripting::Pointer pointer = scripting.pointer();
+  if (std::exchange(pane.pointed, pointer.count) == pointer.count || pointer.line == 0) return;
+  reveal_script_line(pane, field, pointer.line);
+  pane.framed_line = pointer.line;
+}
+
+void draw_column_heads(Surface& s, const ScriptColumns& columns) {
+  s.list().rect({columns.results, 0, s.w() - columns.results, s.h()}, 0, {.fill = s.t().panel});
+  scene::Style style{.size = 13, .color = s.t().ink3};
+  s.list().text(columns.results + 9, 19, tr("result"), style);
+  style.anchor = scene::Anchor::kEnd;
+  if (columns.has_times) s.list().text(columns.right, 19, tr("ends at"), style);
+}
+
+void draw_empty_script_hint(Surface& s, const scene::Box& room) {
+  Column hint(s, {room.x, room.y + 2 * kScriptRow}, room.w - 8);
+  hint.text(tr("Type one command on each line, for example:"), hint.type().faint);
+  hint.gap(Gap::kSmall);
+  for (const char* line : {"until leader", "put x 1", "until converged", "expect value n1 x = 1"})
+    hint.text(line, script_style(s.t().ink3));
+}
+
+}  // namespace
+
+void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box) {
+  Pane s(c.gui, "###script", box, c.gui.theme->sunken);
+  const bool undone = follow_script_text(c, pane);
+  const bool has_keys = editor_has_keys(c.gui);
+  if (has_keys && c.state.dialog.open != Dialog::kNone && c.state.dialog.fresh)
+    imgui::leave_field();
+  // An error that appears moves the lines below it, which must not happen during a click.
+  const bool left_line = !has_keys || pane.text.caret().paragraph + 1 != pane.typed_line;
+  if ((left_line && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) ||
+      pane.pointed != c.scripting->pointer().count)
+    pane.typed_line = 0;
+
+  pane.text.owner = script_owner(c, pane);
+  mend_line(c, pane.text, std::exchange(pane.mends, 0));
+  const ScriptColumns columns = script_columns(c, s, pane.text.paragraphs());
+  const scene::Box area{0, kColumnHeads, s.w(), std::max(1.0F, s.h() - kColumnHeads)};
+  const scene::Box room{columns.text, area.y + columns.air, columns.results - columns.text - 2,
+                        std::max(1.0F, area.h - 2 * columns.air)};
+  TextField field(s, kScriptField, pane.text, script_look(c, s, pane, columns), room);
+  const bool on_list = pane.completions.take_mouse(s, pane.text);
+  const bool on_note = scene::overlaps_any({s.mouse().x, s.mouse().y, 1, 1}, pane.notes);
+  field.take_input({.box = {room.x - 6, 0, room.w + 8, s.h()},
+                    .focus = std::exchange(pane.focus, false) ||
+                             (on_list && ImGui::IsMouseClicked(ImGuiMouseButton_Left)),
+                    .covered = on_list || on_note,
+                    .is_editor = true,
+                    .own_keys = [&] { return pane.completions.take_keys(c, pane.text); }});
+  pane.text.owner = {};
+  field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
+  follow_script_position(*c.scripting, pane, field,
+                         line_note_height(c, pane, columns, c.scripting->current_line()));
+  if (undone) field.reveal(pane.text.caret(), kScriptRow);
+  field.scroll(on_list ? scene::Box{} : area);
+
+  draw_column_heads(s, columns);
+  s.flush();
+  // ImGui's clip also keeps the mouse from the parts that have scrolled out.
+  ImGui::PushClipRect(s.at(0, area.y), s.at(s.w(), s.h()), true);
+  draw_script_lines(c, s, pane, field, columns, on_list);
+  field.draw_scroll_bar(area);
+  if (pane.text.text().empty()) draw_empty_script_hint(s, room);
+  field.draw_caret();
+  s.flush();
+  ImGui::PopClipRect();
+  pane.completions.draw(s, field);
+  // In a browser, a finger scrolls only over a window that is higher than its place.
+  s.content(s.h() + 2);
+  ImGui::SetScrollY(0);
+}
+
+}  // namespace ui
