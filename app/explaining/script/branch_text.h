@@ -36,6 +36,10 @@ class BranchText {
   std::uint32_t results_revision() const { return results_revision_; }
   std::uint64_t edits() const { return edits_; }
   void mark_saved();
+  // Gives even a live run a verdict from now on.
+  void ask_for_verdict() {
+    if (kind_ == Kind::kLive) kind_ = Kind::kDerived;
+  }
 
   // --- The user changes the text.
   // Call it before change(), unless the change is to be undone together with the last one.

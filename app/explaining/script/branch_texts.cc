@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/explaining/script/edits.h"
+#include "app/simulation/own_core/program.h"
 #include "app/simulation/session/replace_branch.h"
 
 namespace script {
@@ -63,6 +64,8 @@ bool BranchTexts::follow(const session::Session& session) {
 
 // The branch keeps the comments and checks of the text that it has left, up to its fork.
 BranchText BranchTexts::text_for_new_branch(const session::Session& session) {
+  const auto& program = session.cluster().config().program;
+  if (program != nullptr && !program->may_run()) return {};  // no text could run
   for (Entry& entry : entries_) {
     const ShownResults* results = entry.text.results();
     if (results == nullptr || entry.text.kind() == BranchText::Kind::kLive) continue;

@@ -11,6 +11,9 @@
 
 namespace script {
 
+// The folder in the `disk-images` line of a live run that has booted from databases.
+inline constexpr const char* kLiveImagesFolder = "databases";
+
 class GrowingText {
  public:
   // Writes the whole run.
@@ -28,7 +31,7 @@ class GrowingText {
   Outcome continued() const;
 
   std::optional<Outcome> scenario_;
-  LiveText rest_;
+  LiveText rest_{kLiveImagesFolder};
   std::optional<std::uint64_t> version_;  // of `rest_`, when it was last returned
   bool caught_up_ = false;
 };

@@ -98,7 +98,7 @@ std::uint64_t Scripting::edits() const { return state_->branch().edits(); }
 std::string Scripting::why_read_only() const {
   std::string why = state_->why_fixed();
   // An edit of half the text would drop the rest of the run.
-  if (why.empty() && state_->branch().is_behind())
+  if (why.empty() && state_->in_step() && state_->branch().is_behind())
     why = tr("The text is still catching up with the run");
   return why;
 }

@@ -20,7 +20,7 @@ void Scripting::type(std::size_t from, std::size_t length, const std::string& wi
   constexpr double kPause = 0.3;
   State& s = *state_;
   s.ui.notice = why_read_only();
-  if (!s.ui.notice.empty() || from > text().size()) return;
+  if (!s.ui.notice.empty() || s.branch().is_behind() || from > text().size()) return;
   s.ui.playing = false;
   s.branch().begin_edit(s.files.own_run(), joins && !trial());
   s.change(std::string(text()).replace(from, length, with));
@@ -61,6 +61,7 @@ void Scripting::rerun_with(std::shared_ptr<own::Program> program) {
   s.end_trial();
   whole_text();
   s.drop_job();
+  s.branch().ask_for_verdict();
   s.document().new_program = std::move(program);
   carry_out({InScript::What::kRun});
 }
@@ -114,6 +115,7 @@ Status Scripting::insert(const std::vector<std::string>& lines) {
   look();
   RAFT_TRY(s.require_run());
   if (std::string why = why_read_only(); !why.empty()) return Error{Code::kUnavailable, why};
+  whole_text();
   script::BranchText& branch = s.branch();
   const script::ShownResults& results = *branch.results();
   RAFT_TRY_ASSIGN(script::Inserted inserted,

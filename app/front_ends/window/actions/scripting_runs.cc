@@ -3,9 +3,12 @@
 #include <chrono>
 #include <utility>
 
+#include "app/explaining/script/written_line.h"
 #include "app/front_ends/window/actions/scripting_state.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
+#include "app/support/characters/lines.h"
 
 namespace ui {
 
@@ -23,6 +26,17 @@ session::Target where_scenario_opens(const session::Target& wanted,
                                      const script::Verdict& verdict) {
   if (!std::holds_alternative<session::AtEnd>(wanted) || !verdict.violation) return wanted;
   return session::AtEvent{std::min(verdict.violation->event, verdict.end.events)};
+}
+
+// True if the header has the `disk-images` line that is written for a live run.
+bool names_live_databases(const std::string& text) {
+  for (const std::string_view line : characters::lines_of(text)) {
+    const auto statement = script::first_statement(line);
+    if (const auto* images =
+            statement ? std::get_if<scenario::DiskImages>(&statement->what) : nullptr)
+      return images->folder == script::kLiveImagesFolder;
+  }
+  return false;
 }
 
 }  // namespace
@@ -191,7 +205,7 @@ void Scripting::State::work(const std::function<bool()>& more) {
 // While time passes, the text changes in each frame. Then only a violation is worth another run.
 bool Scripting::State::wants_results() {
   BranchText& text = branch();
-  if (document().trial || !text.needs_results()) return false;
+  if (document().trial || !text.needs_results() || lacks_program(&session)) return false;
   if (text.results() == nullptr || text.results()->first_edited() != 0) return true;
   if (text.is_behind()) return false;
   const std::optional<script::Verdict>& verdict = text.results()->outcome().run.verdict;
@@ -220,7 +234,8 @@ void Scripting::State::start_job(ScriptJob::For purpose, std::string text, std::
     now.images = std::make_shared<const session::DiskImages>(session.recording().disk_images);
   script::Options options{now.file};
   options.left_out = left_out;
-  if (now.images != nullptr && !now.images->empty()) options.run.images = now.images;
+  if (now.images != nullptr && !now.images->empty() && names_live_databases(text))
+    options.run.images = now.images;
   const bool is_new = now.new_program != nullptr && purpose == ScriptJob::For::kEdit;
   options.run.program = is_new ? now.new_program : session::program_of(session);
   now.job = ScriptJob{purpose, options,

@@ -280,6 +280,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
 }
 
 Status Files::save(const std::string& path) {
+  if (tries_out()) come_back();
   // A lesson holds only the current branch, so the run still counts as unsaved.
   if (files::names_lesson(path)) {
     const session::Recording recording = session_.recording();
