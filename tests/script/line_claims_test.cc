@@ -118,11 +118,10 @@ void add_request_claims(LineBook& book) {
     book.claim(key, [=](const Said& said, LineScene& scene) {
       const sim::RequestView& request =
           *scene.answered.request(std::stoull(said.text(1).substr(1)));
-      const auto is_in_line = [&scene](std::uint64_t event) {
-        return scene.before.position().events < event && event <= scene.after.position().events;
-      };
-      return (is_in_line(request.call_event) || is_in_line(request.return_event)) &&
-             request.outcome == outcome && (also == nullptr || also(said, request));
+      const sim::RequestView* before = scene.before.request(request.id);
+      const bool is_news = (before == nullptr || before->outcome == kPending) &&
+                           scene.after.request(request.id) != nullptr;
+      return is_news && request.outcome == outcome && (also == nullptr || also(said, request));
     });
   };
   using R = const sim::RequestView&;

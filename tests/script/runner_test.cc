@@ -1,9 +1,12 @@
 #include "tests/script/runner_test.h"
 
+#include <algorithm>
+#include <deque>
 #include <random>
 #include <set>
 #include <tuple>
 
+#include "app/explaining/script/checkpoints.h"
 #include "app/simulation/own_core/program.h"
 #include "tests/claims/untidy.h"
 
@@ -54,7 +57,11 @@ void expect_as_at_once(Runner& runner) {
   EXPECT_TRUE(runner.session()->recording() == whole.session->recording());
   EXPECT_TRUE(runner.session()->violations() == whole.session->violations());
   EXPECT_EQ(milestones_of(*runner.session()), milestones_of(*whole.session));
-  EXPECT_EQ(runner.session()->facts().size(), whole.session->facts().size());
+  const std::deque<sim::Fact>&facts = runner.session()->facts(), &right = whole.session->facts();
+  EXPECT_TRUE(std::equal(facts.begin(), facts.end(), right.begin(), right.end(),
+                         [](const sim::Fact& a, const sim::Fact& b) {
+                           return a.id == b.id && a.kind == b.kind && a.at == b.at;
+                         }));
   EXPECT_EQ(verdict.digest, whole.session->cluster().digest());
   const Runner fresh = ran(runner.text());
   EXPECT_EQ(results_of(runner.run()), results_of(fresh.run()));
@@ -158,6 +165,24 @@ TEST(Runner, OnlyAChangedStatementRunsAgain) {
   expect_as_at_once(early);
   EXPECT_EQ(early.reused_events(), lines[0].to->events);
   EXPECT_EQ(ran("seed 2\ntick 200\n", &first).reused_events(), 0U);
+}
+
+TEST(Runner, ALongRunKeepsFewCheckpointsAndItsLatestFacts) {
+  Texts lines(60, "tick 20");
+  Runner last = ran(session::joined(lines));
+  lines.back() = "tick 1";
+  last = Runner(session::joined(lines), {}, &last.run());
+  expect_as_at_once(last);
+  for (int edit = 0; edit < 30; ++edit) {
+    const std::uint64_t events = last.run().verdict->end.events;
+    last = ran(last.text() + "step\n", &last);
+    ASSERT_EQ(last.reused_events(), events);
+  }
+  EXPECT_LE(last.run().checkpoints->points.size(), 24U);
+  lines.resize(30);
+  last = Runner(session::joined(lines), {}, &last.run());
+  expect_as_at_once(last);
+  EXPECT_GT(last.reused_events(), last.run().verdict->end.events * 3 / 4);
 }
 
 TEST(Runner, EndlessLinesPauseAndEarlierResultsAreThere) {

@@ -144,6 +144,20 @@ void FactWindow::add_before(FactWindow earlier) {
   *this = std::move(earlier);
 }
 
+FactWindow FactWindow::up_to(std::uint64_t event) const {
+  FactWindow copy;
+  copy.from_boot_ = from_boot_;
+  const auto add_compact = [&](const std::deque<Compact>& part) {
+    for (auto one = part.begin(); one != part.end() && one->event <= event; ++one)
+      copy.add(one->fact());
+  };
+  add_compact(reserve_);
+  for (auto one = expanded_.begin(); one != expanded_.end() && one->event <= event; ++one)
+    copy.add(*one);
+  add_compact(compact_);
+  return copy;
+}
+
 const std::deque<sim::Fact>& FactWindow::list() const {
   for (; !compact_.empty(); compact_.pop_front()) expanded_.push_back(compact_.front().fact());
   return expanded_;

@@ -21,6 +21,8 @@ class FactWindow {
   void add_all(FactWindow later);
   // Prepends the facts of `earlier`, which must precede this window's facts without a gap.
   void add_before(FactWindow earlier);
+  // Returns a copy that ends with this world event.
+  FactWindow up_to(std::uint64_t event) const;
   // Returns the latest kFactWindow facts. The list is valid until the window changes.
   const std::deque<sim::Fact>& list() const;
 

@@ -9,7 +9,6 @@ namespace session {
 Session::State::State(Recording recording, const World& world) {
   log.edit() = std::move(recording);
   stand_at(world);
-  facts.clear();
 }
 
 void Session::State::stand_at(const World& world) {
@@ -24,6 +23,8 @@ Session Session::State::copy_at(Recording recording, const World& world) const {
   auto copy = std::make_unique<State>(std::move(recording), world);
   copy->held_at_boot = held_at_boot;
   copy->timeline = timeline;
+  // Copying the facts is much faster than replaying the run for them.
+  copy->facts = facts.up_to(world.position().events);
   return Session(std::move(copy));
 }
 
