@@ -1,4 +1,4 @@
-foreach(name analysis class cli core disk exercises explain explore failed faults files fuzz halts hostile lesson logs other_logs package printed texts view why
+foreach(name analysis class cli core disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs other_logs package printed texts view why
         wrong_files)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py

@@ -37,6 +37,7 @@ raftarium_library(raftarium_cli COLD
   failed_run.cc
   generate.cc
   inputs.cc
+  line_results.cc
   opened.cc
   options.cc
   output.cc

@@ -2,6 +2,7 @@
 #include "app/explaining/explain/failure.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/failed_run.h"
+#include "app/front_ends/cli/line_results.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
@@ -10,6 +11,10 @@
 namespace cli {
 
 Result<Exit> run_command(const Arguments& arguments) {
+  for (const std::string other : {"--json", "--state", "--onto"}) {
+    if (arguments.has("--lines") && arguments.has(other))
+      return fail(Exit::kUsage, "--lines does not go with " + other);
+  }
   if (arguments.has("--seeds")) return run_seeds(arguments);
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto seed, arguments.number("--seed"));
@@ -40,8 +45,9 @@ Result<Exit> run_command(const Arguments& arguments) {
   // A pipe can be read only once, and the trials need the text again.
   RAFT_TRY_ASSIGN(const std::string text,
                   onto ? Result<std::string>(std::string()) : scenario_in(file));
+  const auto run_text = arguments.has("--lines") ? run_and_print_lines : session::run_scenario_text;
   auto outcome = onto ? session::run_scenario_onto(file, *onto, target, options)
-                      : session::run_scenario_text(text, file, options);
+                      : run_text(text, file, options);
   if (outcome.session) report.tell_rest(*outcome.session);
   if (!outcome.message.empty()) message(outcome.message);
   if (!outcome.note.empty()) message(outcome.note);

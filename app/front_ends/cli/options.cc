@@ -32,6 +32,7 @@ constexpr std::array kRunOptions = {
     OptionSpec{"--log-tail", "N",
                "with --state: print the last N entries of each log (default 1000)"},
     OptionSpec{"--json", "", "print how the run ended as JSON, instead of the events"},
+    OptionSpec{"--lines", "", "print each line with its result, instead of the events"},
     OptionSpec{"--history", "OUT.jsonl", "write the clients' requests and answers"},
     OptionSpec{"--trace", "OUT.jsonl", "write everything that happens as a trace"},
     OptionSpec{"--disk", "files DIR",

@@ -40,7 +40,8 @@ void print_summary(session::Session& session) {
 }  // namespace
 
 RunReport::RunReport(const Arguments& arguments) : arguments_(&arguments) {
-  const bool silent = arguments.has("--state") || arguments.has("--json");
+  const bool silent =
+      arguments.has("--state") || arguments.has("--json") || arguments.has("--lines");
   // With --disk the databases survive a kill of the process, so each line is flushed at once.
   if (!silent) narrator_.emplace(arguments.has("--disk") ? print_line_now : print_line);
 }

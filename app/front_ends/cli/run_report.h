@@ -1,5 +1,5 @@
 // Prints and saves a run as the options ask: --state, --json, --record, --history and --trace.
-// Without --state and --json, it prints the narration.
+// Without --state, --json and --lines, it prints the narration.
 #pragma once
 
 #include <chrono>
@@ -53,7 +53,7 @@ class RunReport : public session::Listener {
   std::chrono::steady_clock::time_point told_at_;
   std::uint64_t asked_ = 0;  // counts calls of is_time_to_tell()
   bool problem_told_ = false;
-  std::optional<session::Narrator> narrator_;  // not set with --state or --json
+  std::optional<session::Narrator> narrator_;  // not set with --state, --json or --lines
   std::string trace_;
   std::map<std::uint64_t, std::uint64_t> lines_;  // by the number of events before the line
 };
