@@ -91,5 +91,6 @@ int main() {
   measure_pauses("tick 999999999", "tick 999999999\n");
   measure_pauses("100,000 lines", scenario_of(100000));
   measure_pauses("a hard history",
-                 "campaign n1\nclients 60 keys=1 think=0..1 ops=put,get,cas,delete\ntick 60\n");
+                 "campaign n1\nclients 60 keys=2 think=0..1 ops=put,get,cas,delete "
+                 "read=local\ntick 15\ncrash n1\ntick 35\n");
 }

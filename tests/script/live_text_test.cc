@@ -64,6 +64,17 @@ TEST(LiveText, ContinuesAScenario) {
   EXPECT_EQ(tail.text(), "bookmark \"new\"\ntick 2\nput x 1\n");
 }
 
+TEST(LiveText, AnswersReachTheLinesOfTheScenario) {
+  Runner runner = ran("put x 1\n");
+  session::Session session = *runner.take_session();
+  play(session, "tick 60");
+  LiveText tail = LiveText::after(runner.run().verdict->end);
+  tail.follow(session);
+  std::vector<Line> lines = runner.run().lines;
+  tail.add_answers(lines);
+  EXPECT_EQ(lines[0].result.english(), "r1 ok");
+}
+
 TEST(LiveText, TheRecordingOfAnOwnCoreNeedsNoProgram) {
   const std::string lines = "network perfect\ntick 25\nput x 1\ntick 3\n";
   const claims::Run run = claims::run_of_text("nodes 1\n" + lines, claims::planted_core("none"));

@@ -63,6 +63,19 @@ TEST(ReplaceBranch, TheSharedPastCannotChange) {
     EXPECT_FALSE(can_replace_branch(session, finished_run(text))) << text;
 }
 
+TEST(ReplaceBranch, AnExpectationAtTheForkStaysWithItsBranch) {
+  const std::string stale = kSharedPast + "cut n3 *\ntick 5\nget x via n3 read=local\ntick 3\n";
+  const std::string expectation = "expect violation linearizability\n";
+  Session session = *ran(stale).take_session();
+  ASSERT_TRUE(session.fork());
+  play(session, expectation);
+  Session run = finished_run(stale + expectation + "heal\n");
+  ASSERT_TRUE(can_replace_branch(session, run));
+  replace_branch(session, std::move(run), {});
+  EXPECT_TRUE(session.branch(0).marks.empty());
+  EXPECT_EQ(session.branch(1).marks.size(), 1U);
+}
+
 TEST(ReplaceBranch, MarksMadeByHandKeepTheirTick) {
   Runner old = ran("bookmark \"old\"\ntick 15\n");
   Session session = *old.take_session();

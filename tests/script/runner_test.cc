@@ -143,6 +143,9 @@ TEST(Runner, ReuseForgetsWhatLaterLinesDid) {
   const Runner expecting = ran(kStaleRead + "expect violation linearizability\n");
   ASSERT_EQ(expecting.run().verdict->exit, session::Exit::kOk);
   Runner without(kStaleRead, {}, &expecting.run());
+  without.work([&without] { return without.session() == nullptr; });
+  for (const session::Milestone& milestone : without.session()->milestones())
+    EXPECT_NE(milestone.kind, session::MilestoneKind::kViolation) << "no line has checked yet";
   expect_as_at_once(without);
   EXPECT_GT(without.reused_events(), 0U);
 
@@ -215,6 +218,17 @@ TEST(Runner, ParsingAndTheCheckOfAnswersPause) {
         !checking.run().lines.empty() && checking.run().lines.back().state == LineState::kDone;
   EXPECT_GT(slices, 10);
   EXPECT_EQ(checking.run().verdict->exit, session::Exit::kNotLinearizable);
+}
+
+TEST(Runner, ACheckThatRunsOutOfStepsHasNotHeld) {
+  Runner runner(
+      "campaign n1\nclients 60 keys=2 think=0..1 ops=put,get,cas,delete read=local\ntick 15\ncrash "
+      "n1\ntick 35\nexpect linearizable\n",
+      {});
+  const std::vector<Line>& lines = runner.run().lines;
+  runner.work([&lines] { return lines.empty() || lines.back().result.empty(); });
+  EXPECT_EQ(lines.back().result.english(), "undecided");
+  EXPECT_EQ(lines.back().state, LineState::kDone);
 }
 
 TEST(Runner, AnOwnCoreIsReusedOnlyWithinOneBuild) {

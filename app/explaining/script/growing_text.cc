@@ -55,6 +55,7 @@ std::optional<Outcome> GrowingText::follow(const session::Session& session,
 
 Outcome GrowingText::continued() const {
   Outcome whole = *scenario_;
+  rest_.add_answers(whole.run.lines);
   std::string_view text = rest_.text();
   const Run& run = rest_.run();
   auto line = run.lines.begin();

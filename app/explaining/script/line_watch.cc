@@ -191,7 +191,8 @@ Phrase result_of_failure(const scenario::Statement& statement,
 }
 
 void OpenRequests::add(std::vector<Line>& lines, std::size_t place, const sim::Cluster& cluster) {
-  if (lines[place].requests.empty()) return;
+  if (lines[place].requests.empty() || lines[place].requests.back() > cluster.request_count())
+    return;
   lines[place].result = requests_result(lines[place], cluster);
   places_.push_back(place);
 }

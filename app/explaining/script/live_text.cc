@@ -197,6 +197,13 @@ bool LiveText::follow(const session::Session& session, const std::function<bool(
   return parts.complete;
 }
 
+void LiveText::add_answers(std::vector<Line>& earlier) const {
+  if (parts_->begun.empty()) return;
+  OpenRequests requests;
+  for (std::size_t place = 0; place < earlier.size(); ++place)
+    requests.add(earlier, place, parts_->cluster());
+}
+
 const std::string& LiveText::text() const { return parts_->text; }
 const Run& LiveText::run() const { return parts_->run; }
 std::uint64_t LiveText::version() const { return parts_->version; }

@@ -32,6 +32,8 @@ class LiveText {
   const std::string& text() const;
   // The lines and marks of text(). There is no verdict, because a live run does not end.
   const Run& run() const;
+  // Gives the lines of the scenario before `start` the answers that have come since.
+  void add_answers(std::vector<Line>& earlier) const;
   // Grows whenever text() or run() changes.
   std::uint64_t version() const;
   // Why the text ends before the branch does. Empty if nothing is wrong.

@@ -52,13 +52,21 @@ std::vector<Mark> marks_after_edit(const Session& session, const Session& run,
 // Replaces all marks of the active branch, including those that its ancestors hold for it.
 void spread_marks(Recording& recording, const std::vector<Mark>& marks) {
   const Line line(recording, recording.active);
+  // An expectation right at the fork belongs to the branch, unless the parent has made it.
+  const auto owner_of = [&](const Mark& mark) {
+    const std::vector<Mark>& held = recording.branch(line.owner(mark.at)).marks;
+    const auto& fork = recording.branch(line.branch()).fork;
+    const bool own = mark.kind == MarkKind::kExpectation && fork && fork->at == mark.at &&
+                     std::find(held.begin(), held.end(), mark) == held.end();
+    return own ? line.branch() : line.owner(mark.at);
+  };
   for (const Line::Stretch& stretch : line.stretches()) {
     Branch& branch = recording.branch(stretch.branch);
     // A mark may be all that records how far an ancestor has run.
     if (!branch.end) branch.reached = end_position(branch);
     std::vector<Mark> held;
     for (const Mark& mark : marks) {
-      if (line.owner(mark.at) == stretch.branch) held.push_back(mark);
+      if (owner_of(mark) == stretch.branch) held.push_back(mark);
     }
     for (Mark& mark : branch.marks) {
       if (is_before(stretch.end, mark.at)) held.push_back(std::move(mark));
