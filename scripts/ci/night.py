@@ -50,6 +50,7 @@ PARTS = [
     seeded("step", 1500, "step_tests", 200, "StepInCampaigns.*"),
     seeded("tick claims", 600, "tick_claims_tests", 500),
     seeded("runner", 900, "runner_tests", 1000),
+    seeded("untidy edits", 900, "script_edits_tests", 500, "Untidy*"),
     seeded("drawn", 600, "drawn_tests", 210),
     seeded("class picture", 300, "class_picture_tests", 400),
     seeded("class claims", 600, "class_claims_tests", 2000, "-*Untidy*"),

@@ -91,6 +91,7 @@ raftarium_test(ui_together_test
   same_marks_test.cc
   same_moment.cc
   scripted.cc
+  expect_this_test.cc
   scripting_test.cc
   settling_test.cc
   shown_test.cc
