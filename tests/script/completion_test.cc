@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <random>
 
-#include "app/explaining/script/line_map.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/lines.h"
 #include "tests/claims/untidy.h"
@@ -76,9 +75,6 @@ TEST(Completion, KnowsTheValuesAtItsLine) {
       {"expect result ", "r2, r1"}};
   for (const auto& [typed, words] : rows) EXPECT_EQ(offered_after(typed, around), words) << typed;
   EXPECT_EQ(complete(rows[0].first, around).note.english(), "r2 is the write of line 8.");
-  const LineMap edits(run.text, "\n" + run.text);
-  around.edits = &edits;
-  EXPECT_EQ(complete(rows[0].first, around).note.english(), "r2 is the write of line 9.");
   EXPECT_FALSE(cluster_before(run.played, 13));
 }
 

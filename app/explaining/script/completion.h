@@ -14,7 +14,6 @@ struct ClusterView;
 
 namespace script {
 
-class LineMap;
 struct Played;
 
 struct Surroundings {
@@ -23,7 +22,6 @@ struct Surroundings {
   const sim::ClusterView* view = nullptr;
   const Played* played = nullptr;  // tells which line has sent a request
   bool in_file = false;            // leaves out the commands that only the console has
-  const LineMap* edits = nullptr;  // from the text of `played` to the present one, if they differ
 };
 
 struct Completion {

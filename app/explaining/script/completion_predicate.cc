@@ -3,7 +3,6 @@
 #include <span>
 
 #include "app/explaining/script/completion_words.h"
-#include "app/explaining/script/line_map.h"
 #include "app/explaining/script/played.h"
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/cursor.h"
@@ -270,10 +269,8 @@ class PredicateCompleter {
       const sim::Operation does = request->request.operation;
       const bool reads = does == sim::Operation::kGet || does == sim::Operation::kScan ||
                          does == sim::Operation::kReadIndex;
-      const std::size_t line = around_.edits == nullptr ? i + 1 : around_.edits->now(i + 1);
-      if (line == 0) return;
-      out_.note = reads ? words::phrase("r{1} is the read of line {2}.", request->id, line)
-                        : words::phrase("r{1} is the write of line {2}.", request->id, line);
+      out_.note = reads ? words::phrase("r{1} is the read of line {2}.", request->id, i + 1)
+                        : words::phrase("r{1} is the write of line {2}.", request->id, i + 1);
     }
   }
 

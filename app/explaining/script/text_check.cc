@@ -13,7 +13,6 @@
 #include "app/support/characters/lines.h"
 
 namespace script {
-namespace {
 
 using SharedStatements = std::shared_ptr<const std::vector<scenario::Statement>>;
 
@@ -22,6 +21,8 @@ struct CheckedLine {
   Kind kind = Kind::kUnchecked;
   SharedStatements kept{};  // null unless they bear on other lines
 };
+
+namespace {
 
 scenario::ParsedWords parse_edited_line(std::string_view line) {
   if (line.size() <= scenario::kMostScriptLineBytes) return scenario::parse_words(line, nullptr);
