@@ -141,7 +141,9 @@ class PartDescriber {
     part_.subject = phrase("converged");
     part_.expected = part_.wanted ? phrase("yes") : phrase("no");
     part_.actual = part_.wanted == part_.holds ? phrase("yes") : phrase("no");
-    part_.found = scenario::convergence_words(view_);
+    const Phrase stopped =
+        part_.wanted == part_.holds ? Phrase() : scenario::stopped_majority_words(view_);
+    part_.found = stopped.empty() ? scenario::convergence_words(view_) : stopped;
   }
   // A part has none of these.
   void operator()(const scenario::Not&) const {}

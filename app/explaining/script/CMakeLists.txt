@@ -22,6 +22,7 @@ raftarium_library(script COLD
   part_reasons.cc
   played.cc
   reason.cc
+  refusal_words.cc
   renumber.cc
   run.cc
   runner.cc

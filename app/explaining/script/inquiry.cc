@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/answers.h"
+#include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/breaches.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/facts.h"
@@ -190,6 +191,10 @@ void Inquiry::explain_refusal() {
   reason.clauses = {phrase("the error is: {1}", Phrase::of_key(error.substr(
                                                     error.starts_with(place) ? place.size() : 0)))};
   const auto* command = std::get_if<sim::Command>(&failed.what);
+  const Phrase plain = command != nullptr && failed.unresolved.empty()
+                           ? refusal_words(*command, replay_->view())
+                           : Phrase();
+  if (!plain.empty()) reason.clauses = {plain};
   const bool may_need_leader =
       !failed.unresolved.empty() ||
       (command != nullptr && sim::is_one_of<sim::Transfer, sim::Change, sim::Compact>(*command));

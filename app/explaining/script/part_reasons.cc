@@ -84,8 +84,8 @@ class QuestionChooser {
     const raft::Term term = p.term.value != 0 ? p.term : analysis::committed_term(view_, p.index);
     const analysis::Nodes stored = analysis::holders_of(view_, {p.index, term}).stored;
     if (term.value != 0 && !stored.empty())
-      clauses_.push_back(phrase("entry {1} is stored on {2}", why::print({p.index, term}),
-                                words::node_list(stored)));
+      clauses_.push_back(
+          phrase("entry {1} is stored on {2}", why::print({p.index, term}), named_nodes(stored)));
     return commit_of({p.index, p.term});
   }
   Choice operator()(const scenario::IsCommitted& p) const { return commit_of({p.index, p.term}); }
@@ -175,7 +175,7 @@ Reason reason_at_failure(session::Session& session, const explain::LinePart& par
       std::visit(QuestionChooser(view, part.wanted, reason.clauses), part.predicate.what);
   if (!question) return reason;
   const Phrase stopped = scenario::stopped_majority_words(view);
-  if (!stopped.empty() && why::asks_for_missing_thing(*question))
+  if (!stopped.empty() && stopped != part.found && why::asks_for_missing_thing(*question))
     reason.clauses.insert(reason.clauses.begin(), stopped);
   reason.answer = ask_why(session, *question);
   return reason;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/words/lists.h"
+
 namespace script {
 
 std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question) {
@@ -10,6 +12,14 @@ std::optional<why::Answer> ask_why(session::Session& session, const why::Questio
   Result<why::Answer> answer = why::answer(session, question, raft::MistakeSet{});
   if (!answer) return std::nullopt;
   return *std::move(answer);
+}
+
+words::Phrase named_nodes(const std::vector<raft::NodeId>& nodes) {
+  words::Phrase others;
+  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    others = words::with_item(others, words::node_list({nodes[i]}));
+  return others.empty() ? words::node_list(nodes)
+                        : words::phrase("{1} and {2}", others, nodes.back());
 }
 
 void sort_by_time(std::vector<why::Cause>& events) {

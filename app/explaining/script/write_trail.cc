@@ -5,7 +5,6 @@
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/outlook.h"
-#include "app/support/words/lists.h"
 
 namespace script {
 
@@ -60,10 +59,11 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
   const analysis::Holders holders = analysis::holders_of(view, entry.id);
   for (const raft::NodeId node : entry.holders) {
     if (analysis::lists(holders.all, node) || analysis::lists(entry.losers, node)) continue;
+    entry.removed = {view.position, 0,
+                     entry.losers.empty() ? phrase("{1} drops entry {2}", node, name)
+                                          : phrase("{1} drops entry {2}, as {3} did before", node,
+                                                   name, named_nodes(entry.losers))};
     entry.losers.push_back(node);
-    entry.removed = {
-        view.position, 0,
-        phrase("by now, entry {1} has been dropped by {2}", name, words::node_list(entry.losers))};
   }
   entry.holders = holders.all;
   if (entry.decided) return;
@@ -93,7 +93,7 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
   entry.blocked = !hindrance.empty();
   Phrase text = holders.stored.empty()
                     ? phrase("entry {1} is on no disk", name)
-                    : phrase("entry {1} is stored on {2}", name, words::node_list(holders.stored));
+                    : phrase("entry {1} is stored on {2}", name, named_nodes(holders.stored));
   if (entry.blocked) text = phrase("{1}; {2}", text, hindrance);
   entry.stored = {view.position, 0, text};
 }

@@ -54,18 +54,20 @@ Result<Exit> run_command(const Arguments& arguments) {
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
   const bool has_failed = outcome.exit != Exit::kOk;
-  if (has_failed) {
-    tell_cause(outcome);
-    tell_how_to_ask(arguments, seed);
-  }
-  return report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
-    std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
-    if (const auto* violation = explain::first_unexpected(outcome.session->violations()))
-      line = report.line_of_event(violation->event);
-    object.add("line", line_json(line));
-    object.add("passes_without",
-               has_failed ? quick_passes_without(arguments, text, *outcome.session) : std::nullopt);
-  });
+  const Exit exit =
+      report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
+        std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
+        if (const auto* violation = explain::first_unexpected(outcome.session->violations()))
+          line = report.line_of_event(violation->event);
+        object.add("line", line_json(line));
+        object.add("passes_without", has_failed
+                                         ? quick_passes_without(arguments, text, *outcome.session)
+                                         : std::nullopt);
+      });
+  if (!has_failed) return exit;
+  tell_cause(outcome);
+  tell_how_to_ask(arguments, seed);
+  return exit;
 }
 
 }  // namespace cli

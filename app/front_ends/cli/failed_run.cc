@@ -25,7 +25,10 @@ bool can_be_read_again(const std::string& file) {
 }  // namespace
 
 void tell_cause(session::RunOutcome& outcome) {
-  if (outcome.failed && outcome.exit == Exit::kFailed) {
+  // `why` checks all answers again, which would delay the end of a long run.
+  constexpr std::size_t kMostRequests = 1000;
+  if (outcome.failed && outcome.exit == Exit::kFailed &&
+      outcome.session->view().requests.size() <= kMostRequests) {
     const auto parts = explain::parts_of(*outcome.failed, outcome.session->view());
     if (const explain::LinePart* part = explain::first_to_blame(parts)) {
       const words::Phrase reason = text_of(script::reason_at_failure(*outcome.session, *part));

@@ -44,9 +44,9 @@ words::Phrase convergence_words(const sim::ClusterView& view) {
       return phrase("{1}'s log ends at {2}, and the leader's at {3}", node->id, node->last,
                     view.node(view.leader)->last);
     case kUncommitted:
-      return phrase("{1} has not committed entry {2}", node->id, node->last);
+      return phrase("{1} has not committed entry {2}", node->id, raft::next_index(node->commit));
     case kUnapplied:
-      return phrase("{1} has not applied entry {2}", node->id, node->commit);
+      return phrase("{1} has not applied entry {2}", node->id, raft::next_index(node->applied));
     case kOtherRows:
       return phrase("{1}'s store differs from the leader's", node->id);
   }

@@ -155,6 +155,8 @@ void claim_states(FailureBook& book) {
     const std::string item = is_list(s.phrase(2)) ? s.clause(2).text(1) : s.text(2);
     return item.starts_with(std::to_string(last.index) + ":" + std::to_string(last.term) + " ");
   });
+  book.claim("{1} is already running",
+             [](const Said& s, At& a) { return a.run->record.node(s.node(1), a.now).runs(); });
   book.claim("{1} is paused", [](const Said& s, At& a) {
     return a.run->record.node(s.node(1), a.now).state == sim::NodeState::kPaused;
   });
@@ -273,15 +275,20 @@ void claim_trail(FailureBook& book) {
     return r.node(s.node(1), a.now).applied >= s.entry(2).index &&
            r.node(s.node(1), a.now - 1).applied < s.entry(2).index;
   });
-  book.claim("by now, entry {1} has been dropped by {2}", [](const Said& s, At& a) {
+  const auto drops_now = [](const Said& s, At& a) {
+    return a.run->record.holds(s.node(1), s.entry(2), a.now - 1) &&
+           !a.run->record.holds(s.node(1), s.entry(2), a.now);
+  };
+  book.claim("{1} drops entry {2}", drops_now);
+  book.claim("{1} drops entry {2}, as {3} did before", [drops_now](const Said& s, At& a) {
     const Record& r = a.run->record;
-    auto nodes = s.nodes(2);
+    auto nodes = s.nodes(3);
     for (Event at = a.write->call_event + 1; at <= a.now; ++at)
       std::erase_if(nodes, [&](NodeId id) {
-        return lists(r.nodes(at - 1), id) && r.holds(id, s.entry(1), at - 1) &&
-               !r.holds(id, s.entry(1), at);
+        return lists(r.nodes(at - 1), id) && r.holds(id, s.entry(2), at - 1) &&
+               !r.holds(id, s.entry(2), at);
       });
-    return nodes.empty();
+    return nodes.empty() && drops_now(s, a);
   });
   // The cluster is played on. Answers that are already on their way may still commit the entry.
   book.quotation("a commit needs a majority, but {1}", [](const Said&, At& a) {
@@ -377,6 +384,7 @@ Book<FailureScene> failure_book() {
   book.states_nothing(
       {"{1}",
        "{1}; {2}",
+       "{1} and {2}",
        "line {1}",
        "r{1}",
        "not {1}",

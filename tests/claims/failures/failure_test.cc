@@ -58,7 +58,9 @@ class FailureClaims : public testing::Test {
       scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
     check_said(reason.title, scene);
     said_ += text_of(reason).english() + "\n";
-    if (part == nullptr) return;  // the clauses are those of a check, or of an error
+    if (reason.title.key() == "Line {1} cannot be carried out")
+      book_.check(reason.clauses.at(0), scene);
+    if (part == nullptr) return;  // the words of a violation are those of its check
     if (const auto* value = std::get_if<scenario::ValueIs>(&part->predicate.what))
       scene.node = value->node;
     if (!reason.events_title.empty())
@@ -87,7 +89,8 @@ TEST_F(FailureClaims, EachTemplateHasAClaim) {
           {"app/explaining/explain/part_words.cc", "app/simulation/scenario/convergence_words.cc",
            "app/explaining/script/false_part.cc", "app/explaining/script/fault_lines.cc",
            "app/explaining/script/inquiry.cc", "app/explaining/script/missing_value.cc",
-           "app/explaining/script/part_reasons.cc", "app/explaining/script/write_trail.cc"})),
+           "app/explaining/script/part_reasons.cc", "app/explaining/script/refusal_words.cc",
+           "app/explaining/script/write_trail.cc"})),
       "");
 }
 
@@ -118,6 +121,7 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"pause n2 n3 n4\nput x 2\nuntil converged within 9", "are running: 2 of 5"},
       {"partition {n5}\nput x 2\nuntil converged within 5", "from n1 to n5 is cut"},
       {"put x 2\nnever value n2 x = 2 for 9", "x on n2 is 2, but line 6 rules that out"},
+      {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
       {"crash n2 at=mid-apply\nuntil not up n2", "was not sprung"},
