@@ -42,7 +42,7 @@ class Failed(CliCase):
         self.assertEqual((result.exit, [row["seed"] for row in rows], rows[0]["exit"]), (7, [1, 2, 3, 4], 0))
         for row in rows:
             alone = self.json_of("run", file, "--seed", str(row["seed"]))
-            self.assertEqual(*([one[key] for key in ("exit", "line", "digest")] for one in (row, alone)))
+            self.assertEqual(*([one.get(key) for key in ("exit", "line", "digest")] for one in (row, alone)))
         hint = result.err.splitlines()[-1].split("run: ")[1]
         path = os.path.dirname(PROGRAM) + os.pathsep + os.environ["PATH"]
         asked = subprocess.run(hint, shell=True, env={**os.environ, "PATH": path}, capture_output=True, text=True, check=True)
@@ -50,7 +50,7 @@ class Failed(CliCase):
         self.assertFalse(self.json_of("why", file, "failed")["holds"])
 
     def test_lines_that_were_not_tried_are_no_empty_list(self):
-        for text, lines in (("tick 1\nexpect up n9\n", []), ("tick 1\n", None), ("crash n1\nexpect up n1\ntick 999999999\n", None)):
+        for text, lines in (("tick 1\nexpect up n9\n", []), ("crash n1\nexpect up n1\ntick 999999999\n", None)):
             self.write("a.scenario", text)
             self.assertEqual(self.json_of("run", self.path("a.scenario"))["passes_without"], lines)
 

@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/scenario/convergence_words.h"
 #include "app/simulation/scenario/names.h"
@@ -240,7 +241,11 @@ class PartDescriber {
     return view_.node(id);
   }
   void state_of(raft::NodeId id) const {
-    if (const auto* node = about(phrase("state of {1}", id), id)) is(state(node->state));
+    const sim::NodeView* node = about(phrase("state of {1}", id), id);
+    if (node == nullptr) return;
+    part_.actual = state(node->state);
+    part_.found =
+        analysis::is_up(*node) ? phrase("{1} is up", id) : obstacle_words(analysis::at_node(*node));
   }
   void leaders(bool wants_one) const {
     analysis::Nodes leading;

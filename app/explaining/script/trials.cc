@@ -1,6 +1,7 @@
 #include "app/explaining/script/trials.h"
 
 #include <algorithm>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -32,6 +33,14 @@ const explain::LinePart* new_false_part(const Verdict& original, const Verdict& 
       return &part;
   }
   return nullptr;
+}
+
+// A step's digest covers all calls and answers of its process so far.
+bool has_only_known_answers(const own::Program& fresh, const own::Program& original) {
+  std::set<std::uint64_t> known;
+  for (const own::Step& step : original.steps()) known.insert(step.digest);
+  return std::all_of(fresh.steps().begin(), fresh.steps().end(),
+                     [&](const own::Step& step) { return known.contains(step.digest); });
 }
 
 void judge_trial(const Verdict& original, const Verdict& tried, Trial& trial) {
@@ -154,6 +163,9 @@ void Trials::begin_next(Only only) {
 
 bool Trials::has_core_changed_answers() {
   if (!options_.run.program) return false;
+  if (running_ == Only::kAll && recording_.config.program &&
+      !has_only_known_answers(*options_.run.program, *recording_.config.program))
+    return true;
   for (; checked_calls_ < options_.run.program->steps().size(); ++checked_calls_) {
     if (options_.run.program->steps()[checked_calls_].not_repeated) return true;
   }

@@ -56,13 +56,12 @@ Result<Exit> run_command(const Arguments& arguments) {
   const bool has_failed = outcome.exit != Exit::kOk;
   const Exit exit =
       report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
+        if (!has_failed) return;
         std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
         if (const auto* violation = explain::first_unexpected(outcome.session->violations()))
           line = report.line_of_event(violation->event);
         object.add("line", line_json(line));
-        object.add("passes_without", has_failed
-                                         ? quick_passes_without(arguments, text, *outcome.session)
-                                         : std::nullopt);
+        object.add("passes_without", quick_passes_without(arguments, text, *outcome.session));
       });
   if (!has_failed) return exit;
   tell_cause(outcome);

@@ -77,8 +77,6 @@ void claim_predicates(FailureBook& book) {
   for (const char* key : {"{1} is {2}", "the number of {1} is {2}"}) {
     book.claim(key, [](const Said& s, At& a) {
       const Said subject = s.clause(1);
-      if (subject.key() == "state of {1}")
-        return sim::node_state_name(a.run->record.node(subject.node(1), a.now).state) == s.text(2);
       // A shortened value cannot be read back.
       return s.text(2).find("…") != std::string::npos ||
              a.holds(filled_from(kSubjects.at(subject.key()), subject) + " = " + s.text(2));
@@ -100,6 +98,7 @@ void claim_predicates(FailureBook& book) {
       {"{1} reports no progress of {2}", "not match {1} {2} >= 0"},
       {"{1}'s snapshot has replaced the entries before {2}", "first {1} = {2}"},
       {"{1}'s log is not compacted", "first {1} = 1"},
+      {"{1} is up", "up {1} and not halted {1}"},
       {"{1} is down", "not up {1}"},
       {"{1} is halted", "halted {1}"},
       {"{1} is halted ({2})", "halted {1}"}};

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
@@ -86,7 +87,8 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   // After some five seconds, the picture shows the progress of an experiment instead of its result.
   constexpr int kMostFramesOfExperiment = 600;
   for (int i = 0; i < 3 || app.stepping().busy() ||
-                  (i < kMostFramesOfExperiment && app.asking().experiments().busy());
+                  (i < kMostFramesOfExperiment &&
+                   (app.asking().experiments().busy() || app.diagnosing().busy()));
        ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
