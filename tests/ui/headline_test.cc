@@ -49,6 +49,8 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
 TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   Harness h(started(), 1280, 720);
   open_for_headline(h, "expect value n3 x = 2\n");
+  h.app().perform(Action::kWatchMode);
+  h.frame(2);
   const std::string failed = "Line 4 fails: x on n3 is 1";
   EXPECT_TRUE(h.draws(failed));
   ASSERT_TRUE(h.click("tick"));

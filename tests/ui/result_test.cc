@@ -26,7 +26,7 @@ void open_in_result(Harness& h, const std::string& text) {
   h.app().diagnosing().set_allowance(0);
   ASSERT_TRUE(h.app().scripting().open({.text = text, .file = "wrong.scenario"}));
   finish_diagnosis(h);
-  ASSERT_TRUE(h.click("failure") || h.click("verdict"));
+  ASSERT_TRUE(h.click("failure") || h.click("header.verdict"));
   finish_diagnosis(h);
 }
 

@@ -83,7 +83,7 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
   if (width_with(text) > room) return;
   const scene::Box box{right - width_with(text), 8, width_with(text), 28};
   const bool fails = verdict.kind == ShownVerdict::Kind::kFails;
-  const std::string name = fails ? "failure" : "verdict";
+  const std::string name = fails ? "failure" : "header.verdict";
   const Touch touch = s.touch(name, box);
   scene::Color ink = fails ? t.danger : t.ink;
   scene::Paint paint{.stroke = fails ? t.danger : t.control, .width = t.line};

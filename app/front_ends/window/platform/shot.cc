@@ -83,6 +83,11 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided && options.view != "step" && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);
+  const script::Outcome* outcome = app.scripting().outcome();
+  if (outcome != nullptr && outcome->run.verdict &&
+      outcome->run.verdict->exit != session::Exit::kOk &&
+      outcome->run.verdict->end == app.view().position)
+    app.state().step.tab = StepTab::kResult;
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   // After some five seconds, the picture shows the progress of an experiment instead of its result.
   constexpr int kMostFramesOfExperiment = 600;
