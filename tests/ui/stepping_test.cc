@@ -171,6 +171,7 @@ TEST(Watch, TheSessionMenuHasTwelveItemsAndTheMovesInTime) {
             12);
   Harness h(started(), 1440, 900);
   choose(h, {"menu:Session", "session.go_to", "session.tick"});
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at, sim::Instant{1000});
 }
 

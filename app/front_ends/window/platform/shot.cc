@@ -20,16 +20,19 @@
 namespace ui {
 namespace {
 
+bool shows_step(const ShotOptions& options) {
+  return options.view == "step" || options.view == "tick";
+}
+
 Status check_options(const ShotOptions& options) {
   if (scene::find_theme(options.theme) == nullptr)
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is unknown: use dark, light or projector"};
-  if (!stage_named(options.view) && options.view != "step" && options.view != "set-up" &&
+  if (!stage_named(options.view) && !shows_step(options) && options.view != "set-up" &&
       options.view != "story" && options.view != "demo" && options.view != "notes")
-    return Error{
-        Code::kInvalidArgument,
-        "view '" + options.view +
-            "' is unknown: use ring, sequence, both, history, step, set-up, story, demo or notes"};
+    return Error{Code::kInvalidArgument, "view '" + options.view +
+                                             "' is unknown: use ring, sequence, both, history, "
+                                             "step, tick, set-up, story, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
     return Error{Code::kInvalidArgument,
@@ -66,7 +69,8 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   shown.close(Show::kNotes);
   if (options.view == "demo") shown.open(Show::kDemo);
   if (options.view == "story") app.story().enter();
-  if (options.view == "step") shown.open(Show::kStep);
+  if (shows_step(options)) shown.open(Show::kStep);
+  if (options.view == "tick") app.state().step.tab = StepTab::kTick;
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};
@@ -81,7 +85,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   if (options.view == "notes") shown.open(Show::kNotes);
   // Nobody can click in a screenshot, so select the leader. Its page shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
-  if (app.view().leader.value != 0 && !guided && options.view != "step" && options.view != "notes")
+  if (app.view().leader.value != 0 && !guided && !shows_step(options) && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);
   const script::Outcome* outcome = app.scripting().outcome();
   if (outcome != nullptr && outcome->run.verdict &&
