@@ -168,7 +168,10 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
     for (const auto& [kind, mark] : kTapeMarks) {
       if (kind != milestone.kind) continue;
       input.events.push_back(tape_event(milestone, mark));
-      input.events.back().event = milestone.at.events;
+      // The milestone of a command lies just before its event.
+      const bool is_command = kind == MilestoneKind::kCut || kind == MilestoneKind::kHeal ||
+                              kind == MilestoneKind::kWrite;
+      input.events.back().event = milestone.at.events + (is_command ? 1 : 0);
     }
   }
   input.now = now;

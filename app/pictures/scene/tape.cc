@@ -79,6 +79,14 @@ TapeScale tape_scale(const TapeInput& input) {
     const std::uint64_t wanted = (input.awaited->at - input.start).millis;
     while (wanted > span && wanted <= span / 4 * 9) span = span / 2 * 3;
   }
+  // A failure ends the run, and its words need room after it.
+  constexpr float kFailureWords = 130;
+  const float width = scale.x1 - scale.x0;
+  for (const TapeEvent& stop : input.stops) {
+    if (stop.mark != TapeMark::kFailure || width < 4 * kFailureWords) continue;
+    const auto at = static_cast<float>((stop.at - input.start).millis);
+    span = std::max(span, static_cast<std::uint64_t>(at * width / (width - kFailureWords)));
+  }
   scale.span = span;
   scale.start = input.start;
   return scale;

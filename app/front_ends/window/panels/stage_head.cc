@@ -239,7 +239,9 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   constexpr float kBesideFrom = 560, kLowestStage = 120, kWidestText = 596;
   const bool has_headline =
       !c.layout.class_stage && !c.layout.has_caption && s.h() - top >= kLowestStage;
-  const bool beside = has_headline && s.w() >= kBesideFrom;
+  // Step has one more tab, and the sentences of its events are longer.
+  const bool steps = c.state.shown.has(Show::kStep);
+  const bool beside = has_headline && s.w() >= kBesideFrom + (steps ? 240.0F : 0.0F);
   const float margin = small && !beside ? 12 : 24;
   scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
   if (beside) row.y = top + 14;
@@ -268,8 +270,8 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   } else if (has_headline) {
     constexpr float kWidestLabel = 130;
     const float room = row.w - (places.y > first_label ? kWidestLabel : 0);
-    draw_stage_headline(c, s, {row.x, row.bottom(), room, 60}, room);
-    head.h += 64;
+    draw_stage_headline(c, s, {row.x, row.bottom() + (small ? 4.0F : 8.0F), room, 60}, room);
+    head.h += small ? 64.0F : 68.0F;
   }
   if (c.state.skipping)
     draw_skip_sign(c, s, c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
