@@ -56,7 +56,7 @@ TEST_F(StepOwn, FiveClicksLeadFromTheSymptomToTheDebugger) {
   Harness h(lagging(), 1440, 900);
   clicks(h, {"mode:Step", "step.first_difference"});
   EXPECT_FALSE(h.draws("    return  # the planted mistake")) << "no folder is chosen yet";
-  clicks(h, {"step.this_folder"});
+  clicks(h, {"step.this_folder", "script.stops"});
   for (const char* text :
        {"Your core differs from Raft's rules", "1 of 28", "msg_type", "3 → 3",
         "n1 after this event", "my_raft.py", "        return  # the planted mistake", "28×"})
@@ -138,7 +138,10 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
                                  "step.first_difference",
                                  "step.debug",
                                  "step.fold:1",
+                                 "script.stops",
                                  "stop:append-refused",
+                                 "tick_back",
+                                 "line_back",
                                  "view:Ring",
                                  "view:Class",
                                  "node:n2",

@@ -17,6 +17,7 @@ void step_example(Harness& h, const std::string& name) {
   ASSERT_TRUE(h.app().files().open_example(name + ".scenario"));
   h.frame();
   h.key('2', true);
+  h.key(key::kEnd);
   h.settle();
 }
 
@@ -41,8 +42,9 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
   for (const char* text : {"append m207 from n3 to n1", "prevLogTerm",
                            "n3 expects term 2 at index 5. n1 has term 1 there.",
                            "leader → follower", "term 3, vote none, commit 3", "BEGIN IMMEDIATE;",
-                           "stabled, last 5", "n1 refuses", "until converged", "event 513 of 591"})
+                           "stabled, last 5", "n1 refuses", "event 513 of 591"})
     EXPECT_TRUE(h.draws(text)) << text;
+  EXPECT_EQ(h.state().step.tab, StepTab::kEvent);
   choose(h, {"step.rule:decides"});
   EXPECT_TRUE(h.draws(
       "  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);"));
@@ -90,7 +92,7 @@ TEST(Step, NextStopRunsOnAfterTheEndButOnlyToAHit) {
 TEST(Step, ATypedStopIsCompletedAndCounted) {
   Harness h(started(), 1440, 900);
   step_example(h, "old-leader");
-  choose(h, {"stops.more"});
+  choose(h, {"script.stops", "stops.more"});
   h.type("role n1 = fo");
   h.key(key::kTab);
   h.frame(2);
@@ -141,7 +143,8 @@ TEST(Step, ATraceShowsItsLine) {
   EXPECT_TRUE(h.draws("What it reports"));
   EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
   const auto view = [&]() -> const sim::ClusterView& { return h.app().playback().run().view(); };
-  choose(h, {"stop:leader", "stop:violation", "stop:difference", "quick.session.previous_stop"});
+  choose(h, {"script.stops", "stop:leader", "stop:violation", "stop:difference",
+             "quick.session.previous_stop"});
   const raft::NodeId winner = h.app().stepping().node();
   const std::uint64_t line = view().position.events;
   EXPECT_EQ(view().node(winner)->role, sim::RoleName::kLeader);
