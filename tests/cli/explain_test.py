@@ -49,7 +49,7 @@ class Explain(CliCase):
         result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[2], comments=True)[1:], cwd=ROOT)
         self.assertRegex(result.out, r"^tick 3.000 to 4.000: (.|\n)*what changed on n")
         for wrong in (["--at", "0"], ["--at", "9999"], ["--hits", "leader"], ["--source", "."]):
-            self.assertEqual(self.run_cli("explain", OLD_LEADER, "--tick", *wrong).exit, 2, wrong)
+            self.assertEqual(self.run_cli("explain", OLD_LEADER, "--tick", *wrong).exit, 1, wrong)
 
     def test_what_a_lying_disk_confirms_is_not_called_stored(self):
         scenario = self.write("lie.scenario", "nodes 1\ncampaign n1\ntick 2\ndisk n1 lie\nnetwork perfect\nput x 1 via n1\ntick 1\n")

@@ -164,6 +164,14 @@ TEST(StepTick, ATraceGoesBackByTicksAndNamesWhatItLacks) {
   EXPECT_EQ(tick->to.at + sim::ticks(1), end);
   EXPECT_TRUE(tick->remarks.back().english().starts_with("not reported"));
   EXPECT_FALSE(h.has("quick.write"));
+  press_in_step(h, key::kHome);
+  press_in_step(h, key::kF10);
+  EXPECT_EQ(h.app().view().node({3})->state, sim::NodeState::kDown);
+  ask_of_line(h, InScript::What::kToggleStop, 2);
+  h.state().speed = 9;
+  h.state().playing = true;
+  ASSERT_TRUE(h.frames_until(200, [&] { return !h.state().playing; }));
+  EXPECT_EQ(h.state().notice, "stopped: before line 2");
 }
 
 TEST(StepTick, TheBarResumesAPausedNode) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/simulation/session/run_scenario.h"
 #include "storage/node_store.h"
@@ -39,12 +40,16 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
   step_example(h, "old-leader");
   choose(h, {"quick.session.previous_stop", "quick.session.previous_stop"});
   EXPECT_EQ(h.session().position().events, 513U);
-  for (const char* text : {"append m207 from n3 to n1", "prevLogTerm",
-                           "n3 expects term 2 at index 5. n1 has term 1 there.",
-                           "leader → follower", "term 3, vote none, commit 3", "BEGIN IMMEDIATE;",
-                           "stabled, last 5", "n1 refuses", "event 513 of 591"})
+  for (const char* text :
+       {"append m207 from n3 to n1", "prevLogTerm",
+        "n3 expects term 2 at index 5. n1 has term 1 there.", "leader → follower",
+        "term 3, vote none, commit 3", "n1 refuses", "event 513 of 591"})
     EXPECT_TRUE(h.draws(text)) << text;
-  EXPECT_EQ(h.state().step.tab, StepTab::kEvent);
+  EXPECT_EQ(h.app().scripting().current_line(), 20U);
+  h.wheel("step.rule:decides", -30);
+  for (const char* text : {"BEGIN IMMEDIATE;", "stabled, last 5"})
+    EXPECT_TRUE(h.draws(text)) << text;
+  h.wheel("step.sql", 30);
   choose(h, {"step.rule:decides"});
   EXPECT_TRUE(h.draws(
       "  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);"));
@@ -130,7 +135,7 @@ TEST(Step, LessonsAndPuzzlesHideIt) {
     }
     ASSERT_TRUE(h.app().open_file(first)) << first;
     h.frame(3);
-    EXPECT_FALSE(h.has("mode:Step") || h.has("stops.more") || h.draws("This step"));
+    EXPECT_FALSE(h.has("mode:Step") || h.has("stops.more") || h.draws("This event"));
     EXPECT_NE(h.app().why_off(Action::kStepMode), "");
   }
 }
@@ -194,7 +199,8 @@ TEST(Watch, EveryExampleIsOfferedAndPasses) {
 TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
   Harness h(started(), 1440, 900);
   ASSERT_TRUE(h.app().files().open_example("snapshot.scenario"));
-  h.frame(2);
+  h.app().playback().go_to(session::AtEnd{});
+  h.settle();
   for (const char* text : {"first write", "n4 crashes", "n2 compacts", "snapshot for n4",
                            "a snapshot up to 7 is being sent"})
     EXPECT_TRUE(h.draws(text)) << text;

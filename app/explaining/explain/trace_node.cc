@@ -126,6 +126,8 @@ void TraceNode::take(const check::TraceRecord& record) {
     case FactKind::kTruncate:
       if (!record.from_index || record.from_index->value == 0) break;
       log.cut_from(record.from_index->value);
+      // The entries that take these places are not on the disk yet.
+      if (durable) durable = std::min(*durable, record.from_index->value - 1);
       if (!record.last) last = record.from_index->value - 1;
       break;
     case FactKind::kDurable:

@@ -226,15 +226,40 @@ TEST_F(TickClaims, HoldForALyingDiskAndANodeThatChangesBack) {
 }
 
 // Untidy runs seldom get here.
+Run run_that_replaces(std::uint64_t entries) {
+  std::string text = "seed 7\ncampaign n1\nput x 1\ntick 8\npartition {n1 n2}\n";
+  for (std::uint64_t i = 0; i < entries; ++i) text += "put x 2 via n1\n";
+  return run_of_text(text + "tick 2\ncampaign n3\ntick 5\nheal\ntick 5\n");
+}
+
 TEST_F(TickClaims, HoldWhereEntriesAreReplaced) {
-  std::string lost;
-  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
-    if (seed % 2 == 1) lost += "put x 2 via n1\n";
-    const claims::Run run =
-        run_of_text("seed 7\ncampaign n1\nput x 1\ntick 8\npartition {n1 n2}\n" + lost +
-                    "tick 2\ncampaign n3\ntick 5\nheal\ntick 5\n");
-    expect_true_ticks(book, run, seed);
+  for (std::uint64_t seed = 1; seed <= 4; ++seed)
+    expect_true_ticks(book, run_that_replaces(1 + seed % 2), seed);
+}
+
+TEST(TracedTicks, NameADeedOnlyAtTheLineThatReportsIt) {
+  const std::map<std::string, FactKind> kinds = {
+      {" stores ", FactKind::kDurable},   {" applies ", FactKind::kApply},
+      {" removes ", FactKind::kTruncate}, {" appends entr", FactKind::kAppend},
+      {" commits ", FactKind::kCommit},   {" becomes ", FactKind::kRole}};
+  const Record record(run_that_replaces(1).recording);
+  std::set<std::string> met;
+  for (const Detail detail : kDetails) {
+    const Trace written = trace_of(record, detail);
+    explain::TraceRun trace = *explain::TraceRun::read(written.text, "test");
+    for (trace.seek(0); !trace.at_end();) {
+      trace.run_until(trace.now() + sim::ticks(1));
+      const step::TickAccount tick = *step::latest_tick(trace);
+      for (const step::TickEvent& event : tick.events) {
+        for (const auto& [verb, kind] : kinds) {
+          if (event.text.english().find(verb) == std::string::npos) continue;
+          met.insert(verb);
+          EXPECT_EQ(written.facts[event.at.events - 1]->kind, kind) << event.text.english();
+        }
+      }
+    }
   }
+  EXPECT_EQ(met.size(), kinds.size());
 }
 
 TEST(TracedTicks, ListWhatIsReportedAndCallNothingUnchanged) {

@@ -124,7 +124,7 @@ void draw_step_input(PanelContext& c, Column& page, const step::Account& account
   if (c.layout.tabbed) {
     page.text(account.input.title.capitalised().text(), bold(type.body));
   } else {
-    page.line({piece::label(tr("This step"), c.layout.small ? type.subtitle : type.title),
+    page.line({piece::label(tr("This event"), c.layout.small ? type.subtitle : type.title),
                piece::fill(), piece::text(title, type.body)});
   }
   const step::Input& input = account.input;
