@@ -43,7 +43,7 @@ struct SentEntries {
 };
 
 // --- tick_deeds.cc
-// `change` is that of one event. A value that is reported for the first time makes no deed.
+// A value that is reported for the first time makes no deed.
 std::vector<Deed> deeds_of(const analysis::NodeChange& change);
 Deed deed_of(const SentEntries& sent);
 // `line` is the scenario's line that made the request, or 0.

@@ -64,6 +64,8 @@ const Deed* weightiest_deed(const std::vector<Deed>& deeds, const Deed* told) {
   const Deed* best = nullptr;
   for (const Deed& deed : deeds) {
     if (told != nullptr && deed.of_one == told->of_one) continue;
+    // The later deed has overtaken this one, as a restart does a crash.
+    if (told != nullptr && deed.node == told->node && deed.weight == told->weight) continue;
     if (best == nullptr || deed.weight >= best->weight) best = &deed;
   }
   return best;
@@ -83,6 +85,25 @@ Phrase shared_deed_sentence(const std::vector<Deed>& deeds, const Deed& shared) 
 bool is_wholly_reported(const TickAccount& tick) {
   return std::all_of(tick.nodes.begin(), tick.nodes.end(),
                      [](const auto& node) { return unreported_names(node).empty(); });
+}
+
+// A node that commits entry 2 and then entry 3 "commits entries 2 to 3" in the tick. That holds
+// only if nothing greater happens to it in between.
+std::vector<Deed> with_joined_spans(std::vector<Deed> deeds, const TickAccount& tick) {
+  for (const analysis::NodeChange& node : tick.nodes) {
+    const auto interrupts = [&node](const Deed& deed) {
+      return deed.node == node.node && deed.weight > Deed::Weight::kCommits;
+    };
+    if (std::any_of(deeds.begin(), deeds.end(), interrupts)) continue;
+    for (const Deed& whole : deeds_of(node)) {
+      for (Deed& part : deeds) {
+        if (part.node != node.node || part.weight != whole.weight) continue;
+        part.of_one = whole.of_one;
+        part.of_many = whole.of_many;
+      }
+    }
+  }
+  return deeds;
 }
 
 void add_tick_headline(TickAccount& tick, const std::vector<Deed>& deeds) {
@@ -244,7 +265,7 @@ Phrase event_sentence(const std::vector<Deed>& deeds) {
 }
 
 void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds, const sim::ClusterView& end) {
-  add_tick_headline(tick, deeds);
+  add_tick_headline(tick, with_joined_spans(deeds, tick));
   remark_on_quiet_nodes(tick, deeds);
   remark_on_removed_write(tick, end);
 }

@@ -13,18 +13,18 @@ using TickBook = Book<TickScene>;
 using Life = sim::NodeState;
 using sim::RoleName;
 
-// A node before and after an event.
+// A node before the event `first`, and after `event`.
 struct Move {
   const Record& record;
   const SeenEvent& seen;
   NodeId node;
-  Event event;
+  Event first, event;
   const NodeState &was, &now;
 
   bool becomes(RoleName role) const { return was.role != role && now.role == role; }
   bool becomes(Life state) const { return was.state != state && now.state == state; }
   bool has_fact(const std::function<bool(const Fact&)>& fits) const {
-    return record.first(event, event,
+    return record.first(first, event,
                         [&](const Fact& one) { return one.node == node && fits(one); });
   }
 };
@@ -35,10 +35,15 @@ bool moves_so(const Said& said, const TickScene& scene, NodeId node, const MoveT
     if ((scene.only != 0 && scene.only != event) || !seen.after.contains(node)) continue;
     const NodeState was =
         seen.before.contains(node) ? scene.record.node(node, event - 1) : NodeState{};
-    if (test(said, {scene.record, seen, node, event, was, scene.record.node(node, event)}))
+    if (test(said, {scene.record, seen, node, event, event, was, scene.record.node(node, event)}))
       return true;
   }
-  return false;
+  if (scene.only != 0 || !scene.start.contains(node)) return false;
+  // A headline may sum up several events.
+  const Event first = scene.events.begin()->first;
+  const auto& [last, seen] = *scene.events.rbegin();
+  return test(said, {scene.record, seen, node, first, last, scene.record.node(node, first - 1),
+                     scene.record.node(node, last)});
 }
 
 void claim_deed(TickBook& book, const char* of_one, const char* of_many, const MoveTest& test) {

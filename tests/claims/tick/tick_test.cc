@@ -237,6 +237,18 @@ TEST_F(TickClaims, HoldWhereEntriesAreReplaced) {
     expect_true_ticks(book, run_that_replaces(1 + seed % 2), seed);
 }
 
+TEST(TickHeadline, SumsUpTheCommitsOfATick) {
+  const claims::Run run = run_of_text(
+      "nodes 1\nnetwork perfect\ncampaign n1\ntick 3\nput x 1\ntick 0.15\nput y 1\ntick 0.85\n");
+  step::Rerun rerun;
+  const step::TickAccount tick =
+      *step::latest_tick(*session::Session::replay(run.recording), rerun);
+  EXPECT_EQ(tick.what.english(), "n1 commits entries 2 to 3");
+  EXPECT_EQ(std::count_if(tick.events.begin(), tick.events.end(),
+                          [](const step::TickEvent& event) { return event.in_headline; }),
+            2);
+}
+
 TEST(TracedTicks, NameADeedOnlyAtTheLineThatReportsIt) {
   const std::map<std::string, FactKind> kinds = {
       {" stores ", FactKind::kDurable},   {" applies ", FactKind::kApply},

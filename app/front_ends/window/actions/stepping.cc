@@ -215,6 +215,9 @@ void Stepping::follow_lines() {
 
 std::optional<scene::Told> Stepping::told() const {
   if (!account_ || (is_traced() && !is_shown())) return std::nullopt;
+  // The run has plainer words for what a client does.
+  if (account_->nodes.empty() && playback_.run().told().event == account_->at.events)
+    return std::nullopt;
   // The reason may name a value that a lesson hides.
   const bool hides = playback_.run().covers().any();
   return scene::Told{account_->at.events, account_->what, hides ? words::Phrase() : account_->why};
