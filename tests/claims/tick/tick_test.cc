@@ -83,16 +83,16 @@ std::set<std::string> flat_difference(const FlatNodes& start, const FlatNodes& e
 std::set<std::string> listed_changes(const step::TickAccount& tick) {
   std::set<std::string> lines;
   const auto side = [](const auto& value) { return value ? value->shown().english() : "-"; };
-  for (const analysis::NodeChange& node : tick.nodes) {
+  for (const auto& node : tick.nodes) {
     for (const step::TickValue& value : step::changed_values(node)) {
       const std::string name = value.name;
       lines.insert(change_line(node.node, name == "confirmed" ? "stored" : name, side(value.before),
                                side(value.after)));
     }
-    for (const analysis::EntryChange& entry : node.entries)
+    for (const auto& entry : node.entries)
       lines.insert(change_line(node.node, "entry " + std::to_string(entry.index),
                                flat_entry(entry.before), flat_entry(entry.after)));
-    for (const analysis::KeyChange& key : node.keys)
+    for (const auto& key : node.keys)
       lines.insert(change_line(node.node, "key " + key.key, key.before.value_or("-"),
                                key.after.value_or("-")));
   }

@@ -76,7 +76,7 @@ std::string stops_summary(const PanelContext& c) {
   std::vector<std::string> all;
   for (const Scripting::Stop& stop : c.scripting->stops()) all.push_back(tr("line {1}", stop.line));
   // A line's number leaves room for one more name.
-  const std::size_t most = all.empty() ? 1 : 2;
+  const bool names_two = !all.empty();
   if (session::Session* const session = c.run.session()) {
     for (const scenario::Predicate& typed : session->breakpoints())
       all.push_back(scenario::print(typed));
@@ -86,8 +86,10 @@ std::string stops_summary(const PanelContext& c) {
       all.push_back(tr(step::stop_kinds()[i].text));
   }
   if (all.empty()) return tr("none");
-  const std::string named = most > 1 && all.size() > 1 ? tr("{1}, {2}", all[0], all[1]) : all[0];
-  return all.size() > most ? tr("{1}, and {2} more", named, all.size() - most) : named;
+  auto rest = all.begin();
+  std::string named = *rest++;
+  if (names_two && rest != all.end()) named = tr("{1}, {2}", named, *rest++);
+  return rest == all.end() ? named : tr("{1}, and {2} more", named, all.end() - rest);
 }
 
 void draw_stop_list(PanelContext& c, Column& page) {
