@@ -48,6 +48,12 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   EXPECT_EQ(reader.drawn("c1"), 1U);
 }
 
+TEST(FreePlay, TheHeadlineOfAStaleReadNamesItsValuesAsTheWindowDoes) {
+  Reader reader;
+  reader.act("run put x 1;tick 5;partition {n3};put x 2;tick 5;get x read=local via n3;tick 3");
+  EXPECT_TRUE(reader.shows("words", "r3 read 1 although r2 had written 2"));
+}
+
 TEST(FreePlay, TimeStopsWhileASheetIsOpenAndTheSheetOffersWhatIsPossible) {
   Reader reader;
   EXPECT_TRUE(reader.shows("handles", "n4, follows n2, term 1"));

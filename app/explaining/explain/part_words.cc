@@ -70,6 +70,8 @@ class PartDescriber {
     if (node != nullptr && node->rows->contains(p.key)) held = node->rows->at(p.key).value;
     expect(value(p.value, held));
     if (node != nullptr) is(value(held, p.value));
+    if (node != nullptr && !held)
+      part_.found = phrase("{1} on {2} is absent", brief_value(p.key), p.node);
   }
   // Results keep the words of the scenario language, so that the user can copy them.
   void operator()(const scenario::ResultIs& p) const {

@@ -75,6 +75,8 @@ void Inquiry::replay_one_event() {
 
 void Inquiry::conclude() {
   replay_->run_until(explanation_.at.at);
+  explanation_.faults_title = phrase("faults that are still in force");
+  explanation_.faults = faults_.in_force();
   if (verdict_.violation) return explain_violation(*verdict_.violation);
   if (!verdict_.failed) return;
   const scenario::Statement& failed = *verdict_.failed;
@@ -82,8 +84,6 @@ void Inquiry::conclude() {
       std::holds_alternative<scenario::ExpectNoViolations>(failed.what) ||
       std::holds_alternative<scenario::ExpectLinearizable>(failed.what))
     return explain_expected_violations();
-  explanation_.faults_title = phrase("faults that are still in force");
-  explanation_.faults = faults_.in_force();
   if (parts_.empty() || has_trap_expired()) return explain_refusal();
   explanation_.reasons.clear();
   for (const FalsePart& part : parts_) {
@@ -144,11 +144,36 @@ void Inquiry::explain_violation(const check::Violation& violation) {
   reason.events.push_back(why::violation_event(told, {violation.at, violation.event}));
   if (!told.later.text.empty()) reason.events.back().text = told.later.text;
   sort_by_time(reason.events);
-  const bool is_stuck = violation.property == check::Property::kLiveness;
-  if (is_stuck && replay_->view().leader == raft::kNoNode)
-    reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
+  const sim::ClusterView& view = replay_->view();
+  if (violation.event == view.position.events) {
+    if (violation.property == check::Property::kLiveness && view.leader == raft::kNoNode)
+      reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
+    if (violation.property == check::Property::kLinearizability) explain_wrong_read(reason);
+  }
+  if (faults_.against_rules().empty()) return;
   explanation_.faults_title = phrase("commands that break Raft's assumptions");
   explanation_.faults = faults_.against_rules();
+}
+
+void Inquiry::explain_wrong_read(Reason& reason) {
+  for (const sim::RequestView& read : replay_->view().requests) {
+    if (read.return_event != replay_->position().events || !sim::is_read(read.request.operation))
+      continue;
+    if (read.request.read == sim::ReadMode::kLocal)
+      reason.clauses.push_back(phrase(
+          "r{1} has read=local, so {2} answered from its own store without asking a majority",
+          read.id, read.answered));
+    if (read.request.read == sim::ReadMode::kLease)
+      reason.clauses.push_back(phrase(
+          "r{1} has read=lease, which is safe only if the clocks run at about the same speed",
+          read.id));
+    auto behind = ask_why(*replay_, {why::Asks::kBehind, read.answered});
+    if (!behind || !behind->holds) return;
+    // The clauses above have named the violation.
+    behind->breaches.clear();
+    reason.answer = std::move(behind);
+    return;
+  }
 }
 
 // All violations so far are expected ones, or the verdict would have named one.

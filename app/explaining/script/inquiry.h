@@ -16,7 +16,8 @@ struct Explanation {
   std::vector<Reason> reasons{};  // at least one; a condition has one for each false part
   // A clause that says when the condition would have come true with a longer wait. May be empty.
   words::Phrase later{};
-  // The faults that are in force. For a violation: the commands against Raft's assumptions.
+  // The faults that are in force. A violation lists the commands against Raft's assumptions
+  // instead, if there are any.
   words::Phrase faults_title{};
   std::vector<why::Cause> faults{};
 };
@@ -42,6 +43,7 @@ class Inquiry : private session::Listener {
   void replay_one_event();
   void conclude();
   void explain_violation(const check::Violation& violation);
+  void explain_wrong_read(Reason& reason);
   void explain_expected_violations();
   void explain_refusal();
   bool has_trap_expired() const;

@@ -19,7 +19,7 @@ bool continues_other_run(const Arguments& arguments) {
 bool can_be_read_again(const std::string& file) {
   std::error_code ignored;
   return std::filesystem::is_regular_file(file, ignored) && file != "/dev/stdin" &&
-         !file.starts_with("/dev/fd/") && !file.starts_with("/proc/");
+         !file.starts_with("/dev/fd/");
 }
 
 }  // namespace

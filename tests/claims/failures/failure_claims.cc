@@ -98,6 +98,7 @@ void claim_predicates(FailureBook& book) {
       {"{1} reports no progress of {2}", "not match {1} {2} >= 0"},
       {"{1}'s snapshot has replaced the entries before {2}", "first {1} = {2}"},
       {"{1}'s log is not compacted", "first {1} = 1"},
+      {"{1} on {2} is absent", "value {2} {1} = absent"},
       {"{1} is up", "up {1} and not halted {1}"},
       {"{1} is down", "not up {1}"},
       {"{1} is halted", "halted {1}"},
@@ -255,6 +256,30 @@ void claim_writes(FailureBook& book) {
   });
 }
 
+// For "n2 is down (line 7)", and the same about a link: the line has made it as it is now.
+bool line_has_caused(const Said& s, At& a) {
+  const Said fault = s.clause(1);
+  const auto state_at = [&](Event event) {
+    const sim::ClusterView& view = a.run->view_at(event);
+    if (!fault.key().starts_with("the link"))
+      return static_cast<int>(view.node(fault.node(1))->state);
+    for (const sim::LinkView& link : view.links) {
+      if (link.from.node != fault.node(1) || link.to.node != fault.node(2)) continue;
+      if (link.cut) return 1;
+      if (link.quality.loss == sim::Ratio{1, 1}) return 2;
+      return link.held ? 3 : 0;
+    }
+    return 0;
+  };
+  const int now = state_at(a.now);
+  const auto& commands = a.run->record.commands();
+  return now != 0 && std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
+           const Event event = command.at.events + 1;
+           return a.run->line_of(event) == s.number(2) && state_at(event - 1) != now &&
+                  state_at(event) == now;
+         });
+}
+
 void claim_trail(FailureBook& book) {
   book.claim("{1} appends it as entry {2}", [](const Said& s, At& a) {
     const Record& r = a.run->record;
@@ -290,7 +315,8 @@ void claim_trail(FailureBook& book) {
     return nodes.empty() && drops_now(s, a);
   });
   // The cluster is played on. Answers that are already on their way may still commit the entry.
-  book.quotation("a commit needs a majority, but {1}", [](const Said&, At& a) {
+  book.quotation("a commit needs a majority, but {1}", [](const Said& s, At& a) {
+    if (s.clause(1).key() == "{1} (line {2})" && !line_has_caused(s.clause(1), a)) return false;
     a.run->view_at(a.now);
     sim::Cluster copy = a.run->outcome.session->cluster().clone();
     const sim::Instant end = copy.position().at + sim::ticks(2);
@@ -336,11 +362,7 @@ void claim_lines(FailureBook& book) {
     const auto* command = a.run->outcome.session->command_at(a.now);
     return command != nullptr && command->line == s.text(2) && a.run->line_of(a.now) == s.number(1);
   });
-  book.claim("{1} (line {2})", [](const Said& s, At& a) {
-    const auto since = a.run->record.since(s.clause(1).node(1), a.now,
-                                           [](const NodeState& n) { return !n.runs(); });
-    return since && a.run->line_of(*since) == s.number(2);
-  });
+  book.claim("{1} (line {2})", line_has_caused);
   for (const char* key :
        {"the condition comes true {1} ticks later, so a larger “within” would reach it",
         "the condition comes true {1} ticks later; “until” waits for that, and “expect” does "
@@ -356,6 +378,17 @@ void claim_lines(FailureBook& book) {
              (again.session->position().at - began).millis == s.tick(1).millis;
     });
   }
+  book.claim("r{1} has read=local, so {2} answered from its own store without asking a majority",
+             [](const Said& s, At& a) {
+               const sim::RequestView& read = a.run->record.requests().at(s.number(1) - 1);
+               return read.return_event == a.now && read.request.read == sim::ReadMode::kLocal &&
+                      read.answered == s.node(2);
+             });
+  book.claim("r{1} has read=lease, which is safe only if the clocks run at about the same speed",
+             [](const Said& s, At& a) {
+               const sim::RequestView& read = a.run->record.requests().at(s.number(1) - 1);
+               return read.return_event == a.now && read.request.read == sim::ReadMode::kLease;
+             });
   book.claim("{1} is violated during line {2}", [](const Said& s, At& a) {
     const auto& all = a.run->record.violations();
     return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {

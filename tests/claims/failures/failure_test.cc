@@ -58,9 +58,13 @@ class FailureClaims : public testing::Test {
       scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
     check_said(reason.title, scene);
     said_ += text_of(reason).english() + "\n";
-    if (reason.title.key() == "Line {1} cannot be carried out")
-      book_.check(reason.clauses.at(0), scene);
-    if (part == nullptr) return;  // the words of a violation are those of its check
+    if (part == nullptr) {
+      // The first clause about a violation quotes its check.
+      const bool is_refusal = reason.title.key() == "Line {1} cannot be carried out";
+      for (std::size_t i = is_refusal ? 0 : 1; i < reason.clauses.size(); ++i)
+        book_.check(reason.clauses[i], scene);
+      return;
+    }
     if (const auto* value = std::get_if<scenario::ValueIs>(&part->predicate.what))
       scene.node = value->node;
     if (!reason.events_title.empty())
@@ -126,7 +130,7 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
       {"crash n2 at=mid-apply\nuntil not up n2", "was not sprung"},
       {"expect violation election-safety", "but there is none"},
-      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3", "r3 read 1"},
+      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3", "r3 has read=local"},
       {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3\nexpect violation "
        "linearizability\nexpect linearizable",
        "during line 9, but line 11 rules that out"},
@@ -136,6 +140,13 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
         std::string("campaign n1\nuntil converged\nput x 1\nuntil converged\n") + lines + "\n");
     EXPECT_NE(said.find(wanted), std::string::npos) << lines << "\n\n" << said;
   }
+}
+
+TEST(FailureHeadline, AnExpectedViolationHidesNoLaterOneOfItsProperty) {
+  std::vector<check::Violation> both(2);
+  both[0].expected = true;
+  both[1].event = 9;
+  EXPECT_EQ(explain::violation_failure(both, {}, nullptr).event, 9U);
 }
 
 TEST(LineParts, NameTheirTextAndWhetherTheyAreToBlame) {

@@ -54,7 +54,10 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
     const std::vector<words::Phrase>& values = reason.title.arguments();
     result_marks::draw_title(page, reason.title.text(), values.empty() ? "" : values.front().text(),
                              reason.wrong.text());
-    page.paragraph(text_of(reason).text(), result_marks::lead_style(page));
+    page.paragraph(text_of(script::Reason{.clauses = reason.clauses}).text(),
+                   result_marks::lead_style(page));
+    if (reason.answer)
+      page.paragraph(why::text_of(*reason.answer).text(), result_marks::lead_style(page));
     if (i == 0 && !explanation.later.empty()) {
       page.gap(Gap::kMedium);
       page.accented([&](Column& hint) {

@@ -38,8 +38,9 @@ void draw_trials_button(const PanelContext& c, Column& page, Diagnosing::Only wh
 
 void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials& trials,
                       TrialEnd end, bool stands_out) {
-  const std::string widest =
-      std::to_string(std::max<std::uint64_t>(10, trials.without_lines().back().number));
+  const std::string widest(
+      std::to_string(std::max<std::uint64_t>(10, trials.without_lines().back().number)).size(),
+      '0');
   const scene::Theme& t = page.theme();
   std::vector<const script::Trial*> rows;
   for (const script::Trial& trial : trials.without_lines()) {
