@@ -79,6 +79,22 @@ TEST_F(CoreLoops, EachSaveGetsTheVerdictOfRunAtTheSamePosition) {
   EXPECT_EQ(loop().stage, Stage::kIdle);
 }
 
+TEST_F(CoreLoops, ALiveRunInWatchKeepsWhatLiesAfterThePosition) {
+  write("raft.py", wrong);
+  ASSERT_TRUE(w.app().cores().start(command(), 1, 1));
+  w.state().playing = false;
+  w.app().commands().run({"campaign n1", "tick 3", "put x 1", "tick 4"});
+  session::Session& run = w.app().session();
+  ASSERT_EQ(run.view().nodes[0].commit.value, 0U);
+  ASSERT_TRUE(run.seek(session::AtTick{sim::Instant{2000}}));
+  rest();
+  save(right);
+  EXPECT_EQ(loop().stage, Stage::kHolds);
+  EXPECT_EQ(run.position().at.millis, 2000U);
+  ASSERT_TRUE(run.seek(session::AtEnd{}));
+  EXPECT_EQ(run.view().nodes[0].commit.value, 2U);
+}
+
 TEST_F(CoreLoops, OnlySourceCountsAndACoreThatDoesNotStartKeepsTheRun) {
   write("raft.py", right);
   open(kNeedsACommit, command());

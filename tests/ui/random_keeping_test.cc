@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/support/files/whole_file.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/restartable.h"
@@ -90,7 +91,11 @@ class RandomAuthor {
     std::sort(paths.begin(), paths.end());
     const std::filesystem::path path = any_of(paths);
     note(path.filename().string());
-    if (!w_.app().open_file(path.string())) return fail("it does not open");
+    // Ctrl+S would write to a scenario's file, so the example is opened without it.
+    const Status opened = shipped ? w_.app().open_file(path.string())
+                                  : w_.app().files().play_scenario(
+                                        *files::read_file(path.string(), 99'999), "example");
+    if (!opened) return fail("it does not open");
     go_to(Action::kStoryMode);
     if (shipped && !story().file().path().empty()) return fail("Ctrl+S would change the original");
     if (shipped) return;

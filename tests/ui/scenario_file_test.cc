@@ -197,7 +197,7 @@ TEST_F(ScenarioFiles, WithUnsavedEditsTheUserChoosesAndSavingAsks) {
   write("a.scenario", "put theirs 1\n");
   rest();
   ASSERT_TRUE(shown().changed_outside);
-  w.app().scenario_file().answer(false);
+  ASSERT_TRUE(w.h().click("script.keep"));
   rest();
   EXPECT_FALSE(shown().changed_outside);
   EXPECT_EQ(scripting().text(), mine);
@@ -207,7 +207,7 @@ TEST_F(ScenarioFiles, WithUnsavedEditsTheUserChoosesAndSavingAsks) {
   w.state().dialog.open = Dialog::kNone;
   write("a.scenario", "put theirs 2\n");
   rest();
-  w.app().scenario_file().answer(true);
+  ASSERT_TRUE(w.h().click("script.load"));
   rest();
   EXPECT_EQ(scripting().text(), "put theirs 2\n");
   perform(Action::kUndo);

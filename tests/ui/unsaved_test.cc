@@ -192,27 +192,24 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   ASSERT_EQ(unsetenv("XDG_STATE_HOME"), 0);
 }
 
-TEST_F(Unsaved, NeitherARunNorAStoryIsSavedUnderAScenariosName) {
+TEST_F(Unsaved, NeitherARecordingNorAStoryIsSavedUnderAScenariosName) {
   ASSERT_TRUE(h.app().open_file(other_));
   work();
   EXPECT_FALSE(h.app().files().save(other_));
-  for (const std::string ending : {".raftrec", ".md"}) {
-    if (ending == ".md") h.key('4', true);
-    h.key('S', true);
-    for (const std::string& name : {other_, folder_ + "new.SCENARIO"}) {
-      h.frame(3);
-      h.replace(name);
-      h.key(key::kEnter);
-      h.frame(3);
-      ASSERT_EQ(h.state().dialog.open, Dialog::kSave);
-      EXPECT_TRUE(
-          h.draws("A .scenario file cannot hold this. Choose a name that ends in " + ending + "."));
-    }
-    h.replace(folder_ + "other");
+  h.key('4', true);
+  h.key('S', true);
+  for (const std::string& name : {other_, folder_ + "new.SCENARIO"}) {
+    h.frame(3);
+    h.replace(name);
     h.key(key::kEnter);
     h.frame(3);
-    EXPECT_TRUE(std::filesystem::exists(folder_ + "other" + ending));
+    ASSERT_EQ(h.state().dialog.open, Dialog::kSave);
+    EXPECT_TRUE(h.draws("A .scenario file cannot hold this. Choose a name that ends in .md."));
   }
+  h.replace(folder_ + "other");
+  h.key(key::kEnter);
+  h.frame(3);
+  EXPECT_TRUE(std::filesystem::exists(folder_ + "other.md"));
   EXPECT_EQ(*files::read_file(other_, 99'999), "tick 7\n");
   EXPECT_FALSE(std::filesystem::exists(folder_ + "new.SCENARIO"));
 }

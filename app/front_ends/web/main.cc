@@ -20,6 +20,7 @@
 #include "app/front_ends/web/tab_state.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/frame.h"
@@ -32,6 +33,7 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/puzzle/library.h"
@@ -198,9 +200,20 @@ Status open_from_terminal(const std::string& path, const std::string& position, 
   RAFT_TRY_ASSIGN(const session::Target at, session::parse_target(position));
   RAFT_TRY(app.prepare(window->size.x, window->size.y));  // the waiting screen needs the fonts
   if (trace) return app.files().open_trace(path, at);
-  if (!path.empty()) return app.open_file(path, at, core);
+  if (!path.empty()) {
+    RAFT_TRY(app.open_file(path, at, core));
+    // Each call of a program suspends the frame, so slices would only make the run slower.
+    if (!core.empty()) app.scripting().finish();
+    return ok();
+  }
   const sim::ClusterConfig usual;
   return app.cores().start(core, usual.seed, usual.nodes);
+}
+
+// A script that calls raftarium.open() expects the whole run or an error, and no editor.
+Status play_scenario_file(const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
+  return window->app.files().play_scenario(text, path);
 }
 
 // The page has already checked that the browser supports WebGL 2.
@@ -339,6 +352,8 @@ EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
     at = linked->target;
   }
   window->frame.heard();
+  if (!session::is_link(what) && files::ending_of(what) == ".scenario")
+    return web::answer(web::play_scenario_file(what));
   return web::answer(window->app.open_file(what, at));
 }
 

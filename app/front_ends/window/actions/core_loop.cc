@@ -20,6 +20,13 @@ bool has_milestone(const session::Session& run, session::MilestoneKind kind) {
                      [kind](const session::Milestone& one) { return one.kind == kind; });
 }
 
+// The session knows which violations were expected only up to its position.
+bool has_unexpected_violation(const session::Session& run) {
+  const std::vector<check::Violation>& found = run.violations();
+  if (found.empty()) return has_milestone(run, session::MilestoneKind::kViolation);
+  return std::any_of(found.begin(), found.end(), [](const auto& one) { return !one.expected; });
+}
+
 const script::Verdict* last_verdict(const Scripting& scripting) {
   const script::Outcome* last = scripting.own_outcome();
   return last != nullptr && last->run.verdict ? &*last->run.verdict : nullptr;
@@ -219,8 +226,8 @@ Status CoreLoop::play(const std::string& command) {
     return started;
   }
   const script::Verdict* before = last_verdict(scripting_);
-  failed_before_ = before != nullptr ? before->exit != session::Exit::kOk
-                                     : has_milestone(session_, session::MilestoneKind::kViolation);
+  failed_before_ =
+      before != nullptr ? before->exit != session::Exit::kOk : has_unexpected_violation(session_);
   differed_before_ = has_milestone(session_, session::MilestoneKind::kDifference);
   RAFT_TRY_ASSIGN(const std::shared_ptr<own::Program> program, own::Program::of_command(command));
   cores_.wait_for(*program);

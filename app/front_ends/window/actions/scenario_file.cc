@@ -91,7 +91,10 @@ Status ScenarioFile::begin_empty() {
   return ok();
 }
 
-void ScenarioFile::finish() { scripting_.finish(); }
+void ScenarioFile::adopt_played() {
+  name_ = state().opened;
+  adopt({.saved = scripting_.text(), .bytes = scripting_.text()});
+}
 
 void ScenarioFile::show() {
   if (state().shown.why_not(Show::kStep).empty()) state().shown.open(Show::kStep);

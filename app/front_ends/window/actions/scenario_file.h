@@ -42,9 +42,7 @@ class ScenarioFile final : public TextWork, public RunText {
 
   Status open_file(const std::string& path, const session::Target& at,
                    const std::string& core) override;
-  Status open_text(const std::string& text, const std::string& name, const session::Target& at,
-                   const std::string& core) override;
-  void finish() override;
+  void adopt_played() override;
   bool is_open() const override;
   bool has_unsaved_text() const override;
   void allow_loss(bool allowed) override { may_lose_ = allowed; }
@@ -74,6 +72,8 @@ class ScenarioFile final : public TextWork, public RunText {
   std::string encoded(const std::string& text) const override;
   std::uint64_t most_bytes() const override { return session::kMaxFileBytes; }
 
+  Status open_text(const std::string& text, const std::string& name, const session::Target& at,
+                   const std::string& core);
   bool is_in_editor() const;
   bool saves_shown_text() const;
   bool would_lose_text() const;

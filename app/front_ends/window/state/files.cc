@@ -13,10 +13,10 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/run_text.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
+#include "app/simulation/session/run_scenario.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
@@ -198,21 +198,33 @@ void Files::stop_keeping() {
   keeping_->stop(own_run());
 }
 
+// Unlike the user's file, such a text runs to its end at once, and is refused if it cannot run.
+Status Files::begin_scenario(std::string_view text, const std::string& name,
+                             const session::Target& at, const std::string& core) {
+  session::RunOptions options;
+  options.core = core;
+  session::RunOutcome outcome = session::run_scenario_text(text, name, options);
+  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  if (!std::holds_alternative<session::AtEnd>(at)) RAFT_TRY(outcome.session->seek(at));
+  begin(*std::move(outcome.session));
+  playback_.script() = {std::string(text), name};
+  state_.opened = split_path(name).rest;
+  state_.notice.clear();
+  state_.file.clear();
+  text_->adopt_played();
+  return ok();
+}
+
 Status Files::play_scenario(const std::string& text, const std::string& name,
                             const std::string& core) {
-  RAFT_TRY(scenario::parse_script(text, name));
-  RAFT_TRY(text_->open_text(text, name, session::AtEnd{}, core));
-  text_->finish();
-  return ok();
+  return begin_scenario(text, name, session::AtEnd{}, core);
 }
 
 Status Files::open_example(const std::string& name) {
   for (const files::Embedded& example : example_files()) {
     if (example.name != name) continue;
     state_.pane_open = false;
-    RAFT_TRY(text_->open_text(std::string(example.text), name, session::AtEvent{0}, ""));
-    text_->finish();
-    return ok();
+    return begin_scenario(example.text, name, session::AtEvent{0}, "");
   }
   return Error{Code::kNotFound, tr("there is no example {1}", name)};
 }

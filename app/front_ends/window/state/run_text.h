@@ -11,14 +11,12 @@ class RunText {
  public:
   virtual ~RunText() = default;
 
-  // Both replace the run; after an error nothing has changed. `core` is the command of a program
+  // Replaces the run; after an error nothing has changed. `core` is the command of a program
   // that the user has allowed, or empty. A text with errors opens, too.
   virtual Status open_file(const std::string& path, const session::Target& at,
                            const std::string& core) = 0;
-  virtual Status open_text(const std::string& text, const std::string& name,
-                           const session::Target& at, const std::string& core) = 0;
-  // Waits until the opened text has run to its end.
-  virtual void finish() = 0;
+  // The run that has just begun has brought its text, which has no file and needs no saving.
+  virtual void adopt_played() = 0;
 
   // True if the user has opened or edited a scenario. Ctrl+S then saves its text.
   virtual bool is_open() const = 0;

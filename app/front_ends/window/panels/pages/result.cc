@@ -8,6 +8,7 @@
 #include "app/explaining/script/inquiry.h"
 #include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/panels/pages/core_round.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/result_marks.h"
 #include "app/front_ends/window/panels/pages/needs.h"
@@ -152,6 +153,7 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
 }  // namespace
 
 void draw_result(PanelContext& c, Column& page) {
+  draw_core_loop(c, page);
   const script::Outcome* outcome = c.scripting->outcome();
   const bool has_verdict =
       outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;
