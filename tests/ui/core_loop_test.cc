@@ -73,7 +73,7 @@ TEST_F(CoreLoops, EachSaveGetsTheVerdictOfRunAtTheSamePosition) {
     EXPECT_EQ(w.app().session().tip(), run.session->tip());
     EXPECT_EQ(scripting().outcome()->run.verdict->digest, run.session->cluster().digest());
   }
-  EXPECT_EQ(loop().detail.english(), "See line 6.");
+  EXPECT_EQ(loop().detail.english(), "Attempt 4 fails at line 6.");
   EXPECT_FALSE(w.app().files().unsaved());
   edit("expect", "# expect");
   EXPECT_EQ(loop().stage, Stage::kIdle);

@@ -15,19 +15,23 @@
 namespace own {
 namespace {
 
+constexpr std::string_view kCompiledEndings =
+    " .c .cc .cpp .cr .cs .cxx .fs .go .h .hh .hpp .hs .java .kt .ml .mli .nim .pas .rs .scala"
+    " .swift .zig ";
+
 bool is_listed_in(std::string_view list, const std::string& word) {
   return list.find(" " + word + " ") != std::string_view::npos;
 }
 
 // Logs, recordings and an editor's backups must not count, so only known endings do.
 bool names_source(const std::filesystem::path& path) {
-  constexpr std::string_view kEndings =
-      " .c .cc .cjs .clj .cmake .cpp .cr .cs .cxx .d .dart .erl .ex .exs .fs .go .gradle .groovy"
-      " .h .hh .hpp .hs .java .jl .js .kt .kts .lisp .lua .m .mjs .ml .mli .mod .nim .pas .php .pl"
-      " .proto .ps1 .py .r .rb .rkt .rs .scala .scm .sh .swift .toml .ts .zig ";
-  const std::string name = os::text_of(path.filename());
-  return !name.starts_with('.') && (is_listed_in(kEndings, files::ending_of(name)) ||
-                                    is_listed_in(" Makefile CMakeLists.txt pom.xml ", name));
+  constexpr std::string_view kOtherEndings =
+      " .cjs .clj .cmake .dart .erl .ex .exs .gradle .groovy .jl .js .kts .lisp .lua .mjs .mod .php"
+      " .pl .proto .ps1 .py .r .rb .rkt .scm .sh .toml .ts ";
+  const std::string name = os::text_of(path.filename()), ending = files::ending_of(name);
+  return !name.starts_with('.') &&
+         (is_listed_in(kCompiledEndings, ending) || is_listed_in(kOtherEndings, ending) ||
+          is_listed_in(" Makefile CMakeLists.txt pom.xml ", name));
 }
 
 bool may_hold_source(const std::string& folder) {
@@ -73,16 +77,18 @@ std::string source_folder_of(const std::string& command, const std::string& buil
   return there.starts_with(here + "/") ? here : there;
 }
 
-std::string compiled_program_of(const std::string& command) {
-  const std::vector<std::string> words = words_of_command(command);
-  if (words.empty() || !is_program_file(words.front())) return "";
-  for (const std::string& word : words) {
-    if (is_source_file(word)) return "";
+bool needs_build(const std::string& command, const std::vector<std::string>& saved) {
+  for (const std::string& file : saved) {
+    if (!is_listed_in(kCompiledEndings, files::ending_of(file))) return false;
   }
+  const std::vector<std::string> words = words_of_command(command);
+  for (const std::string& word : words) {
+    if (is_source_file(word) || is_listed_in(" -c make run ", word)) return false;
+  }
+  if (words.empty() || !is_program_file(words.front())) return true;
   const files::Descriptor file(os::open_file(words.front(), os::Opening::kReadAtOnce));
   std::string head(2, ' ');
-  if (!file || os::read_some(file.get(), head) < 0 || head == "#!") return "";
-  return os::normal(os::absolute(words.front()));
+  return !file || os::read_some(file.get(), head) < 0 || head != "#!";
 }
 
 SourceWatch::SourceWatch(std::string folder, const std::string& command)

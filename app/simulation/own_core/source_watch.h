@@ -14,9 +14,9 @@ namespace own {
 // the current folder, or the program's folder if that lies elsewhere. `build` may be empty.
 std::string source_folder_of(const std::string& command, const std::string& build);
 
-// Returns the command's program if the user has compiled it. Empty for a script, an interpreter
-// with a source file, and a program from PATH.
-std::string compiled_program_of(const std::string& command);
+// True if the command would still start the old code after these files were saved. They all need a
+// compiler, and the command does not call one, as `go run` or a script may.
+bool needs_build(const std::string& command, const std::vector<std::string>& saved);
 
 class SourceWatch {
  public:

@@ -79,12 +79,12 @@ Status CoreLoop::allow(const StartCore& wish) {
   cancel();
   state_.core.loop = {};
   round_ = wish;
+  from_dialog_ = true;
   if (wish.build.find_first_not_of(' ') == std::string::npos) {
     round_.build.clear();
     return use(round_);
   }
   RAFT_TRY_ASSIGN(build_, own::Build::start(wish.build));
-  from_dialog_ = true;
   state_.dialog.error.clear();
   report({LoopStage::kBuilding, words::phrase("Building your core…")});
   return ok();
@@ -99,6 +99,7 @@ Status CoreLoop::use(const StartCore& wish) {
     RAFT_TRY(cores_.begin(wish.command, wish.go_on));
   }
   allowed_[wish.command] = wish;
+  from_dialog_ = false;
   watched_command_.clear();
   watch_.reset();
   return ok();
@@ -113,6 +114,7 @@ void CoreLoop::watch(const StartCore& wish) {
 // A recording's command is not watched until the user lets that very run use it.
 void CoreLoop::follow_run() {
   if (std::exchange(openings_, playback_.openings()) != playback_.openings()) {
+    attempts_ = 0;
     build_.reset();
     state_.core.loop = {};
   }
@@ -139,6 +141,9 @@ bool CoreLoop::busy() const { return build_ != nullptr || (watch_ && watch_->set
 
 void CoreLoop::follow(double seconds) {
   follow_run();
+  // The user has left the dialog, so its commands are not allowed.
+  if (state_.dialog.open != Dialog::kOwnCore && std::exchange(from_dialog_, false) && !cancel())
+    report({});
   if (build_ != nullptr) return follow_build();
   if (state_.core.loop.stage != LoopStage::kIdle) report_run();
   look_in_ -= seconds;
@@ -148,15 +153,12 @@ void CoreLoop::follow(double seconds) {
       !scripting_.why_read_only().empty())
     return;
   const std::vector<std::string> saved = std::exchange(saved_, {});
-  const std::string compiled = own::compiled_program_of(watched_command_);
-  if (compiled.empty() || !allowed_[watched_command_].build.empty() ||
-      std::find(saved.begin(), saved.end(), compiled) != saved.end())
+  if (!allowed_[watched_command_].build.empty() || !own::needs_build(watched_command_, saved))
     return again();
   // To play the old program would blame the new source for its faults.
-  report({LoopStage::kBroken, words::phrase("Your core is not built yet"),
-          words::phrase("The scenario runs again when {1} changes. Session > Own core… takes a "
-                        "build command.",
-                        split_path(compiled).rest)});
+  report(
+      {LoopStage::kBroken, words::phrase("Your core is not built yet"),
+       words::phrase("Build it and run it again, or give a build command in Session > Own core…")});
 }
 
 void CoreLoop::again() {
@@ -192,7 +194,6 @@ bool CoreLoop::cancel() {
 }
 
 void CoreLoop::follow_build() {
-  if (from_dialog_ && state_.dialog.open != Dialog::kOwnCore) return (void)cancel();
   std::optional<own::Build::Outcome> outcome = build_->poll();
   if (!outcome) return;
   build_.reset();
@@ -220,9 +221,10 @@ Status CoreLoop::play(const std::string& command) {
   RAFT_TRY_ASSIGN(session::Session booted, session::Session::start(alone));
   if (Status started = check_program(booted); !started) {
     const auto& calls = alone.program->steps();
-    report({LoopStage::kBroken, words::phrase("Your core does not start"),
-            words::Phrase::as_is(started.error().message),
-            calls.empty() ? std::vector<std::string>{} : calls.back().printed});
+    CoreState::Loop broken{LoopStage::kBroken, words::phrase("Your core does not start")};
+    if (!calls.empty()) broken.printed = calls.back().printed;
+    if (broken.printed.empty()) broken.detail = words::Phrase::as_is(started.error().message);
+    report(std::move(broken));
     return started;
   }
   const script::Verdict* before = last_verdict(scripting_);
@@ -233,6 +235,7 @@ Status CoreLoop::play(const std::string& command) {
   cores_.wait_for(*program);
   cores_.remember(command);
   state_.file.clear();  // Ctrl+S must not replace the recording of the old build
+  ++attempts_;
   played_ = program;
   outcomes_ = scripting_.own_outcomes();
   report({LoopStage::kPlaying, words::phrase("Playing the scenario with your core…")});
@@ -264,7 +267,8 @@ void CoreLoop::report_run() {
   }
   report({LoopStage::kFails,
           failed_before_ ? phrase("The scenario still fails") : phrase("The scenario fails now"),
-          verdict->line == 0 ? words::Phrase{} : phrase("See line {1}.", verdict->line)});
+          verdict->line == 0 ? phrase("This was attempt {1}.", attempts_)
+                             : phrase("Attempt {1} fails at line {2}.", attempts_, verdict->line)});
 }
 
 void CoreLoop::report(CoreState::Loop loop) {

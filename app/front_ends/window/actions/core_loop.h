@@ -68,8 +68,9 @@ class CoreLoop {
   double look_in_ = 0;              // seconds
   std::unique_ptr<own::Build> build_;
   StartCore round_;           // what is being built
-  bool from_dialog_ = false;  // the dialog stays open during that build
+  bool from_dialog_ = false;  // the dialog stays open until its program has started
   int builds_in_a_row_ = 0;
+  std::uint64_t attempts_ = 0;  // counts the rounds, so that two equal verdicts do not look alike
   std::weak_ptr<own::Program> played_;  // the program of the last round
   bool failed_before_ = false, differed_before_ = false;
   std::uint64_t openings_ = 0, outcomes_ = 0;

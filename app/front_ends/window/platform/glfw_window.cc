@@ -255,8 +255,8 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     } else if (app.watches_files()) {
       // The user may be editing in another program. Draw only if a file has changed.
       glfwWaitEventsTimeout(files::kLookEvery);
-      if (listener.heard == before_wait && !app.look_at_files()) continue;
-      frame.heard();
+      if (app.look_at_files()) ++listener.heard;
+      if (listener.heard == before_wait && !app.state().presenter.wall) continue;
     } else {
       glfwWaitEvents();
       // Windows also ends the wait for its own timers. Nothing reports that the wall was closed.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
@@ -12,6 +13,9 @@ namespace {
 // A compiler's first error matters most, and an interpreter's last line does.
 void draw_failed_output(Column& card, const std::vector<std::string>& lines) {
   constexpr std::size_t kFirst = 20, kLast = 5, kMostBytes = 400;
+  const scene::Style style = colored(card.type().small_code, card.type().body.color);
+  const auto letters = static_cast<std::size_t>(
+      std::max(1.0f, card.width() / card.surface().list().width("0", style)));
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (i == kFirst && lines.size() > kFirst + kLast + 1) {
       i = lines.size() - kLast;
@@ -19,7 +23,9 @@ void draw_failed_output(Column& card, const std::vector<std::string>& lines) {
     }
     std::string line = characters::shortened(lines[i], kMostBytes);
     std::replace(line.begin(), line.end(), '\t', ' ');
-    card.text(scenario::printable(line), colored(card.type().small_code, card.type().body.color));
+    // Wrapping by words would drop the spaces before a compiler's ^.
+    for (const std::string& part : explain::lines_within(scenario::printable(line), letters))
+      card.line({piece::text(part, style)});
   }
 }
 
@@ -61,6 +67,7 @@ void draw_core_loop(PanelContext& c, Column& page) {
                               c.state.dialog.open != Dialog::kNone || c.gui.menu_open ||
                               c.state.tour || ImGui::GetIO().KeyCtrl;
   if (pressed || (!enter_is_taken && enter_is_free(c.gui))) c.out.emplace_back(Action::kBuildAgain);
+  page.rule();
 }
 
 }  // namespace ui

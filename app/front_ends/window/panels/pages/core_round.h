@@ -6,8 +6,8 @@ namespace ui {
 class Column;
 struct PanelContext;
 
-// Both draw nothing for the built-in core. The second adds the button that begins a round.
 void draw_core_round(PanelContext& c, Column& page);
+// The same with the button that begins a round. It draws nothing for the built-in core.
 void draw_core_loop(PanelContext& c, Column& page);
 
 }  // namespace ui
