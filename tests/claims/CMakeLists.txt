@@ -11,7 +11,7 @@ raftarium_test(sequence_claims_tests
   sequence_labels_test.cc
   LIBS claims presenting)
 
-raftarium_test(trace_input_claims_tests trace_inputs_test.cc LIBS claims script)
+raftarium_test(traced_line_claims_tests traced_lines_test.cc LIBS claims script)
 
 add_subdirectory(why)
 add_subdirectory(story)

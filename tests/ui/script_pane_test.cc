@@ -117,11 +117,12 @@ TEST_F(ScriptEditor, KeysOfOneSlowFrameKeepTheirOrder) {
   Keyboard keyboard;
   Pointer pointer;
   for (const char letter : std::string_view("#ab<c")) {
+    const int code = letter == '<' ? key::kLeft : 'A';
+    keyboard.add({.down = true, .code = code, .action = 1});
     if (letter != '<') keyboard.add({.character = true, .value = static_cast<unsigned>(letter)});
-    if (letter == '<') keyboard.add({.down = true, .code = key::kLeft, .action = 1});
+    keyboard.add({.code = code});
   }
-  keyboard.add({.code = key::kLeft});
-  for (int i = 0; i < 4; ++i) {
+  for (int i = 0; i < 2; ++i) {
     give_input(keyboard, pointer, h.state());
     h.frame();
   }
@@ -181,6 +182,10 @@ TEST_F(ScriptEditor, AFailureShowsItsPartsAndCompletionMendsIt) {
   ASSERT_TRUE(h.click("script.word:2"));
   h.type(" ");
   EXPECT_EQ(field().line(12), "crash n2 ");
+  h.type("\nlin");
+  EXPECT_TRUE(h.has("script.word:1"));
+  h.type("k");
+  EXPECT_FALSE(h.has("script.word:1")) << "the word is whole, although `links` begins with it";
 }
 
 TEST_F(ScriptEditor, AnErrorAppearsWhenTheCaretLeavesItsLine) {
@@ -244,10 +249,26 @@ TEST_F(ScriptEditor, ATraceListsItsFaults) {
   h.frame();
   h.key('2', true);
   EXPECT_FALSE(h.has("script.text"));
-  h.wheel("script:7", 20);
+  h.wheel("script:15", 20);
   EXPECT_TRUE(h.draws("The test splits the network"));
-  ASSERT_TRUE(h.click("script:5"));
+  ASSERT_TRUE(h.click("script:2"));
+  h.settle();
   EXPECT_EQ(h.app().view().position.events, 5U);
+  ASSERT_TRUE(h.click("script.stop:4"));
+  EXPECT_TRUE(scripting().line(4).stop);
+}
+
+TEST_F(ScriptEditor, ANewScenarioTakesTheKeysAndItsExamplePasses) {
+  open_in_editor(h, "");
+  std::string example;
+  for (const Fonts::Drawn& one : h.drawn()) {
+    if (one.pane == "###script" && (!example.empty() || one.text.starts_with("until")))
+      example += one.text + "\n";
+  }
+  h.type(example);
+  rerun();
+  ASSERT_EQ(scripting().outcome()->run.lines.size(), 4U);
+  EXPECT_EQ(scripting().outcome()->run.verdict->exit, session::Exit::kOk);
 }
 
 TEST(ScriptPaneFits, WithAFailureAndAnError) {

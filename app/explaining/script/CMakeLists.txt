@@ -35,7 +35,6 @@ raftarium_library(script COLD
   trials.cc
   write_trail.cc
   written_line.cc
-  trace_inputs.cc
   PRECOMPILED app/simulation/session/session.h
 )
 target_link_libraries(script PUBLIC experiment explain step why words session scenario sim PRIVATE files os own)

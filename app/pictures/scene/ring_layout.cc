@@ -68,6 +68,10 @@ Point on_ellipse(const RingLayout& g, Point unit) {
   return {g.centre.x + unit.x * g.rx, g.centre.y + unit.y * g.ry};
 }
 
+// The stage between Step's two panes is narrow, but the lowest nodes have room for cards beside
+// them.
+bool is_middle_column(Box area) { return area.w >= 420 && area.w < 480; }
+
 // Makes the ellipse as large as it can be. Its top comes down until no node lies on what is
 // reserved.
 void fit_ellipse(const std::vector<Point>& units, Box area, RingLayout& g) {
@@ -79,7 +83,7 @@ void fit_ellipse(const std::vector<Point>& units, Box area, RingLayout& g) {
   // In a narrow area, the cards lie above and below their nodes.
   const bool narrow = area.w < 480;
   const float card = narrow ? 20 : std::min(230.0F, 0.2F * area.w), rings = kRings * g.r;
-  const float bottom = area.bottom() - rings - (narrow ? 40.0F : 10.0F);
+  const float bottom = area.bottom() - rings - (narrow && !is_middle_column(area) ? 40.0F : 10.0F);
   const auto is_covered = [&](Point unit) {
     const Point p = on_ellipse(g, unit);
     return overlaps_any({p.x - rings, p.y - 2 * g.r, 2 * rings, 2 * g.r}, g.reserved);
@@ -96,8 +100,9 @@ void fit_ellipse(const std::vector<Point>& units, Box area, RingLayout& g) {
 }
 
 // True if messages have room between neighbours.
-bool are_spaced(const std::vector<Point>& units, const RingLayout& g) {
-  const float least = (units.size() > kFew ? 3.6F : 4.6F) * g.r;
+bool are_spaced(const std::vector<Point>& units, Box area, const RingLayout& g) {
+  const float among_few = is_middle_column(area) && g.r <= 26 ? 3.9F : 4.6F;
+  const float least = (units.size() > kFew ? 3.6F : among_few) * g.r;
   for (std::size_t i = 1; i < units.size(); ++i) {
     const Point a = on_ellipse(g, units[i - 1]), b = on_ellipse(g, units[i]);
     if (std::hypot(a.x - b.x, a.y - b.y) < least) return false;
@@ -146,7 +151,7 @@ RingLayout layout_ring(const sim::ClusterView& view, const RingRoom& room) {
   for (int r = largest; r >= 14; r -= 2) {
     set_radius(g, static_cast<float>(r));
     fit_ellipse(units, area, g);
-    if (are_spaced(units, g)) break;
+    if (are_spaced(units, area, g)) break;
   }
   for (std::size_t i = 0; i < units.size(); ++i)
     g.places[view.nodes[i].id] = on_ellipse(g, units[i]);

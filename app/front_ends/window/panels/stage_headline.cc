@@ -89,7 +89,8 @@ void draw_stage_headline(PanelContext& c, Surface& s, const scene::Box& box, flo
   const bool fails = headliner.headline().topic == explain::HeadlineTopic::kFailure;
   scene::Style title{.size = 22, .color = fails ? s.t().danger : s.t().ink, .weight = 600};
   for (const float size : {22.0F, 20.0F, 18.0F, 16.0F}) {
-    title.size = size;
+    // Beside the editor, the headline stands right below the tabs.
+    title.size = c.layout.has_script && c.layout.small ? std::min(size, 18.0F) : size;
     if (s.list().width(first, title) <= box.w) break;
   }
   float y = box.y + 22;

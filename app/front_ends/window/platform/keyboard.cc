@@ -133,15 +133,17 @@ void Keyboard::feed(const UiState& state, bool typing,
     // ImGui has one set of modifiers per frame. Changing them later in the same frame would turn
     // Ctrl+A into a plain A.
     if (pressed_with && (modifier || event.mods != *pressed_with)) return;
-    if (!touched.insert(event.code).second) return;
-    events_.pop_front();
-    take(event);
-    if (!event.down) continue;
-    if (!modifier) pressed_with = event.mods;
     // A key with Ctrl or Alt produces no character. Do not skip the next character, which may come
     // from an input method without any key.
     const bool prints =
         event.code < key::kEscape && (event.mods & (mod::kControl | mod::kAlt)) == 0;
+    // ImGui sees a key only if it is down at the end of a frame. A field needs just its character,
+    // so a slow frame takes all the letters that were typed meanwhile.
+    if (!touched.insert(event.code).second && !(typing && prints)) return;
+    events_.pop_front();
+    take(event);
+    if (!event.down) continue;
+    if (!modifier) pressed_with = event.mods;
     if (!event.repeated()) shortcut_ = typing || modifier ? 0 : event.scancode;
     const bool held_on = event.repeated() && event.scancode != 0 && event.scancode == shortcut_;
     skip_ = prints && (!typing || held_on);

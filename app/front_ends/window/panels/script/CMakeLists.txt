@@ -4,5 +4,4 @@ target_sources(ui PRIVATE
   script.cc
   script_editor.cc
   script_head.cc
-  script_lines.cc
-  trace_list.cc)
+  script_lines.cc)

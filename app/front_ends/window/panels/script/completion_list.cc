@@ -19,6 +19,13 @@ std::string_view line_before_caret(const characters::PlainText& text) {
   return text.line(text.caret().paragraph).substr(0, text.caret().letter);
 }
 
+// True if the last letter has finished a word of the list. REQUIRES: `typed` is not empty.
+bool ends_with_candidate(std::string_view typed, const script::Surroundings& around) {
+  const script::Completion earlier = script::complete(typed.substr(0, typed.size() - 1), around);
+  return std::find(earlier.candidates.begin(), earlier.candidates.end(),
+                   typed.substr(earlier.start)) != earlier.candidates.end();
+}
+
 // Returns the line of the shown run that would follow the lines above the caret. Returns 0 if those
 // have not run as they are now.
 std::size_t played_line_at_caret(const Scripting& scripting, const characters::PlainText& text) {
@@ -83,15 +90,14 @@ void CompletionList::follow(const PanelContext& c, const characters::PlainText& 
   const sim::ClusterView* const view = in_command ? nullptr : view_before(c, text);
   script::Played played;
   if (view != nullptr) played = {c.scripting->outcome()->run.lines, c.run.session()};
-  found_ = script::complete(before,
-                            {c.view.nodes.size(), view, view != nullptr ? &played : nullptr, true});
+  const script::Surroundings around{c.view.nodes.size(), view, view != nullptr ? &played : nullptr,
+                                    true};
+  found_ = script::complete(before, around);
   chosen_ = first_ = 0;
   picked_ = false;
   // After a whole word, the arrows and Esc must not go to the list.
   std::vector<std::string>& words = found_.candidates;
-  if (!asked_ && std::find(words.begin(), words.end(),
-                           before.substr(std::min(found_.start, before.size()))) != words.end())
-    words.clear();
+  if (!asked_ && !words.empty() && ends_with_candidate(before, around)) words.clear();
   if (words.empty() && !before.ends_with(' ')) found_ = {};
 }
 

@@ -87,11 +87,12 @@ LineNote parts_note(const Gui& gui, const std::vector<explain::LinePart>& all, f
     return least;
   };
   const float room = width - kSubject - kNoteSide - 2 * kBetween;
-  const float expected =
-      std::min(widest(&explain::LinePart::expected, 64), std::max(64.0F, room / 3));
-  const float actual =
-      std::min(widest(&explain::LinePart::actual, 56),
-               room - expected - std::min(widest(&explain::LinePart::subject, 0), room / 3));
+  // The two values share what the subject leaves, and a short one gives its rest to the other.
+  const float values = room - std::min(widest(&explain::LinePart::subject, 0), room / 3);
+  const float whole_actual = widest(&explain::LinePart::actual, 56);
+  const float expected = std::min(widest(&explain::LinePart::expected, 64),
+                                  std::max(values / 2, values - whole_actual));
+  const float actual = std::min(whole_actual, values - expected);
   const float actual_x = width - kNoteSide - actual, expected_x = actual_x - kBetween - expected;
   const scene::Style faint{.size = 13, .color = t.ink3};
   LineNote note;
@@ -139,7 +140,9 @@ LineNote note_of_line(const PanelContext& c, const ScriptPane& pane, std::size_t
 
 const script::LineError* shown_error(const PanelContext& c, const ScriptPane& pane,
                                      std::size_t line) {
-  return line == 0 || line == pane.typed_line ? nullptr : c.scripting->check().error_of(line);
+  return line == 0 || line == pane.typed_line || c.run.shown_trace() != nullptr
+             ? nullptr
+             : c.scripting->check().error_of(line);
 }
 
 const script::Verdict* shown_failure(const PanelContext& c, const ScriptPane& pane,
@@ -175,8 +178,8 @@ void draw_line_note(const PanelContext& c, Surface& s, ScriptPane& pane,
   const scene::Box box{columns.text, top + kAboveNote, columns.right - columns.text, note.height};
   pane.notes.push_back(box);
   s.list().rect(box, 6,
-                {.fill = note.is_error ? t.raised : t.sunken,
-                 .stroke = t.ink.g > t.sunken.g ? scene::Color{} : t.divider});
+                {.fill = note.is_error ? t.raised : script_paper(t),
+                 .stroke = has_dark_paper(t) ? scene::Color{} : t.divider});
   s.list().push_alpha(!note.is_error && c.scripting->line(line).faded ? 0.5F : 1);
   for (const NoteCell& cell : note.cells) {
     float baseline = box.y + cell.y - 4.5F;

@@ -37,7 +37,7 @@ bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest)
   const float head = c.layout.tabbed ? 28 : 36, middle = head / 2;
   if (fold.open) draw_fold_body(c, fold, rest, std::max(1.0F, (rest.h - head) * 0.55F));
   Pane s(c.gui, ("###fold_" + fold.name).c_str(), cut_bottom(rest, head), c.gui.theme->panel);
-  const Touch touch = s.touch("script." + fold.name, {4, 4, s.w() - 8, head - 8});
+  const Touch touch = s.touch("script." + fold.name, {3, 2, s.w() - 6, head - 4});
   if (touch.hovered) s.list().rect({0, 0, s.w(), head}, 0, {.fill = s.t().raised});
   drawing::draw_top_border(s);
   draw_chevron(s, {17, middle}, fold.open);
@@ -57,10 +57,11 @@ void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
   constexpr float kRoomForBoth = 640;
   const bool roomy = rest.h >= kRoomForBoth;
   bool& stops_open = c.state.step.stops_open;
-  if (draw_script_fold(c,
-                       {"stops", tr("Stops"), stops_summary(c), true, stops_open, draw_stop_choices,
-                        draw_stop_list},
-                       rest))
+  // Where the scenario is a tab, the stops have a tab, too.
+  if (c.layout.has_script && draw_script_fold(c,
+                                              {"stops", tr("Stops"), stops_summary(c), true,
+                                               stops_open, draw_stop_choices, draw_stop_list},
+                                              rest))
     stops_open = !stops_open;
   const std::string summary = other_seeds_summary(c);
   if (summary.empty()) return;
@@ -96,7 +97,6 @@ void draw_script(PanelContext& c, scene::Box box) {
   ScriptPane& pane = *c.state.script_pane;
   draw_script_head(c, pane, box);
   if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
-  if (c.run.shown_trace() != nullptr) return draw_trace_list(c, pane, box);
   draw_script_editor(c, pane, box);
 }
 

@@ -5,7 +5,7 @@
 
 namespace ui {
 
-// Draws the title, the banners, the editor and the folds. A trace has a list instead of the editor.
+// Draws the title, the banners, the editor and the folds. A trace's lines are read-only.
 void draw_script(PanelContext& c, scene::Box box);
 // The same as the left pane of a wide window.
 void draw_step_side(PanelContext& c);

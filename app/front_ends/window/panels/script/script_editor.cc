@@ -10,18 +10,22 @@ namespace ui {
 namespace {
 
 constexpr const char* kScriptField = "script.text";
-constexpr float kColumnHeads = 24;
+
+// A low pane needs its room for the text.
+float column_heads_height(const Surface& s) { return s.h() < 180 ? 0 : 24; }
 
 ScriptColumns script_columns(const PanelContext& c, Surface& s, std::size_t lines) {
   constexpr float kLeastForTimes = 410, kUsualWidth = 476;
   const float number =
       s.list().width(std::to_string(std::max<std::size_t>(lines, 10)), script_style({}));
-  const bool has_times = s.w() >= kLeastForTimes;
+  const bool is_trace = c.run.shown_trace() != nullptr;
+  const bool has_times = is_trace || s.w() >= kLeastForTimes;
   const float results = has_times ? 164 + std::max(0.0F, s.w() - kUsualWidth) / 2 : 116;
   return {.text = std::round(number) + 30,
-          .results = std::round(s.w() - results),
+          .results = std::round(s.w() - (is_trace ? 80 : results)),
           .right = s.w() - kScrollBar,
           .has_times = has_times,
+          .is_trace = is_trace,
           .air = c.layout.small ? 1.5F : 3};
 }
 
@@ -81,9 +85,9 @@ void mend_line(const PanelContext& c, characters::PlainText& text, std::size_t l
 
 TextLook script_look(const PanelContext& c, Surface& s, const ScriptPane& pane,
                      const ScriptColumns& columns) {
-  const auto begins_clause = [&pane](TextPlace place) {
+  const auto begins_clause = [&pane, &columns](TextPlace place) {
     const std::string_view line = pane.text.line(place.paragraph), rest = line.substr(place.letter);
-    return !line.starts_with('#') && !line.starts_with("say") &&
+    return !columns.is_trace && !line.starts_with('#') && !line.starts_with("say") &&
            (rest.starts_with("and ") || rest.starts_with("or ") || rest.starts_with("within "));
   };
   return {
@@ -120,15 +124,20 @@ void follow_script_position(const Scripting& scripting, ScriptPane& pane, TextFi
 }
 
 void draw_column_heads(Surface& s, const ScriptColumns& columns) {
-  s.list().rect({columns.results, 0, s.w() - columns.results, s.h()}, 0, {.fill = s.t().panel});
+  s.list().rect({columns.results, 0, s.w() - columns.results, s.h()}, 0,
+                {.fill = has_dark_paper(s.t()) ? s.t().panel : s.t().canvas});
+  if (column_heads_height(s) == 0) return;
   scene::Style style{.size = 13, .color = s.t().ink3};
-  s.list().text(columns.results + 9, 19, tr("result"), style);
+  if (!columns.is_trace) s.list().text(columns.results + 9, 19, tr("result"), style);
   style.anchor = scene::Anchor::kEnd;
-  if (columns.has_times) s.list().text(columns.right, 19, tr("ends at"), style);
+  if (columns.has_times)
+    s.list().text(columns.right, 19, columns.is_trace ? tr("tick") : tr("ends at"), style);
 }
 
-void draw_empty_script_hint(Surface& s, const scene::Box& room) {
+void draw_empty_script_hint(Surface& s, const scene::Box& room, bool is_trace) {
   Column hint(s, {room.x, room.y + 2 * kScriptRow}, room.w - 8);
+  if (is_trace)
+    return hint.text(tr("This trace reports no faults and no requests."), hint.type().faint);
   hint.text(tr("Type one command on each line, for example:"), hint.type().faint);
   hint.gap(Gap::kSmall);
   for (const char* line : {"until leader", "put x 1", "until converged", "expect value n1 x = 1"})
@@ -138,7 +147,7 @@ void draw_empty_script_hint(Surface& s, const scene::Box& room) {
 }  // namespace
 
 void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box) {
-  Pane s(c.gui, "###script", box, c.gui.theme->sunken);
+  Pane s(c.gui, "###script", box, script_paper(*c.gui.theme));
   const bool undone = follow_script_text(c, pane);
   const bool has_keys = editor_has_keys(c.gui);
   if (has_keys && c.state.dialog.open != Dialog::kNone && c.state.dialog.fresh)
@@ -152,18 +161,19 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   pane.text.owner = script_owner(c, pane);
   mend_line(c, pane.text, std::exchange(pane.mends, 0));
   const ScriptColumns columns = script_columns(c, s, pane.text.paragraphs());
-  const scene::Box area{0, kColumnHeads, s.w(), std::max(1.0F, s.h() - kColumnHeads)};
+  const scene::Box area{0, column_heads_height(s), s.w(), s.h() - column_heads_height(s)};
   const scene::Box room{columns.text, area.y + columns.air, columns.results - columns.text - 2,
                         std::max(1.0F, area.h - 2 * columns.air)};
   TextField field(s, kScriptField, pane.text, script_look(c, s, pane, columns), room);
   const bool on_list = pane.completions.take_mouse(s, pane.text);
   const bool on_note = scene::overlaps_any({s.mouse().x, s.mouse().y, 1, 1}, pane.notes);
-  field.take_input({.box = {room.x - 6, 0, room.w + 8, s.h()},
-                    .focus = std::exchange(pane.focus, false) ||
-                             (on_list && ImGui::IsMouseClicked(ImGuiMouseButton_Left)),
-                    .covered = on_list || on_note,
-                    .is_editor = true,
-                    .own_keys = [&] { return pane.completions.take_keys(c, pane.text); }});
+  if (!columns.is_trace)
+    field.take_input({.box = {room.x - 6, 0, room.w + 8, s.h()},
+                      .focus = std::exchange(pane.focus, false) ||
+                               (on_list && ImGui::IsMouseClicked(ImGuiMouseButton_Left)),
+                      .covered = on_list || on_note,
+                      .is_editor = true,
+                      .own_keys = [&] { return pane.completions.take_keys(c, pane.text); }});
   pane.text.owner = {};
   field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
   follow_script_position(*c.scripting, pane, field,
@@ -177,7 +187,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   ImGui::PushClipRect(s.at(0, area.y), s.at(s.w(), s.h()), true);
   draw_script_lines(c, s, pane, field, columns, on_list);
   field.draw_scroll_bar(area);
-  if (pane.text.text().empty()) draw_empty_script_hint(s, room);
+  if (pane.text.text().empty()) draw_empty_script_hint(s, room, columns.is_trace);
   field.draw_caret();
   s.flush();
   ImGui::PopClipRect();

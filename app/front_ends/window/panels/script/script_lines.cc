@@ -33,6 +33,9 @@ class ShownScriptLine {
   void underline(std::size_t from, std::size_t to, bool wavy) const;
   std::string result_words() const;
   scene::Style result_style() const;
+  void touch_result(const std::string& words, const std::string& time) const;
+  // Draws when the line ends. `wanted` is where its result would end. Returns where that must end.
+  float draw_time(const std::string& time, float wanted) const;
 
   PanelContext& c_;
   Surface& s_;
@@ -66,6 +69,7 @@ ShownScriptLine::ShownScriptLine(PanelContext& c, Surface& s, ScriptPane& pane,
   // The rest of a very long line keeps the last colour.
   constexpr std::size_t kMostColoured = 4096;
   inks_ = script::inks_of(text_.substr(0, kMostColoured));
+  if (columns.is_trace) inks_.assign(1, {});
   if (!inks_.empty()) inks_.back().end = text_.size();
 }
 
@@ -90,9 +94,8 @@ void ShownScriptLine::draw_band() const {
   const scene::Box band{0, top_ - columns_.air, s_.w(),
                         rows_.back().y + rows_.back().row->height - top_};
   if (failure_ != nullptr) {
-    const bool dark = t.ink.g > t.sunken.g;
-    const float share = (dark ? 0.18F : 0.09F) * (line_.faded ? 0.6F : 1);
-    s_.list().rect(band, 0, {.fill = t.danger.faded(share).over(dark ? t.sunken : t.panel)});
+    const float share = (has_dark_paper(t) ? 0.18F : 0.09F) * (line_.faded ? 0.6F : 1);
+    s_.list().rect(band, 0, {.fill = t.danger.faded(share).over(script_paper(t))});
   } else if (current_) {
     s_.list().rect(band, 0, {.fill = t.select});
   }
@@ -100,7 +103,7 @@ void ShownScriptLine::draw_band() const {
     s_.list().rect({0, band.y, 2, band.h}, 0, {.fill = failure_ != nullptr ? t.danger : t.warn});
   if (progress() > 0)
     s_.list().rect({0, band.bottom() - 2, band.w * progress(), 2}, 0, {.fill = t.control});
-  if (pane_.framed_line == number_)
+  if (pane_.framed_line == number_ && !current_)
     s_.list().rect(band.inset(1), 3, s_.pen().stroked(t.control, 1));
 }
 
@@ -191,7 +194,7 @@ void ShownScriptLine::draw_gutter(bool has_caret, bool covered) const {
 std::string ShownScriptLine::result_words() const {
   if (is_left_out()) return tr("left out");
   if (is(LineState::kRunning)) return tr("running…");
-  if (line_.run == nullptr)
+  if (line_.run == nullptr || is(LineState::kWaiting))
     return has_command() && shown_error(c_, pane_, number_) == nullptr ? tr("not run yet") : "";
   return line_.run->result.text();
 }
@@ -199,9 +202,38 @@ std::string ShownScriptLine::result_words() const {
 scene::Style ShownScriptLine::result_style() const {
   const scene::Theme& t = s_.t();
   if (fails_ && !line_.faded) return {.size = 13, .color = t.danger, .weight = 600};
-  if (line_.run == nullptr || is(LineState::kNotReached) || is_left_out())
-    return {.size = 13, .color = t.ink3};
+  if (line_.run == nullptr || !line_.run->to || is_left_out()) return {.size = 13, .color = t.ink3};
   return {.size = 13, .color = line_.changed && !line_.faded ? t.warn : t.ink2};
+}
+
+void ShownScriptLine::touch_result(const std::string& words, const std::string& time) const {
+  const float left = columns_.is_trace ? columns_.text - 5 : columns_.results + 3;
+  const std::string name = "script:" + std::to_string(number_);
+  const scene::Box box{left, top_ - columns_.air, columns_.right - left,
+                       rows_.back().y + kScriptRow + 2 * columns_.air - top_};
+  const Touch touch = s_.touch(name, box, true, false);
+  if (touch.hovered) {
+    const std::string go = tr("Click to go to tick {1}", time);
+    s_.tip(name, touch, words.empty() ? Tip{go} : Tip{words, go});
+    s_.list().rect({box.x, box.y, box.w + 5, box.h}, 5, {.fill = s_.t().ink.faded(0.08F)});
+  }
+  if (touch.clicked) c_.out.emplace_back(InScript{InScript::What::kGoToLine, number_});
+}
+
+float ShownScriptLine::draw_time(const std::string& time, float wanted) const {
+  const scene::Style style{.size = 12,
+                           .color = current_ || fails_ ? s_.t().ink2 : s_.t().ink3,
+                           .face = scene::Face::kMono,
+                           .anchor = scene::Anchor::kEnd};
+  const float beside = columns_.right - s_.list().width(time, style) - 4,
+              whole = columns_.right + 4;
+  const bool crowded = wanted > beside && !columns_.is_trace;
+  // A line that takes no time would only repeat the time above it, so its result gets the room.
+  if (crowded && rows_.size() == 1 && line_.run->from && line_.run->from->at == line_.run->to->at)
+    return whole;
+  const bool below = crowded && rows_.size() > 1 && wanted <= whole;
+  s_.list().text(columns_.right, top_ + kScriptBaseline + (below ? kScriptRow : 0), time, style);
+  return below ? whole : beside;
 }
 
 void ShownScriptLine::draw_result(bool covered) const {
@@ -211,39 +243,20 @@ void ShownScriptLine::draw_result(bool covered) const {
   const bool ended = line_.run != nullptr && line_.run->to && !is_left_out() &&
                      !is(LineState::kNothing) && !is(LineState::kRunning);
   const std::string time = ended ? sim::screen_text(line_.run->to->at) : "";
-  if (ended && !covered) {
-    const std::string name = "script:" + std::to_string(number_);
-    const scene::Box box{columns_.results + 3, top_ - columns_.air,
-                         columns_.right - columns_.results - 3,
-                         rows_.back().y + kScriptRow + 2 * columns_.air - top_};
-    const Touch touch = s_.touch(name, box, true, false);
-    if (touch.hovered) {
-      const std::string go = tr("Click to go to tick {1}", time);
-      s_.tip(name, touch, words.empty() ? Tip{go} : Tip{words, go});
-      s_.list().rect({box.x, box.y, box.w + 5, box.h}, 5, {.fill = t.ink.faded(0.08F)});
-    }
-    if (touch.clicked) c_.out.emplace_back(InScript{InScript::What::kGoToLine, number_});
-  }
+  if (ended && !covered) touch_result(words, time);
   s_.list().push_alpha(line_.faded && ended ? 0.5F : 1);
   float left = columns_.results + 9, right = columns_.right + 4;
-  if (ended && columns_.has_times) {
-    const scene::Style style{.size = 12,
-                             .color = current_ || fails_ ? t.ink2 : t.ink3,
-                             .face = scene::Face::kMono,
-                             .anchor = scene::Anchor::kEnd};
-    s_.list().text(columns_.right, top_ + kScriptBaseline, time, style);
-    right = columns_.right - s_.list().width(time, style) - 4;
-  }
   if (fails_ || is(LineState::kHeld)) {
     scene::draw_icon(s_.pen(), fails_ ? scene::Icon::kCross : scene::Icon::kCheck, left + 7,
                      top_ + kScriptRow / 2, fails_ ? t.danger : t.ink2, 0.82F);
     left += 18;
   }
+  const scene::Style style = result_style();
+  if (ended && columns_.has_times) right = draw_time(time, left + s_.list().width(words, style));
   // A long result goes on in the line's second row, if there is one.
   std::string_view rest = words;
   float baseline = top_ + kScriptBaseline;
-  const scene::Style style = result_style();
-  if (rows_.size() > 1 && s_.list().width(words, style) > right - left) {
+  if (rows_.size() > 1 && !words.empty() && s_.list().width(words, style) > right - left) {
     const std::string first = wrapped(*c_.gui.fonts, words, right - left, style).front();
     s_.list().text_within(left, baseline, first, right - left, style);
     rest.remove_prefix(std::min(rest.size(), rest.find_first_not_of(' ', first.size())));

@@ -30,17 +30,21 @@ struct ScriptPane {
   CompletionList completions;
   std::optional<double> running_since;
   std::optional<bool> seeds_open;  // none until the user chooses
-  std::string listed_trace;        // identifies the trace that `trace_lines` is about
-  std::vector<std::size_t> trace_lines;
 };
 
 // The editor's columns, as values of x.
 struct ScriptColumns {
   float text = 0, results = 0, right = 0;
   bool has_times = false;
-  float air = 0;  // above and below each line
+  bool is_trace = false;  // its lines have no results, and a click on the text goes there
+  float air = 0;          // above and below each line
 };
 inline constexpr float kScriptRow = 20, kScriptBaseline = 14.5F;
+inline bool has_dark_paper(const scene::Theme& t) { return t.ink.g > t.sunken.g; }
+// The colour behind the text: the darkest of a dark theme, or the lightest of a light one.
+inline scene::Color script_paper(const scene::Theme& t) {
+  return has_dark_paper(t) ? t.sunken : t.panel;
+}
 inline scene::Style script_style(scene::Color color, int weight = 400) {
   return {.size = 13, .color = color, .face = scene::Face::kMono, .weight = weight};
 }
@@ -76,8 +80,5 @@ float line_note_height(const PanelContext& c, const ScriptPane& pane, const Scri
                        std::size_t line);
 void draw_line_note(const PanelContext& c, Surface& s, ScriptPane& pane,
                     const ScriptColumns& columns, std::size_t line, float top);
-
-// --- trace_list.cc
-void draw_trace_list(PanelContext& c, ScriptPane& pane, const scene::Box& box);
 
 }  // namespace ui
