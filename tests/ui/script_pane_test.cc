@@ -119,10 +119,11 @@ TEST_F(ScriptEditor, KeysOfOneSlowFrameKeepTheirOrder) {
   for (const char letter : std::string_view("#ab<c")) {
     const int code = letter == '<' ? key::kLeft : 'A';
     keyboard.add({.down = true, .code = code, .action = 1});
-    if (letter != '<') keyboard.add({.character = true, .value = static_cast<unsigned>(letter)});
+    if (letter == '<') continue;  // the arrow is still down when the next letter comes
+    keyboard.add({.character = true, .value = static_cast<unsigned>(letter)});
     keyboard.add({.code = code});
   }
-  for (int i = 0; i < 2; ++i) {
+  for (int i = 0; i < 3; ++i) {
     give_input(keyboard, pointer, h.state());
     h.frame();
   }

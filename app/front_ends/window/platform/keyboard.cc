@@ -108,7 +108,7 @@ void Keyboard::feed(const UiState& state, bool typing,
   if (waits) return let_go(take);
   std::set<int> touched;
   std::optional<int> pressed_with;  // the modifiers of the key that went down in this frame
-  bool typed = false;
+  bool typed = false, has_letters = false;
   while (!events_.empty()) {
     Event event = events_.front();
     // ImGui would handle a click before the keys of the same frame.
@@ -126,6 +126,7 @@ void Keyboard::feed(const UiState& state, bool typing,
       event.value = for_field(event.value);
       // Skip the character that a shortcut key produced.
       if (!skip_) take(event);
+      has_letters = true;
       skip_ = false;
       continue;
     }
@@ -137,6 +138,8 @@ void Keyboard::feed(const UiState& state, bool typing,
     // from an input method without any key.
     const bool prints =
         event.code < key::kEscape && (event.mods & (mod::kControl | mod::kAlt)) == 0;
+    // The field must have its letters before Tab leaves it, or Ctrl+S saves it.
+    if (has_letters && event.down && !prints) return;
     // ImGui sees a key only if it is down at the end of a frame. A field needs just its character,
     // so a slow frame takes all the letters that were typed meanwhile.
     if (!touched.insert(event.code).second && !(typing && prints)) return;

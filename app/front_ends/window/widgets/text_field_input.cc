@@ -1,5 +1,5 @@
-// What keys and the mouse do in a text field. A frame brings letters, and then at most one other
-// key (see Keyboard::feed).
+// What keys and the mouse do in a text field. A frame brings either letters or one other key (see
+// Keyboard::feed).
 #include <algorithm>
 #include <cmath>
 #include <tuple>

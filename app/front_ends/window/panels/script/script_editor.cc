@@ -1,5 +1,6 @@
 // Connects a TextField with the scenario's text, and keeps the line that matters in sight.
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <utility>
 
@@ -10,6 +11,8 @@ namespace ui {
 namespace {
 
 constexpr const char* kScriptField = "script.text";
+constexpr std::array kFirstLines = {"until leader", "put x 1", "until converged",
+                                    "expect value n1 x = 1"};
 
 // A low pane needs its room for the text.
 float column_heads_height(const Surface& s) { return s.h() < 180 ? 0 : 24; }
@@ -36,13 +39,13 @@ bool follow_script_text(PanelContext& c, ScriptPane& pane) {
   const bool other = std::exchange(pane.text_id, scripting.text_id()) != scripting.text_id();
   if (std::exchange(pane.revision, scripting.revision()) == scripting.revision() && !other)
     return false;
-  const bool same = pane.text.text() == scripting.text();
+  const std::uint64_t before = pane.text.revision();
   const TextRange changed = pane.text.follow(scripting.text());
   if (undone) {
     pane.text.move_to(changed.second);
     pane.typed_line = changed.second.paragraph + 1;
     pane.awaits_run = true;
-  } else if (other && !same) {
+  } else if (other && pane.text.revision() != before) {
     pane.text.move_to({});
     text_fields(c.gui).by_name.erase(kScriptField);
     pane.followed_line = pane.typed_line = 0;
@@ -140,8 +143,7 @@ void draw_empty_script_hint(Surface& s, const scene::Box& room, bool is_trace) {
     return hint.text(tr("This trace reports no faults and no requests."), hint.type().faint);
   hint.text(tr("Type one command on each line, for example:"), hint.type().faint);
   hint.gap(Gap::kSmall);
-  for (const char* line : {"until leader", "put x 1", "until converged", "expect value n1 x = 1"})
-    hint.text(line, script_style(s.t().ink3));
+  for (const char* line : kFirstLines) hint.text(line, script_style(s.t().ink3));
 }
 
 }  // namespace
@@ -187,6 +189,9 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   ImGui::PushClipRect(s.at(0, area.y), s.at(s.w(), s.h()), true);
   draw_script_lines(c, s, pane, field, columns, on_list);
   field.draw_scroll_bar(area);
+  const TextField::ShownRow& top = field.shown().front();
+  if (top.y < room.y || top.row->begin() != TextPlace{})
+    s.list().rect({0, area.y, s.w(), 1}, 0, {.fill = s.t().divider});
   if (pane.text.text().empty()) draw_empty_script_hint(s, room, columns.is_trace);
   field.draw_caret();
   s.flush();

@@ -193,6 +193,7 @@ void ShownScriptLine::draw_gutter(bool has_caret, bool covered) const {
 
 std::string ShownScriptLine::result_words() const {
   if (is_left_out()) return tr("left out");
+  if (failure_ != nullptr && failure_->violation) return tr("violated");  // the note names it
   if (is(LineState::kRunning)) return tr("running…");
   if (line_.run == nullptr || is(LineState::kWaiting))
     return has_command() && shown_error(c_, pane_, number_) == nullptr ? tr("not run yet") : "";
