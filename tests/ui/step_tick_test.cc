@@ -115,6 +115,7 @@ TEST(StepTick, LinesGoBackAndForthAndEndAtTheResult) {
     EXPECT_EQ(h.session().position(), end_of(line));
   }
   EXPECT_EQ(h.state().step.tab, StepTab::kResult);
+  EXPECT_NE(h.state().headliner.headline().topic, explain::HeadlineTopic::kFailure);
   press_in_step(h, key::kF10);
   expect_step_draws(h, {"No later line has run"});
   press_in_step(h, key::kF10, true);

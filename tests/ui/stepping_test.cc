@@ -135,7 +135,7 @@ TEST(Step, LessonsAndPuzzlesHideIt) {
     }
     ASSERT_TRUE(h.app().open_file(first)) << first;
     h.frame(3);
-    EXPECT_FALSE(h.has("mode:Step") || h.has("stops.more") || h.draws("This event"));
+    EXPECT_FALSE(h.has("mode:Step") || h.has("script.stops") || h.draws("This event"));
     EXPECT_NE(h.app().why_off(Action::kStepMode), "");
   }
 }
@@ -144,12 +144,11 @@ TEST(Step, ATraceShowsItsLine) {
   Harness h(started(), 1440, 900);
   ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
   h.frame();
-  choose(h, {"mode:Step"});
+  choose(h, {"mode:Step", "script.stops"});
   EXPECT_TRUE(h.draws("What it reports"));
   EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
   const auto view = [&]() -> const sim::ClusterView& { return h.app().playback().run().view(); };
-  choose(h, {"script.stops", "stop:leader", "stop:violation", "stop:difference",
-             "quick.session.previous_stop"});
+  choose(h, {"stop:leader", "stop:violation", "stop:difference", "quick.session.previous_stop"});
   const raft::NodeId winner = h.app().stepping().node();
   const std::uint64_t line = view().position.events;
   EXPECT_EQ(view().node(winner)->role, sim::RoleName::kLeader);

@@ -61,7 +61,9 @@ void follow_headline(PanelContext& c) {
     const scene::Told told{tick->to.events, tick->what, tick->why};
     return state.headliner.follow({c.view, c.run.session(), told, {}, kOnly});
   }
-  const explain::Failure failure = shown_failure(c);
+  // The editor shows a line that fails, so the stage can tell the situation.
+  const bool editor_tells = c.layout.has_script && c.checks.unexpected == 0;
+  const explain::Failure failure = editor_tells ? explain::Failure{} : shown_failure(c);
   presenting::Headliner::Now now{c.view, c.run.session(), state.told, failure};
   const bool has_jumped = !state.playing && now.session != nullptr && now.session->in_past();
   const bool is_at_event = state.shown.has(Show::kStep)

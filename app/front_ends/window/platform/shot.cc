@@ -70,7 +70,6 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   if (options.view == "demo") shown.open(Show::kDemo);
   if (options.view == "story") app.story().enter();
   if (shows_step(options)) shown.open(Show::kStep);
-  if (options.view == "tick") app.state().step.tab = StepTab::kTick;
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};
@@ -92,6 +91,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
       outcome->run.verdict->exit != session::Exit::kOk &&
       outcome->run.verdict->end == app.view().position)
     app.state().step.tab = StepTab::kResult;
+  if (options.view == "tick") app.state().step.tab = StepTab::kTick;
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   // After some five seconds, the picture shows the progress of an experiment instead of its result.
   constexpr int kMostFramesOfExperiment = 600;
