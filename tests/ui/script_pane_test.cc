@@ -189,6 +189,16 @@ TEST_F(ScriptEditor, AFailureShowsItsPartsAndCompletionMendsIt) {
   EXPECT_FALSE(h.has("script.word:1")) << "the word is whole, although `links` begins with it";
 }
 
+TEST_F(ScriptEditor, CompletionReadsTheStoresAsTheyAreAtItsLine) {
+  edit(kWrongBelief);
+  field().move_to({5, 99});
+  h.type("\nexpect value n3 ");
+  h.key(key::kTab);
+  h.type(" = ");
+  h.key(key::kTab);
+  EXPECT_EQ(field().line(6), "expect value n3 x = 1");
+}
+
 TEST_F(ScriptEditor, AnErrorAppearsWhenTheCaretLeavesItsLine) {
   edit("tick 1\n");
   h.key(key::kEnd, true);

@@ -71,7 +71,8 @@ const sim::ClusterView* CompletionList::view_before(const PanelContext& c,
   if (std::exchange(view_of_, wanted) != wanted) {
     std::optional<sim::Cluster> cluster =
         script::cluster_before({c.scripting->outcome()->run.lines, c.run.session()}, wanted.second);
-    view_ = cluster ? std::make_shared<const sim::ClusterView>(cluster->view()) : nullptr;
+    cluster_ = cluster ? std::make_shared<sim::Cluster>(*std::move(cluster)) : nullptr;
+    view_ = cluster_ ? std::make_shared<const sim::ClusterView>(cluster_->view()) : nullptr;
   }
   return view_.get();
 }

@@ -10,6 +10,10 @@
 #include "app/front_ends/window/panels/panel_context.h"
 #include "app/front_ends/window/widgets/text_field.h"
 
+namespace sim {
+class Cluster;
+}
+
 namespace ui {
 
 class CompletionList {
@@ -38,7 +42,8 @@ class CompletionList {
   std::uint64_t revision_ = 0;
   script::Completion found_;
   std::size_t chosen_ = 0, first_ = 0, rows_ = 0;
-  scene::Box box_;  // as it was drawn last
+  scene::Box box_;                         // as it was drawn last
+  std::shared_ptr<sim::Cluster> cluster_;  // `view_` points into its logs and stores
   std::shared_ptr<const sim::ClusterView> view_;
   std::pair<std::uint64_t, std::size_t> view_of_;  // the run and the line that it comes before
 };

@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <memory>
 
+#include "app/front_ends/window/panels/bar.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/result.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/pictures/scene/tape_marks.h"
 
 namespace ui {
 namespace {
@@ -40,7 +42,7 @@ bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest)
   const Touch touch = s.touch("script." + fold.name, {3, 2, s.w() - 6, head - 4});
   if (touch.hovered) s.list().rect({0, 0, s.w(), head}, 0, {.fill = s.t().raised});
   drawing::draw_top_border(s);
-  draw_chevron(s, {17, middle}, fold.open);
+  draw_bar_arrow(s, {17, middle}, fold.open ? BarArrow::kDown : BarArrow::kRight);
   const float left = s.list().text(28, middle + 5, fold.title, {.color = s.t().ink, .weight = 600});
   const scene::Style style{.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kEnd};
   const float right = s.w() - kFoldMargin;
@@ -49,7 +51,8 @@ bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest)
   if (summary != fold.summary) s.tip("script." + fold.name, touch, {fold.summary});
   s.list().text(right, middle + 5, summary, style);
   if (fold.has_stop_sign)
-    draw_stop_square(s, {right - s.list().width(summary, style) - 12, middle}, s.t().ink);
+    scene::draw_tape_sign(s.pen(), right - s.list().width(summary, style) - 12, middle,
+                          scene::TapeMark::kStop);
   return touch.clicked;
 }
 
@@ -78,18 +81,6 @@ void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
 }
 
 }  // namespace
-
-void draw_chevron(Surface& s, scene::Point centre, bool down) {
-  const auto at = [&](float across, float along) {
-    return down ? scene::Point{centre.x + across, centre.y + along}
-                : scene::Point{centre.x + along, centre.y + across};
-  };
-  s.list().path({at(-4, -2), at(0, 2), at(4, -2)}, false, s.pen().stroked(s.t().ink3, 1.6F));
-}
-
-void draw_stop_square(Surface& s, scene::Point centre, scene::Color color) {
-  s.list().rect({centre.x - 4.5F, centre.y - 4.5F, 9, 9}, 2, {.fill = color});
-}
 
 void draw_script(PanelContext& c, scene::Box box) {
   constexpr float kLeastForFolds = 130;

@@ -2,8 +2,10 @@
 #include <algorithm>
 #include <array>
 
+#include "app/front_ends/window/panels/bar.h"
 #include "app/front_ends/window/panels/menu_bar.h"
 #include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/front_ends/window/state/program.h"
 
 namespace ui {
 namespace {
@@ -68,7 +70,7 @@ void draw_script_title(PanelContext& c, const scene::Box& box) {
   if (name != whole) s.tip("script.menu", touch, {whole});
   if (touch.hovered) s.list().rect(button, 6, {.fill = s.t().select});
   s.list().text(kHeadLeft, middle + 5, name, name_style);
-  draw_chevron(s, {button.right() - 9, middle}, true);
+  draw_bar_arrow(s, {button.right() - 9, middle}, BarArrow::kDown);
   s.list().text(button.right() + 4, middle + 5, state, state_style);
   if (touch.clicked) {
     ImGui::OpenPopup("menu.script");
@@ -145,7 +147,8 @@ ScriptBanner change_banner(const Scripting& scripting) {
       {{"script.undo", {.label = tr("Undo"), .key = key_of(info(Action::kUndo))}, Action::kUndo}}};
 }
 
-ScriptBanner run_banner(const Scripting& scripting, std::optional<double>& running_since) {
+ScriptBanner run_banner(const PanelContext& c, std::optional<double>& running_since) {
+  const Scripting& scripting = *c.scripting;
   constexpr double kNoticed = 0.5;  // seconds; a quicker run gets no banner
   if (scripting.progress() == Scripting::Progress::kRunning) {
     if (!running_since) running_since = ImGui::GetTime();
@@ -165,7 +168,9 @@ ScriptBanner run_banner(const Scripting& scripting, std::optional<double>& runni
                                  Action::kRunScenario};
   if (!scripting.problem().empty()) return {scripting.problem(), {run}};
   if (scripting.progress() != Scripting::Progress::kHeld) return {};
-  return {tr("The last run was slow, so the next one waits for you."), {run}};
+  if (lacks_program(c.run.session()))
+    return {tr("The text can run only after you start your core."), {run}};
+  return {tr("The last run was slow or cancelled, so the next one waits for you."), {run}};
 }
 
 }  // namespace
@@ -191,7 +196,7 @@ void draw_script_head(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
   draw_script_banner(c, "###script_change", change_banner(*c.scripting), rest);
-  draw_script_banner(c, "###script_run", run_banner(*c.scripting, pane.running_since), rest);
+  draw_script_banner(c, "###script_run", run_banner(c, pane.running_since), rest);
 }
 
 }  // namespace ui

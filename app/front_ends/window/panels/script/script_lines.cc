@@ -4,6 +4,7 @@
 
 #include "app/explaining/script/inks.h"
 #include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/pictures/scene/tape_marks.h"
 
 namespace ui {
 namespace {
@@ -145,7 +146,8 @@ void ShownScriptLine::draw_text() const {
     for (const script::InkSpan& span : inks_)
       draw_letters(std::max(done, span.begin), std::min(end, span.end), style_of(span.ink));
   };
-  if (failure_ != nullptr && !line_.faded) {
+  // After a violation, the parts may be those of a later line.
+  if (failure_ != nullptr && !failure_->violation && !line_.faded) {
     for (const explain::LinePart& part : failure_->parts) {
       if (!part.to_blame || part.begin < done) continue;
       draw_until(part.begin);
@@ -187,7 +189,9 @@ void ShownScriptLine::draw_gutter(bool has_caret, bool covered) const {
   } else if (current_) {
     s_.list().path({{7, y - 5}, {16, y}, {7, y + 5}}, true, {.fill = t.accent});
   } else if (line_.stop || touch.hovered) {
-    draw_stop_square(s_, {11, y}, t.ink.faded(line_.stop ? 1 : 0.35F));
+    s_.list().push_alpha(line_.stop ? 1 : 0.35F);
+    scene::draw_tape_sign(s_.pen(), 11, y, scene::TapeMark::kStop);
+    s_.list().pop_alpha();
   }
 }
 

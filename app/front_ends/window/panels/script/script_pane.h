@@ -49,10 +49,6 @@ inline scene::Style script_style(scene::Color color, int weight = 400) {
   return {.size = 13, .color = color, .face = scene::Face::kMono, .weight = weight};
 }
 
-// --- script.cc
-void draw_chevron(Surface& s, scene::Point centre, bool down);
-void draw_stop_square(Surface& s, scene::Point centre, scene::Color color);
-
 // --- script_head.cc
 // Takes the title and the banners from the top of `rest`.
 void draw_script_head(PanelContext& c, ScriptPane& pane, scene::Box& rest);
