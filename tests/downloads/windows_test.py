@@ -121,7 +121,8 @@ class NetworkShare(WineCase):
         def save_on_the_share(window):
             window.wait_for("the scenario's run", lambda dump: dump["state"]["digest"] == digest)
             window.click("menu:File")
-            window.click("file.save_recording")
+            window.click("file.save_as")
+            window.click("dialog.other_form")
             window.move_to("dialog.yes")
             type_path(window, SHARE + "saved")
             window.wait_for("the file", lambda dump: dump["notice"] == "saved saved.raftrec in //server/share/")

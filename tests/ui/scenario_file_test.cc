@@ -138,6 +138,19 @@ TEST_F(ScenarioFiles, ARunIsARecordingUntilItIsEdited) {
   EXPECT_EQ(bytes_of("third.scenario"), bytes_of("run.scenario"));
 }
 
+TEST_F(ScenarioFiles, AButtonOfTheDialogChoosesTheOtherForm) {
+  w.state().welcome_open = false;
+  w.app().commands().run({"crash n2", "tick 3"});
+  for (const char* title : {"Save the scenario", "Save recording"}) {
+    perform(Action::kSaveAs);
+    ASSERT_TRUE(w.h().click("dialog.other_form"));
+    EXPECT_TRUE(w.h().draws(title));
+    ASSERT_TRUE(w.h().click("dialog.yes"));
+  }
+  EXPECT_EQ(digest_of("run.scenario"), digest());
+  EXPECT_TRUE(session::Session::open(w.folder() + "run.raftrec"));
+}
+
 TEST_F(ScenarioFiles, ItsDatabasesAreSavedBesideItAndReplaceNoOthers) {
   boot_from_databases();
   const sim::Digest before = digest();

@@ -164,11 +164,28 @@ std::string draw_file_list(PanelContext& c, DialogBox& box) {
   return dialog.chosen >= 0 ? rows[static_cast<std::size_t>(dialog.chosen)].path : "";
 }
 
+// A run can be saved as a recording or as a scenario, and the name's ending decides which.
+Piece other_form_button(DialogState& dialog) {
+  const bool saves_run = dialog.open == Dialog::kSave &&
+                         (dialog.writing == Writing::kRun || dialog.writing == Writing::kScenario);
+  if (!saves_run) return piece::none();
+  const bool is_text = dialog.ending == ".scenario";
+  const std::string label = is_text ? tr("As a recording") : tr("As a scenario");
+  return piece::button("dialog.other_form", {.label = label}, [&dialog, is_text] {
+    std::string stem = dialog.path;
+    if (stem.ends_with(dialog.ending)) stem.resize(stem.size() - dialog.ending.size());
+    dialog.ending = is_text ? ".raftrec" : ".scenario";
+    dialog.on_desktop = dialog.listed = false;
+    propose(dialog, with_ending(stem, dialog.ending));
+  });
+}
+
 void draw_waiting_for_desktop(DialogState& dialog, DialogBox& box) {
   dialog.fresh = false;
   box.paragraph(chooses_folder(dialog) ? tr("Choose the folder in your desktop's dialog.")
                                        : tr("Choose the file in your desktop's dialog."),
                 box.type().soft);
+  box.line({other_form_button(dialog)});
   box.foot({.left = piece::button("dialog.here", {.label = tr("Choose here instead")}, [&] {
               dialog.on_desktop = false;
               propose(dialog, dialog.path);
@@ -218,7 +235,7 @@ void draw_file_dialog(PanelContext& c, DialogBox& box) {
   const bool opens = dialog.open == Dialog::kOpen;
   box.foot({.yes = file_dialog_verb(dialog),
             .on_yes = enter,
-            .left = opens ? examples_button(c) : piece::none()});
+            .left = opens ? examples_button(c) : other_form_button(dialog)});
   if (entered && row.empty()) take_typed_path(c);
   if (entered && !row.empty()) take_path(c, row);
 }
