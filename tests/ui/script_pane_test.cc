@@ -197,6 +197,10 @@ TEST_F(ScriptEditor, CompletionReadsTheStoresAsTheyAreAtItsLine) {
   h.type(" = ");
   h.key(key::kTab);
   EXPECT_EQ(field().line(6), "expect value n3 x = 1");
+  h.type("\n");
+  rerun();
+  h.type("expect log n1 = ");
+  EXPECT_TRUE(h.draws("true at this line"));
 }
 
 TEST_F(ScriptEditor, AnErrorAppearsWhenTheCaretLeavesItsLine) {
