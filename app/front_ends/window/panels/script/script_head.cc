@@ -138,7 +138,7 @@ ScriptBanner change_banner(const Scripting& scripting) {
                 : tr("You are trying the run without line {1}.", trial->number),
             {{"script.apply", {.label = tr("Apply")}, InScript{InScript::What::kApplyTrial}},
              {"script.back",
-              {.label = tr("Back"), .key = "Esc"},
+              {.label = tr("Go back"), .key = "Esc"},
               InScript{InScript::What::kEndTrial}}}};
   }
   if (scripting.new_line() == 0) return {};
