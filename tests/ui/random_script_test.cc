@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <map>
 
+#include "app/front_ends/window/actions/diagnosing.h"
 #include "app/support/files/whole_file.h"
 #include "raft/rng.h"
 #include "tests/ui/same_moment.h"
@@ -21,6 +22,7 @@ class RandomDebugger {
  public:
   RandomDebugger(std::uint64_t seed, ScriptEffects& effects) : rng_(seed, 0), effects_(effects) {
     h_.state().reduced_motion = true;
+    h_.app().diagnosing().set_allowance(0);
     std::filesystem::remove(path_);
     if (seed % 3 != 0) {
       EXPECT_TRUE(files::write_file(path_, seed % 3 == 1 ? kWrongBeliefText : some_text()));
@@ -83,15 +85,16 @@ class RandomDebugger {
 
   std::string take_step() {
     const bool is_stuck = s_.progress() == Scripting::Progress::kErrors && rng_.below(2) == 0;
-    std::string kind =
-        is_stuck
-            ? "undo"
-            : pick<std::string>({"type", "type", "type", "click", "click", "console", "move",
-                                 "move", "move", "try", "watch", "undo", "redo", "reload", "save"});
+    std::string kind = is_stuck
+                           ? "undo"
+                           : pick<std::string>({"type", "type", "type", "click", "click", "console",
+                                                "expect", "move", "move", "move", "try", "watch",
+                                                "undo", "redo", "reload", "save"});
     note(kind);
     if (kind == "type") type();
     if (kind == "click") press_button();
     if (kind == "console") use_console();
+    if (kind == "expect") expect_role();
     if (kind == "move") move();
     if (kind == "try") try_another_run();
     if (kind == "watch") act_in_watch();
@@ -145,6 +148,12 @@ class RandomDebugger {
     h_.click(name);
   }
 
+  void expect_role() {
+    h_.right_click("node:n" + std::to_string(1 + rng_.below(3)));
+    h_.click("menu.expect");
+    if (h_.app().gui().menu_open) h_.key(key::kEscape);
+  }
+
   void use_console() {
     const std::string line = some_line();
     note(line);
@@ -152,6 +161,7 @@ class RandomDebugger {
     h_.frames_until(5, [] { return ImGui::GetIO().WantTextInput; });
     h_.replace(line);
     h_.key(key::kEnter);
+    h_.frame(3);  // the console takes the keys again
     leave_field();
   }
 
@@ -238,7 +248,8 @@ TEST(RandomActionsOnAScenario, KeepTheVerdictAndDigestOfItsText) {
   const std::uint64_t first = amount("RAFTARIUM_FIRST_SEED", 1);
   for (std::uint64_t seed = first; seed < first + amount("RAFTARIUM_SEEDS", 3); ++seed)
     EXPECT_EQ(RandomDebugger(seed, effects).work(kSteps), "") << "RAFTARIUM_FIRST_SEED=" << seed;
-  for (const char* kind : {"type", "click", "console", "try", "watch", "undo", "reload", "save"})
+  for (const char* kind :
+       {"type", "click", "console", "expect", "try", "watch", "undo", "reload", "save"})
     EXPECT_GT(effects[kind], 0) << kind;
 }
 

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "app/simulation/session/scenario_text.h"
+#include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/scripted.h"
 
@@ -16,7 +17,7 @@ class TextAsRun : public testing::Test {
       "nodes 3\ncampaign n1\nuntil leader n1\ntick 4 # rest\nput x 1\ntick 6\n";
 
   void open(const std::string& text) {
-    ASSERT_TRUE(s.open({text, "test.scenario"}));
+    ASSERT_TRUE(app.files().play_scenario(text, "test.scenario"));
     perform(Action::kStepMode);
   }
   void type_over(const std::string& old, const std::string& with) {
@@ -68,7 +69,7 @@ class TextAsRun : public testing::Test {
 };
 
 TEST_F(TextAsRun, AFailedFileOpensAtItsFailure) {
-  ASSERT_TRUE(s.open({kWrongBeliefText, "wrong.scenario"}));
+  ASSERT_TRUE(app.files().play_scenario(kWrongBeliefText, "wrong.scenario"));
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_EQ(h.state().step.tab, StepTab::kResult);
   EXPECT_EQ(s.current_line(), 12U);
@@ -152,6 +153,23 @@ TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   EXPECT_EQ(s.text(), kWrongBeliefText);
   EXPECT_EQ(millis_into(9), 24000U);
   EXPECT_EQ(h.session().branches(), 1U);
+}
+
+TEST_F(TextAsRun, UndoInTheConsoleTakesBackItsLine) {
+  open(kPassing);
+  h.key('/');
+  h.frame(3);
+  h.type("heal");
+  h.key(key::kEnter);
+  h.frame(3);
+  ASSERT_TRUE(has("heal") && h.state().console.active);
+  h.key('Z', true);
+  EXPECT_EQ(s.text(), kPassing);
+  // The recalled line is shorter than the typed one, whose letters an undo cannot delete.
+  h.type("put a-long-key 1");
+  h.key(key::kUp);
+  h.key('Z', true);
+  EXPECT_NE(h.state().console.text, "");
 }
 
 TEST_F(TextAsRun, ATrialKeepsTheTextUntilItIsAppliedOrEdited) {
@@ -265,10 +283,10 @@ TEST_F(TextAsRun, AnEditBeforeAForkSetsTheOldRunAsideUntilUndo) {
 TEST_F(TextAsRun, AnEndlessRunGivesResultsAndYieldsToTheNextEdit) {
   open(kPassing);
   s.set_patience({.at_once = 0, .slow = 0});
-  type_over("put x 1\ntick 6", "put x 2\ntick 999999999");
+  type_over("put x 1\ntick 6", "put x 2\ntick 999999000");
   while (s.running_line() != 6) s.follow(1);
   EXPECT_FALSE(s.line(5).faded);
-  type_over("999999999", "9");
+  type_over("999999000", "9");
   wait_for_script(h);
   EXPECT_EQ(s.progress(), Progress::kHeld);
   h.key(key::kEnter, true);
@@ -277,7 +295,9 @@ TEST_F(TextAsRun, AnEndlessRunGivesResultsAndYieldsToTheNextEdit) {
 
 TEST_F(TextAsRun, AnEndlessFileOpensAndAHugePasteCanBeUndone) {
   s.set_patience({.at_once = 0});
-  ASSERT_TRUE(s.open({"tick 999999999\n", "long.scenario"}));
+  const std::string path = testing::TempDir() + "endless.scenario";
+  ASSERT_TRUE(files::write_file(path, "tick 999999999\n"));
+  ASSERT_TRUE(app.open_file(path));
   app.perform(Action::kStepMode);
   h.frame();
   EXPECT_EQ(s.progress(), Progress::kRunning);

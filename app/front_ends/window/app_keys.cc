@@ -111,6 +111,9 @@ void App::handle_keys() {
   const bool for_mode = free && !welcomes && !gui_.press;
   if (state_.shown.sets_up() && for_mode && setting_up_.take_keys()) return;
   if (state_.shown.has(Show::kStory) && for_mode && story_.take_keys()) return;
+  // The console keeps the keys after it has inserted a line, which Ctrl+Z must still take back.
+  const bool has_sent_line =
+      state_.console.active && state_.console.text.empty() && state_.shown.has(Show::kStep);
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
     // Page Up and Page Down work even while typing. Only an editor needs them, and a
@@ -119,7 +122,8 @@ void App::handle_keys() {
         (row.code == key::kPageUp || row.code == key::kPageDown) && !editor_has_keys(gui_);
     if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
-    if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
+    if (typing && !has_sent_line && (row.action == Action::kUndo || row.action == Action::kRedo))
+      continue;
     // In Story's fields, Ctrl+B makes words bold.
     if (typing && row.action == Action::kBranches && state_.shown.has(Show::kStory)) continue;
     if (state_.dialog.open != Dialog::kNone) continue;

@@ -213,7 +213,7 @@ std::string Scripting::State::text_with(const ScriptTrial& trial) {
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (const script::Line* ran = results.line(i + 1)) lines[i] = *ran;
   }
-  return script::leave_out(text.get(), {lines},
+  return script::leave_out(text.get(), {lines, &files.own_run()},
                            results.map().now(static_cast<std::size_t>(trial.number)))
       .text;
 }

@@ -190,6 +190,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.user = &c;
   options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
                   ImGuiInputTextFlags_CallbackCompletion;
+  if (console.text.empty() && c.state.shown.has(Show::kStep))
+    options.flags |= ImGuiInputTextFlags_NoUndoRedo;
   const bool entered = input(s, "console", field, console.text, options);
   if (!wrong) console.offer.clear();
   if (entered) c.out.emplace_back(RunLines{{console.text}});

@@ -139,6 +139,16 @@ void focus_next_field() {
 #endif
 }
 
+void forget_field_undo() {
+#if IMGUI_VERSION_NUM < 18900
+  auto& history = ImGui::GetCurrentContext()->InputTextState.Stb.undostate;
+  history.undo_point = 0;
+  history.undo_char_point = 0;
+  history.redo_point = STB_TEXTEDIT_UNDOSTATECOUNT;
+  history.redo_char_point = STB_TEXTEDIT_UNDOCHARCOUNT;
+#endif
+}
+
 std::optional<ImVec2> caret() {
   const ImGuiContext& context = *ImGui::GetCurrentContext();
 #if IMGUI_VERSION_NUM >= 18700

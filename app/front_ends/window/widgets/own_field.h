@@ -20,4 +20,8 @@ void keep_wheel();
 // Says where an input method shows its candidates.
 void place_caret(ImVec2 top, float height);
 
+// Empties the undo history of ImGui's one-line field. ImGui 1.86 does not note there what our code
+// does to the text, and an undo would then delete outside of it.
+void forget_field_undo();
+
 }  // namespace ui::imgui

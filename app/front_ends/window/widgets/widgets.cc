@@ -7,6 +7,7 @@
 
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/keys.h"
+#include "app/front_ends/window/widgets/own_field.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "app/front_ends/window/widgets/text_field.h"
 #include "app/support/characters/line_breaks.h"
@@ -199,6 +200,7 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
                                        options.callback, options.user);
   }
   if (shown.text != before) text = from_field(shown.text);
+  if (ImGui::IsItemActivated()) imgui::forget_field_undo();
   const bool active = ImGui::IsItemActive();
   gui.fonts->note_drawn(shown.text);
   if (active) gui.edited = name;
@@ -221,6 +223,7 @@ std::string text_before_caret(const ImGuiInputTextCallbackData& field) {
 void insert_text(ImGuiInputTextCallbackData& field, std::string_view text) {
   const FieldText shown = for_field(text);
   if (shown.whole) field.InsertChars(field.CursorPos, shown.text.c_str());
+  imgui::forget_field_undo();
 }
 
 void replace_text(ImGuiInputTextCallbackData& field, std::string_view text) {
@@ -228,6 +231,7 @@ void replace_text(ImGuiInputTextCallbackData& field, std::string_view text) {
   if (!shown.whole) return;
   field.DeleteChars(0, field.BufTextLen);
   field.InsertChars(0, shown.text.c_str());
+  imgui::forget_field_undo();
 }
 
 scene::Style with_face(scene::Style style, std::string_view text) {
