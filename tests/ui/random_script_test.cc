@@ -205,7 +205,8 @@ class RandomDebugger {
     EXPECT_TRUE(files::write_file(path_, text));
     h_.frames_until(120, [&] { return s_.text() == text || h_.has("script.load"); });
     h_.click("script.load");
-    if (s_.text() != text) wrong_ = "the changed file was not loaded";
+    if (s_.text() != text)
+      wrong_ = "the file has\n" + text + "but the editor has\n" + s_.text() + h_.state().notice;
   }
 
   void save() {
@@ -243,11 +244,13 @@ class RandomDebugger {
 };
 
 TEST(RandomActionsOnAScenario, KeepTheVerdictAndDigestOfItsText) {
-  constexpr std::uint64_t kSteps = 60;
+  constexpr std::uint64_t kSteps = 60, kUsualSeeds = 3;
+  const std::uint64_t seeds = amount("RAFTARIUM_SEEDS", kUsualSeeds);
   ScriptEffects effects;
   const std::uint64_t first = amount("RAFTARIUM_FIRST_SEED", 1);
-  for (std::uint64_t seed = first; seed < first + amount("RAFTARIUM_SEEDS", 3); ++seed)
+  for (std::uint64_t seed = first; seed < first + seeds; ++seed)
     EXPECT_EQ(RandomDebugger(seed, effects).work(kSteps), "") << "RAFTARIUM_FIRST_SEED=" << seed;
+  if (seeds < kUsualSeeds) return;  // too few steps to have each kind
   for (const char* kind :
        {"type", "click", "console", "expect", "try", "watch", "undo", "reload", "save"})
     EXPECT_GT(effects[kind], 0) << kind;

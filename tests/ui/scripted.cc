@@ -6,13 +6,14 @@
 namespace ui {
 namespace {
 
-std::string misfit_of_session(const session::Session& shown, session::RunOutcome& fresh) {
+std::string misfit_of_session(const session::Session& shown, session::RunOutcome& fresh,
+                              bool is_trial) {
   session::Session& wanted = *fresh.session;
   const session::Recording recording = shown.recording();
   if (session::Line(recording, recording.active).commands() != wanted.commands().size())
     return "the text has other commands than the run";
-  // Time may pass after a failure.
-  if (!fresh.failed && shown.tip() != wanted.position())
+  // Time may pass after a failure, and after the end of a trial.
+  if (!is_trial && !fresh.failed && shown.tip() != wanted.position())
     return "the text ends elsewhere than the run";
   if (!fresh.failed && shown.all_marks().size() < wanted.all_marks().size())
     return "a mark is missing";
@@ -55,7 +56,7 @@ std::string misfit_of_script(Harness& h) {
     } else if (scripting.is_scenario()) {
       return "there is no verdict";
     }
-    return misfit_of_session(h.session(), fresh);
+    return misfit_of_session(h.session(), fresh, scripting.trial().has_value());
   }();
   return misfit.empty() ? "" : misfit + ", for this text:\n" + text;
 }

@@ -17,7 +17,8 @@ class TextAsRun : public testing::Test {
       "nodes 3\ncampaign n1\nuntil leader n1\ntick 4 # rest\nput x 1\ntick 6\n";
 
   void open(const std::string& text) {
-    ASSERT_TRUE(app.files().play_scenario(text, "test.scenario"));
+    ASSERT_TRUE(files::write_file(path, text));
+    ASSERT_TRUE(app.open_file(path));
     perform(Action::kStepMode);
   }
   void type_over(const std::string& old, const std::string& with) {
@@ -64,6 +65,9 @@ class TextAsRun : public testing::Test {
   }
 
   Harness h{started(1, 3), 1280, 720};
+  const std::string path = testing::TempDir() +
+                           testing::UnitTest::GetInstance()->current_test_info()->name() +
+                           ".scenario";
   App& app = h.app();
   Scripting& s = app.scripting();
 };
@@ -252,6 +256,16 @@ TEST_F(TextAsRun, BookmarksBecomeLinesAndSurviveEdits) {
   EXPECT_EQ(h.session().all_marks().size(), 1U);
 }
 
+TEST_F(TextAsRun, ABookmarkAfterAFailureSurvivesAReloadAndLeavesItsTextAlone) {
+  open("nodes 3\ntick 2\nexpect leader any\n");
+  perform(Action::kOneTick);
+  perform(Action::kBookmark);
+  s.reload("nodes 3\ntick 1\n");
+  expect_true_to_text();
+  EXPECT_EQ(s.text(), "nodes 3\ntick 1\n");
+  EXPECT_EQ(h.session().all_marks().size(), 1U);
+}
+
 TEST_F(TextAsRun, EachBranchKeepsItsText) {
   open(kPassing);
   add_branch();
@@ -295,7 +309,6 @@ TEST_F(TextAsRun, AnEndlessRunGivesResultsAndYieldsToTheNextEdit) {
 
 TEST_F(TextAsRun, AnEndlessFileOpensAndAHugePasteCanBeUndone) {
   s.set_patience({.at_once = 0});
-  const std::string path = testing::TempDir() + "endless.scenario";
   ASSERT_TRUE(files::write_file(path, "tick 999999999\n"));
   ASSERT_TRUE(app.open_file(path));
   app.perform(Action::kStepMode);

@@ -53,14 +53,14 @@ Spot BranchText::spot(const session::Session& session) const {
   return results_ ? results_->spot(session, session.position()) : Spot{text_.lines()};
 }
 
-void BranchText::begin_growing() {
+void BranchText::begin_growing(const std::vector<session::Mark>& known) {
   const Outcome& outcome = results_->outcome();
   const std::optional<Verdict>& verdict = outcome.run.verdict;
   growth_.reset();
   if (kind_ == Kind::kLive) {
     growth_.emplace();
   } else if (verdict && verdict->began && !verdict->failed) {
-    growth_.emplace(outcome);
+    growth_.emplace(outcome, known);
   }
 }
 
@@ -74,7 +74,8 @@ void BranchText::take_run(Outcome outcome, const session::Session& session) {
   aim.reset();
   actions_ = actions_in(session);
   last_seen_ = session.position();
-  begin_growing();
+  // A bookmark without a line may have moved to the end. It must not change the new text.
+  begin_growing(actions_->marks);
 }
 
 BranchText::Actions BranchText::actions_in(const session::Session& session) {
@@ -150,7 +151,7 @@ void BranchText::take_results(Outcome outcome) {
   update_results(std::move(outcome));
   grown_ = false;
   if (!std::exchange(rewritten_, false)) return;
-  begin_growing();
+  begin_growing(results_->outcome().run.marks);
   behind_ = true;
 }
 

@@ -89,7 +89,7 @@ class BranchText {
   static Actions actions_in(const session::Session& session);
   void set_text(std::string text);
   void update_results(Outcome outcome);
-  void begin_growing();
+  void begin_growing(const std::vector<session::Mark>& known);
   void write_marks(const session::Session& session);
 
   Kind kind_ = Kind::kLive;

@@ -38,9 +38,9 @@ bool join_ticks(Outcome& scenario, std::string_view more, const Line& ran) {
 
 }  // namespace
 
-GrowingText::GrowingText(Outcome scenario)
+GrowingText::GrowingText(Outcome scenario, std::vector<session::Mark> known)
     : scenario_(std::move(scenario)),
-      rest_(LiveText::after(scenario_->run.verdict->end, scenario_->run.marks)),
+      rest_(LiveText::after(scenario_->run.verdict->end, std::move(known))),
       caught_up_(true) {
   scenario_->run.checkpoints.reset();
 }

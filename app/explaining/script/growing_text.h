@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/explaining/script/live_text.h"
 #include "app/explaining/script/outcome.h"
@@ -19,7 +20,8 @@ class GrowingText {
   // Writes the whole run.
   GrowingText() = default;
   // Continues this scenario. REQUIRES: it has a verdict, and all its lines have run.
-  explicit GrowingText(Outcome scenario);
+  // Of the marks at its end, those in `known` get no line.
+  GrowingText(Outcome scenario, std::vector<session::Mark> known);
 
   // Catches up with the session's active branch for as long as `more` returns true. Returns the
   // text with its lines and marks, if they have changed.
