@@ -10,10 +10,8 @@
 
 namespace step {
 
-inline session::Session run_of(const std::string& text, session::Listener* listener = nullptr) {
-  session::RunOptions options;
-  options.listener = listener;
-  session::RunOutcome outcome = session::run_scenario_text(text, "test", options);
+inline session::Session run_of(const std::string& text) {
+  session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
   EXPECT_NE(outcome.exit, session::Exit::kFailed) << outcome.message;
   if (!outcome.session) {
     ADD_FAILURE() << outcome.message;

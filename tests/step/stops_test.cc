@@ -1,8 +1,6 @@
 #include "app/explaining/step/stops.h"
 
-#include "app/explaining/step/script.h"
 #include "app/simulation/scenario/impossible.h"
-#include "app/simulation/scenario/parser.h"
 #include "tests/step/runs.h"
 
 namespace step {
@@ -77,44 +75,6 @@ TEST(Stops, ALookAfterTheEndLeavesTheRunAlone) {
   EXPECT_EQ(session.tip(), end);
   ASSERT_TRUE(run_to_stop(session, only("leader"), {100'000}));
   EXPECT_EQ(session.position(), hit->at);
-}
-
-TEST(Scripts, TheCurrentLineIsTheOneThatRanTheEvent) {
-  const std::string text =
-      "# two commands\nseed 2\ncampaign n1\nuntil leader n1\nexpect leader n1\ncrash n2\n";
-  Script script(text);
-  session::Session session = run_of(text, &script);
-  const std::uint64_t end = session.position().events;
-  ASSERT_TRUE(session.act(sim::Restart{{2}}));
-  const std::vector<ScriptLine> lines = script.lines(session);
-  ASSERT_EQ(lines.size(), 7U);
-  EXPECT_EQ(lines.back().text, "restart n2");
-  EXPECT_EQ(current_line(lines, 0), std::nullopt);
-  EXPECT_EQ(current_line(lines, 1), 2U);
-  EXPECT_EQ(current_line(lines, end - 1), 3U);
-  EXPECT_EQ(current_line(lines, end), 5U);
-  EXPECT_EQ(current_line(lines, end + 1), 6U);
-
-  ASSERT_TRUE(session.seek(session::AtEvent{5}));
-  ASSERT_TRUE(session.act(sim::Pause{{3}}));
-  const std::vector<ScriptLine> branched = script.lines(session);
-  EXPECT_EQ(branched.back().text, "pause n3");
-  EXPECT_EQ(branched[3].to->events, 5U);
-  EXPECT_FALSE(branched[5].to) << "this branch has not run the crash";
-}
-
-TEST(ScriptLines, OneLineCoversAllItsNodesAndFailsWithoutALeader) {
-  const std::string text = "crash 1, 2\nrestart all\nexpect term leader = 7\n";
-  Script script(text);
-  session::Session run = *session::Session::start({});
-  run.set_listener(&script);
-  const scenario::Script parsed = *scenario::parse_script(text, "f");
-  for (const scenario::Statement& statement : parsed.statements)
-    EXPECT_EQ(run.execute(statement).has_value(), statement.place.line < 3);
-  for (const ScriptLine& line : script.lines(run)) {
-    ASSERT_TRUE(line.from && line.to) << line.text;
-    EXPECT_EQ(line.to->events - line.from->events, line.number < 3 ? 2u : 0u) << line.text;
-  }
 }
 
 }  // namespace

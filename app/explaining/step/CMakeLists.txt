@@ -18,7 +18,6 @@ raftarium_library(step COLD
   rule_table.cc
   rule_values.cc
   rules.cc
-  script.cc
   source.cc
   source_folder.cc
   stop_kinds.cc

@@ -53,7 +53,6 @@ void Stepping::follow() {
     accountant_ = {};
     *tick_ = {};
     hits_ = {};
-    lines_.clear();
     jump_.reset();
     finder_ = {};
     trace_names_lines_ = false;
@@ -70,7 +69,6 @@ void Stepping::follow() {
   if (is_shown() && !is_traced()) hits_.follow(session_, session_.breakpoints(), frame_share());
   halt_trace_at_stop();
   if (is_shown()) finish_going_to_stop();
-  if (is_shown() && !is_traced()) follow_lines();
   follow_account();
   follow_tick();
   follow_source();
@@ -202,15 +200,6 @@ void Stepping::follow_account() {
   } else {
     why_no_account_ = account.error().message;
   }
-}
-
-// The lines stay when the user goes back, so that a click can lead forward again.
-void Stepping::follow_lines() {
-  Basis now = basis();
-  if (lines_basis_) now.event = std::max(now.event, lines_basis_->event);
-  if (lines_basis_ == now) return;
-  lines_basis_ = basis();
-  lines_ = step::Script().lines(session_);
 }
 
 std::optional<scene::Told> Stepping::told() const {

@@ -8,7 +8,6 @@
 
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/own_lines.h"
-#include "app/explaining/step/script.h"
 #include "app/explaining/step/stops.h"
 #include "app/pictures/scene/tape.h"
 #include "app/pictures/scene/target.h"
@@ -70,7 +69,6 @@ class Stepping {
   const step::OwnLines* own_lines() const { return own_lines_ ? &*own_lines_ : nullptr; }
   // The sentence for the latest event, if the account has a better one than the run's facts.
   std::optional<scene::Told> told() const;
-  const std::vector<step::ScriptLine>& lines() const { return lines_; }
   const step::HitFinder& hits() const { return hits_; }
   // The hits of the chosen stops, for the tape.
   std::vector<scene::TapeEvent> marks() const;
@@ -81,7 +79,6 @@ class Stepping {
   bool is_shown() const;
   bool is_traced() const;
   void follow_account();
-  void follow_lines();
   void follow_tick();
   void follow_source();
   void halt_trace_at_stop();
@@ -109,8 +106,7 @@ class Stepping {
   step::Accountant accountant_;
   std::optional<step::Account> account_;
   std::string why_no_account_;
-  std::optional<Basis> account_basis_, lines_basis_;
-  std::vector<step::ScriptLine> lines_;
+  std::optional<Basis> account_basis_;
   step::HitFinder hits_;
   step::LineFinder finder_;
   std::optional<step::OwnLines> own_lines_;
