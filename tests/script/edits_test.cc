@@ -24,6 +24,10 @@ TEST(Insert, SplitsAWaitAndKeepsItsSpellingCommentAndLineEnd) {
             "\xEF\xBB\xBF  wait\t24  # é 30\r\ncrash n3\r\n  wait\t6\r\n\nheal");
   EXPECT_EQ(crashed_within("never (halted n1) for 9", 4),
             "never (halted n1) for 4\ncrash n3\nnever (halted n1) for 5");
+  PlayedText checked("set tick-phase aligned\nnever halted n1 for 9\n");
+  EXPECT_EQ(checked.with(checked.into(2, 2, 2), "heal"),
+            "set tick-phase aligned\nnever halted n1 for 2\nstep 2\nnever halted n1 for "
+            "0\nheal\nnever halted n1 for 7\n");
   EXPECT_EQ(crashed_within("until leader # soon\n", 4),
             "tick 4\ncrash n3\nuntil leader within 496 # soon\n");
   EXPECT_EQ(crashed_within("step 10\n", 0, 3), "step 3\ncrash n3\nstep 7\n");

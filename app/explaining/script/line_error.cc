@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/explaining/script/completion.h"
+#include "app/explaining/script/parser_words.h"
 #include "app/explaining/script/written_line.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/cursor.h"
@@ -105,7 +106,7 @@ std::string_view changed_part(const WrittenWords& written, std::string_view wron
   return mended.code;
 }
 
-// The parser speaks English. These are its most common expectations, which zh.txt translates.
+// Shortens the parser's longest lists, and puts keywords in quotes where they read like prose.
 Phrase expected_words(std::string_view expected) {
   constexpr std::size_t kLongestList = 100;
   if (expected.size() > kLongestList) expected = expected.substr(0, expected.find(" ("));
@@ -114,16 +115,10 @@ Phrase expected_words(std::string_view expected) {
   if (expected == "and, or, or the end") return phrase("“and”, “or” or the end of the line");
   if (expected == "and, or, within N or the end")
     return phrase("“and”, “or”, “within” or the end of the line");
+  if (expected == "and, or, or a closing parenthesis")
+    return phrase("“and”, “or” or a closing parenthesis");
   if (expected == "and, or, or for N") return phrase("“and”, “or” or a time, as in “for 10”");
-  for (const Phrase& known :
-       {phrase("a predicate"), phrase("a key"), phrase("a value"), phrase("a number"),
-        phrase("a node, n1 to n9"), phrase("the end of the line"), phrase("absent, or a value"),
-        phrase("a request, such as r1"), phrase("a text in quotes"),
-        phrase("the node to crash, n1 to n9"), phrase("the node to restart, n1 to n9"),
-        phrase("a time in ticks with at most three decimals, such as 0.35")}) {
-    if (known.key() == expected) return known;
-  }
-  return Phrase::as_is(std::string(expected));
+  return expectation_words(expected);
 }
 
 bool lacks_command(const WrittenWords& written) {
@@ -152,7 +147,8 @@ LineError line_error(std::string_view line, const scenario::SyntaxError& error) 
     out.message = one_word ? phrase("Expected a command. Did you mean {1}?", out.offer)
                            : phrase("Expected a command, such as tick, put, crash or expect.");
   } else {
-    out.message = Phrase::as_is(error.message + (error.message.ends_with('?') ? "" : "."));
+    out.message = parser_message_words(error.message);
+    if (!error.message.ends_with('?')) out.message = phrase("{1}.", out.message);
     // A message may begin with a word of the line, which keeps its spelling.
     const std::string first = error.message.substr(0, error.message.find_first_of(" :"));
     if (std::count(written.words.begin(), written.words.end(), first) == 0)

@@ -124,6 +124,9 @@ class LineSplitter {
     } else if (auto* never = std::get_if<scenario::Never>(&wait)) {
       if (spent.millis > 0 && at_.at <= to.at)
         parts.front() = scenario::Never{never->predicate, spent};
+      // A `step` checks nothing, and the action may hide what its last event has done.
+      if (std::holds_alternative<scenario::Step>(parts.back()) && session::is_before(at_, to))
+        parts.emplace_back(scenario::Never{never->predicate, {}});
       shorten(never->lasting);
     } else if (auto* steps = std::get_if<scenario::Step>(&wait)) {
       const std::uint64_t events = at_.events - from.events;
