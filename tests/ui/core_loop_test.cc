@@ -95,6 +95,22 @@ TEST_F(CoreLoops, ALiveRunInWatchKeepsWhatLiesAfterThePosition) {
   EXPECT_EQ(run.view().nodes[0].commit.value, 2U);
 }
 
+TEST_F(CoreLoops, ACommandThatHasBecomeImpossibleIsNoVerdictOnTheCore) {
+  write("raft.py", right);
+  ASSERT_TRUE(w.app().cores().start(command(), 1, 2));
+  w.state().playing = false;
+  w.app().commands().run(
+      {"campaign n1", "until in-flight vote n1->n2 = 1", "drop vote n1->n2", "put later 1"});
+  ASSERT_EQ(w.state().console.error, "");
+  rest();
+  const std::string head = "    def campaign(self) -> None:\n";
+  const std::string title = save(replaced(right, head, head + "        return\n"));
+  EXPECT_TRUE(title.ends_with("cannot be done with this build")) << title;
+  EXPECT_NE(scripting().whole_text().find("put later 1"), std::string::npos);
+  save(right);
+  EXPECT_EQ(loop().stage, Stage::kHolds);
+}
+
 TEST_F(CoreLoops, OnlySourceCountsAndACoreThatDoesNotStartKeepsTheRun) {
   write("raft.py", right);
   open(kNeedsACommit, command());
@@ -148,6 +164,7 @@ TEST_F(CoreLoops, ACompiledCoreWaitsForItsNewBuild) {
   compile();
   open(kNeedsACommit, "'" + w.folder() + "env' " + command("code"));
   EXPECT_EQ(save("", "raft.cc"), "Your core is not built yet");
+  EXPECT_EQ(save("", "Makefile"), "Your core is not built yet");
   write("code", right);
   compile();
   end_round();

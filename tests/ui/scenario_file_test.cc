@@ -312,6 +312,26 @@ TEST_F(ScenarioFiles, AnotherBranchNeitherHidesTheTypedTextNorReplacesIt) {
   EXPECT_EQ(dialog(), Dialog::kOverwrite);
 }
 
+TEST_F(ScenarioFiles, DiscardingOneTextLosesNoOtherBranchEvenInABrowser) {
+  open(kOwnScenario);
+  edit("x 1", "first 1");
+  fork_in_watch();
+  perform(Action::kStepMode);
+  edit("crash n3", "crash n2");
+  const std::string kept = web::tab_state(w.app());
+  press('Q', true);
+  press('D');
+  EXPECT_EQ(question(), "Save all branches of “a.scenario” as a recording?");
+  press('D');
+  w.restart();
+  const std::vector<std::string> first{replaced(kOwnScenario, "x 1", "first 1")};
+  EXPECT_EQ(w.app().scenario_file().other_texts(), first);
+  std::filesystem::remove_all(w.folder() + "state/scenarios");
+  w.restart();
+  web::restore_tab(w.app(), kept);
+  EXPECT_EQ(w.app().scenario_file().other_texts(), first);
+}
+
 TEST_F(ScenarioFiles, AKillLosesNeitherTheTextsOfBranchesNorARunThatAnEditHasLeft) {
   open(kOwnScenario);
   edit("x 1", "first 1");

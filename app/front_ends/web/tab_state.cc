@@ -3,6 +3,7 @@
 #include <array>
 #include <sstream>
 #include <string_view>
+#include <vector>
 
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
@@ -49,17 +50,26 @@ bool restore_work(ui::TextWork& work, std::istream& in) {
          work.restore(text, source, unsaved);
 }
 
-// Writes five lines. The page keeps only valid UTF-8, which a scenario's file need not be.
+// Writes a line for each other text, a dot, and five lines for the open text. The page keeps only
+// valid UTF-8, which a scenario's file need not be.
 std::string kept_scenario(ui::ScenarioFile& file) {
   file.catch_up();
-  if (!file.is_open()) return "";
-  std::string lines = file.is_unsaved() ? "1\n" : "0\n";
+  std::string lines;
+  for (const std::string& text : file.other_texts()) lines += own::base64(text) + "\n";
+  lines += ".\n";
+  if (!file.is_open()) return lines;
+  lines += file.is_unsaved() ? "1\n" : "0\n";
   for (const std::string& part : {file.name(), file.path(), file.origin().bytes, file.text()})
     lines += own::base64(part) + "\n";
   return lines;
 }
 
 void restore_scenario(ui::App& app, std::istream& in) {
+  std::vector<std::string> others;
+  for (std::string line; std::getline(in, line) && line != ".";) {
+    if (const auto other = own::from_base64(line)) others.push_back(*other);
+  }
+  app.scenario_file().offer_again(others);
   std::string unsaved, name, path, bytes, text;
   std::getline(in, unsaved);
   for (std::string* part : {&name, &path, &bytes, &text}) {

@@ -29,6 +29,7 @@ raftarium_library(ui
   actions/own_cores.cc
   actions/recovering.cc
   actions/scenario_file.cc
+  actions/scenario_spares.cc
   actions/requests.cc
   actions/scripting.cc
   actions/scripting_edits.cc
@@ -111,6 +112,7 @@ raftarium_library(ui
   state/settings.cc
   state/shown.cc
   state/played_preview.cc
+  state/source_watch.cc
   state/spare_note.cc
   state/story_view.cc
   state/text_work.cc

@@ -14,7 +14,6 @@ raftarium_library(own
   ${process}
   program.cc
   reference.cc
-  source_watch.cc
   split_command.cc
   take_over.cc)
-target_link_libraries(own PUBLIC kv raft PRIVATE characters files os nlohmann_json::nlohmann_json)
+target_link_libraries(own PUBLIC kv raft PRIVATE characters os nlohmann_json::nlohmann_json)

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "app/simulation/own_core/process.h"
-#include "app/support/files/text_file.h"
 #include "os/process.h"
 
 namespace own {
@@ -23,9 +22,7 @@ class RunningBuild final : public Build {
     Outcome outcome;
     if (ending->status != 0 || ending->signal != 0) outcome.failure = ending->text;
     // Most compilers report on standard error, so that comes first.
-    const std::string both = errors_ + "\n" + output_ + "\n";
-    Result<std::string> plain = files::plain_text(both);
-    std::string text = plain ? *std::move(plain) : both;
+    std::string text = errors_ + "\n" + output_ + "\n";
     os::take_lines(text, outcome.printed);
     std::erase(outcome.printed, "");
     return outcome;

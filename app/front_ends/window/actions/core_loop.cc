@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <utility>
+#include <variant>
 
 #include "app/explaining/script/outcome.h"
 #include "app/front_ends/window/actions/own_cores.h"
@@ -106,7 +107,7 @@ Status CoreLoop::use(const StartCore& wish) {
 }
 
 void CoreLoop::watch(const StartCore& wish) {
-  state_.core.watched = wish.folder.empty() ? own::source_folder_of(wish.command, wish.build)
+  state_.core.watched = wish.folder.empty() ? source_folder_of(wish.command, wish.build)
                                             : os::normal(os::absolute(wish.folder));
   watch_.emplace(state_.core.watched, wish.command);
 }
@@ -123,6 +124,7 @@ void CoreLoop::follow_run() {
   if (std::exchange(watched_command_, command) == command) return;
   watch_.reset();
   saved_.clear();
+  unplayed_.clear();
   if (command.empty()) return;
   // A command from the command line is allowed, too.
   const StartCore& wish = allowed_.try_emplace(command, StartCore{command}).first->second;
@@ -152,8 +154,9 @@ void CoreLoop::follow(double seconds) {
   if (saved_.empty() || state_.dialog.open != Dialog::kNone || state_.shown.hides_run() ||
       !scripting_.why_read_only().empty())
     return;
-  const std::vector<std::string> saved = std::exchange(saved_, {});
-  if (!allowed_[watched_command_].build.empty() || !own::needs_build(watched_command_, saved))
+  unplayed_.insert(unplayed_.end(), saved_.begin(), saved_.end());
+  saved_.clear();
+  if (!allowed_[watched_command_].build.empty() || !needs_build(watched_command_, unplayed_))
     return again();
   // To play the old program would blame the new source for its faults.
   report(
@@ -165,6 +168,7 @@ void CoreLoop::again() {
   follow_run();
   if (watch_) watch_->catch_up();
   saved_.clear();
+  unplayed_.clear();
   builds_in_a_row_ = 0;
   begin_round(command_of_run());
 }
@@ -264,6 +268,14 @@ void CoreLoop::report_run() {
   if (verdict->exit == session::Exit::kOk) {
     return report(passed_round(failed_before_, differed_before_,
                                has_milestone(session_, session::MilestoneKind::kDifference)));
+  }
+  // A correct core may not send the message that a line drops, so this says nothing about the core.
+  if (!verdict->violation && verdict->failed &&
+      std::holds_alternative<sim::Command>(verdict->failed->what)) {
+    return report({LoopStage::kFails,
+                   phrase("Line {1} cannot be done with this build", verdict->line),
+                   phrase("That need not be your core's fault. Change or delete the line in Step, "
+                          "and the later lines run.")});
   }
   report({LoopStage::kFails,
           failed_before_ ? phrase("The scenario still fails") : phrase("The scenario fails now"),

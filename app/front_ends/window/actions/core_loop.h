@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "app/front_ends/window/actions/requests.h"
+#include "app/front_ends/window/state/source_watch.h"
 #include "app/simulation/own_core/build.h"
-#include "app/simulation/own_core/source_watch.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -63,9 +63,10 @@ class CoreLoop {
   OwnCores& cores_;
   std::map<std::string, StartCore> allowed_;  // by the command
   std::string watched_command_;
-  std::optional<own::SourceWatch> watch_;
-  std::vector<std::string> saved_;  // the files that wait for a round
-  double look_in_ = 0;              // seconds
+  std::optional<SourceWatch> watch_;
+  std::vector<std::string> saved_;     // the files that wait for a round
+  std::vector<std::string> unplayed_;  // all that were saved since the last round
+  double look_in_ = 0;                 // seconds
   std::unique_ptr<own::Build> build_;
   StartCore round_;           // what is being built
   bool from_dialog_ = false;  // the dialog stays open until its program has started

@@ -25,15 +25,6 @@ using words::tr;
 
 namespace {
 
-constexpr const char* kScenarioEnding = ".scenario";
-
-Result<TextWork::Origin> read_scenario(const std::string& path) {
-  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, session::kMaxFileBytes));
-  Result<std::string> text = files::plain_text(bytes);
-  if (!text) return Error{text.error().code, path + ": " + text.error().message};
-  return TextWork::Origin{os::absolute(path), true, *std::move(text), std::move(bytes)};
-}
-
 // A trace or a lesson with a scenario's name is refused, because it would show only errors.
 Status check_is_scenario(const std::string& path, const std::string& text) {
   for (const std::string_view line : characters::lines_of(text)) {
@@ -57,6 +48,13 @@ ScenarioFile::ScenarioFile(UiState& state, Files& files, Scripting& scripting)
 }
 
 // --- Opening
+
+Result<TextWork::Origin> ScenarioFile::read_scenario(const std::string& path) {
+  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, session::kMaxFileBytes));
+  Result<std::string> text = files::plain_text(bytes);
+  if (!text) return Error{text.error().code, path + ": " + text.error().message};
+  return Origin{os::absolute(path), true, *std::move(text), std::move(bytes)};
+}
 
 Status ScenarioFile::open_text(const std::string& text, const std::string& name,
                                const session::Target& at, const std::string& core) {
@@ -143,7 +141,7 @@ void ScenarioFile::take_edits() {
     open_ = false;
     return;
   }
-  if (switched && would_lose_text()) park();
+  if (switched && would_lose_text()) park(text_);
   text_id_ = scripting_.text_id();
   // The edited run is no longer that of the recording's file.
   if (open && !open_ && !state().file.empty())
@@ -298,113 +296,12 @@ Status ScenarioFile::save(const std::string& path) {
     begin({whole, true, std::move(text), std::move(bytes)});
     return ok();
   }
-  if (!open_ && would_lose_text()) park();
+  if (!open_ && would_lose_text()) park(text_);
   const bool renamed_disks = text != scripting_.text();
   scripting_.saved_as(whole);
   if (renamed_disks) scripting_.reload(text);
   state().opened = split_path(whole).rest;
   adopt({whole, true, std::move(text), std::move(bytes)});
-  return ok();
-}
-
-// --- Leaving and recovering
-
-void ScenarioFile::leave(std::function<Status()> next) { files_.leave(std::move(next)); }
-
-// The texts of other branches stay for File > Recover, unless the user has discarded the scenario.
-void ScenarioFile::give_up() {
-  for (const Parked& parked : parked_) {
-    if (is_unsaved()) remove_spare(parked.path);
-  }
-  parked_.clear();
-  TextWork::give_up();
-}
-
-void ScenarioFile::close() {
-  const bool rescues = !may_lose_ && would_lose_text();
-  if (may_lose_) give_up();
-  if (rescues) park();
-  parked_.clear();
-  const std::string last = std::exchange(text_, "");
-  name_.clear();
-  open_ = unkept_ = false;
-  state().scenario_file = {};
-  begin({});
-  if (rescues && on_spare) on_spare(last);
-}
-
-void ScenarioFile::park() {
-  if (folder().empty()) return;
-  const auto time = std::chrono::system_clock::now().time_since_epoch().count();
-  Parked& parked = parked_.emplace_back();
-  parked.path = folder() + "/unsaved-" + std::to_string(time) + kScenarioEnding;
-  parked.text = text_;
-  parked.note.write(parked.path, {.name = name(),
-                                  .source = origin().source,
-                                  .fingerprint = std::hash<std::string>()(origin().bytes),
-                                  .writable = origin().writable});
-  Status kept = files::make_private_folder(folder());
-  if (kept) kept = write(parked.path, text_);
-  if (!kept) state().notice = kept.error().message;
-}
-
-// Only spare copies are written here.
-Status ScenarioFile::write(const std::string& path, const std::string& bytes) const {
-  if (!origin().source.empty()) return files::write_file(path, bytes);
-  RAFT_TRY_ASSIGN(const std::string text, with_databases_beside(path, bytes, files_.own_run()));
-  return files::write_file(path, text);
-}
-
-Status ScenarioFile::take(const std::string& text, const std::string& file) {
-  RAFT_TRY(open_text(text, file, session::AtEnd{}, ""));
-  // Without a file of its own, the text keeps the name that it had.
-  if (!folder().empty() && file.starts_with(folder())) {
-    name_ = note_of(file).name;
-    state().opened = name_;
-  }
-  return ok();
-}
-
-std::vector<Spare> ScenarioFile::spares() const {
-  std::vector<Spare> found = TextWork::spares();
-  if (!folder().empty()) remove_stray_databases(folder());
-  for (Spare& spare : found) {
-    const Result<std::string> text = files::read_file(spare.path, most_bytes());
-    const std::size_t lines = text ? characters::lines_of(*text).size() : 0;
-    if (text) spare.detail = lines == 1 ? tr("1 line") : tr("{1} lines", lines);
-  }
-  return found;
-}
-
-Status ScenarioFile::recover(const std::string& spare) {
-  RAFT_TRY(TextWork::recover(spare));
-  // The file shows the encoding and the line ends, which the spare copy lacks.
-  Result<Origin> read = read_scenario(path());
-  if (!read) return ok();
-  adopt(*std::move(read));
-  state().scenario_file.changed_outside = is_unsaved() && !Work::objection_to(path()).empty();
-  return ok();
-}
-
-Status ScenarioFile::resume(const std::string& text, const std::string& name, Origin origin,
-                            bool unsaved) {
-  const session::Session& run = files_.own_run();
-  const std::string file = origin.source.empty() ? name : origin.source;
-  if (run.branches() == 1 && run.cluster().config().program == nullptr) {
-    RAFT_TRY(open_text(text, file, session::AtPosition{run.position()}, ""));
-  } else {
-    scripting_.whole_text();
-    scripting_.saved_as(file);
-    scripting_.reload(text);
-    state().opened = name_ = name;
-  }
-  for (const Spare& spare : TextWork::spares()) {
-    const Result<std::string> bytes = files::read_file(spare.path, most_bytes());
-    if (bytes && *bytes == text) remove_spare(spare.path);
-  }
-  RAFT_TRY_ASSIGN(origin.saved, files::plain_text(origin.bytes));
-  adopt(std::move(origin));
-  if (!unsaved) TextWork::give_up();
   return ok();
 }
 

@@ -39,6 +39,9 @@ class ScenarioFile final : public TextWork, public RunText {
   void choose_shown_branch() { asked_for_shown_ = true; }
   // Puts the text that a browser has kept on the run that it has kept. The origin needs no `saved`.
   Status resume(const std::string& text, const std::string& name, Origin origin, bool unsaved);
+  // The unsaved texts that are not in the editor. After a reload, File > Recover offers them again.
+  std::vector<std::string> other_texts() const;
+  void offer_again(const std::vector<std::string>& texts);
 
   Status open_file(const std::string& path, const session::Target& at,
                    const std::string& core) override;
@@ -53,13 +56,14 @@ class ScenarioFile final : public TextWork, public RunText {
   void show() override;
   void catch_up() override;
   void leave(std::function<Status()> next) override;
-  void give_up() override;
   Status save(const std::string& path) override;
   std::string objection_to(const std::string& path) override;
   std::vector<Spare> spares() const override;
   Status recover(const std::string& spare) override;
 
  private:
+  static constexpr const char* kScenarioEnding = ".scenario";
+
   // The spare copy of unsaved text that is no longer in the editor.
   struct Parked {
     std::string path{}, text{};
@@ -78,7 +82,8 @@ class ScenarioFile final : public TextWork, public RunText {
   bool saves_shown_text() const;
   bool would_lose_text() const;
   void take_edits();
-  void park();
+  void park(const std::string& text);
+  static Result<Origin> read_scenario(const std::string& path);
   void read_changed_file();
   void load();
 

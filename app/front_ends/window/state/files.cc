@@ -114,6 +114,8 @@ void Files::replace(session::Session run) {
     show_error(state_, files::write_file(copy_of(bytes), bytes));
     NoteWriter().write(copy_of(bytes), {.name = name()});
   }
+  // A browser has no journal, but its Back button returns to the run.
+  if (leaves_ && session_.branches() > 1) leaves_();
   keeping_->leave(session_);
   session_ = std::move(run);
   saved_work_.reset();

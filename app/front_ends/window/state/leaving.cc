@@ -66,8 +66,6 @@ void Leaving::answer(bool save) {
     if (!saved) return close_dialog_if(state_, saved.error());
     if (!*saved) return;
   } else {
-    if (undecided_.front()->kind() == Writing::kScenario)
-      std::erase(undecided_, work_of(Writing::kRun));
     undecided_.erase(undecided_.begin());
   }
   state_.dialog.open = Dialog::kNone;

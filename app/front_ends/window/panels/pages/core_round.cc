@@ -1,6 +1,6 @@
 #include "app/front_ends/window/panels/pages/core_round.h"
 
-#include <algorithm>
+#include <cmath>
 
 #include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -14,18 +14,17 @@ namespace {
 void draw_failed_output(Column& card, const std::vector<std::string>& lines) {
   constexpr std::size_t kFirst = 20, kLast = 5, kMostBytes = 400;
   const scene::Style style = colored(card.type().small_code, card.type().body.color);
-  const auto letters = static_cast<std::size_t>(
-      std::max(1.0f, card.width() / card.surface().list().width("0", style)));
+  const auto letters =
+      static_cast<std::size_t>(std::abs(card.width()) / card.surface().list().width("m", style));
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (i == kFirst && lines.size() > kFirst + kLast + 1) {
+    if (i == kFirst && lines.size() > kFirst + kLast) {
       i = lines.size() - kLast;
       card.text(tr("{1} more", i - kFirst), card.type().faint);
     }
-    std::string line = characters::shortened(lines[i], kMostBytes);
-    std::replace(line.begin(), line.end(), '\t', ' ');
+    const std::string line = characters::shortened(lines[i], kMostBytes);
     // Wrapping by words would drop the spaces before a compiler's ^.
-    for (const std::string& part : explain::lines_within(scenario::printable(line), letters))
-      card.line({piece::text(part, style)});
+    for (const std::string& part : explain::lines_within(line, letters))
+      card.line({piece::text(scenario::printable(part), style)});
   }
 }
 

@@ -1,4 +1,4 @@
-#include "app/simulation/own_core/source_watch.h"
+#include "app/front_ends/window/state/source_watch.h"
 
 #include <deque>
 #include <filesystem>
@@ -12,7 +12,7 @@
 #include "app/support/files/whole_file.h"
 #include "os/paths.h"
 
-namespace own {
+namespace ui {
 namespace {
 
 constexpr std::string_view kCompiledEndings =
@@ -40,7 +40,7 @@ bool may_hold_source(const std::string& folder) {
 }
 
 std::vector<std::string> words_of_command(const std::string& command) {
-  Result<std::vector<std::string>> words = split_command(command);
+  Result<std::vector<std::string>> words = own::split_command(command);
   return words ? *std::move(words) : std::vector<std::string>{};
 }
 
@@ -78,9 +78,12 @@ std::string source_folder_of(const std::string& command, const std::string& buil
 }
 
 bool needs_build(const std::string& command, const std::vector<std::string>& saved) {
+  bool outdated = false;
   for (const std::string& file : saved) {
-    if (!is_listed_in(kCompiledEndings, files::ending_of(file))) return false;
+    if (is_listed_in(kCompiledEndings, files::ending_of(file))) outdated = true;
+    if (!names_source(file)) return false;  // this is the program itself
   }
+  if (!outdated) return false;
   const std::vector<std::string> words = words_of_command(command);
   for (const std::string& word : words) {
     if (is_source_file(word) || is_listed_in(" -c make run ", word)) return false;
@@ -153,4 +156,4 @@ bool SourceWatch::catch_up() {
   return differs;
 }
 
-}  // namespace own
+}  // namespace ui

@@ -8,13 +8,13 @@
 
 #include "app/support/files/file_stamp.h"
 
-namespace own {
+namespace ui {
 
 // Returns the folder of the first source file or folder that the commands name. Without one, it is
 // the current folder, or the program's folder if that lies elsewhere. `build` may be empty.
 std::string source_folder_of(const std::string& command, const std::string& build);
 
-// True if the command would still start the old code after these files were saved. They all need a
+// True if the command would still start the old code after these files were saved. One needs a
 // compiler, and the command does not call one, as `go run` or a script may.
 bool needs_build(const std::string& command, const std::vector<std::string>& saved);
 
@@ -41,4 +41,4 @@ class SourceWatch {
   std::map<std::string, std::size_t> contents_;  // hashes of the files that have changed
 };
 
-}  // namespace own
+}  // namespace ui
