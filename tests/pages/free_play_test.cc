@@ -50,7 +50,8 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
 
 TEST(FreePlay, TheHeadlineOfAStaleReadNamesItsValuesAsTheWindowDoes) {
   Reader reader;
-  reader.act("run put x 1;tick 5;partition {n3};put x 2;tick 5;get x read=local via n3;tick 3");
+  reader.act(
+      "run put x 1;tick 5;partition {n3};put x 2;tick 5;get x read=local via n3;tick 3;heal");
   EXPECT_TRUE(reader.shows("words", "r3 read 1 although r2 had written 2"));
 }
 

@@ -69,9 +69,10 @@ class PartDescriber {
     std::optional<std::string> held;
     if (node != nullptr && node->rows->contains(p.key)) held = node->rows->at(p.key).value;
     expect(value(p.value, held));
-    if (node != nullptr) is(value(held, p.value));
-    if (node != nullptr && !held)
-      part_.found = phrase("{1} on {2} is absent", brief_value(p.key), p.node);
+    if (node == nullptr) return;
+    part_.actual = value(held, p.value);
+    part_.found = held ? phrase("{1} is {2}", part_.subject, part_.actual)
+                       : phrase("{1} on {2} is absent", brief_value(p.key), p.node);
   }
   // Results keep the words of the scenario language, so that the user can copy them.
   void operator()(const scenario::ResultIs& p) const {
@@ -224,7 +225,7 @@ class PartDescriber {
   }
   void is(const Phrase& actual) const {
     part_.actual = actual;
-    part_.found = phrase("{1} is {2}", part_.subject, actual);
+    part_.found = phrase("the {1} is {2}", part_.subject, actual);
   }
   void is(std::uint64_t actual) const { is(Phrase::as_is(std::to_string(actual))); }
   void counts(const Phrase& subject, std::uint64_t actual) const {

@@ -33,6 +33,16 @@ std::optional<scenario::ValueIs> value_to_read(const Witnessed& seen,
   return scenario::ValueIs{{}, request->key, text != nullptr ? std::optional(*text) : std::nullopt};
 }
 
+// Returns no node unless the predicate is about the role, the term or the vote of one.
+raft::NodeId node_in_elections(const scenario::Predicate& predicate) {
+  if (const auto* leader = std::get_if<scenario::LeaderIs>(&predicate.what)) return leader->node;
+  if (const auto* role = std::get_if<scenario::RoleIs>(&predicate.what)) return role->node;
+  if (const auto* vote = std::get_if<scenario::VoteIs>(&predicate.what)) return vote->node;
+  const auto* number = std::get_if<scenario::NumberIs>(&predicate.what);
+  return number != nullptr && number->number == scenario::Number::kTerm ? number->node
+                                                                        : raft::kNoNode;
+}
+
 Phrase false_part_title(const explain::LinePart& part, const scenario::Statement& failed) {
   const std::uint64_t line = failed.place.line;
   const bool waits = std::holds_alternative<scenario::Until>(failed.what);
@@ -56,6 +66,7 @@ Phrase false_part_title(const explain::LinePart& part, const scenario::Statement
 FalsePart::FalsePart(explain::LinePart part, const Witnessed& at_boot) : part_(std::move(part)) {
   held_ = at_boot.session.holds(part_.predicate) == part_.wanted;
   if (!part_.wanted) return;
+  node_ = node_in_elections(part_.predicate);
   if (const auto* value = std::get_if<scenario::ValueIs>(&part_.predicate.what))
     value_.emplace(*value);
   if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
@@ -71,11 +82,15 @@ void FalsePart::on_fact(const sim::Fact& fact) {
 
 void FalsePart::look(const Witnessed& seen) {
   const bool holds = seen.session.holds(part_.predicate) == part_.wanted;
+  const sim::NodeView* node = seen.session.view().node(node_);
+  const bool has_new_term = node != nullptr && std::exchange(term_, node->term) < node->term;
   if (std::exchange(held_, holds) && !holds) {
     explain::LinePart then = part_;
     explain::describe_part(then, seen.session.view());
-    turn_ = {seen.session.position(), 0,
-             phrase("it was as expected until here; now {1}", then.found)};
+    turn_ = {seen.session.position(), 0, phrase("now {1}", then.found)};
+    if (node != nullptr)
+      at_turn_ = has_new_term ? ask_why(seen.session, {why::Asks::kTerm, node_})
+                              : reason_at_failure(seen.session, part_).answer;
   }
   if (value_) value_->look(seen);
   if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
@@ -119,14 +134,21 @@ Reason FalsePart::reason_without_title(const Witnessed& seen) const {
   Reason reason = reason_at_failure(seen.session, part_);
   if (!write_) return reason;
   if (write_->refusal()) reason.answer = write_->refusal();
-  reason.events_title =
-      phrase("what happened to the write of {1}", phrase("r{1}", write_->request()));
+  reason.events_title = phrase("what happened to the write of {1}",
+                               writer_name(seen, view.requests[write_->request() - 1]));
   reason.events = write_->events();
   return reason;
 }
 
 Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& failed) const {
   Reason reason = reason_without_title(seen);
+  // A wait is about what still keeps the condition from coming true.
+  if (at_turn_ && std::holds_alternative<scenario::Expect>(failed.what)) {
+    reason = {
+        .clauses = {phrase("it was as expected until tick {1}, and this is what happened then",
+                           sim::short_text({turn_->at.at.millis}))},
+        .answer = at_turn_};
+  }
   reason.title = false_part_title(part_, failed);
   reason.wrong = part_.actual;
   if (reason.events.empty() && reason.answer) {

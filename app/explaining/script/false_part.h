@@ -25,6 +25,10 @@ class FalsePart {
   explain::LinePart part_;
   bool held_ = false;               // after the latest event
   std::optional<why::Cause> turn_;  // when it last stopped to be as expected
+  // For a role, a term or a vote, the moment of that turn explains more than the present.
+  raft::NodeId node_;
+  raft::Term term_;  // of that node, after the latest event
+  std::optional<why::Answer> at_turn_;
   std::optional<MissingValue> value_;
   // The rest is for the result of a request.
   std::optional<WriteTrail> write_;

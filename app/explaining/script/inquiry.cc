@@ -94,6 +94,9 @@ void Inquiry::conclude() {
              std::any_of(explanation_.faults.begin(), explanation_.faults.end(),
                          [&](const why::Cause& fault) { return fault.at == event.at; });
     });
+    if (!explanation_.reasons.empty() && reason.answer &&
+        text_of(reason) == text_of(explanation_.reasons.back()))
+      reason = {reason.title, reason.wrong, {phrase("the reason is the same as above")}};
     explanation_.reasons.push_back(std::move(reason));
   }
   const auto* until = std::get_if<scenario::Until>(&failed.what);

@@ -12,12 +12,6 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// "line 8", or "r7" for a request of `clients`.
-Phrase writer_name(const Witnessed& seen, const sim::RequestView& request) {
-  if (seen.session.command_at(request.call_event) == nullptr) return phrase("r{1}", request.id);
-  return phrase("line {1}", line_of_event(seen.lines, request.call_event));
-}
-
 std::string assignment_text(const std::string& key, const std::string& value) {
   return explain::brief_value(key) + "=" + explain::brief_value(value);
 }
@@ -111,6 +105,11 @@ Phrase write_deed_words(const Witnessed& seen, const sim::RequestView& request) 
 }
 
 }  // namespace
+
+Phrase writer_name(const Witnessed& seen, const sim::RequestView& request) {
+  if (seen.session.command_at(request.call_event) == nullptr) return phrase("r{1}", request.id);
+  return phrase("line {1}", line_of_event(seen.lines, request.call_event));
+}
 
 MissingValue::MissingValue(scenario::ValueIs expected) : expected_(std::move(expected)) {}
 

@@ -38,6 +38,8 @@ class MissingValue {
   std::deque<WriteTrail> trails_;  // of the latest such writes
 };
 
+// "line 8", or "r7" for a request of `clients`.
+words::Phrase writer_name(const Witnessed& seen, const sim::RequestView& request);
 // Says which line has written the node's value of the key. Empty if no request of this run has.
 words::Phrase origin_words(const Witnessed& seen, raft::NodeId node, const std::string& key);
 

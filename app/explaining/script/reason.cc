@@ -6,11 +6,34 @@
 #include "app/support/words/lists.h"
 
 namespace script {
+namespace {
+
+// Keeps the reason of the first node that has refused, and only names the others.
+void shorten_refusals(why::Answer& answer) {
+  std::vector<raft::NodeId> others;
+  const why::NodeLine* first = nullptr;
+  std::vector<words::Phrase>& more = answer.more;
+  for (const why::NodeLine& line : answer.nodes) {
+    if (line.standing != why::Standing::kRefused ||
+        std::count(more.begin(), more.end(), line.text) == 0)
+      continue;
+    if (first == nullptr) first = &line;
+    if (first == &line) continue;
+    std::erase(more, line.text);
+    others.push_back(line.node);
+  }
+  const auto kept = others.empty() ? more.end() : std::find(more.begin(), more.end(), first->text);
+  if (kept != more.end())
+    more.insert(kept + 1, words::phrase("{1} refused, too", named_nodes(others)));
+}
+
+}  // namespace
 
 std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question) {
   // The answer blames no mistake, because only the replays without lines show which ones matter.
   Result<why::Answer> answer = why::answer(session, question, raft::MistakeSet{});
   if (!answer) return std::nullopt;
+  shorten_refusals(*answer);
   return *std::move(answer);
 }
 

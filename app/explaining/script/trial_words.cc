@@ -22,8 +22,10 @@ bool all_seeds_fail_there(const Trials& trials) {
 // "line 4, 6, 8 or 11"
 Phrase line_choice_words(const std::vector<Trial>& trials, TrialEnd end) {
   constexpr std::size_t kMostNamed = 6;
+  if (count_of(trials, end) > kMostNamed && count_of(trials, end) < trials.size())
+    return phrase("any one of {1} other lines", count_of(trials, end));
   if (count_of(trials, end) > kMostNamed)
-    return phrase("any one of {1} lines", count_of(trials, end));
+    return phrase("any one of the {1} lines", count_of(trials, end));
   Phrase list, last;
   for (const Trial& trial : trials) {
     if (trial.end != end) continue;

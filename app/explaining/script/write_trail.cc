@@ -83,8 +83,8 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
       const analysis::Outlook outlook = analysis::outlook_of_commit(view, *leader);
       if (outlook.flow >= analysis::Flow::kStalled &&
           outlook.obstacle.flow() >= analysis::Flow::kStalled)
-        hindrance =
-            phrase("a commit needs a majority, but {1}", faults.words_for(outlook.obstacle));
+        hindrance = phrase("the leader must hear from a majority, but {1}",
+                           faults.words_for(outlook.obstacle));
     }
   }
   // A hindrance that has gone remains the reason for the delay.
@@ -108,13 +108,15 @@ void WriteTrail::follow_client(session::Session& session, const sim::RequestView
   ended_ = true;
   if (request.outcome == sim::Outcome::kUnknown)
     return tell(session.view(), phrase("the client gives up waiting for an answer"));
+  if (request.outcome != sim::Outcome::kOk)
+    refusal_ = ask_why(session, {.asks = why::Asks::kNotAnswered, .request = request_});
+  if (request.outcome == sim::Outcome::kRefused)
+    return tell(session.view(), phrase("the client hears that its write is refused"));
   std::string outcome = sim::ending_text({request.outcome, request.refusal});
   if (request.request.operation == sim::Operation::kCas && request.output)
     outcome += " " + *request.output;
   tell(session.view(),
        phrase("the client gets the answer “{1}” from {2}", outcome, request.answered));
-  if (request.outcome != sim::Outcome::kOk)
-    refusal_ = ask_why(session, {.asks = why::Asks::kNotAnswered, .request = request_});
 }
 
 std::vector<why::Cause> WriteTrail::events() const {

@@ -74,7 +74,7 @@ void claim_predicates(FailureBook& book) {
       {"stored index of {1}", "durable {1}"},
       {"log length of {1}", "length {1}"}};
   for (const auto& [subject, form] : kSubjects) book.states_nothing({subject});
-  for (const char* key : {"{1} is {2}", "the number of {1} is {2}"}) {
+  for (const char* key : {"{1} is {2}", "the {1} is {2}", "the number of {1} is {2}"}) {
     book.claim(key, [](const Said& s, At& a) {
       const Said subject = s.clause(1);
       // A shortened value cannot be read back.
@@ -160,7 +160,18 @@ void claim_states(FailureBook& book) {
   book.claim("{1} is paused", [](const Said& s, At& a) {
     return a.run->record.node(s.node(1), a.now).state == sim::NodeState::kPaused;
   });
-  book.claim("it was as expected until here; now {1}", [](const Said&, At& a) {
+  book.claim("it was as expected until tick {1}, and this is what happened then",
+             [](const Said& s, At& a) {
+               bool held = false;
+               for (Event at = 1; at <= a.now; ++at) {
+                 if (a.run->record.time_of(at) == s.tick(1) && At{a.run, at - 1}.holds(a.part))
+                   held = true;
+                 if (a.run->record.time_of(at) > s.tick(1))
+                   return held && !At{a.run, at}.holds(a.part);
+               }
+               return held;
+             });
+  book.claim("now {1}", [](const Said&, At& a) {
     return At{a.run, a.now - 1}.holds(a.part) && !a.holds(a.part);
   });
 }
@@ -315,7 +326,7 @@ void claim_trail(FailureBook& book) {
     return nodes.empty() && drops_now(s, a);
   });
   // The cluster is played on. Answers that are already on their way may still commit the entry.
-  book.quotation("a commit needs a majority, but {1}", [](const Said& s, At& a) {
+  book.quotation("the leader must hear from a majority, but {1}", [](const Said& s, At& a) {
     if (s.clause(1).key() == "{1} (line {2})" && !line_has_caused(s.clause(1), a)) return false;
     a.run->view_at(a.now);
     sim::Cluster copy = a.run->outcome.session->cluster().clone();
@@ -331,6 +342,9 @@ void claim_trail(FailureBook& book) {
       return fact.kind == FactKind::kDrop && fact.from.client == a.write->client &&
              fact.to.node == s.node(1);
     }) != nullptr;
+  });
+  book.claim("the client hears that its write is refused", [](const Said&, At& a) {
+    return a.write->return_event == a.now && a.write->outcome == sim::Outcome::kRefused;
   });
   book.claim("the client gives up waiting for an answer", [](const Said&, At& a) {
     return a.holds("result r" + std::to_string(a.write->id) + " = unknown");
@@ -416,6 +430,7 @@ Book<FailureScene> failure_book() {
   book.states_nothing(
       {"{1}",
        "{1}; {2}",
+       "the reason is the same as above",
        "{1} and {2}",
        "line {1}",
        "r{1}",

@@ -125,6 +125,10 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"pause n2 n3 n4\nput x 2\nuntil converged within 9", "are running: 2 of 5"},
       {"partition {n5}\nput x 2\nuntil converged within 5", "from n1 to n5 is cut"},
       {"put x 2\nnever value n2 x = 2 for 9", "x on n2 is 2, but line 6 rules that out"},
+      {"partition {n5}\ntick 40\nheal\ntick 25\nexpect term n1 = 1", "n5 had started that term"},
+      {"pause n4\ncut n1 n4\nput x 2\ntick 5\ncrash n1\nresume n4\ncampaign n4\nuntil leader n4 "
+       "within 5",
+       "n3 and n5 refused, too"},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},

@@ -13,6 +13,7 @@
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/verdict.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
@@ -265,6 +266,7 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (touch.hovered) look.mouse = s.mouse();
   const scene::SimpleLogsLayout g = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
+  frame_wrong_values(c, s, g);
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
   const scene::SimpleHit hit =
       look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};

@@ -1,9 +1,12 @@
 #include "app/front_ends/window/panels/verdict.h"
 
 #include <cstddef>
+#include <variant>
 
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/stage_headline.h"
+#include "app/pictures/scene/simple_logs.h"
+#include "app/simulation/analysis/nodes.h"
 
 namespace ui {
 namespace {
@@ -108,6 +111,25 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
   if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kStepMode);
   if (opens_result) c.state.step.tab = StepTab::kResult;
   if (verdict.go_there) c.out.push_back(*verdict.go_there);
+}
+
+void frame_wrong_values(const PanelContext& c, Surface& s, const scene::SimpleLogsLayout& rows) {
+  const script::Outcome* outcome = c.scripting->outcome();
+  if (outcome == nullptr || !outcome->run.verdict || outcome->run.verdict->end != c.view.position ||
+      rows.place == scene::StorePlace::kNowhere)
+    return;
+  for (const explain::LinePart& part : outcome->run.verdict->parts) {
+    const auto* value = std::get_if<scenario::ValueIs>(&part.predicate.what);
+    if (value == nullptr || !part.to_blame) continue;
+    for (const scene::SimpleRow& row : rows.rows) {
+      if (row.node != value->node && !analysis::lists(row.equals, value->node)) continue;
+      for (const scene::KeyColumn& column : rows.keys) {
+        if (column.key != value->key) continue;
+        s.list().rect({column.x, row.store, column.w, rows.store_h}, 4,
+                      {.stroke = s.t().danger, .width = 2 * s.t().line});
+      }
+    }
+  }
 }
 
 }  // namespace ui

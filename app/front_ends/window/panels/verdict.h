@@ -7,6 +7,10 @@
 
 #include "app/front_ends/window/panels/panels.h"
 
+namespace scene {
+struct SimpleLogsLayout;
+}
+
 namespace ui {
 
 struct ShownVerdict {
@@ -24,5 +28,8 @@ float verdict_width(Surface& s, const ShownVerdict& verdict);
 // Draws it so that it ends at `right`, in as many words as fit.
 void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, float right,
                   float room);
+
+// At the failed line, frames each value in the rows that is not as the line expects.
+void frame_wrong_values(const PanelContext& c, Surface& s, const scene::SimpleLogsLayout& rows);
 
 }  // namespace ui
