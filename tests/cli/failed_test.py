@@ -22,7 +22,7 @@ class Failed(CliCase):
         result = self.run_cli("why", WRONG, "failed")
         self.assertEqual(result.exit, 0)
         for words in ("x on n3 is 1, but line 12 expects 2.\nOnly line 8 writes x=2, and that write was never committed.",
-                      "is cut (line 7)", "(x on n3 is absent)", "without line 4, 6, 8 or 11", "All 20 fail at line 12, too."):
+                      "is cut (line 7)", "(x on n3 is absent)", "without line 2, 4, 6, 8 or 11", "All 20 fail at line 12, too."):
             self.assertIn(words, result.out)
         for answer in (self.json_of("why", WRONG, "failed"), self.json_of("run", WRONG)):
             self.assertEqual((answer["line"], answer["passes_without"]), (12, [7, 9]))

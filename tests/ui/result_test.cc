@@ -37,7 +37,7 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   open_in_result(h, text);
   EXPECT_TRUE(h.draws("Line 12 fails"));
   EXPECT_TRUE(h.draws(", but line 12 expects 2"));
-  EXPECT_TRUE(h.draws("Lines tried so far: 0 of 9."));
+  EXPECT_TRUE(h.draws("Lines tried so far: 0 of 10."));
   ASSERT_TRUE(h.click("result.event:0:0"));
   h.settle();
   EXPECT_EQ(h.view().position.at.millis, 5969U);

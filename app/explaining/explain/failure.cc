@@ -1,6 +1,5 @@
 #include "app/explaining/explain/failure.h"
 
-#include <algorithm>
 #include <utility>
 #include <variant>
 
@@ -10,6 +9,7 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
+#include "app/simulation/session/run_scenario.h"
 
 namespace explain {
 
@@ -22,15 +22,9 @@ Failure failure_of(const check::Violation& violation) {
   return {violation.event, brief, {brief, {violation.text}, HeadlineTopic::kFailure}};
 }
 
-const check::Violation* first_unexpected(const std::vector<check::Violation>& violations) {
-  const auto found = std::find_if(violations.begin(), violations.end(),
-                                  [](const check::Violation& one) { return !one.expected; });
-  return found == violations.end() ? nullptr : &*found;
-}
-
 Failure violation_failure(const std::vector<check::Violation>& violations,
                           const sim::ClusterView& view, const session::HistoryKnown* history) {
-  const check::Violation* first = first_unexpected(violations);
+  const check::Violation* first = session::first_unexpected(violations);
   if (first == nullptr) return {};
   const bool names_values = first->property == check::Property::kLinearizability &&
                             history != nullptr && first->event <= view.position.events;
@@ -38,21 +32,24 @@ Failure violation_failure(const std::vector<check::Violation>& violations,
 }
 
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
-                   std::string error) {
+                   const std::string& error, bool condition_failed) {
   const Phrase brief = phrase("Line {1} fails", statement.place.line);
   Headline headline{
       brief, {phrase("the line reads “{1}”", scenario::print(statement))}, HeadlineTopic::kFailure};
   const std::vector<LinePart> parts = parts_of(statement, view);
-  if (const LinePart* part = first_to_blame(parts)) {
+  if (const LinePart* part = condition_failed ? first_to_blame(parts) : nullptr) {
     headline.first = phrase("{1}: {2}", brief, part->found);
     if (std::holds_alternative<scenario::Until>(statement.what))
       headline.next.push_back(situation_of(view).first);
-  } else {
-    const std::string place = statement.place.text() + ": ";
-    if (error.starts_with(place))
-      headline.next = {phrase("the error is: {1}", error.erase(0, place.size()))};
+  } else if (const std::string own = error_without_place(statement, error); own != error) {
+    headline.next = {phrase("the error is: {1}", own)};
   }
   return {view.position.events, brief, std::move(headline)};
+}
+
+std::string error_without_place(const scenario::Statement& statement, const std::string& error) {
+  const std::string place = statement.place.text() + ": ";
+  return error.substr(error.starts_with(place) ? place.size() : 0);
 }
 
 }  // namespace explain

@@ -26,13 +26,14 @@ struct Failure {
 };
 
 Failure failure_of(const check::Violation& violation);
-// Returns null if the scenario expects them all.
-const check::Violation* first_unexpected(const std::vector<check::Violation>& violations);
-// The words for that violation. With a `history`, a wrong answer is named by its values.
+// The words for the first unexpected violation, if there is one. With a `history`, a wrong answer
+// is named by its values.
 Failure violation_failure(const std::vector<check::Violation>& violations,
                           const sim::ClusterView& view, const session::HistoryKnown* history);
 // `view` is the moment at which the statement has failed, and `error` is the session's message.
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
-                   std::string error);
+                   const std::string& error, bool condition_failed = true);
+// Returns that message without the file and line at its start.
+std::string error_without_place(const scenario::Statement& statement, const std::string& error);
 
 }  // namespace explain

@@ -6,7 +6,6 @@
 
 #include "app/explaining/explain/part_words.h"
 #include "app/simulation/scenario/lexer.h"
-#include "app/simulation/scenario/parser.h"
 
 namespace explain {
 namespace {
@@ -94,11 +93,7 @@ void collect_parts(const scenario::Statement& statement, const sim::ClusterView&
 std::vector<LinePart> parts_of(const scenario::Statement& statement, const sim::ClusterView& view,
                                std::string_view line) {
   std::vector<LinePart> parts;
-  if (statement.unresolved.empty()) {
-    collect_parts(statement, view, parts);
-  } else if (const auto resolved = scenario::resolve(statement, view)) {
-    for (const scenario::Statement& one : *resolved) collect_parts(one, view, parts);
-  }
+  if (statement.unresolved.empty()) collect_parts(statement, view, parts);
   if (!parts.empty()) locate_parts(line, parts);
   return parts;
 }

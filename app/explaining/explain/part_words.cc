@@ -34,8 +34,11 @@ class PartDescriber {
   void operator()(const scenario::NoLeader&) const { leaders(!part_.wanted); }
   void operator()(const scenario::RoleIs& p) const {
     expect(word(sim::role_name(p.role)));
-    if (const auto* node = about(phrase("role of {1}", p.node), p.node))
-      is(word(sim::role_name(node->role)));
+    const auto* node = about(phrase("role of {1}", p.node), p.node);
+    if (node == nullptr) return;
+    is(word(sim::role_name(node->role)));
+    if (node->state == sim::NodeState::kDown)
+      part_.found = obstacle_words(analysis::at_node(*node));
   }
   void operator()(const scenario::IsUp& p) const {
     part_.expected = state(part_.wanted ? sim::NodeState::kUp : sim::NodeState::kDown);

@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/part_words.h"
 #include "app/explaining/script/part_reasons.h"
+#include "app/explaining/why/last_leader.h"
 #include "app/simulation/scenario/parser.h"
 
 namespace script {
@@ -41,6 +42,21 @@ raft::NodeId node_in_elections(const scenario::Predicate& predicate) {
   const auto* number = std::get_if<scenario::NumberIs>(&predicate.what);
   return number != nullptr && number->number == scenario::Number::kTerm ? number->node
                                                                         : raft::kNoNode;
+}
+
+// `why term` goes on to the node that began the term only for an own core. A failure always needs
+// it.
+std::optional<why::Answer> origin_of_new_term(session::Session& session, raft::NodeId node) {
+  std::optional<why::Answer> answer = ask_why(session, {why::Asks::kTerm, node});
+  const analysis::Moment moment{session.view(), session.facts()};
+  const sim::Fact* change = moment.latest(node, sim::FactKind::kTerm);
+  if (!answer || moment.view.config.program || change == nullptr ||
+      change->event != moment.view.position.events)
+    return answer;
+  why::Answer start;
+  why::tell_origin_of_term(moment, *change, start);
+  answer->more.insert(answer->more.end(), start.more.begin(), start.more.end());
+  return answer;
 }
 
 Phrase false_part_title(const explain::LinePart& part, const scenario::Statement& failed) {
@@ -89,7 +105,7 @@ void FalsePart::look(const Witnessed& seen) {
     explain::describe_part(then, seen.session.view());
     turn_ = {seen.session.position(), 0, phrase("now {1}", then.found)};
     if (node != nullptr)
-      at_turn_ = has_new_term ? ask_why(seen.session, {why::Asks::kTerm, node_})
+      at_turn_ = has_new_term ? origin_of_new_term(seen.session, node_)
                               : reason_at_failure(seen.session, part_).answer;
   }
   if (value_) value_->look(seen);

@@ -84,7 +84,7 @@ void Inquiry::conclude() {
       std::holds_alternative<scenario::ExpectNoViolations>(failed.what) ||
       std::holds_alternative<scenario::ExpectLinearizable>(failed.what))
     return explain_expected_violations();
-  if (parts_.empty() || has_trap_expired()) return explain_refusal();
+  if (parts_.empty()) return explain_refusal();
   explanation_.reasons.clear();
   for (const FalsePart& part : parts_) {
     Reason reason = part.explain(seen(), failed);
@@ -101,9 +101,7 @@ void Inquiry::conclude() {
   }
   const auto* until = std::get_if<scenario::Until>(&failed.what);
   const auto* expect = std::get_if<scenario::Expect>(&failed.what);
-  if ((until == nullptr && expect == nullptr) || !failed.unresolved.empty() ||
-      session::program_of(*replay_))
-    return;
+  if ((until == nullptr && expect == nullptr) || session::program_of(*replay_)) return;
   awaited_ = until != nullptr ? until->predicate : expect->predicate;
   ahead_ = replay_->cluster().clone();
 }
@@ -202,22 +200,11 @@ void Inquiry::explain_expected_violations() {
   }
 }
 
-bool Inquiry::has_trap_expired() const {
-  const sim::Instant began = lines_[verdict_.line - 1].from.value_or(verdict_.end).at;
-  const std::vector<sim::ArmedTrap> traps = replay_->cluster().traps();
-  return std::any_of(traps.begin(), traps.end(), [&](const sim::ArmedTrap& trap) {
-    return trap.deadline >= began && trap.deadline < verdict_.end.at;
-  });
-}
-
 void Inquiry::explain_refusal() {
   const scenario::Statement& failed = *verdict_.failed;
   Reason& reason = explanation_.reasons.front();
   reason.title = phrase("Line {1} cannot be carried out", verdict_.line);
-  const std::string place = failed.place.text() + ": ";
-  const std::string& error = verdict_.message;
-  reason.clauses = {phrase("the error is: {1}", Phrase::of_key(error.substr(
-                                                    error.starts_with(place) ? place.size() : 0)))};
+  reason.clauses = verdict_.failure.headline.next;
   const auto* command = std::get_if<sim::Command>(&failed.what);
   const Phrase plain = command != nullptr && failed.unresolved.empty()
                            ? refusal_words(*command, replay_->view())

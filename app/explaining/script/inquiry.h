@@ -46,7 +46,6 @@ class Inquiry : private session::Listener {
   void explain_wrong_read(Reason& reason);
   void explain_expected_violations();
   void explain_refusal();
-  bool has_trap_expired() const;
   void look_one_event_ahead();
 
   std::vector<Line> lines_;

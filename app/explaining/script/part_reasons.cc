@@ -31,6 +31,8 @@ class QuestionChooser {
   Choice operator()(const scenario::LeaderIs& p) const { return leadership(p.node, wanted_); }
   Choice operator()(const scenario::NoLeader&) const { return leadership({}, !wanted_); }
   Choice operator()(const scenario::RoleIs& p) const {
+    if (view_.node(p.node) != nullptr && view_.node(p.node)->state == sim::NodeState::kDown)
+      return std::nullopt;
     if (p.role == sim::RoleName::kLeader) return leadership(p.node, wanted_);
     if (p.role == sim::RoleName::kLearner || p.role == sim::RoleName::kNone) return lag(p.node);
     return about(Asks::kTerm, p.node);
@@ -84,8 +86,8 @@ class QuestionChooser {
     const raft::Term term = p.term.value != 0 ? p.term : analysis::committed_term(view_, p.index);
     const analysis::Nodes stored = analysis::holders_of(view_, {p.index, term}).stored;
     if (term.value != 0 && !stored.empty())
-      clauses_.push_back(
-          phrase("entry {1} is stored on {2}", why::print({p.index, term}), named_nodes(stored)));
+      clauses_.push_back(phrase("entry {1} is stored on {2}", why::print({p.index, term}),
+                                words::named_nodes(stored)));
     return commit_of({p.index, p.term});
   }
   Choice operator()(const scenario::IsCommitted& p) const { return commit_of({p.index, p.term}); }

@@ -24,7 +24,7 @@ void shorten_refusals(why::Answer& answer) {
   }
   const auto kept = others.empty() ? more.end() : std::find(more.begin(), more.end(), first->text);
   if (kept != more.end())
-    more.insert(kept + 1, words::phrase("{1} refused, too", named_nodes(others)));
+    more.insert(kept + 1, words::phrase("{1} refused, too", words::named_nodes(others)));
 }
 
 }  // namespace
@@ -35,14 +35,6 @@ std::optional<why::Answer> ask_why(session::Session& session, const why::Questio
   if (!answer) return std::nullopt;
   shorten_refusals(*answer);
   return *std::move(answer);
-}
-
-words::Phrase named_nodes(const std::vector<raft::NodeId>& nodes) {
-  words::Phrase others;
-  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
-    others = words::with_item(others, words::node_list({nodes[i]}));
-  return others.empty() ? words::node_list(nodes)
-                        : words::phrase("{1} and {2}", others, nodes.back());
 }
 
 void sort_by_time(std::vector<why::Cause>& events) {

@@ -21,8 +21,6 @@ struct Reason {
 // Asks `why` at the session's moment. Returns nullopt if the question names something that does not
 // exist.
 std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question);
-// "n1, n2 and n3". REQUIRES: there is a node.
-words::Phrase named_nodes(const std::vector<raft::NodeId>& nodes);
 void sort_by_time(std::vector<why::Cause>& events);
 // Returns the clauses and the answer as sentences. It may be empty.
 words::Phrase text_of(const Reason& reason);

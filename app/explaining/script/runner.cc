@@ -234,8 +234,10 @@ void Runner::Parts::fail_line() {
   const std::size_t place = place_of(current);
   verdict.line = place + 1;
   verdict.failed = statement;
-  verdict.failure = explain::failure_of(statement, live().view(), engine.outcome().message);
-  verdict.parts = explain::parts_of(statement, live().view(), text_of(place));
+  if (engine.outcome().condition_failed)
+    verdict.parts = explain::parts_of(statement, live().view(), text_of(place));
+  verdict.failure = explain::failure_of(statement, live().view(), engine.outcome().message,
+                                        engine.outcome().condition_failed);
   run.lines[place].state = LineState::kFailed;
   run.lines[place].to = live().position();
   for (std::size_t later = current + 1; later < active_lines(); ++later)
@@ -258,7 +260,7 @@ bool Runner::Parts::conclude(const session::More& more) {
     verdict.core_differs = std::any_of(program->steps().begin(), program->steps().end(),
                                        [](const own::Step& step) { return step.not_repeated; });
   }
-  if (const check::Violation* violation = session::first_unexpected(live())) {
+  if (const check::Violation* violation = session::first_unexpected(live().violations())) {
     verdict.violation = *violation;
     verdict.line = line_of_event(run.lines, violation->event);
     // A wrong answer is only found now, after its line has got a result.

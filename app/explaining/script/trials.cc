@@ -15,13 +15,10 @@ namespace {
 
 using words::phrase;
 
-// A line that has run no event and taken no time cannot change the run. Other seeds have trials of
-// their own.
+// A line that has run no event and taken no time cannot change the run.
 bool is_worth_leaving_out(std::string_view text, const Line& line) {
   if (line.state != LineState::kNothing) return line.from != line.to;
-  const scenario::ParsedWords parsed = scenario::parse_words(text, nullptr);
-  return !parsed.statements.empty() &&
-         !std::holds_alternative<scenario::Seed>(parsed.statements.front().what);
+  return !scenario::parse_words(text, nullptr).statements.empty();
 }
 
 // Returns the first false part of `tried` that the scenario as it is does not have. May be null.
@@ -57,6 +54,11 @@ void judge_trial(const Verdict& original, const Verdict& tried, Trial& trial) {
   } else if (const explain::LinePart* part = is_alike ? new_false_part(original, tried) : nullptr) {
     trial.result = part->found;
     is_alike = false;
+  } else if (is_alike && tried.failed && tried.parts.empty()) {
+    // A refused command has only its error to compare.
+    is_alike =
+        original.parts.empty() && (!std::holds_alternative<sim::Command>(tried.failed->what) ||
+                                   tried.message == original.message);
   }
   trial.end = is_alike ? TrialEnd::kFailsAlike : TrialEnd::kFailsOtherwise;
 }

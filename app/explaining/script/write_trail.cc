@@ -5,6 +5,7 @@
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/outlook.h"
+#include "app/support/words/lists.h"
 
 namespace script {
 
@@ -62,7 +63,7 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
     entry.removed = {view.position, 0,
                      entry.losers.empty() ? phrase("{1} drops entry {2}", node, name)
                                           : phrase("{1} drops entry {2}, as {3} did before", node,
-                                                   name, named_nodes(entry.losers))};
+                                                   name, words::named_nodes(entry.losers))};
     entry.losers.push_back(node);
   }
   entry.holders = holders.all;
@@ -91,9 +92,9 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
   if (hindrance.empty() && (entry.blocked || !has_spread)) return;
   entry.most_disks = std::max(entry.most_disks, holders.stored.size());
   entry.blocked = !hindrance.empty();
-  Phrase text = holders.stored.empty()
-                    ? phrase("entry {1} is on no disk", name)
-                    : phrase("entry {1} is stored on {2}", name, named_nodes(holders.stored));
+  Phrase text = holders.stored.empty() ? phrase("entry {1} is on no disk", name)
+                                       : phrase("entry {1} is stored on {2}", name,
+                                                words::named_nodes(holders.stored));
   if (entry.blocked) text = phrase("{1}; {2}", text, hindrance);
   entry.stored = {view.position, 0, text};
 }

@@ -5,6 +5,7 @@
 
 #include "app/explaining/step/tick_parts.h"
 #include "app/pictures/scene/entry_label.h"
+#include "app/support/words/lists.h"
 #include "kv/command.h"
 
 namespace step {
@@ -215,7 +216,7 @@ Phrase answered_request_words(const sim::RequestView& request, std::size_t line)
 std::vector<Deed> deeds_of(const analysis::NodeChange& change) { return DeedFinder(change).find(); }
 
 Deed deed_of(const SentEntries& sent) {
-  const Phrase what = entry_span_words(sent.first, sent.last), to = nodes_words(sent.to);
+  const Phrase what = entry_span_words(sent.first, sent.last), to = words::named_nodes(sent.to);
   return {Deed::Weight::kSends,
           phrase("sends its {1} to {2}", what, to),
           phrase("send their {1} to {2}", what, to),

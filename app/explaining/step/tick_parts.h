@@ -51,7 +51,6 @@ Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuse
                  std::size_t line);
 
 // --- tick_words.cc
-words::Phrase nodes_words(const std::vector<raft::NodeId>& nodes);
 // REQUIRES: there is a deed, and those of one node are next to each other.
 words::Phrase event_sentence(const std::vector<Deed>& deeds);
 // Adds the headline and the remarks. `end` is the cluster at the end of the tick.

@@ -79,7 +79,8 @@ Phrase shared_deed_sentence(const std::vector<Deed>& deeds, const Deed& shared) 
       nodes.push_back(deed.node);
   }
   std::sort(nodes.begin(), nodes.end());
-  return phrase("{1} {2}", nodes_words(nodes), nodes.size() == 1 ? shared.of_one : shared.of_many);
+  return phrase("{1} {2}", words::named_nodes(nodes),
+                nodes.size() == 1 ? shared.of_one : shared.of_many);
 }
 
 bool is_wholly_reported(const TickAccount& tick) {
@@ -148,9 +149,11 @@ void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds) {
     (has_changed ? back : quiet).push_back(node.node);
   }
   std::vector<Phrase>& remarks = tick.remarks;
-  if (!same.empty()) remarks.push_back(phrase("{1} did not change", nodes_words(same)));
-  if (!back.empty()) remarks.push_back(phrase("{1} changed, and changed back", nodes_words(back)));
-  if (!silent.empty()) remarks.push_back(phrase("{1} reported no change", nodes_words(silent)));
+  if (!same.empty()) remarks.push_back(phrase("{1} did not change", words::named_nodes(same)));
+  if (!back.empty())
+    remarks.push_back(phrase("{1} changed, and changed back", words::named_nodes(back)));
+  if (!silent.empty())
+    remarks.push_back(phrase("{1} reported no change", words::named_nodes(silent)));
   if (!missing.empty())
     remarks.push_back(phrase("not reported by some or all nodes: {1}", missing));
 }
@@ -236,13 +239,6 @@ Phrase other_kinds_words(const TickAccount& tick) {
       all = words::with_item(all, kind_count_words(static_cast<TickEvent::Kind>(i), counts[i]));
   }
   return all;
-}
-
-Phrase nodes_words(const std::vector<raft::NodeId>& nodes) {
-  Phrase others;
-  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
-    others = words::with_item(others, words::node_list({nodes[i]}));
-  return others.empty() ? words::node_list(nodes) : phrase("{1} and {2}", others, nodes.back());
 }
 
 Phrase event_sentence(const std::vector<Deed>& deeds) {

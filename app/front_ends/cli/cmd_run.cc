@@ -1,5 +1,4 @@
 // raftarium run: plays a scenario, and prints a narration or JSON.
-#include "app/explaining/explain/failure.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/failed_run.h"
 #include "app/front_ends/cli/line_results.h"
@@ -58,7 +57,7 @@ Result<Exit> run_command(const Arguments& arguments) {
       report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
         if (!has_failed) return;
         std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
-        if (const auto* violation = explain::first_unexpected(outcome.session->violations()))
+        if (const auto* violation = session::first_unexpected(outcome.session->violations()))
           line = report.line_of_event(violation->event);
         object.add("line", line_json(line));
         object.add("passes_without", quick_passes_without(arguments, text, *outcome.session));

@@ -27,7 +27,7 @@ bool can_be_read_again(const std::string& file) {
 void tell_cause(session::RunOutcome& outcome) {
   // `why` checks all answers again, which would delay the end of a long run.
   constexpr std::size_t kMostRequests = 1000;
-  if (outcome.failed && outcome.exit == Exit::kFailed &&
+  if (outcome.condition_failed && outcome.exit == Exit::kFailed &&
       outcome.session->view().requests.size() <= kMostRequests) {
     const auto parts = explain::parts_of(*outcome.failed, outcome.session->view());
     if (const explain::LinePart* part = explain::first_to_blame(parts)) {

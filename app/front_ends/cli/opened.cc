@@ -19,12 +19,9 @@ namespace {
 // A pipe can be read only once.
 session::RunOutcome run_and_keep_text(const std::string& file, const session::RunOptions& options,
                                       std::string& text) {
-  Result<std::string> read = files::read_text_file(file, session::kMaxFileBytes);
-  if (!read) {
-    const bool no_text = read.error().code == Code::kInvalidArgument;
-    return {no_text ? Exit::kUsage : Exit::kFile, read.error().message};
-  }
-  if (session::link_in(*read)) return {Exit::kUsage, file + ": holds a link, and no scenario"};
+  Result<std::string> read = scenario_in(file);
+  if (!read)
+    return {read.error().code == Code::kIo ? Exit::kFile : Exit::kUsage, read.error().message};
   text = *std::move(read);
   return session::run_scenario_text(text, file, options);
 }

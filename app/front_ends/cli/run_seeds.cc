@@ -14,8 +14,8 @@ std::string seed_verdict_text(const script::Verdict& verdict) {
   const std::string where =
       verdict.line == 0 ? "fails: " : "fails at line " + std::to_string(verdict.line) + ": ";
   if (verdict.violation) return where + "violated: " + session::violation_text(*verdict.violation);
-  const std::string place = verdict.failed ? verdict.failed->place.text() + ": " : "";
-  return where + verdict.message.substr(verdict.message.starts_with(place) ? place.size() : 0);
+  return where + (verdict.failed ? explain::error_without_place(*verdict.failed, verdict.message)
+                                 : verdict.message);
 }
 
 }  // namespace

@@ -48,6 +48,7 @@ struct Execution::Executor {
     const sim::Instant end = begin + never.lasting;
     RAFT_TRY_ASSIGN(const bool held, runs_into(never.predicate, end));
     if (!held) return ok();
+    execution.condition_failed_ = true;
     return failure("never failed at tick " + tick_text(session) + ": " +
                    scenario::print(never.predicate));
   }
@@ -56,6 +57,7 @@ struct Execution::Executor {
     const sim::Instant end = begin + until.within;
     RAFT_TRY_ASSIGN(const bool held, runs_into(until.predicate, end));
     if (held) return ok();
+    execution.condition_failed_ = true;
     return failure("until failed: " + sim::short_text(until.within) + " ticks passed, up to tick " +
                    tick_text(session) + ", without " + scenario::print(until.predicate) + "; " +
                    scenario::explain(until.predicate, session.view()));
@@ -63,6 +65,7 @@ struct Execution::Executor {
 
   Status operator()(const scenario::Expect& expect) const {
     if (session.holds(expect.predicate)) return ok();
+    execution.condition_failed_ = true;
     return failure("expect failed at tick " + tick_text(session) + ": " +
                    scenario::print(expect.predicate) + "; but " +
                    scenario::explain(expect.predicate, session.view()));

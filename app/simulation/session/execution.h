@@ -38,6 +38,11 @@ class Execution {
   std::optional<Status> go_on(Session& session, const More& more);
   // True if the statement has checked the history, and the check ran out of steps.
   bool is_undecided() const { return undecided_; }
+  // After an error: the statement that has failed, with the nodes that words such as `leader`
+  // meant.
+  const scenario::Statement& failed() const { return resolved_ ? (*resolved_)[done_] : statement_; }
+  // True if its condition was not as wanted. A wait can also fail for a trap that has expired.
+  bool has_condition_failed() const { return condition_failed_; }
 
  private:
   struct Executor;
@@ -49,7 +54,7 @@ class Execution {
   std::optional<sim::Instant> begin_;                         // of the one that is running
   std::uint64_t steps_ = 0;                                   // the events that a `step` has run
   AnswersCheck answers_;
-  bool undecided_ = false;
+  bool undecided_ = false, condition_failed_ = false;
 };
 
 }  // namespace session

@@ -94,7 +94,7 @@ RunOutcome only_a_link(const std::string& path) {
 
 Verdict verdict_after(const check::LinearizabilityReport& report, const Session& session,
                       std::string_view file) {
-  if (const check::Violation* violation = first_unexpected(session)) {
+  if (const check::Violation* violation = first_unexpected(session.violations())) {
     const Exit exit = violation->property == check::Property::kLinearizability
                           ? Exit::kNotLinearizable
                       : violation->property == check::Property::kLiveness ? Exit::kNoProgress
@@ -107,13 +107,6 @@ Verdict verdict_after(const check::LinearizabilityReport& report, const Session&
 }
 
 }  // namespace
-
-const check::Violation* first_unexpected(const Session& session) {
-  for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected) return &violation;
-  }
-  return nullptr;
-}
 
 Verdict conclude(Session& session, std::string_view file) {
   return verdict_after(session.check_linearizability(), session, file);
@@ -218,6 +211,8 @@ bool ScenarioRun::run_next(const More& more) {
   if (!execution_) execution_.emplace(statement);
   const std::optional<Status> status = execution_->go_on(*outcome_.session, more);
   if (!status) return false;
+  if (!*status) outcome_.failed = execution_->failed();
+  outcome_.condition_failed = execution_->has_condition_failed();
   undecided_ = execution_->is_undecided();
   execution_.reset();
   ++next_;
@@ -225,7 +220,6 @@ bool ScenarioRun::run_next(const More& more) {
   const bool order = std::holds_alternative<scenario::ExpectLinearizable>(statement.what);
   outcome_.exit = order ? Exit::kNotLinearizable : Exit::kFailed;
   outcome_.message = status->error().message;
-  outcome_.failed = statement;
   return true;
 }
 

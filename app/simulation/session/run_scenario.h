@@ -29,6 +29,14 @@ struct Verdict {
   std::string text;  // why the run failed, or what is undecided; may be empty
 };
 
+// Returns null if the scenario expects them all.
+inline const check::Violation* first_unexpected(const std::vector<check::Violation>& violations) {
+  for (const check::Violation& violation : violations) {
+    if (!violation.expected) return &violation;
+  }
+  return nullptr;
+}
+
 // Decides how the run ended. The earliest unexpected violation takes priority over a later failure
 // that stopped the run. `file` names the run in messages.
 Verdict conclude(Session& session, std::string_view file);
@@ -52,6 +60,7 @@ struct RunOutcome {
   std::string note = {};                // an additional remark; may be empty
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
   std::optional<scenario::Statement> failed = {};  // the statement at which it stopped
+  bool condition_failed = false;                   // the reason is its predicate
 };
 
 // Replays a recording up to the target, and then runs the scenario at `path`, which must have no

@@ -64,7 +64,4 @@ class ScenarioRun {
   RunOutcome outcome_;
 };
 
-// Returns the violation that decides how the run ends, or null.
-const check::Violation* first_unexpected(const Session& session);
-
 }  // namespace session

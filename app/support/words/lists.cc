@@ -19,4 +19,11 @@ Phrase node_list(const std::vector<raft::NodeId>& nodes) {
   return list;
 }
 
+Phrase named_nodes(const std::vector<raft::NodeId>& nodes) {
+  Phrase others;
+  for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
+    others = with_item(others, node_list({nodes[i]}));
+  return others.empty() ? node_list(nodes) : phrase("{1} and {2}", others, nodes.back());
+}
+
 }  // namespace words

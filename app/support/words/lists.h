@@ -11,5 +11,7 @@ namespace words {
 Phrase with_item(const Phrase& list, const Phrase& item);
 // "n1 n2 n3". Use names() for a text that is never translated.
 Phrase node_list(const std::vector<raft::NodeId>& nodes);
+// "n1, n2 and n3"
+Phrase named_nodes(const std::vector<raft::NodeId>& nodes);
 
 }  // namespace words

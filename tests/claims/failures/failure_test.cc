@@ -129,6 +129,9 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"pause n4\ncut n1 n4\nput x 2\ntick 5\ncrash n1\nresume n4\ncampaign n4\nuntil leader n4 "
        "within 5",
        "n3 and n5 refused, too"},
+      {"transfer n3\nuntil commit leader = 99 within 9", "The commit of n1 is"},
+      {"transfer n3\nnever role leader = follower for 9", "The role of n1 is follower"},
+      {"crash n1\nexpect role n1 = leader", "n1 is down, but line 6"},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
@@ -261,9 +264,7 @@ TEST(FailureTrials, ExactlyTheNamedLinesMakeUntidyRunsPass) {
     std::vector<std::uint64_t> passes;
     for (std::uint64_t line = 1; line < verdict.line + (verdict.violation ? 1 : 0); ++line) {
       auto plain = session::run_scenario_text(without_that_line(text, line), "scenario", {});
-      if (plain.exit == session::Exit::kOk &&
-          plain.session->view().config.seed == runner.session()->view().config.seed)
-        passes.push_back(line);
+      if (plain.exit == session::Exit::kOk) passes.push_back(line);
     }
     EXPECT_EQ(trials.passes_without(), passes) << text;
     passing += passes.size();
@@ -285,6 +286,11 @@ TEST(FailureTrials, ARequestKeepsItsMeaningAndLuckIsNamed) {
   EXPECT_EQ(trials->without_lines().at(2).end, script::TrialEnd::kPasses);
   EXPECT_EQ(trials->without_lines().at(4).result.english(), "line 8 needs its request");
   EXPECT_EQ(seeds_summary(*trials).english(), "all 20 fail at line 8, too");
+
+  trials = tried(
+      "nodes 1\ncampaign n1\ntick 2\ncrash n1 at=mid-apply\nuntil value n1 x = 1 within 52\n");
+  EXPECT_TRUE(trials->verdict().parts.empty());
+  EXPECT_EQ(trials->without_lines().back().result.english(), "x on n1 is absent");
 
   const std::string lucky = "until leader any\nexpect leader n2\n";
   trials = tried(lucky);

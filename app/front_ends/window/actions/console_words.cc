@@ -111,6 +111,7 @@ bool Commands::ask(const std::string& line, const LineWords& typed) {
   if (typed[0] != "why") return false;
   if (why::asks_why_failed(line)) {
     if (!state_.shown.has(Show::kStep)) perform_(Action::kStepMode);
+    asking_.close();
     state_.step.tab = StepTab::kResult;
     state_.console.echo = "why failed";
     return true;

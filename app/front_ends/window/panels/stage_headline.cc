@@ -9,6 +9,7 @@
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/checks/differences.h"
+#include "app/simulation/session/run_scenario.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -38,7 +39,7 @@ std::vector<std::string> headline_rows(Surface& s, std::vector<std::string> sent
 
 explain::Failure shown_failure(const PanelContext& c) {
   const check::Violation* first =
-      c.checks.unexpected > 0 ? explain::first_unexpected(*c.checks.violations) : nullptr;
+      c.checks.unexpected > 0 ? session::first_unexpected(*c.checks.violations) : nullptr;
   if (first == nullptr) return c.state.failed_line;
   const session::Session* session = c.run.session();
   explain::Failure failure = explain::violation_failure(

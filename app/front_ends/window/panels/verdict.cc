@@ -109,6 +109,7 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
          ""});
   if (!touch.clicked) return;
   if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kStepMode);
+  if (opens_result) c.out.emplace_back(CloseQuestion{});
   if (opens_result) c.state.step.tab = StepTab::kResult;
   if (verdict.go_there) c.out.push_back(*verdict.go_there);
 }

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/result_marks.h"
 #include "app/front_ends/window/panels/pages/needs.h"
+#include "app/front_ends/window/panels/script/script_pane.h"
 #include "app/front_ends/window/panels/stage_headline.h"
 
 namespace ui {
@@ -109,6 +110,7 @@ void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run
     offer = piece::button("result.run", {.label = tr("Run it")}, c.sends(InScript{}));
   } else if (progress == kErrors && !scripting.check().wrong_lines().empty()) {
     const std::size_t line = scripting.check().wrong_lines().front();
+    if (has_last_run && c.state.script_pane && c.state.script_pane->typed_line == line) return;
     text = tr("Line {1} has an error, so the text cannot run.", line);
     offer = piece::button("result.error", {.label = tr("Show")},
                           c.sends(InScript{InScript::What::kShowLine, line}));
@@ -121,7 +123,8 @@ void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run
         [&](Column& left) {
           left.text(text, page.type().body);
           if (has_last_run)
-            left.text(tr("Below is the result of the last run."), page.type().faint);
+            left.text(tr("Below is the last run, with the line numbers that it had."),
+                      page.type().faint);
         },
         offer);
   });
@@ -130,7 +133,7 @@ void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run
 // A live run, a recording and a trace have no lines that could fail.
 void draw_result_of_checks(PanelContext& c, Column& page) {
   const check::Violation* violation =
-      c.checks.unexpected > 0 ? explain::first_unexpected(*c.checks.violations) : nullptr;
+      c.checks.unexpected > 0 ? session::first_unexpected(*c.checks.violations) : nullptr;
   if (violation == nullptr) {
     result_marks::draw_title(page, tr("No verdict yet"));
     page.paragraph(tr("Up to this moment, the checks have found no unexpected violation."),
