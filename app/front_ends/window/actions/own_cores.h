@@ -47,9 +47,6 @@ class OwnCores {
   // Allows the program `command` to continue the current run. Fails if the run was recorded with
   // the built-in core.
   Status allow(const std::string& command);
-  // Replays the run with the current build of the program, up to again_at(). Errors appear in the
-  // console's line. REQUIRES: runs(), which ensures that the user has seen the command.
-  void build_again();
 
   // Call once per frame. When the run has a new program, sets up the waiting screen for it.
   void follow();
@@ -59,17 +56,11 @@ class OwnCores {
   void remember(const std::string& command);
 
  private:
-  Status play_again();
-
   session::Session& session_;
   UiState& state_;
   Files& files_;
   Wait wait_;
   std::weak_ptr<own::Program> followed_;
 };
-
-// Returns where a replay with a new build stops: where the run has proved the first difference from
-// Raft's rules, or else at the current position.
-sim::Position again_at(const session::Session& session);
 
 }  // namespace ui

@@ -73,7 +73,7 @@ class ScenarioFile final : public TextWork, public RunText {
   std::string first_file_name() const override;
   Status take(const std::string& text, const std::string& file) override;
   Status write(const std::string& path, const std::string& bytes) const override;
-  std::string encoded(const std::string& text) const override;
+  std::string encoded(const std::string& text) const;
   std::uint64_t most_bytes() const override { return session::kMaxFileBytes; }
 
   Status open_text(const std::string& text, const std::string& name, const session::Target& at,

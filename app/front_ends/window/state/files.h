@@ -52,7 +52,7 @@ class Files final : public Work {
   Status open_recording(const std::string& path, const session::Target& at);
   Status open_scenario(const std::string& path, const session::Target& at,
                        const std::string& core = {});
-  // Like open_scenario(), but takes the text. `name` is used in error messages.
+  // Runs the text to its end at once. A text that cannot run is an error, which uses `name`.
   Status play_scenario(const std::string& text, const std::string& name,
                        const std::string& core = {});
   // Boots a cluster from the folder's databases, and writes nothing there.

@@ -112,7 +112,7 @@ void TextWork::give_up() {
 Status TextWork::save(const std::string& path) {
   catch_up();
   std::string now = text();
-  std::string bytes = now == origin_.saved ? origin_.bytes : encoded(now);
+  std::string bytes = now == origin_.saved ? origin_.bytes : now;
   RAFT_TRY(write(path, bytes));
   hand_over(path);
   remember(path);

@@ -61,8 +61,6 @@ class TextWork : public Work {
   virtual Status take(const std::string& text, const std::string& file) = 0;
   virtual Status write(const std::string& path, const std::string& bytes) const = 0;
   const std::string& folder() const { return folder_; }
-  // Returns the file's bytes for a text that differs from origin().saved.
-  virtual std::string encoded(const std::string& text) const { return text; }
   // UTF-16 takes twice the bytes of the longest drawing, which has 1 MiB.
   virtual std::uint64_t most_bytes() const { return (2U << 20) + 2; }
 
