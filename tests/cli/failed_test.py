@@ -9,7 +9,7 @@ import unittest
 from cli_case import PROGRAM, SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
-WRONG, STUCK = (os.path.join(ROOT, "tests", "claims", "failures", name + ".scenario") for name in ("wrong", "stuck"))
+WRONG, STUCK = (os.path.join(ROOT, "tests", "faults", "script", name + ".scenario") for name in ("wrong", "stuck"))
 LUCKY = "until leader any\nexpect leader n2\n"
 CORE = os.path.join(ROOT, "assets", "cores", "raft.py")
 

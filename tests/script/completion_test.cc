@@ -9,6 +9,7 @@
 #include "app/support/characters/lines.h"
 #include "tests/claims/untidy.h"
 #include "tests/script/played_text.h"
+#include "tests/script/wrong_belief.h"
 
 namespace script {
 namespace {
@@ -55,7 +56,7 @@ TEST(Completion, FollowsTheLanguage) {
 }
 
 TEST(Completion, KnowsTheValuesAtItsLine) {
-  const PlayedText run(kLostWriteText);
+  const PlayedText run(wrong_belief());
   const auto cluster = cluster_before(run.played, 12);
   const sim::ClusterView view = cluster->view();
   Surroundings around{.view = &view, .played = &run.played};

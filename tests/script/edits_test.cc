@@ -71,17 +71,15 @@ TEST(Insert, RunsAlsoAfterTheEndOrAFailure) {
   EXPECT_TRUE(trap.with(trap.verdict().end, "heal").starts_with("No line runs after tick 50,"));
 }
 
-TEST(Lengthen, SteppingOnDoesNotPileUpLines) {
+TEST(Split, WaitsAfterTheEndDoNotPileUp) {
   std::string text = "campaign n1\n";
   for (int i = 0; i < 12; ++i) {
     PlayedText run(text);
     run.session().step_event();
-    text = lengthened(text, run.played, run.session().position());
+    text = cut_at(text, run.played, run.session().position());
     EXPECT_EQ(PlayedText(text).verdict().digest, run.session().cluster().digest()) << text;
     EXPECT_LE(characters::lines_of(text).size(), 3U) << text;
   }
-  PlayedText failed("expect leader any\n");
-  EXPECT_EQ(lengthened(failed.text, failed.played, failed.into(1, 3)), failed.text);
 }
 
 TEST(Renumber, ChangesOnlyMentionsOfLaterRequests) {

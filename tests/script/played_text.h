@@ -9,12 +9,6 @@
 
 namespace script {
 
-// Line 12 fails.
-inline const std::string kLostWriteText =
-    "# A write at a cut-off leader survives.\nseed 7\ncampaign n1\nuntil leader n1 and converged\n"
-    "put x 1\nuntil converged\npartition {n1 n2} {n3 n4 n5}\nput x 2 via n1\ntick 30\nheal\n"
-    "until converged\nexpect value n3 x = 2 and commit n3 >= 3\nput y 1\nuntil converged\n";
-
 struct PlayedText {
   explicit PlayedText(const std::string& scenario) : text(scenario), runner(scenario, {}) {
     runner.work();

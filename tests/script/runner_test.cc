@@ -9,27 +9,12 @@
 #include "app/explaining/script/checkpoints.h"
 #include "app/simulation/own_core/program.h"
 #include "tests/claims/untidy.h"
+#include "tests/script/wrong_belief.h"
 
 namespace script::runner_test {
 namespace {
 
 using Texts = std::vector<std::string>;
-
-const std::string kLostWrite = R"(# I believe that a write at a cut-off leader survives.
-seed 7
-campaign n1
-until leader n1 and converged
-put x 1
-until converged
-partition {n1 n2} {n3 n4 n5}
-put x 2 via n1
-tick 30
-heal
-until converged
-expect value n3 x = 2 and commit n3 >= 3
-put y 1
-until converged
-)";
 
 const std::string kStaleRead =
     "campaign n1\nput x 1\nuntil converged\npartition {n3}\nput x 2\ntick 9\nget x via n3 "
@@ -69,7 +54,7 @@ void expect_as_at_once(Runner& runner) {
 }
 
 TEST(Runner, GivesEachLineItsPlaceAndResult) {
-  const Runner runner = ran(kLostWrite);
+  const Runner runner = ran(wrong_belief());
   const script::Run& run = runner.run();
   EXPECT_EQ(results_of(run), (Texts{"", "", "asks for votes", "n1 leads", "r1 ok", "commit 2",
                                     "n1: no majority", "r2 refused later", "n3 leads", "",
@@ -83,7 +68,7 @@ TEST(Runner, GivesEachLineItsPlaceAndResult) {
   EXPECT_EQ(run.verdict->line, 12U);
   EXPECT_EQ(line_of_event(run.lines, run.lines[8].to->events), 9U);
 
-  std::string without = kLostWrite;
+  std::string without = wrong_belief();
   without.insert(without.find("partition"), "# ");
   EXPECT_EQ(results_of(ran(without, &runner, {.left_out = 7}).run()),
             (Texts{"", "", "asks for votes", "n1 leads", "r1 ok", "commit 2", "left out", "r2 ok",
@@ -93,6 +78,12 @@ TEST(Runner, GivesEachLineItsPlaceAndResult) {
 TEST(Runner, ALineMayNameSeveralNodes) {
   EXPECT_EQ(results_of(ran("crash n1, n2\r\nrestart all\r\npause all\r\ncrash leader").run()),
             (Texts{"n1 n2 are down", "n1 n2 are up", "5 nodes are paused", "not possible"}));
+}
+
+TEST(Runner, OnlyTheCutThatTakesTheMajoritySaysSo) {
+  EXPECT_EQ(
+      results_of(ran("nodes 3\ncampaign n1\ntick 5\ncut n1 n2\ncut n1 n3\ncut n2 n3\n").run()),
+      (Texts{"", "asks for votes", "n1 leads", "", "n1: no majority", ""}));
 }
 
 TEST(Runner, AViolationBelongsToTheLineInWhichItHappened) {

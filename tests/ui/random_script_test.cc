@@ -9,6 +9,7 @@
 #include "app/front_ends/window/actions/diagnosing.h"
 #include "app/support/files/whole_file.h"
 #include "raft/rng.h"
+#include "tests/script/wrong_belief.h"
 #include "tests/ui/same_moment.h"
 #include "tests/ui/scripted.h"
 
@@ -25,7 +26,7 @@ class RandomDebugger {
     h_.app().diagnosing().set_allowance(0);
     std::filesystem::remove(path_);
     if (seed % 3 != 0) {
-      EXPECT_TRUE(files::write_file(path_, seed % 3 == 1 ? kWrongBeliefText : some_text()));
+      EXPECT_TRUE(files::write_file(path_, seed % 3 == 1 ? wrong_belief() : some_text()));
       EXPECT_TRUE(h_.app().open_file(path_));
     }
     h_.key('2', true);

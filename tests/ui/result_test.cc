@@ -6,8 +6,7 @@
 
 #include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/scripting.h"
-#include "app/support/files/text_file.h"
-#include "tests/source_tree.h"
+#include "tests/script/wrong_belief.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -32,8 +31,7 @@ void open_in_result(Harness& h, const std::string& text) {
 
 TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   Harness h(started(), 1440, 900);
-  const std::string text =
-      *files::read_text_file(in_source_tree("tests/claims/failures/wrong.scenario"), 1000);
+  const std::string text = wrong_belief();
   open_in_result(h, text);
   EXPECT_TRUE(h.draws("Line 12 fails"));
   EXPECT_TRUE(h.draws(", but line 12 expects 2"));

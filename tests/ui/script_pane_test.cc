@@ -6,17 +6,12 @@
 #include <random>
 
 #include "app/front_ends/window/widgets/clipboard.h"
+#include "tests/script/wrong_belief.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
 
 namespace ui {
 namespace {
-
-const std::string kWrongBelief =
-    "# I believe that a write at a cut-off leader survives.\nseed 7\ncampaign n1\n"
-    "until leader n1 and converged\nput x 1\nuntil converged\npartition {n1 n2} {n3 n4 n5}\n"
-    "put x 2 via n1\ntick 30\nheal\nuntil converged\nexpect value n3 x = 2 and commit n3 >= 3\n"
-    "put y 1\nuntil converged\n";
 
 void open_in_editor(Harness& h, const std::string& text) {
   ASSERT_TRUE(h.app().scripting().open({.text = text, .file = "a.scenario"}));
@@ -166,7 +161,7 @@ TEST_F(ScriptEditor, TabPassesThroughUntilTheUserTypes) {
 }
 
 TEST_F(ScriptEditor, AFailureShowsItsPartsAndCompletionMendsIt) {
-  edit(kWrongBelief);
+  edit(wrong_belief());
   for (const char* words :
        {"value n3 x = 2", "and commit n3 >= 3", "x on n3", "expected", "not reached", "37.657"})
     EXPECT_TRUE(h.draws(words)) << words;
@@ -190,7 +185,7 @@ TEST_F(ScriptEditor, AFailureShowsItsPartsAndCompletionMendsIt) {
 }
 
 TEST_F(ScriptEditor, CompletionReadsTheStoresAsTheyAreAtItsLine) {
-  edit(kWrongBelief);
+  edit(wrong_belief());
   field().move_to({5, 99});
   h.type("\nexpect value n3 ");
   h.key(key::kTab);
@@ -216,7 +211,7 @@ TEST_F(ScriptEditor, AnErrorAppearsWhenTheCaretLeavesItsLine) {
 }
 
 TEST_F(ScriptEditor, TheGutterAndTheBannersAct) {
-  open_in_editor(h, kWrongBelief);
+  open_in_editor(h, wrong_belief());
   ASSERT_TRUE(h.click("script.stop:10"));
   EXPECT_TRUE(scripting().line(10).stop);
   scripting().carry_out({InScript::What::kTryWithout, 7});
@@ -230,7 +225,7 @@ TEST_F(ScriptEditor, TheGutterAndTheBannersAct) {
   rerun();
   EXPECT_TRUE(h.draws("Line 10 is new."));
   ASSERT_TRUE(h.click("script.undo"));
-  EXPECT_EQ(text(), kWrongBelief);
+  EXPECT_EQ(text(), wrong_belief());
 }
 
 TEST_F(ScriptEditor, ASlowRunCanBeCancelled) {

@@ -3,6 +3,7 @@
 
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/files/whole_file.h"
+#include "tests/script/wrong_belief.h"
 #include "tests/source_tree.h"
 #include "tests/ui/scripted.h"
 
@@ -73,18 +74,18 @@ class TextAsRun : public testing::Test {
 };
 
 TEST_F(TextAsRun, AFailedFileOpensAtItsFailure) {
-  ASSERT_TRUE(app.files().play_scenario(kWrongBeliefText, "wrong.scenario"));
+  ASSERT_TRUE(app.files().play_scenario(wrong_belief(), "wrong.scenario"));
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_EQ(h.state().step.tab, StepTab::kResult);
   EXPECT_EQ(s.current_line(), 12U);
   EXPECT_EQ(s.insertion_line(), 12U);
   perform(Action::kOneTick);
-  EXPECT_EQ(s.text(), kWrongBeliefText);
+  EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(h.view().requests.size(), 2U);
 }
 
 TEST_F(TextAsRun, RerunsAfterAPauseAndMarksWhatChanged) {
-  open(kWrongBeliefText);
+  open(wrong_belief());
   h.state().selected = scene::Target::of_node({2});
   ask(What::kToggleStop, 10);
   type_over("partition {n1 n2} {n3 n4 n5}\n", "");
@@ -99,7 +100,7 @@ TEST_F(TextAsRun, RerunsAfterAPauseAndMarksWhatChanged) {
   EXPECT_FALSE(s.line(5).changed);
   EXPECT_TRUE(s.line(9).stop);
   EXPECT_EQ(h.state().selected_node().value, 2U);
-  type_over("# A", "# One");
+  type_over("# I", "# We");
   EXPECT_FALSE(s.line(7).changed);
 }
 
@@ -120,7 +121,7 @@ TEST_F(TextAsRun, ThePositionStaysOnItsLineAndUndoRestoresIt) {
 }
 
 TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
-  open(kWrongBeliefText);
+  open(wrong_belief());
   edit("heal", "heel");
   EXPECT_EQ(failing_line(), 12U);
   EXPECT_FALSE(s.line(9).faded);
@@ -143,7 +144,7 @@ TEST_F(TextAsRun, AFileWithAnErrorOpens) {
 }
 
 TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
-  open(kWrongBeliefText);
+  open(wrong_belief());
   go_into(9, 24);
   app.commands().act(sim::Crash{{3}});
   expect_true_to_text();
@@ -154,7 +155,7 @@ TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   say("crash n3");
   EXPECT_NE(h.state().console.error, "");
   perform(Action::kUndo);
-  EXPECT_EQ(s.text(), kWrongBeliefText);
+  EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(millis_into(9), 24000U);
   EXPECT_EQ(h.session().branches(), 1U);
 }
@@ -177,9 +178,9 @@ TEST_F(TextAsRun, UndoInTheConsoleTakesBackItsLine) {
 }
 
 TEST_F(TextAsRun, ATrialKeepsTheTextUntilItIsAppliedOrEdited) {
-  open(kWrongBeliefText);
+  open(wrong_belief());
   ask(What::kTryWithout, 7);
-  EXPECT_EQ(s.text(), kWrongBeliefText);
+  EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(failing_line(), 0U);
   EXPECT_EQ(s.current_line(), 12U);
   EXPECT_TRUE(s.line(7).left_out && s.line(8).changed);
@@ -190,7 +191,7 @@ TEST_F(TextAsRun, ATrialKeepsTheTextUntilItIsAppliedOrEdited) {
   edit("seed 7\n", "seed 7\n\n");
   EXPECT_TRUE(has("\n# partition"));
   perform(Action::kUndo);
-  EXPECT_EQ(s.text(), kWrongBeliefText);
+  EXPECT_EQ(s.text(), wrong_belief());
   ask(What::kTrySeed, 3);
   EXPECT_EQ(h.view().config.seed, 3U);
   ask(What::kApplyTrial);
@@ -236,13 +237,13 @@ TEST_F(TextAsRun, AnOptionThatIsSetInWatchStaysOutOfTheHeader) {
 }
 
 TEST_F(TextAsRun, ACommandInWatchAfterAFailureGetsABranch) {
-  open(kWrongBeliefText);
+  open(wrong_belief());
   perform(Action::kWatchMode);
   say("crash n2");
   EXPECT_TRUE(s.text().ends_with("heal\nuntil converged\ncrash n2\n")) << s.text();
   EXPECT_FALSE(s.holds_file());
   perform(Action::kNextBranch);
-  EXPECT_EQ(s.text(), kWrongBeliefText);
+  EXPECT_EQ(s.text(), wrong_belief());
 }
 
 TEST_F(TextAsRun, BookmarksBecomeLinesAndSurviveEdits) {

@@ -7,25 +7,12 @@
 
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "tests/script/wrong_belief.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
 
 namespace ui {
 namespace {
-
-constexpr const char* kLostWriteBelief = R"(# I believe that a write at a cut-off leader survives.
-seed 7
-campaign n1
-until leader n1 and converged
-put x 1
-until converged
-partition {n1 n2} {n3 n4 n5}
-put x 2 via n1
-tick 30
-heal
-until converged
-expect value n3 x = 2 and commit n3 >= 3
-)";
 
 void ask_of_line(Harness& h, InScript::What what, std::uint64_t line) {
   h.app().scripting().carry_out({what, line});
@@ -33,7 +20,7 @@ void ask_of_line(Harness& h, InScript::What what, std::uint64_t line) {
 }
 
 void step_lost_write(Harness& h, std::uint64_t line) {
-  ASSERT_TRUE(h.app().scripting().open({kLostWriteBelief, "wrong.scenario"}));
+  ASSERT_TRUE(h.app().scripting().open({wrong_belief(), "wrong.scenario"}));
   h.app().scripting().finish();
   h.app().perform(Action::kStepMode);
   h.settle();

@@ -88,16 +88,6 @@ Result<Inserted> insert_lines(std::string_view text, const Played& played, const
   return Inserted{joined_like(text, all), first, seam.lines + added.size()};
 }
 
-std::string lengthened(std::string_view text, const Played& played, const sim::Position& at) {
-  for (const Line& line : played.lines) {
-    if (line.state == LineState::kNothing || line.state == LineState::kLeftOut) continue;
-    if (!has_passed(line) || !session::is_before(*line.to, at)) return std::string(text);
-  }
-  WrittenLines lines = written_lines(text);
-  split_at(lines, played, at);
-  return joined_like(text, lines);
-}
-
 std::string cut_at(std::string_view text, const Played& played, const sim::Position& at) {
   WrittenLines lines = written_lines(text);
   const Seam seam = split_at(lines, played, at);

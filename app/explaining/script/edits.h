@@ -30,10 +30,6 @@ struct Inserted {
 Result<Inserted> insert_lines(std::string_view text, const Played& played, const sim::Position& at,
                               const std::vector<std::string>& lines, std::size_t after = 0);
 
-// Lets the scenario last until `at`, by making its last `tick` longer or by adding one. Changes
-// nothing if it lasts so long already, or if a line has failed.
-std::string lengthened(std::string_view text, const Played& played, const sim::Position& at);
-
 // Returns the beginning of the text that runs up to `at`, for a branch that forks there.
 std::string cut_at(std::string_view text, const Played& played, const sim::Position& at);
 

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "app/explaining/explain/headline.h"
+#include "app/explaining/why/question.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/reach.h"
@@ -55,7 +56,7 @@ Phrase requests_result(const Line& line, const sim::Cluster& cluster) {
 }
 
 std::string index_and_term(const raft::Entry& entry) {
-  return std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value);
+  return why::print(analysis::EntryId{entry.index, entry.term});
 }
 
 // A write that its client sends again is not lost. Only its entry is.
@@ -118,11 +119,10 @@ Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& 
   return {};
 }
 
-Phrase cut_result(const sim::ClusterView& view) {
+bool has_cut_off_leader(const sim::Cluster& cluster) {
+  const sim::ClusterView view = cluster.view();
   const sim::NodeView* leader = view.node(view.leader);
-  if (leader != nullptr && analysis::is_up(*leader) && analysis::is_cut_off(view, *leader))
-    return phrase("{1}: no majority", leader->id);
-  return {};
+  return leader != nullptr && analysis::is_up(*leader) && analysis::is_cut_off(view, *leader);
 }
 
 }  // namespace
@@ -141,10 +141,21 @@ void end_line(Line& line, const scenario::Statement& statement, const sim::Clust
     line.requests.push_back(++id);
 }
 
+LineWatch::LineWatch(const sim::Cluster& cluster, const scenario::Statement* coming)
+    : changes_(cluster.nodes_view()) {
+  const auto* command = coming == nullptr ? nullptr : std::get_if<sim::Command>(&coming->what);
+  if (coming == nullptr ||
+      (command != nullptr && analysis::intent_of(*command) == analysis::Intent::kCut))
+    leader_was_cut_off_ = has_cut_off_leader(cluster);
+}
+
 Phrase LineWatch::result_of_command(const sim::Command& command,
                                     const sim::Cluster& cluster) const {
   using enum analysis::BiggestChange::Kind;
-  if (analysis::intent_of(command) == analysis::Intent::kCut) return cut_result(cluster.view());
+  if (analysis::intent_of(command) == analysis::Intent::kCut) {
+    if (leader_was_cut_off_ || !has_cut_off_leader(cluster)) return {};
+    return phrase("{1}: no majority", cluster.nodes_view().leader);
+  }
   const analysis::BiggestChange change = changes_.biggest(cluster.nodes_view());
   if (sim::is_one_of<sim::Campaign>(command) && change.kind == kCandidate &&
       change.nodes.size() == 1) {

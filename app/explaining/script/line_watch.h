@@ -18,7 +18,8 @@ void end_line(Line& line, const scenario::Statement& statement, const sim::Clust
 
 class LineWatch {
  public:
-  explicit LineWatch(const sim::Cluster& cluster) : changes_(cluster.nodes_view()) {}
+  // If the coming statement is known, the watch skips what only other statements need.
+  explicit LineWatch(const sim::Cluster& cluster, const scenario::Statement* coming = nullptr);
   void see(const sim::Fact& fact) { changes_.see(fact); }
   // Returns the result of a line that has just ended well. OpenRequests gives that of a request.
   words::Phrase result(const Line& line, const scenario::Statement& statement,
@@ -28,6 +29,7 @@ class LineWatch {
   words::Phrase result_of_command(const sim::Command& command, const sim::Cluster& cluster) const;
 
   analysis::ChangeWatch changes_;
+  bool leader_was_cut_off_ = false;
 };
 
 // Returns the result of a line that has failed. `parts` are those of its condition.

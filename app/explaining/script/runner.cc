@@ -195,7 +195,7 @@ bool Runner::Parts::begin_line(const session::More&) {
     return true;
   }
   run.lines[place_of(current)] = begun_line(live().cluster());
-  if (!options.verdict_only) watch.emplace(live().cluster());
+  if (!options.verdict_only) watch.emplace(live().cluster(), &statement_of(current));
   stage = &Parts::run_line;
   return true;
 }

@@ -7,6 +7,7 @@
 #include "app/support/characters/lines.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/files/utf16.h"
 
 namespace script {
 namespace {
@@ -86,8 +87,7 @@ std::string joined_like(std::string_view original, const WrittenLines& lines) {
 }
 
 std::string_view without_order_mark(std::string_view text) {
-  constexpr std::string_view kMark = "\xEF\xBB\xBF";
-  return text.substr(text.starts_with(kMark) ? kMark.size() : 0);
+  return text.substr(text.starts_with(files::kByteOrderMark) ? files::kByteOrderMark.size() : 0);
 }
 
 }  // namespace script

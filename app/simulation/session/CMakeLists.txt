@@ -38,6 +38,7 @@ raftarium_library(session
   run_end.cc
   run_scenario.cc
   savepoint.cc
+  scenario_run.cc
   scenario_text.cc
   session.cc
   session_branches.cc

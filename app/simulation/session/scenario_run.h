@@ -64,4 +64,10 @@ class ScenarioRun {
   RunOutcome outcome_;
 };
 
+// Returns the exit for an input that cannot be used.
+Exit exit_of_input(const Error& error);
+// Refuses a file that holds a link. One without an address begins with #, and would pass for a
+// comment.
+RunOutcome only_a_link(const std::string& path);
+
 }  // namespace session
