@@ -21,9 +21,11 @@ using ScriptEffects = std::map<std::string, int>;
 
 class RandomDebugger {
  public:
-  RandomDebugger(std::uint64_t seed, ScriptEffects& effects) : rng_(seed, 0), effects_(effects) {
+  RandomDebugger(std::uint64_t seed, ScriptEffects& effects)
+      : rng_(seed, 0), effects_(effects), hurries_(seed % 2 == 0) {
     h_.state().reduced_motion = true;
     h_.app().diagnosing().set_allowance(0);
+    if (hurries_) s_.set_patience({.at_once = 0, .slow = 1000});
     std::filesystem::remove(path_);
     if (seed % 3 != 0) {
       EXPECT_TRUE(files::write_file(path_, seed % 3 == 1 ? wrong_belief() : some_text()));
@@ -38,6 +40,7 @@ class RandomDebugger {
     for (std::uint64_t i = 0; i < steps && wrong_.empty(); ++i) {
       const std::uint64_t revision = s_.revision();
       const std::string kind = take_step();
+      if (hurries_) interrupt_run();
       wait_for_script(h_);
       if (revision != s_.revision()) ++effects_[kind];
       if (wrong_.empty()) wrong_ = misfit_of_script(h_);
@@ -103,6 +106,19 @@ class RandomDebugger {
     if (kind == "reload") reload();
     if (kind == "save") save();
     return kind;
+  }
+
+  // No frame lies between these, so the second one meets a run that has only begun.
+  void interrupt_run() {
+    if (rng_.below(3) != 0) return;
+    const auto action = pick<Action>(
+        {Action::kUndo, Action::kBookmark, Action::kOneTick, Action::kNextBranch, Action::kEscape});
+    note("interrupt by " + std::string(info(action).name));
+    s_.type(s_.text().size(), 0, "\ntick 2\n");
+    s_.catch_up();
+    h_.app().perform(action);
+    h_.frame();
+    if (s_.progress() == Scripting::Progress::kHeld) h_.key(key::kEnter, true);
   }
 
   void click_any(const std::string& start) {
@@ -236,6 +252,7 @@ class RandomDebugger {
 
   raft::Rng rng_;
   ScriptEffects& effects_;
+  bool hurries_;  // acts again while the text still runs
   Harness other_{started(), 1440, 900};
   Harness h_{with_leader(1, 3), 1440, 900};
   Scripting& s_ = h_.app().scripting();

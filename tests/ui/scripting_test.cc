@@ -74,7 +74,8 @@ class TextAsRun : public testing::Test {
 };
 
 TEST_F(TextAsRun, AFailedFileOpensAtItsFailure) {
-  ASSERT_TRUE(app.files().play_scenario(wrong_belief(), "wrong.scenario"));
+  ASSERT_TRUE(files::write_file(path, wrong_belief()));
+  ASSERT_TRUE(app.open_file(path));
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_EQ(h.state().step.tab, StepTab::kResult);
   EXPECT_EQ(s.current_line(), 12U);
@@ -139,6 +140,8 @@ TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
 TEST_F(TextAsRun, AFileWithAnErrorOpens) {
   open("nodes 3\nheel\ntick 2\n");
   EXPECT_EQ(s.outcome(), nullptr);
+  perform(Action::kExport);
+  EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   edit("heel", "heal");
   EXPECT_EQ(s.current_line(), 3U);
 }
@@ -217,6 +220,15 @@ TEST_F(TextAsRun, ALiveRunIsItsReplayUntilItIsEdited) {
   EXPECT_EQ(h.session().branches(), 1U);
 }
 
+TEST_F(TextAsRun, UndoInStepTakesBackACommandOfALiveRun) {
+  say("crash n1");
+  perform(Action::kStepMode);
+  perform(Action::kUndo);
+  EXPECT_FALSE(has("crash"));
+  perform(Action::kRedo);
+  EXPECT_TRUE(has("crash"));
+}
+
 TEST_F(TextAsRun, WatchLengthensAndAppends) {
   open("nodes 3\ntick 6 # rest");
   perform(Action::kWatchMode);
@@ -242,6 +254,7 @@ TEST_F(TextAsRun, ACommandInWatchAfterAFailureGetsABranch) {
   say("crash n2");
   EXPECT_TRUE(s.text().ends_with("heal\nuntil converged\ncrash n2\n")) << s.text();
   EXPECT_FALSE(s.holds_file());
+  EXPECT_FALSE(h.has("header.verdict"));
   perform(Action::kNextBranch);
   EXPECT_EQ(s.text(), wrong_belief());
 }
@@ -261,6 +274,7 @@ TEST_F(TextAsRun, ABookmarkAfterAFailureSurvivesAReloadAndLeavesItsTextAlone) {
   open("nodes 3\ntick 2\nexpect leader any\n");
   perform(Action::kOneTick);
   perform(Action::kBookmark);
+  EXPECT_TRUE(app.files().unsaved());
   s.reload("nodes 3\ntick 1\n");
   expect_true_to_text();
   EXPECT_EQ(s.text(), "nodes 3\ntick 1\n");

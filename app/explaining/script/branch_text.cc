@@ -1,5 +1,6 @@
 #include "app/explaining/script/branch_text.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/explaining/script/mark_lines.h"
@@ -104,6 +105,17 @@ void BranchText::notice_actions(const session::Session& session, bool as_edit) {
   new_line = 0;
 }
 
+bool BranchText::has_other_marks() const {
+  if (!actions_ || !results_ || rewritten_) return false;
+  const std::vector<session::Mark>& written = results_->outcome().run.marks;
+  return actions_->marks != written &&
+         std::any_of(actions_->marks.begin(), actions_->marks.end(),
+                     [&](const session::Mark& mark) {
+                       return mark.kind != session::MarkKind::kExpectation &&
+                              std::find(written.begin(), written.end(), mark) == written.end();
+                     });
+}
+
 void BranchText::update_results(Outcome outcome) {
   ShownResults results(std::move(outcome), text_.get());
   if (results_) results.continue_from(*results_);
@@ -143,7 +155,7 @@ void BranchText::write_marks(const session::Session& session) {
 void BranchText::take_results(Outcome outcome) {
   if (outcome.text != text_.get()) {
     if (rewritten_ || !results_) return;
-    // Time has passed meanwhile. A failure up to there still is one.
+    // The text has grown during this run. Its verdict is shown until the longer text has run.
     Outcome longer = results_->outcome();
     longer.run.verdict = std::move(outcome.run.verdict);
     return update_results(std::move(longer));

@@ -21,7 +21,8 @@ class BranchText {
  public:
   enum class Kind : std::uint8_t {
     kLive,      // written from the run alone
-    kDerived,   // such as the start of a scenario, for a branch that has left it
+    kDerived,   // given with its run, such as a proof
+    kCut,       // the start of a scenario, for a branch that has left it
     kScenario,  // opened, edited or saved
   };
   // For a live run or a recording.
@@ -62,6 +63,10 @@ class BranchText {
   // Call it instead of follow() while nobody reads the text.
   void fall_behind() { behind_ = true; }
   bool is_behind() const { return !needs_run() && (behind_ || rewritten_); }
+  // Why the text ends before the branch does. Usually empty.
+  std::string why_incomplete() const { return growth_ ? growth_->problem() : ""; }
+  // True if the branch has a bookmark or caption that no line makes.
+  bool has_other_marks() const;
   // False if a command at the end of the branch could not become the last line, as after a failure.
   bool can_grow() const { return !needs_run() && (growth_ || rewritten_); }
   bool is_written_from_run() const { return can_grow() && growth_ && growth_->writes_all(); }

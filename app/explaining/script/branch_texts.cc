@@ -76,7 +76,7 @@ BranchText BranchTexts::text_for_new_branch(const session::Session& session) {
       if (line.to && line.state != LineState::kFailed) end = *line.to;
     }
     end = std::min(end, session.shared_with(entry.number), session::is_before);
-    return {cut_at(ran.text, {ran.run.lines, &session}, end), BranchText::Kind::kDerived, true};
+    return {cut_at(ran.text, {ran.run.lines, &session}, end), BranchText::Kind::kCut, true};
   }
   return {};
 }

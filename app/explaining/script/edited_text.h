@@ -28,7 +28,6 @@ class EditedText {
 
   // From now on, is_edited() compares with the present text.
   void mark_saved();
-  bool is_edited() const { return saved_ && *saved_ != text_; }
   bool is_edited(std::size_t line);
 
  private:

@@ -77,7 +77,7 @@ Result<Inserted> insert_lines(std::string_view text, const Played& played, const
   WrittenLines all = written_lines(text), added;
   const Seam seam = split_at(all, played, at, after);
   // Without a statement before it, `set` would be read as part of the header.
-  if (seam.in_header && effect.begins_with_set) added.push_back({"tick 0"});
+  if (seam.in_header && effect.begins_with_set) added.push_back({kEndOfHeader});
   const std::size_t first = seam.lines + added.size() + 1;
   for (const std::string& line : lines) added.push_back({line});
   all.insert(all.begin() + static_cast<std::ptrdiff_t>(seam.lines), added.begin(), added.end());

@@ -64,13 +64,10 @@ Outcome GrowingText::continued() const {
     ++line;
   }
   if (!text.empty() && !whole.text.empty() && !whole.text.ends_with('\n')) whole.text += '\n';
-  // Without a statement before it, `set` would be read as part of the header.
   const bool has_only_header = std::none_of(whole.run.lines.begin(), whole.run.lines.end(),
                                             [](const Line& one) { return one.to.has_value(); });
-  const auto first = first_statement(text.substr(0, text.find('\n')));
-  if (has_only_header && first &&
-      std::get_if<sim::SetOption>(std::get_if<sim::Command>(&first->what)) != nullptr) {
-    whole.text += "tick 0\n";
+  if (has_only_header && needs_end_of_header(text.substr(0, text.find('\n')))) {
+    whole.text += std::string(kEndOfHeader) + "\n";
     whole.run.lines.push_back({LineState::kDone, sim::Position{}, sim::Position{}});
   }
   whole.text += text;

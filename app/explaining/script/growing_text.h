@@ -27,6 +27,7 @@ class GrowingText {
   // text with its lines and marks, if they have changed.
   std::optional<Outcome> follow(const session::Session& session, const std::function<bool()>& more);
   bool has_caught_up() const { return caught_up_; }
+  const std::string& problem() const { return rest_.problem(); }
   bool writes_all() const { return !scenario_; }
 
  private:

@@ -44,9 +44,8 @@ std::optional<std::string> with_changed_marks(const Outcome& ran, const session:
       unwritten.erase(found);
     }
     // A removed line may have been all that kept a `set` out of the header.
-    if (statement && !end &&
-        std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what)) != nullptr) {
-      kept.push_back({"tick 0"});
+    if (statement && !end && needs_end_of_header(old[i].text)) {
+      kept.push_back({kEndOfHeader});
       places.push_back({LineState::kDone, line.from, line.from});
     }
     kept.push_back(old[i]);

@@ -60,6 +60,12 @@ std::optional<scenario::Statement> first_statement(std::string_view line) {
   return std::move(parsed.statements.front());
 }
 
+bool needs_end_of_header(std::string_view line) {
+  const auto statement = first_statement(line);
+  return statement &&
+         std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what)) != nullptr;
+}
+
 WrittenLines written_lines(std::string_view text) {
   WrittenLines lines;
   for (std::string_view line : characters::lines_of(without_order_mark(text))) {

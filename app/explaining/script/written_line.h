@@ -29,6 +29,11 @@ struct WrittenWords {
 // Returns the line's first statement, which may be unresolved. Nullopt if it has none, or an error.
 std::optional<scenario::Statement> first_statement(std::string_view line);
 
+// As the first statement, a `set` would be read as part of the header. kEndOfHeader must precede
+// it.
+bool needs_end_of_header(std::string_view line);
+inline constexpr const char* kEndOfHeader = "tick 0";
+
 struct WrittenLine {
   std::string text{};
   std::string_view end{};  // "\n" or "\r\n"; empty if it is new, or the text ends without one

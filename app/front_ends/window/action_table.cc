@@ -471,7 +471,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
     {Action::kCaption, Menu::kSession, "session.caption", "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
      OnWindow{.act = [](App& app) { app.state().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kCaption}},
-    {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
+    {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A scenario gets its old text back. A live run gets a new branch, and keeps the old one.",
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing, .use = Use::kUndo}, kAfterLine},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
      OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing, .use = Use::kUndo}},

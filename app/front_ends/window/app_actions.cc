@@ -16,6 +16,14 @@ const sim::NodeView* acted_on(const OnNode& row, const UiState& state,
                                              : view.node(state.selected_node());
 }
 
+// True if the action makes a file, a link or a story of the run.
+bool copies_run(Action action) {
+  using enum Action;
+  return action == kSaveRecording || action == kKeepFolder || action == kExport ||
+         action == kShortFilm || action == kCopyLink || action == kCopyLinkSaying ||
+         action == kStoryMode;
+}
+
 }  // namespace
 
 std::optional<sim::Command> App::command_of(Action action) {
@@ -86,6 +94,9 @@ void App::perform(Action action) {
   if (std::string why = why_off(action); !why.empty()) {
     state_.notice = std::move(why);
     return;
+  }
+  if (copies_run(action) && !state_.shown.has(Show::kStory)) {
+    if (const Status ran = scripting_->require_first_run(); !ran) return show_error(state_, ran);
   }
   if (!stays_on_welcome(action)) state_.welcome_open = false;
   if (const auto* window = std::get_if<OnWindow>(&info(action).does)) return window->act(*this);

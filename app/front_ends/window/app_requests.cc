@@ -55,6 +55,9 @@ struct Handler {
     stops.erase(stops.begin() + static_cast<std::ptrdiff_t>(ask.place));
   }
   void operator()(const ChangeMark& ask) {
+    if (app.scripting().trial())
+      return close_dialog_if(app.state(),
+                             Error{Code::kUnavailable, app.why_off(Action::kBookmark)});
     close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
   }
   void operator()(const InScript& ask) { app.scripting().carry_out(ask); }

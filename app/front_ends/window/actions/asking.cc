@@ -58,13 +58,13 @@ Status Asking::ask(const why::Question& question) {
   position_ = playback_.run().view().position;
   open_ = Open{meant, position_, std::move(answer), {}, acting};
   mistakes_tested_ = false;
-  run_ = playback_.openings();
+  run_ = playback_.runs();
   moment_ = session_.cluster().moment();
   return ok();
 }
 
 void Asking::follow() {
-  if (open_ && (run_ != playback_.openings() || !why_not().empty())) close();
+  if (open_ && (run_ != playback_.runs() || !why_not().empty())) close();
   if (!open_) return;
   const sim::Position now = playback_.run().view().position;
   const bool moved = moment_ != session_.cluster().moment() || position_ != now;

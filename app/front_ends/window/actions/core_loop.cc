@@ -266,6 +266,10 @@ void CoreLoop::report_run() {
     return;
   }
   if (verdict->exit == session::Exit::kOk) {
+    if (scripting_.has_left_scenario() &&
+        !has_milestone(session_, session::MilestoneKind::kDifference))
+      return report({LoopStage::kHolds, phrase("Nothing fails on this branch"),
+                     phrase("It lacks the later lines of the scenario.")});
     return report(passed_round(failed_before_, differed_before_,
                                has_milestone(session_, session::MilestoneKind::kDifference)));
   }

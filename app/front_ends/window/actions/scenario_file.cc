@@ -119,6 +119,8 @@ bool ScenarioFile::would_lose_text() const {
   return (is_unsaved() || unkept_) && text_ != origin().saved;
 }
 
+bool ScenarioFile::lacks_marks() const { return scripting_.has_marks_outside_text(); }
+
 bool ScenarioFile::has_unsaved_text() const {
   if (!is_open() || !is_in_editor()) return is_unsaved();
   const bool edited = is_unsaved() || unkept_ || edits_ != scripting_.edits();
@@ -191,7 +193,10 @@ bool ScenarioFile::busy() const { return unkept_ || (watches() && seen_ != known
 
 // --- Changes by other programs
 
-bool ScenarioFile::watches() const { return !kInBrowser && !path().empty() && is_in_editor(); }
+// A read-only text, as during a game, takes the changes later.
+bool ScenarioFile::watches() const {
+  return !kInBrowser && !path().empty() && is_in_editor() && scripting_.why_read_only().empty();
+}
 
 bool ScenarioFile::look() {
   if (!watches()) return false;

@@ -48,6 +48,7 @@ class ScenarioFile final : public TextWork, public RunText {
   void adopt_played() override;
   bool is_open() const override;
   bool has_unsaved_text() const override;
+  bool lacks_marks() const override;
   void allow_loss(bool allowed) override { may_lose_ = allowed; }
   void close() override;
 

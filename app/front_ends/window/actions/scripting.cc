@@ -74,7 +74,7 @@ Scripting::Progress Scripting::State::progress() {
 
 const std::string& Scripting::text() const { return state_->branch().text().get(); }
 
-// This number and the next ones each put several counters side by side.
+// The high bits name the run and the branch, so two texts never have the same id or revision.
 std::uint64_t Scripting::text_id() const {
   return (state_->document().id << 16U) + state_->document().texts.active().id;
 }
@@ -97,6 +97,7 @@ std::uint64_t Scripting::edits() const { return state_->branch().edits(); }
 
 std::string Scripting::why_read_only() const {
   std::string why = state_->why_fixed();
+  if (why.empty()) why = state_->branch().why_incomplete();
   // An edit of half the text would drop the rest of the run.
   if (why.empty() && state_->in_step() && state_->branch().is_behind())
     why = tr("The text is still catching up with the run");
@@ -112,18 +113,11 @@ bool Scripting::holds_file() const {
   return state_->document().text_of_file == state_->document().texts.active().id;
 }
 
-std::vector<Scripting::OtherText> Scripting::other_texts() const {
-  ScriptDocument& document = state_->document();
-  std::vector<OtherText> others;
-  for (script::BranchTexts::Entry& entry : document.texts.all()) {
-    if (&entry == &document.texts.active() || entry.text.kind() != BranchText::Kind::kScenario)
-      continue;
-    const script::EditedText& other = entry.text.text();
-    others.push_back({entry.name, &other.get(), document.text_of_file == entry.id,
-                      entry.text.edits() > 0 && other.is_edited()});
-  }
-  return others;
+bool Scripting::has_left_scenario() const {
+  return state_->branch().kind() == BranchText::Kind::kCut;
 }
+
+bool Scripting::has_marks_outside_text() const { return state_->branch().has_other_marks(); }
 
 std::size_t Scripting::line_count() const { return state_->branch().text().lines(); }
 

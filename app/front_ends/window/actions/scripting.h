@@ -60,14 +60,11 @@ class Scripting {
   const script::TextCheck& check() const;
   // True if this is the branch whose text was opened, or saved last.
   bool holds_file() const;
-  // The opened or edited texts of the other branches. They are valid until the next non-const call.
-  struct OtherText {
-    std::string branch{};
-    const std::string* text = nullptr;
-    bool holds_file = false;
-    bool edited = false;  // since it was opened or saved
-  };
-  std::vector<OtherText> other_texts() const;
+  // True for a branch that has left a scenario in Watch. Its text lacks the later lines, so that it
+  // passes says nothing about the scenario.
+  bool has_left_scenario() const;
+  // True if the run has a bookmark or caption without a line, such as one after a failure.
+  bool has_marks_outside_text() const;
 
   // --- Its lines
   struct Line {
@@ -110,6 +107,8 @@ class Scripting {
   Progress progress() const;
   // Why a text that parses could not run, as when its own core does not start. Usually empty.
   const std::string& problem() const;
+  // Fails while an opened text has not run yet, so that the shown cluster only stands in for it.
+  Status require_first_run();
   // The line that a rerun has reached, or 0.
   std::size_t running_line() const;
   // The shown run, which may be a trial. Null until a text has run, and for a live run until Step

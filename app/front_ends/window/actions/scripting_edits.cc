@@ -91,6 +91,10 @@ Status Scripting::State::require_run() {
   return Error{Code::kUnavailable, std::move(why)};
 }
 
+Status Scripting::require_first_run() {
+  return state_->document().opens_at ? state_->require_run() : ok();
+}
+
 Result<bool> Scripting::prepare_for(const scenario::Statement& statement) {
   State& s = *state_;
   if (!s.why_fixed().empty()) return false;
@@ -132,7 +136,9 @@ Status Scripting::insert(const std::vector<std::string>& lines) {
 bool Scripting::owns_undo(bool redo) const {
   State& s = *state_;
   if (!s.why_fixed().empty()) return false;
-  return s.in_step() || trial() || s.branch().can_undo(redo);
+  if (trial() || s.branch().can_undo(redo)) return true;
+  // At the start of the text's history, one more Ctrl+Z must not begin a branch.
+  return s.in_step() && (is_scenario() || s.branch().can_undo(!redo));
 }
 
 bool Scripting::can_undo() const { return trial() || state_->branch().can_undo(false); }

@@ -3,12 +3,11 @@
 #include <chrono>
 #include <utility>
 
-#include "app/explaining/script/written_line.h"
 #include "app/front_ends/window/actions/scripting_state.h"
 #include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/scenario_disks.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
-#include "app/support/characters/lines.h"
 
 namespace ui {
 
@@ -26,17 +25,6 @@ session::Target where_scenario_opens(const session::Target& wanted,
                                      const script::Verdict& verdict) {
   if (!std::holds_alternative<session::AtEnd>(wanted) || !verdict.violation) return wanted;
   return session::AtEvent{std::min(verdict.violation->event, verdict.end.events)};
-}
-
-// True if the header has the `disk-images` line that is written for a live run.
-bool names_live_databases(const std::string& text) {
-  for (const std::string_view line : characters::lines_of(text)) {
-    const auto statement = script::first_statement(line);
-    if (const auto* images =
-            statement ? std::get_if<scenario::DiskImages>(&statement->what) : nullptr)
-      return images->folder == script::kLiveImagesFolder;
-  }
-  return false;
 }
 
 }  // namespace
@@ -171,7 +159,9 @@ void Scripting::State::look(const std::function<bool()>& more, bool needs_text) 
 // No line runs after a failed one, so a command there needs a branch with a text of its own.
 void Scripting::State::keep_actions_apart() {
   if (branch().can_grow() || session.in_past()) return;
-  if (const auto forked = session.fork(); !forked) ui.notice = forked.error().message;
+  const auto forked = session.fork();
+  ui.notice = forked ? tr("The scenario ends here, so a new branch continues the run")
+                     : forked.error().message;
 }
 
 void Scripting::State::work_at_once() {
@@ -234,7 +224,8 @@ void Scripting::State::start_job(ScriptJob::For purpose, std::string text, std::
     now.images = std::make_shared<const session::DiskImages>(session.recording().disk_images);
   script::Options options{now.file};
   options.left_out = left_out;
-  if (now.images != nullptr && !now.images->empty() && names_live_databases(text))
+  if (now.images != nullptr && !now.images->empty() &&
+      images_folder_of(text) == script::kLiveImagesFolder)
     options.run.images = now.images;
   const bool is_new = now.new_program != nullptr && purpose == ScriptJob::For::kEdit;
   options.run.program = is_new ? now.new_program : session::program_of(session);
@@ -310,9 +301,15 @@ void Scripting::State::show_rerun(ScriptJob& job) {
   ScriptDocument& now = document();
   if (auto other = now.texts.place(*job.runner.take_session(), session)) {
     files.replace(*std::move(other));
-    ui.notice = session.branches() > 1 ? tr("The other branches are back")
-                                       : tr("Other branches depend on the old text, so this is a "
-                                            "new run. Undo returns to them");
+    if (session.branches() > 1) {
+      ui.notice = tr("The other branches are back");
+    } else if (now.new_program != nullptr) {
+      ui.notice =
+          tr("The other branches belong to the old build. Unsaved ones are in File > Recover");
+    } else {
+      ui.notice =
+          tr("Other branches depend on the old text, so this is a new run. Undo returns to them");
+    }
   }
   branch().take_run(job.outcome(), session);
   branch().results()->chosen = *job.line;

@@ -56,6 +56,7 @@ ShownVerdict shown_verdict(const PanelContext& c) {
   const bool has_verdict =
       outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;
   const explain::Failure failure = shown_failure(c);
+  if (scripting.has_left_scenario() && failure.brief.empty()) return {};
   // Time that passes after the last line may still violate a property.
   if (has_verdict && (outcome->run.verdict->exit != session::Exit::kOk || failure.brief.empty()))
     return verdict_of_scenario(scripting, *outcome->run.verdict);

@@ -323,7 +323,7 @@ Status Files::save_database(raft::NodeId node, const std::string& path) {
 // A scenario's text holds all of its run, but no other branch.
 bool Files::has_unsaved_recording() const {
   if (aside_ != nullptr) return aside_->unsaved;
-  if (text_->is_open() && session_.branches() == 1) return false;
+  if (text_->is_open() && !text_->lacks_marks() && session_.branches() == 1) return false;
   return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
 }
 

@@ -21,6 +21,8 @@ class RunText {
   // True if the user has opened or edited a scenario. Ctrl+S then saves its text.
   virtual bool is_open() const = 0;
   virtual bool has_unsaved_text() const = 0;
+  // True if only a recording would keep some bookmark or caption.
+  virtual bool lacks_marks() const = 0;
   // While this is set, the user has agreed that unsaved text is lost.
   virtual void allow_loss(bool allowed) = 0;
   // Another run is about to begin. Unless its loss is allowed, File > Recover gets unsaved text.

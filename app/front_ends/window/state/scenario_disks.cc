@@ -57,6 +57,10 @@ bool leads_to_images(const std::string& path, const std::string& name,
 
 }  // namespace
 
+std::string images_folder_of(const std::string& text) {
+  return find_images_line(text).value_or(ImagesLine{}).folder;
+}
+
 Result<std::string> with_databases_beside(const std::string& path, std::string text,
                                           const session::Session& run) {
   const std::optional<ImagesLine> line = find_images_line(text);

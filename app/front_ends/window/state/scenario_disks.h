@@ -7,6 +7,9 @@
 
 namespace ui {
 
+// Returns the folder in the `disk-images` line, or an empty string if there is none.
+std::string images_folder_of(const std::string& text);
+
 // Returns the text as it must be in the file `path`. If its `disk-images` line does not lead from
 // there to the databases that `run` booted from, this writes them into a new folder beside `path`,
 // and changes the line. It never replaces other databases. Errors: kIo.

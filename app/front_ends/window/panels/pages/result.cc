@@ -163,7 +163,8 @@ void draw_result(PanelContext& c, Column& page) {
   draw_why_not_current(c, page, has_verdict);
   if (!has_verdict && c.scripting->progress() != Scripting::Progress::kCurrent) return;
   const bool passes = has_verdict && outcome->run.verdict->exit == session::Exit::kOk;
-  if (!has_verdict || (passes && c.checks.unexpected > 0)) return draw_result_of_checks(c, page);
+  if (!has_verdict || (passes && (c.checks.unexpected > 0 || c.scripting->has_left_scenario())))
+    return draw_result_of_checks(c, page);
   if (passes) {
     draw_passed(page, *outcome, c.scripting->trial().has_value());
   } else if (const script::Explanation* explanation = c.diagnosing->explanation()) {
