@@ -78,14 +78,16 @@ int place_of_mode(const Shown& shown) {
 
 // Draws the switch between the modes. Returns its right edge, or `left`
 // if it is hidden.
-float draw_modes(PanelContext& c, Surface& s, float left, bool centred) {
+float draw_modes(PanelContext& c, Surface& s, float left) {
   if (c.layout.narrow || !shows_modes(c)) return left;
   const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"),
                                           tr_later("Draw logs"), tr_later("Story")};
   constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode,
                                    Action::kStoryMode};
   const float wide = segmented_width(s, names);
-  const float x = centred ? std::max(left, (s.w() - wide) / 2) : left;
+  // A verdict always has its room, so that the switch stays put when one appears.
+  constexpr float kVerdictAndFigures = 600;
+  const float x = std::max(left, std::min((s.w() - wide) / 2, s.w() - wide - kVerdictAndFigures));
   const int before = place_of_mode(c.state.shown);
   if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
@@ -113,8 +115,7 @@ void draw_header(PanelContext& c) {
                  gap_between);
   const ShownVerdict verdict = shown_verdict(c);
   const bool has_verdict = verdict.kind != ShownVerdict::Kind::kNone;
-  constexpr float kRoomForVerdict = 1800, kRoomToCentre = 1260;
-  x = draw_modes(c, s, x, !dense && s.w() >= (has_verdict ? kRoomForVerdict : kRoomToCentre));
+  x = draw_modes(c, s, x);
   if (c.state.shown.hides_run()) return;  // the figures are those of a run
 
   // The figures stand at the right edge. A browser has no title bar for the seed or the file's
