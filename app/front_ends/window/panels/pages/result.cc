@@ -34,9 +34,8 @@ void draw_timed_events(const PanelContext& c, Column& page, const std::string& n
   if (first > 0) page.text("…", page.type().faint);
   for (std::size_t i = first; i < events.size(); ++i) {
     const why::Cause& event = events[i];
-    const Touch touch = page.item(
-        name + std::to_string(i),
-        {.tip = {tr("Click to go there"), "", ""}, .padding = Gap::kTight}, [&](Column& item) {
+    const Touch touch =
+        page.item(name + std::to_string(i), {.padding = Gap::kTight}, [&](Column& item) {
           item.between(
               {result_marks::at_right(
                   widest, drawing::link(piece::label(sim::screen_text(event.at.at), time)))},

@@ -96,9 +96,16 @@ void draw_trial_group(const PanelContext& c, Column& page, const script::Trials&
   }
   bool& is_open = c.diagnosing->lists_all_lines;
   page.gap(Gap::kMedium);
+  // A fold's title has one line, so the rest goes below it.
+  const Piece indent = piece::space(Gap::kSmall);
+  const std::vector<std::string> rows =
+      wrapped(page.surface().list().measure(), group_title(trials, end).text(),
+              page.width() - length(Gap::kLarge), page.type().soft);
   if (drawing::draw_fold_title(page, "result.alike", is_open,
-                               piece::text(group_title(trials, end).text(), page.type().soft), ""))
+                               piece::text(rows.front(), page.type().soft), ""))
     is_open = !is_open;
+  for (std::size_t i = 1; i < rows.size(); ++i)
+    page.line({indent, piece::text(rows[i], page.type().soft)});
   if (is_open) draw_tried_lines(c, page, trials, end, false);
 }
 
