@@ -55,6 +55,16 @@ TEST(Completion, FollowsTheLanguage) {
   EXPECT_EQ(common_prefix({}), "");
 }
 
+TEST(Completion, ReadsTheLinesAboveIfTheyHaveNotRun) {
+  const Surroundings around{.above = {"untill converged", "write x=2", "get y", "put x 1"}};
+  EXPECT_EQ(offered_after("expect value n1 ", around), "x, y");
+  EXPECT_EQ(offered_after("expect value n1 x = ", around), "2, 1, absent");
+  EXPECT_EQ(offered_after("until result ", around), "r3, r2, r1");
+  EXPECT_EQ(complete("expect up n1 and value n1 ", around).usage, "value nX KEY = VALUE|absent");
+  EXPECT_TRUE(complete("until up n1 ", around).usage.starts_with("until"));
+  EXPECT_TRUE(complete("expect first violation ", around).usage.starts_with("expect"));
+}
+
 TEST(Completion, KnowsTheValuesAtItsLine) {
   const PlayedText run(wrong_belief());
   const auto cluster = cluster_before(run.played, 12);

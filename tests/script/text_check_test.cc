@@ -23,6 +23,15 @@ std::string shown_error(const std::string& line) {
          "|" + error->offer + "|" + error->mended;
 }
 
+TEST(LineErrors, AnOfferLosesNoNodeAndNoComment) {
+  TextCheck check;
+  check.set_text("partition 1 2 / 3 4 5# notes\nheal#now\npartition 1 2 / 3 4 five5\n");
+  check.go_on();
+  EXPECT_EQ(check.error_of(1)->mended, "partition 1 2 / 3 4 5 # notes");
+  EXPECT_EQ(check.error_of(2)->mended, "heal #now");
+  EXPECT_EQ(check.error_of(3)->mended, "");
+}
+
 TEST(TextCheck, UnderlinesTheWordAndOffersAMend) {
   EXPECT_EQ(shown_error("  heel # é\r"),
             "heel|Expected a command. Did you mean heal?|heal|  heal # é");

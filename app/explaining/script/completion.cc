@@ -131,7 +131,9 @@ Completion complete_condition(std::string_view verb, std::string_view text,
     all.insert(all.end(), {"violation", "linearizable"});
   } else if (follows("no") || follows("first")) {
     all.emplace_back(follows("no") ? "violations" : "violation");
+    out.usage.clear();
   } else if (typed.words.size() <= 2 && typed.words.back() == "violation") {
+    out.usage.clear();
     for (std::uint8_t i = 0; i < check::kProperties; ++i)
       all.emplace_back(check::property_name(static_cast<check::Property>(i)));
   }
@@ -189,7 +191,7 @@ Completion complete(std::string_view text, const Surroundings& around) {
     keep_continuations(text.substr(out.start), out.candidates);
   }
   if (help != nullptr) {
-    out.usage = help->usage;
+    if (out.usage.empty()) out.usage = help->usage;
     out.what = help->what;
   }
   return out;

@@ -22,10 +22,12 @@ struct Surroundings {
   const sim::ClusterView* view = nullptr;
   const Played* played = nullptr;  // tells which line has sent a request
   bool in_file = false;            // leaves out the commands that only the console has
+  // Some lines above, the nearest first. Without a view, their requests give the keys and values.
+  std::vector<std::string_view> above{};
 };
 
 struct Completion {
-  std::string usage;      // the typed command's syntax; empty if unknown
+  std::string usage;      // the syntax of the command or predicate at the caret; empty if unknown
   std::string what;       // the typed command's description; zh.txt has the translation
   std::size_t start = 0;  // a candidate replaces the bytes from here to the caret
   std::vector<std::string> candidates;  // one may have several words: "refused stale-command"

@@ -20,7 +20,14 @@ enum class Blank : std::uint8_t {
   kEnd, kNode, kNodeOrAny, kNodeOrNone, kLeader, kEquals, kSign, kNumber, kRole, kKey, kValue,
   kRequest, kType, kLink, kProgress, kEntry, kOutcome, kLog, kVoters
 };
+// How a usage line writes each of them.
+constexpr std::string_view kBlankNames[] = {
+  "", "nX", "nX|any", "nY|none", "leader", "=", "=|!=|<|<=|>|>=", "N", "ROLE", "KEY",
+  "VALUE|absent", "rN", "TYPE", "nX->nY", "STATE", "INDEX[:TERM]", "OUTCOME", "INDEX:TERM …",
+  "{nX …}"
+};
 // clang-format on
+static_assert(std::size(kBlankNames) == static_cast<std::size_t>(Blank::kVoters) + 1);
 
 struct PredicateForm {
   std::string_view first_words;
@@ -126,6 +133,11 @@ class PredicateCompleter {
       ++at;
     if (at + 1 < part_.size()) out_.start = offset_of(part_[at + 1]);
     add_for(form.blanks[at]);
+    // After a whole predicate, the command's usage says more.
+    if (form.blanks[at] == Blank::kEnd) return;
+    out_.usage = part_.front();
+    for (const Blank* blank = form.blanks; *blank != Blank::kEnd; ++blank)
+      out_.usage += " " + std::string(kBlankNames[static_cast<std::size_t>(*blank)]);
   }
 
   void add_for(Blank blank) {
@@ -192,7 +204,8 @@ class PredicateCompleter {
 
   // The requests of lines come before those of `clients`, and the latest come first.
   void add_requests() {
-    const std::uint64_t made = view_ == nullptr ? 0 : view_->requests.size();
+    const std::uint64_t made =
+        view_ == nullptr ? requests_above(around_).size() : view_->requests.size();
     const auto offer = [&](std::uint64_t id) {
       if (id <= made && out_.candidates.size() < kMostListed &&
           ("r" + std::to_string(id)).starts_with(typed_.last))

@@ -19,14 +19,30 @@ void add_printed_value(const std::string& value, Candidates& out) {
   if (value.size() <= kLongestOffered) out.push_back(scenario::printed_value(value));
 }
 
-std::vector<const sim::Request*> latest_requests(const sim::ClusterView& view) {
-  std::vector<const sim::Request*> latest;
-  for (std::size_t i = view.requests.size(); i > 0 && latest.size() < kMostLookedAt; --i)
-    latest.push_back(&view.requests[i - 1].request);
+// Returns the latest requests with short texts, newest first.
+std::vector<sim::Request> latest_requests(const Surroundings& around) {
+  std::vector<sim::Request> latest;
+  if (around.view == nullptr) return requests_above(around);
+  const sim::Requests& all = around.view->requests;
+  for (std::size_t i = all.size(); i > 0 && i + kMostLookedAt > all.size(); --i) {
+    if (all[i - 1].request.value.size() <= kLongestOffered) latest.push_back(all[i - 1].request);
+  }
   return latest;
 }
 
 }  // namespace
+
+std::vector<sim::Request> requests_above(const Surroundings& around) {
+  std::vector<sim::Request> requests;
+  for (const std::string_view line : around.above) {
+    const auto statement = first_statement(line.size() <= kLongestOffered ? line : "");
+    if (!statement) continue;
+    if (const auto* request =
+            std::get_if<sim::Request>(std::get_if<sim::Command>(&statement->what)))
+      requests.push_back(*request);
+  }
+  return requests;
+}
 
 void add_node_names(const Surroundings& around, Candidates& out, const std::string& before) {
   for (raft::NodeId id{1}; id.value <= sim::kMaxNodes; ++id.value) {
@@ -46,10 +62,10 @@ void add_link_names(const Surroundings& around, Candidates& out) {
 }
 
 void add_known_keys(const Surroundings& around, std::string_view typed, Candidates& out) {
-  if (around.view == nullptr) return;
-  for (const sim::Request* request : latest_requests(*around.view)) {
-    if (request->operation != sim::Operation::kReadIndex) add_printed_value(request->key, out);
+  for (const sim::Request& request : latest_requests(around)) {
+    if (request.operation != sim::Operation::kReadIndex) add_printed_value(request.key, out);
   }
+  if (around.view == nullptr) return;
   const sim::NodeView* const node = analysis::newest_store(*around.view);
   if (node == nullptr) return;
   auto row = node->rows->lower_bound(std::string(typed.substr(typed.starts_with('"') ? 1 : 0)));
@@ -59,16 +75,14 @@ void add_known_keys(const Surroundings& around, std::string_view typed, Candidat
 
 void add_known_values(const Surroundings& around, std::string_view key, Candidates& out) {
   const scenario::LexedLine lexed = scenario::lex(key);
-  if (around.view != nullptr && !lexed.tokens.empty()) {
-    const std::string& plain = lexed.tokens.front().text;
-    for (const sim::NodeView& node : around.view->nodes) {
-      if (const kv::Row* row = analysis::stored_row(node, plain))
-        add_printed_value(row->value, out);
-    }
-    for (const sim::Request* request : latest_requests(*around.view)) {
-      if (request->operation == sim::Operation::kPut && request->key == plain)
-        add_printed_value(request->value, out);
-    }
+  const std::string plain = lexed.tokens.empty() ? "" : lexed.tokens.front().text;
+  for (std::size_t i = 0; around.view != nullptr && i < around.view->nodes.size(); ++i) {
+    if (const kv::Row* row = analysis::stored_row(around.view->nodes[i], plain))
+      add_printed_value(row->value, out);
+  }
+  for (const sim::Request& request : latest_requests(around)) {
+    if (request.operation == sim::Operation::kPut && request.key == plain)
+      add_printed_value(request.value, out);
   }
   out.emplace_back("absent");
 }

@@ -6,10 +6,14 @@
 #include <vector>
 
 #include "app/explaining/script/completion.h"
+#include "app/simulation/cluster/command.h"
 
 namespace script {
 
 using Candidates = std::vector<std::string>;
+
+// Returns the requests that Surroundings::above sends.
+std::vector<sim::Request> requests_above(const Surroundings& around);
 
 void add_node_names(const Surroundings& around, Candidates& out, const std::string& before = "");
 void add_link_names(const Surroundings& around, Candidates& out);

@@ -76,12 +76,29 @@ std::string with_plain_signs(std::string_view code) {
   return plain;
 }
 
+// Puts a blank before a comment that touches the last word. Returns "" if that does not help.
+std::string with_comment_apart(const WrittenWords& written) {
+  const std::size_t sign = written.code.find('#');
+  if (sign == std::string_view::npos || !is_good_line(std::string(written.code.substr(0, sign))))
+    return "";
+  return std::string(written.line).insert(written.offset_of(written.code) + sign, " ");
+}
+
+std::size_t words_with_digits(std::string_view code) {
+  const WrittenWords written(code);
+  return static_cast<std::size_t>(
+      std::count_if(written.words.begin(), written.words.end(), [](std::string_view word) {
+        return word.find_first_of("0123456789") != std::string_view::npos;
+      }));
+}
+
 std::string mended_line(const WrittenWords& written, std::string_view wrong) {
   constexpr std::size_t kLongestMended = 2000;
   if (written.words.empty() || written.line.size() > kLongestMended) return "";
   const std::string code(written.code);
   // The line is only in the wrong place.
   if (is_good_line(code)) return "";
+  if (std::string apart = with_comment_apart(written); !apart.empty()) return apart;
   std::vector<std::string> guesses;
   if (scenario::lex(code).error) {
     guesses = {with_plain_signs(code), code + "\""};
@@ -91,7 +108,10 @@ std::string mended_line(const WrittenWords& written, std::string_view wrong) {
              !verb.empty() && scenario::usual_verb(std::string(wrong)).doubt.empty()) {
     guesses = {verb + code.substr(wrong.size())};
   }
-  guesses.push_back(scenario::likely_meaning(code, nullptr));
+  // An offer may drop the wrong word, but no further node or number.
+  if (const std::string likely = scenario::likely_meaning(code, nullptr);
+      words_with_digits(likely) + 1 >= words_with_digits(code))
+    guesses.push_back(likely);
   if (written.words.size() == 1) guesses.push_back(scenario::example_of(code, nullptr));
   const auto good = std::find_if(guesses.begin(), guesses.end(), is_good_line);
   return good == guesses.end() ? "" : written.with(written.code, *good);
@@ -138,7 +158,10 @@ LineError line_error(std::string_view line, const scenario::SyntaxError& error) 
   out.end = out.begin + wrong.size();
   out.offer = changed_part(written, wrong, WrittenWords(out.mended));
   const bool one_word = !out.offer.empty() && out.offer.find(' ') == std::string::npos;
-  if (!option.empty()) {
+  if (!out.mended.empty() && out.mended == with_comment_apart(written)) {
+    out.message = phrase("A comment needs a blank before its #.");
+    out.offer = std::string(WrittenWords(out.mended).words.back()) + " #";
+  } else if (!option.empty()) {
     out.message = phrase("There is no such option.");
   } else if (!error.expected.empty()) {
     out.message = phrase("Expected {1}.", expected_words(error.expected));

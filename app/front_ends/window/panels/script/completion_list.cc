@@ -91,8 +91,10 @@ void CompletionList::follow(const PanelContext& c, const characters::PlainText& 
   const sim::ClusterView* const view = in_command ? nullptr : view_before(c, text);
   script::Played played;
   if (view != nullptr) played = {c.scripting->outcome()->run.lines, c.run.session()};
-  const script::Surroundings around{c.view.nodes.size(), view, view != nullptr ? &played : nullptr,
-                                    true};
+  script::Surroundings around{c.view.nodes.size(), view, view != nullptr ? &played : nullptr, true};
+  constexpr std::size_t kMostAbove = 60;
+  for (std::size_t line = caret_.paragraph; line > 0 && around.above.size() < kMostAbove; --line)
+    around.above.push_back(text.line(line - 1));
   found_ = script::complete(before, around);
   chosen_ = first_ = 0;
   picked_ = false;
