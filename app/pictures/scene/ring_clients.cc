@@ -138,15 +138,22 @@ int obstacles_on(const RingContext& c, const Lane& way, int enough) {
   return weight;
 }
 
-// A line through words would strike them out, so it has gaps there.
+// A line through words would strike them out, so it is faint there. With a gap, it would seem to
+// end at one node and to begin again at another.
 void draw_under_words(const RingContext& c, const Lane& way, float end, const Paint& paint) {
   constexpr int kPieces = 80;
-  float from = 0;
+  Paint faint = paint;
+  faint.stroke = paint.stroke.faded(0.3F);
+  float from = 0, drawn = 0;
   for (int i = 1; i <= kPieces; ++i) {
     const float share = end * static_cast<float>(i) / kPieces;
     const Point p = way.at(share);
     if (i < kPieces && !overlaps_any(Box{p.x, p.y, 0, 0}.inset(-1), c.taken)) continue;
-    if (share - from > 1.5F / kPieces) draw_lane(c, way, from, share, paint);
+    if (share - from > 1.5F / kPieces) {
+      if (drawn < from) draw_lane(c, way, drawn, from, faint);
+      draw_lane(c, way, from, share, paint);
+      drawn = share;
+    }
     from = share;
   }
 }
