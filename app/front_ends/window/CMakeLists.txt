@@ -6,6 +6,7 @@ endif()
 
 raftarium_library(ui
   PRECOMPILED app/front_ends/window/panels/panels.h
+  action_reasons.cc
   action_table.cc
   app.cc
   app_actions.cc

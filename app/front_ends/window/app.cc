@@ -50,6 +50,22 @@ scene::Box room_above_lesson(Layout& layout) {
   return room;
 }
 
+// The wishes that do not depend on the run.
+LayoutWishes wishes_of_state(const UiState& state) {
+  LayoutWishes wishes;
+  wishes.logs = state.logs_open;
+  wishes.banner = state.shown.has(Show::kProof) || state.shown.has(Show::kTrial);
+  wishes.faults = state.faults_open;
+  wishes.both = state.stage_view == StageView::kBoth;
+  wishes.demo = state.shown.has(Show::kDemo);
+  wishes.console = state.demo.console > 0;
+  wishes.charts = state.stage_view == StageView::kHistory;
+  wishes.pane_width = state.pane_width;
+  wishes.script_width = state.script_width;
+  wishes.logs_height = state.logs_height;
+  return wishes;
+}
+
 void ask_room_for_step(const sim::ClusterView& view, const StepState& step,
                        const Stepping& stepping, LayoutWishes& wishes) {
   wishes.step = wishes.script = wishes.page = true;
@@ -367,32 +383,22 @@ void App::draw_panels() {
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);
   Readings& readings = playback_.readings();
-  LayoutWishes wishes;
+  LayoutWishes wishes = wishes_of_state(state_);
   const bool list = state_.shown.has_list();
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
-  wishes.logs = state_.logs_open;
   wishes.page = has_chosen_page(state_) || asking_.open() != nullptr;
-  wishes.banner = state_.shown.has(Show::kProof) || state_.shown.has(Show::kTrial);
   wishes.rows = scene::rows_heights(view().nodes.size(), analysis::islands_of(view()).size(),
                                     stage.marks().gone, state_.details);
   if (state_.shown.has(Show::kStep)) ask_room_for_step(view(), state_.step, stepping_, wishes);
   wishes.footnote =
       run.session() != nullptr &&
       (session::rules_of(session_) != sim::kModelVersion || !state_.impossible_start.empty());
-  wishes.faults = state_.faults_open;
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
-  wishes.both = state_.stage_view == StageView::kBoth;
-  wishes.demo = state_.shown.has(Show::kDemo);
   wishes.alarm = stage.alarm().has_value();
-  wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
-  wishes.charts = state_.stage_view == StageView::kHistory;
   wishes.quick = (run.why_not(Needs::kActing).empty() || wishes.step) &&
                  puzzling_.puzzle() == nullptr && !wishes.compare;
-  wishes.pane_width = state_.pane_width;
-  wishes.script_width = state_.script_width;
-  wishes.logs_height = state_.logs_height;
   // The lecturer's screen gets the whole window, unless something else has opened in it.
   wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo && !list && !wishes.compare &&
                  !state_.shown.hides_run() && !wishes.banner && puzzling_.puzzle() == nullptr &&
