@@ -54,7 +54,7 @@ TEST(StepTick, TwoTicksDeposeTheLeaderAndRemoveItsWrite) {
                         "Insert at 37.313", "this tick"});
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>());
   press_in_step(h, key::kDown);
-  expect_step_draws(h, {"n1 is deposed", "35.313 → 36.313"});
+  expect_step_draws(h, {"n1 is deposed", "35.313 → 36.313", "the command heal"});
 }
 
 TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {

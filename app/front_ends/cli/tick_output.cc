@@ -49,13 +49,14 @@ void print_node_change(const analysis::NodeChange& node) {
     print_row("key " + key.key, key.before.value_or("absent"), key.after.value_or("absent"));
 }
 
-// Prints the events that matter, or else those of the others that hit a stop.
+// Prints the events that matter, or else those of the others that are commands or hit a stop.
 void print_tick_events(const step::TickAccount& tick, const step::HitFinder& finder, bool matters) {
   for (const step::TickEvent& event : tick.events) {
     std::string stops;
     for (const std::string& name : stop_names_in(finder, event.at.events))
       stops += (stops.empty() ? "" : ", ") + name;
-    if (event.matters != matters || (!matters && stops.empty())) continue;
+    const bool stands_out = event.kind == step::TickEvent::Kind::kCommand || !stops.empty();
+    if (event.matters != matters || (!matters && !stands_out)) continue;
     print_one_line("  event:" + std::to_string(event.at.events) + "  tick " +
                    sim::screen_text(event.at.at) + "  " + event.text.english() +
                    (stops.empty() ? "" : "  [" + stops + "]"));

@@ -60,7 +60,7 @@ void draw_line_stops_after(PanelContext& c, Column& page, const step::TickAccoun
   }
 }
 
-// Draws the events that matter and all stops, or else the events that do not matter.
+// Draws the events that matter, all commands and all stops, or else the events that do not matter.
 void draw_tick_events(PanelContext& c, Column& page, const step::TickAccount& tick, bool main) {
   constexpr std::size_t kMostRows = 200;
   StepState& state = c.state.step;
@@ -69,7 +69,8 @@ void draw_tick_events(PanelContext& c, Column& page, const step::TickAccount& ti
   for (const step::TickEvent& event : tick.events) {
     const std::uint64_t number = event.at.events;
     const EventStop stop = stop_in_event(c, number);
-    const bool is_listed = event.matters == main || (main && !stop.words.empty());
+    const bool stands_out = event.kind == step::TickEvent::Kind::kCommand || !stop.words.empty();
+    const bool is_listed = event.matters == main || (main && stands_out);
     if (is_listed && ++rows <= kMostRows &&
         draw_tick_row(page, (main ? "tick.event:" : "tick.other:") + std::to_string(number), event,
                       stop, state.event_of_tick == number && c.view.position.events == number)) {
