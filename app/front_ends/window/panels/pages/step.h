@@ -53,7 +53,7 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
 // draw_stop_list() also draws the menu of nodes, so only draw_stop_choices() can be measured.
 void draw_stop_choices(PanelContext& c, Column& page);
 void draw_stop_list(PanelContext& c, Column& page);
-// The words beside the title of the fold Stops, such as "line 10, entries removed, and 3 more".
+// The words beside the title of the fold Stops, such as "when an append is refused, and 3 more".
 std::string stops_summary(const PanelContext& c);
 
 }  // namespace ui

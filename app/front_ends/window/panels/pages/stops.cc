@@ -74,22 +74,18 @@ void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, st
 
 std::string stops_summary(const PanelContext& c) {
   std::vector<std::string> all;
-  for (const Scripting::Stop& stop : c.scripting->stops()) all.push_back(tr("line {1}", stop.line));
-  // A line's number leaves room for one more name.
-  const bool names_two = !all.empty();
+  for (const Scripting::Stop& stop : c.scripting->stops())
+    all.push_back(tr("before line {1}", stop.line));
   if (session::Session* const session = c.run.session()) {
     for (const scenario::Predicate& typed : session->breakpoints())
-      all.push_back(scenario::print(typed));
+      all.push_back(tr("when {1}", scenario::print(typed)));
   }
   for (std::size_t i = 0; i < step::kStopKinds; ++i) {
     if (c.state.step.stops.kinds[i] && (i != step::kDifferenceStop || c.stepping->is_foreign()))
-      all.push_back(tr(step::stop_kinds()[i].text));
+      all.push_back(tr("when {1}", tr(step::stop_kinds()[i].text)));
   }
   if (all.empty()) return tr("none");
-  auto rest = all.begin();
-  std::string named = *rest++;
-  if (names_two && rest != all.end()) named = tr("{1}, {2}", named, *rest++);
-  return rest == all.end() ? named : tr("{1}, and {2} more", named, all.end() - rest);
+  return all.size() == 1 ? all.front() : tr("{1}, and {2} more", all.front(), all.size() - 1);
 }
 
 void draw_stop_list(PanelContext& c, Column& page) {
