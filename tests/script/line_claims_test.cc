@@ -220,8 +220,11 @@ void add_statement_claims(LineBook& book) {
   claim("never true", [](L l) {
     return l.succeeded && std::holds_alternative<scenario::Never>(l.statement.what);
   });
-  claim("fails", [](L l) { return !l.succeeded; });
-  claim("not possible",
+  claim("fails: {1}", [](L l) { return !l.succeeded; });
+  claim("{1} is already running", [](L l) {
+    return l.before.nodes_view().node(l.command<sim::Restart>().node)->state == sim::NodeState::kUp;
+  });
+  claim("not possible: {1}",
         [](L l) { return !l.before.clone().execute(std::get<sim::Command>(l.statement.what)); });
   claim("no violation", [](L l) { return l.whole.violations().empty(); });
   claim("not linearizable",

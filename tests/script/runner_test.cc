@@ -76,14 +76,26 @@ TEST(Runner, GivesEachLineItsPlaceAndResult) {
 }
 
 TEST(Runner, ALineMayNameSeveralNodes) {
-  EXPECT_EQ(results_of(ran("crash n1, n2\r\nrestart all\r\npause all\r\ncrash leader").run()),
-            (Texts{"n1 n2 are down", "n1 n2 are up", "5 nodes are paused", "not possible"}));
+  EXPECT_EQ(results_of(ran("crash n1, n2\r\nrestart all\r\npause all\r\ncrash n7").run()),
+            (Texts{"n1 n2 are down", "n1 n2 are up", "5 nodes are paused", "there is no node n7"}));
 }
 
 TEST(Runner, OnlyTheCutThatTakesTheMajoritySaysSo) {
   EXPECT_EQ(
       results_of(ran("nodes 3\ncampaign n1\ntick 5\ncut n1 n2\ncut n1 n3\ncut n2 n3\n").run()),
       (Texts{"", "asks for votes", "n1 leads", "", "n1: no majority", ""}));
+}
+
+TEST(Runner, ACheckThatCannotFailHasNotHeld) {
+  const Runner idle =
+      ran("nodes 3\nexpect not up n7\nnever result r9 = ok for 1\nput x 1\nuntil result r1 = ok "
+          "within 0.1\n");
+  EXPECT_EQ(results_of(idle.run()),
+            (Texts{"", "checks nothing: there is no node n7",
+                   "checks nothing: there is no request r9", "r1 pending", "r1 pending"}));
+  EXPECT_EQ(idle.run().lines[1].state, LineState::kDone);
+  EXPECT_EQ(idle.run().verdict->idle_lines, (std::vector<std::size_t>{2, 3}));
+  EXPECT_TRUE(results_of(ran("crash leader").run())[0].starts_with("not possible: no node leads"));
 }
 
 TEST(Runner, AViolationBelongsToTheLineInWhichItHappened) {

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "app/explaining/explain/headline.h"
+#include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/question.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/changes.h"
@@ -190,13 +191,25 @@ Phrase LineWatch::result(const Line& line, const scenario::Statement& statement,
 }
 
 Phrase result_of_failure(const scenario::Statement& statement,
-                         const std::vector<explain::LinePart>& parts,
-                         const Violations& violations) {
-  if (const explain::LinePart* part = explain::first_to_blame(parts)) return part->found;
-  if (is_statement_of<sim::Command>(statement)) return phrase("not possible");
+                         const std::vector<explain::LinePart>& parts, session::Session& session,
+                         std::string_view error) {
+  if (const explain::LinePart* part = explain::first_to_blame(parts)) {
+    const auto* asked = std::get_if<scenario::ResultIs>(&part->predicate.what);
+    const sim::RequestView* request =
+        asked != nullptr ? session.cluster().request(asked->request) : nullptr;
+    return request != nullptr ? request_result(*request) : part->found;
+  }
+  if (const std::string place = statement.place.text() + ": "; error.starts_with(place))
+    error.remove_prefix(place.size());
+  if (const auto* command = std::get_if<sim::Command>(&statement.what)) {
+    const Phrase plain =
+        statement.unresolved.empty() ? refusal_words(*command, session.view()) : Phrase();
+    return plain.empty() ? phrase("not possible: {1}", error) : plain;
+  }
+  const Violations& violations = session.violations();
   if (is_statement_of<scenario::ExpectLinearizable>(statement)) return phrase("not linearizable");
   if (!is_statement_of<scenario::ExpectNoViolations, scenario::ExpectViolation>(statement))
-    return phrase("fails");
+    return phrase("fails: {1}", error);
   return violations.empty() ? phrase("no violation")
                             : explain::failure_of(violations.front()).brief;
 }

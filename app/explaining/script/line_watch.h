@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 #include <vector>
 
 #include "app/explaining/script/run.h"
@@ -32,10 +33,11 @@ class LineWatch {
   bool leader_was_cut_off_ = false;
 };
 
-// Returns the result of a line that has failed. `parts` are those of its condition.
+// Returns the result of a line that has just failed with `error`. `parts` are those of its
+// condition.
 words::Phrase result_of_failure(const scenario::Statement& statement,
                                 const std::vector<explain::LinePart>& parts,
-                                const Violations& violations);
+                                session::Session& session, std::string_view error);
 
 // Keeps the results of the lines with requests up to date, until these are answered.
 class OpenRequests {

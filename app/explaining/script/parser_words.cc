@@ -43,6 +43,7 @@ constexpr MessageForm kMessageForms[] = {
     [](const Blanks& b) { return phrase("{1} was given before", b[0]); },
     [](const Blanks& b) { return phrase("{1} is for the window's console only", b[0]); },
     [](const Blanks& b) { return phrase("{1} stands in two places", b[0]); },
+    [](const Blanks& b) { return phrase("there is no request r{1}", b[0]); },
     [](const Blanks& b) { return phrase("there is no node {1}", b[0]); },
     [](const Blanks& b) {
       return phrase(

@@ -20,7 +20,7 @@ enum class LineState : std::uint8_t {
   kNothing,     // a blank line, a comment or a header line
   kWaiting,     // the run has not come this far yet
   kRunning,     // `to` says how far it is
-  kDone,        // a command, `tick`, `step`, `say` or `bookmark`, or a check that stayed undecided
+  kDone,        // a command, `tick`, `step`, `say` or `bookmark`, or an idle or undecided check
   kHeld,        // an `until`, `never` or `expect` that succeeded
   kFailed,      // the run stopped at this line
   kNotReached,  // an earlier line failed
@@ -51,6 +51,8 @@ struct Verdict {
   std::optional<scenario::Statement> failed{};  // the statement at which the run stopped
   explain::Failure failure{};                   // `failed` in words
   std::vector<explain::LinePart> parts{};       // the parts of its condition, if it has one
+  std::vector<std::size_t> idle_lines{};        // checks that could not have failed
+  bool undecided = false;                       // the check of linearizability ran out of steps
   sim::Position end{};
   sim::Digest digest{};  // at `end`
   // An own core was asked the same calls again, and gave other answers.

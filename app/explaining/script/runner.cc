@@ -7,6 +7,7 @@
 
 #include "app/explaining/script/checkpoints.h"
 #include "app/explaining/script/line_watch.h"
+#include "app/explaining/script/parser_words.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/scenario_run.h"
 
@@ -55,6 +56,7 @@ struct Runner::Parts final : session::Listener {
   void lay_lines();
   void pass_line();
   void fail_line();
+  void mark_idle_lines();
   void give_verdict();
   void show_progress();
   // Ends the work on the session, which others may then change.
@@ -243,16 +245,30 @@ void Runner::Parts::fail_line() {
   for (std::size_t later = current + 1; later < active_lines(); ++later)
     run.lines[place_of(later)].state = LineState::kNotReached;
   if (options.verdict_only) return;
-  run.lines[place].result = result_of_failure(statement, verdict.parts, live().violations());
+  run.lines[place].result =
+      result_of_failure(statement, verdict.parts, live(), engine.outcome().message);
   if (current + 1 < active_lines())
     run.lines[place_of(current + 1)].result = words::phrase("not reached");
+}
+
+void Runner::Parts::mark_idle_lines() {
+  for (std::size_t active = 0; active < current; ++active) {
+    const auto why = session::why_idle(statement_of(active), live().view());
+    if (!why) continue;
+    Line& line = run.lines[place_of(active)];
+    line.state = LineState::kDone;
+    line.result = words::phrase("checks nothing: {1}", parser_message_words(*why));
+    verdict.idle_lines.push_back(place_of(active) + 1);
+  }
 }
 
 bool Runner::Parts::conclude(const session::More& more) {
   if (!engine.conclude(more)) return false;
   let_go();
   const sim::Cluster& cluster = live().cluster();
+  if (!options.verdict_only) mark_idle_lines();
   verdict.began = true;
+  verdict.undecided = engine.was_undecided();
   verdict.end = cluster.position();
   // Taking a digest fills a cache that later digests depend on (see walk.cc), so use a copy.
   verdict.digest = options.run.disk_directory.empty() ? cluster.clone().digest() : cluster.digest();

@@ -70,13 +70,7 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
 std::string idle_check(const std::vector<scenario::Statement>& statements,
                        const sim::ClusterView& cluster) {
   for (const scenario::Statement& statement : statements) {
-    if (!statement.unresolved.empty()) continue;
-    std::optional<std::string> why;
-    if (const auto* never = std::get_if<scenario::Never>(&statement.what)) {
-      why = scenario::why_never(never->predicate, true, &cluster);
-    } else if (const auto* expect = std::get_if<scenario::Expect>(&statement.what)) {
-      why = scenario::why_never(expect->predicate, false, &cluster);
-    }
+    const std::optional<std::string> why = why_idle(statement, cluster);
     if (why) return statement.place.text() + ": this line checks nothing: " + *why;
   }
   return {};
@@ -97,6 +91,16 @@ Verdict verdict_after(const check::LinearizabilityReport& report, const Session&
 }
 
 }  // namespace
+
+std::optional<std::string> why_idle(const scenario::Statement& statement,
+                                    const sim::ClusterView& end) {
+  if (!statement.unresolved.empty()) return std::nullopt;
+  if (const auto* never = std::get_if<scenario::Never>(&statement.what))
+    return scenario::why_never(never->predicate, true, &end);
+  if (const auto* expect = std::get_if<scenario::Expect>(&statement.what))
+    return scenario::why_never(expect->predicate, false, &end);
+  return std::nullopt;
+}
 
 Exit exit_of_input(const Error& error) {
   return error.code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
@@ -223,6 +227,7 @@ bool ScenarioRun::conclude(const More& more) {
   Session& session = *outcome_.session;
   const check::LinearizabilityReport* report = answers_.go_on(session, more);
   if (report == nullptr) return false;
+  undecided_ = report->verdict == check::Verdict::kUnknown;
   const Verdict verdict = verdict_after(*report, session, file_);
   if (verdict.exit != Exit::kOk) outcome_.exit = verdict.exit;
   (outcome_.message.empty() && verdict.exit != Exit::kOk ? outcome_.message : outcome_.note) =

@@ -36,7 +36,8 @@ class ScenarioRun {
   // The place in script() of the statement to run. Nullopt at the end, and after a failure.
   std::optional<std::size_t> next() const;
   bool run_next(const More& more);
-  // True if the statement that has just run could not decide whether the history is linearizable.
+  // True if the last statement, or conclude(), could not decide whether the history is
+  // linearizable.
   bool was_undecided() const { return undecided_; }
   bool conclude(const More& more);
   // Runs the remaining statements, and concludes.
@@ -64,6 +65,9 @@ class ScenarioRun {
   RunOutcome outcome_;
 };
 
+// Says why a `never` or `expect` could not have failed in the run that ends with this view.
+std::optional<std::string> why_idle(const scenario::Statement& statement,
+                                    const sim::ClusterView& end);
 // Returns the exit for an input that cannot be used.
 Exit exit_of_input(const Error& error);
 // Refuses a file that holds a link. One without an address begins with #, and would pass for a

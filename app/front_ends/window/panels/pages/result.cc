@@ -85,13 +85,17 @@ void draw_passed(Column& page, const script::Outcome& outcome, bool is_trial) {
                                         tr_later("{1} line checks a condition, and it holds."),
                                         tr_later("{1} lines check a condition, and all hold.")),
                  result_marks::lead_style(page));
-  // The note is about a line that checks nothing, or about a check that stayed undecided.
+  constexpr std::size_t kMostIdleLines = 10;
+  const std::vector<std::size_t>& idle = outcome.run.verdict->idle_lines;
+  for (std::size_t i = 0; i < std::min(idle.size(), kMostIdleLines); ++i) {
+    page.paragraph(tr("Line {1} {2}.", idle[i], lines[idle[i] - 1].result.text()),
+                   colored(page.type().body, page.theme().warn));
+  }
+  if (!outcome.run.verdict->undecided) return;
   std::string note = outcome.run.verdict->note;
   if (note.starts_with(outcome.options.file))
     note.replace(0, outcome.options.file.size(), split_path(outcome.options.file).rest);
-  if (std::any_of(lines.begin(), lines.end(),
-                  [](const script::Line& line) { return line.from.has_value(); }))
-    page.paragraph(note, colored(page.type().body, page.theme().warn));
+  page.paragraph(note, colored(page.type().body, page.theme().warn));
 }
 
 // Says why the shown run is not that of the text.
