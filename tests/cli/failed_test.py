@@ -64,6 +64,14 @@ class Failed(CliCase):
         self.assertIn("did not repeat its answers", result.out)
         self.assertNotIn("It passes", result.out)
 
+    def test_a_core_that_ends_shows_what_it_printed(self):
+        self.write("a.scenario", "nodes 1\ntick 2\n")
+        self.write("short.sh", f"head -n 1 | {shlex.join([sys.executable, CORE])}\nread call\necho broken >&2\n")
+        out = self.run_cli("why", self.path("a.scenario"), "failed", "--core", "sh " + self.path("short.sh")).out
+        self.assertTrue(out.startswith("Your core failed on n1.\n"), out)
+        self.assertIn("\n  broken\n", out)
+        self.assertNotIn("still in force", out)
+
     def test_wrong_usage(self):
         for words in (("run", WRONG, "--seeds", "3..1"), ("run", WRONG, "--seeds", "1..2", "--seed", "1"), ("why", WRONG, "failed", "--at", "3"),
                       ("why", WRONG, "no leader", "--seed", "1"), ("why", "a.raftrec", "failed")):

@@ -11,6 +11,7 @@
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/session/own_program.h"
+#include "app/simulation/session/printed.h"
 
 namespace script {
 namespace {
@@ -26,6 +27,16 @@ Phrase property_title(check::Property property) {
 }
 
 }  // namespace
+
+raft::NodeId node_of_failed_core(const session::Session& session,
+                                 const check::Violation& violation) {
+  if (violation.property != check::Property::kLiveness || !session::program_of(session)) return {};
+  for (const session::Milestone& one : session.milestones()) {
+    if (one.kind == session::MilestoneKind::kHalt && one.at.events == violation.event)
+      return one.node;
+  }
+  return {};
+}
 
 Inquiry::Inquiry(const session::Recording& recording, const Run& run)
     : lines_(run.lines), verdict_(*run.verdict), lives_(scene::entry_label) {
@@ -145,6 +156,18 @@ void Inquiry::explain_violation(const check::Violation& violation) {
   reason.events.push_back(why::violation_event(told, {violation.at, violation.event}));
   if (!told.later.text.empty()) reason.events.back().text = told.later.text;
   sort_by_time(reason.events);
+  if (const raft::NodeId node = node_of_failed_core(*replay_, violation); node != raft::kNoNode) {
+    reason.title = phrase("Your core failed on {1}", node);
+    for (const session::Printed& one : replay_->printed()) {
+      if (one.node != node || one.at.events != violation.event) continue;
+      for (std::size_t from = 0, to = 0; from < one.lines.size(); from = to + 1) {
+        to = std::min(one.lines.size(), one.lines.find('\n', from));
+        reason.printed.push_back(one.lines.substr(from, to - from));
+      }
+    }
+    explanation_.faults.clear();
+    return;
+  }
   const sim::ClusterView& view = replay_->view();
   if (violation.event == view.position.events) {
     if (violation.property == check::Property::kLiveness && view.leader == raft::kNoNode)

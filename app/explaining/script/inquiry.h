@@ -22,6 +22,11 @@ struct Explanation {
   std::vector<why::Cause> faults{};
 };
 
+// Returns the node whose own core has halted, if that is the violation. Otherwise it returns no
+// node.
+raft::NodeId node_of_failed_core(const session::Session& session,
+                                 const check::Violation& violation);
+
 class Inquiry : private session::Listener {
  public:
   // The recording's active branch must begin with the run. REQUIRES: the run began, and failed.

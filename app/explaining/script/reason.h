@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "app/explaining/why/answer.h"
@@ -16,6 +17,7 @@ struct Reason {
   std::optional<why::Answer> answer{};  // it follows the clauses
   words::Phrase events_title{};         // "what happened to x=2"; may be empty
   std::vector<why::Cause> events{};     // oldest first
+  std::vector<std::string> printed{};   // by an own core as it failed
 };
 
 // Asks `why` at the session's moment. Returns nullopt if the question names something that does not

@@ -24,6 +24,7 @@ void print_explanation(const script::Explanation& explanation,
   for (const script::Reason& reason : explanation.reasons) {
     if (&reason != &explanation.reasons.front()) print_line("");
     print_one_line(reason.title.english() + ".");
+    for (const std::string& line : reason.printed) print_one_line("  " + line);
     print_unless_empty(text_of(reason));
     print_causes(reason.events_title.empty() ? "events" : reason.events_title.english(),
                  reason.events);

@@ -99,6 +99,7 @@ void claim_predicates(FailureBook& book) {
       {"{1}'s snapshot has replaced the entries before {2}", "first {1} = {2}"},
       {"{1}'s log is not compacted", "first {1} = 1"},
       {"{1} on {2} is absent", "value {2} {1} = absent"},
+      {"Your core failed on {1}", "halted {1}"},
       {"{1} is up", "up {1} and not halted {1}"},
       {"{1} is down", "not up {1}"},
       {"{1} is halted", "halted {1}"},

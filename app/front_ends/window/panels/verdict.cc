@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <variant>
 
+#include "app/explaining/script/inquiry.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/stage_headline.h"
 #include "app/pictures/scene/simple_logs.h"
@@ -14,7 +15,8 @@ namespace {
 constexpr scene::Style kVerdictStyle{.size = 14, .weight = 600};
 constexpr float kAroundVerdict = 42;
 
-ShownVerdict verdict_of_scenario(const Scripting& scripting, const script::Verdict& verdict) {
+ShownVerdict verdict_of_scenario(const PanelContext& c, const script::Verdict& verdict) {
+  const Scripting& scripting = *c.scripting;
   using words::phrase;
   ShownVerdict shown{
       .kind = ShownVerdict::Kind::kFails, .brief = tr("Fails"), .opens_result = true};
@@ -26,6 +28,11 @@ ShownVerdict verdict_of_scenario(const Scripting& scripting, const script::Verdi
     shown.detail = tr("The scenario passes");
   } else if (verdict.violation) {
     text = explain::failure_of(*verdict.violation).brief;
+    const raft::NodeId halted =
+        c.run.session() != nullptr
+            ? script::node_of_failed_core(*c.run.session(), *verdict.violation)
+            : raft::kNoNode;
+    if (halted != raft::kNoNode) text = phrase("Your core failed on {1}", halted);
     shown.brief = tr("Violated");
     shown.detail = verdict.violation->text.text();
     shown.go_there.emplace(GoToEvent{verdict.violation->event});
@@ -35,8 +42,7 @@ ShownVerdict verdict_of_scenario(const Scripting& scripting, const script::Verdi
     shown.detail = verdict.failure.headline.first.text();
     shown.go_there.emplace(GoToPosition{verdict.end});
   }
-  const Scripting::Progress progress = scripting.progress();
-  shown.is_old = progress != Scripting::Progress::kCurrent;
+  shown.is_old = is_verdict_old(c);
   if (shown.is_old) {
     text = phrase("Last run: {1}", text);
   } else if (const auto& trial = scripting.trial()) {
@@ -50,6 +56,13 @@ ShownVerdict verdict_of_scenario(const Scripting& scripting, const script::Verdi
 
 }  // namespace
 
+bool is_verdict_old(const PanelContext& c) {
+  using enum CoreState::Loop::Stage;
+  const CoreState::Loop::Stage stage = c.state.core.loop.stage;
+  return c.scripting->progress() != Scripting::Progress::kCurrent ||
+         (c.view.config.program && (stage == kBuilding || stage == kBroken));
+}
+
 ShownVerdict shown_verdict(const PanelContext& c) {
   const Scripting& scripting = *c.scripting;
   const script::Outcome* outcome = scripting.outcome();
@@ -59,7 +72,7 @@ ShownVerdict shown_verdict(const PanelContext& c) {
   if (scripting.has_left_scenario() && failure.brief.empty()) return {};
   // Time that passes after the last line may still violate a property.
   if (has_verdict && (outcome->run.verdict->exit != session::Exit::kOk || failure.brief.empty()))
-    return verdict_of_scenario(scripting, *outcome->run.verdict);
+    return verdict_of_scenario(c, *outcome->run.verdict);
   if (!failure.brief.empty()) {
     return {ShownVerdict::Kind::kFails,    false,
             failure.brief.text(),          tr(c.checks.unexpected > 0 ? "Violated" : "Fails"),

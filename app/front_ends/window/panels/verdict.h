@@ -16,11 +16,13 @@ namespace ui {
 struct ShownVerdict {
   enum class Kind : std::uint8_t { kNone, kPasses, kFails, kOpen };
   Kind kind = Kind::kNone;
-  bool is_old = false;                     // it belongs to an earlier text, and so is drawn dashed
+  bool is_old = false;                     // it is drawn dashed
   std::string words{}, brief{}, detail{};  // "Line 12 fails", "Fails", and the tooltip
   std::optional<Request> go_there{};
   bool opens_result = false;
 };
+// True if the text or an own core has changed since the shown run.
+bool is_verdict_old(const PanelContext& c);
 ShownVerdict shown_verdict(const PanelContext& c);
 
 // The width that it needs for all its words.

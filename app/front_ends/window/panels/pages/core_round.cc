@@ -8,7 +8,6 @@
 #include "app/support/characters/shortened.h"
 
 namespace ui {
-namespace {
 
 // A compiler's first error matters most, and an interpreter's last line does.
 void draw_failed_output(Column& card, const std::vector<std::string>& lines) {
@@ -27,8 +26,6 @@ void draw_failed_output(Column& card, const std::vector<std::string>& lines) {
       card.line({piece::text(scenario::printable(part), style)});
   }
 }
-
-}  // namespace
 
 void draw_core_round(PanelContext& c, Column& page) {
   using Stage = CoreState::Loop::Stage;

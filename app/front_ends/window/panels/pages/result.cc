@@ -14,6 +14,7 @@
 #include "app/front_ends/window/panels/pages/needs.h"
 #include "app/front_ends/window/panels/script/script_pane.h"
 #include "app/front_ends/window/panels/stage_headline.h"
+#include "app/front_ends/window/panels/verdict.h"
 
 namespace ui {
 namespace {
@@ -55,6 +56,9 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
     const std::vector<words::Phrase>& values = reason.title.arguments();
     result_marks::draw_title(page, reason.title.text(), values.empty() ? "" : values.front().text(),
                              reason.wrong.text());
+    if (!reason.printed.empty())
+      page.card({.fill = page.theme().sunken},
+                [&](Column& card) { draw_failed_output(card, reason.printed); });
     page.paragraph(text_of(script::Reason{.clauses = reason.clauses}).text(),
                    result_marks::lead_style(page));
     if (reason.answer)
@@ -73,12 +77,13 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
     page.paragraph(tr("Playing the run again …"), page.type().faint);
 }
 
-void draw_passed(Column& page, const script::Outcome& outcome, bool is_trial) {
+void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
   const std::vector<script::Line>& lines = outcome.run.lines;
   const auto held = std::count_if(lines.begin(), lines.end(), [](const script::Line& line) {
     return line.state == script::LineState::kHeld;
   });
-  result_marks::draw_title(page, tr(is_trial ? "This trial passes" : "The scenario passes"));
+  const std::string title = tr(c.scripting->trial() ? "This trial passes" : "The scenario passes");
+  result_marks::draw_title(page, is_verdict_old(c) ? tr("The last run passed") : title);
   page.paragraph(held == 0 ? tr("It has checked no expectation. Type an expect line, or "
                                 "right-click a value and choose Expect this.")
                            : count_text(static_cast<std::uint64_t>(held),
@@ -169,7 +174,7 @@ void draw_result(PanelContext& c, Column& page) {
   if (!has_verdict || (passes && (c.checks.unexpected > 0 || c.scripting->has_left_scenario())))
     return draw_result_of_checks(c, page);
   if (passes) {
-    draw_passed(page, *outcome, c.scripting->trial().has_value());
+    draw_passed(c, page, *outcome);
   } else if (const script::Explanation* explanation = c.diagnosing->explanation()) {
     draw_explanation(c, page, *explanation);
   }

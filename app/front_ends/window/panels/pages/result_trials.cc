@@ -11,6 +11,7 @@
 #include "app/front_ends/window/panels/pages/drawings/node_grids.h"
 #include "app/front_ends/window/panels/pages/drawings/result_marks.h"
 #include "app/front_ends/window/panels/pages/result.h"
+#include "app/front_ends/window/panels/verdict.h"
 
 namespace ui {
 namespace {
@@ -19,8 +20,7 @@ using script::TrialEnd;
 
 // After an edit, the numbers of the lines may have moved.
 const script::Trials* trials_of_text(const PanelContext& c) {
-  const bool is_current =
-      c.scripting->progress() == Scripting::Progress::kCurrent || c.scripting->trial();
+  const bool is_current = !is_verdict_old(c) || c.scripting->trial();
   return is_current ? c.diagnosing->trials() : nullptr;
 }
 
