@@ -59,6 +59,13 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   EXPECT_FALSE(h.has("result.without:7"));
 }
 
+TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h, "# nothing yet\n");
+  EXPECT_TRUE(h.draws("The scenario has no command yet."));
+  EXPECT_FALSE(h.draws("Passes") || h.has("script.seeds"));
+}
+
 TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {
   Harness h(started(), 1440, 900);
   open_in_result(h, "until leader any\nexpect leader n2\n");

@@ -1,5 +1,6 @@
 #include "app/front_ends/window/panels/verdict.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <variant>
 
@@ -63,11 +64,20 @@ bool is_verdict_old(const PanelContext& c) {
          (c.view.config.program && (stage == kBuilding || stage == kBroken));
 }
 
+bool is_scenario_empty(const PanelContext& c) {
+  const script::Outcome* outcome = c.scripting->outcome();
+  if (outcome == nullptr || !outcome->run.verdict ||
+      outcome->run.verdict->exit != session::Exit::kOk)
+    return false;
+  return std::none_of(outcome->run.lines.begin(), outcome->run.lines.end(),
+                      [](const script::Line& line) { return line.from.has_value(); });
+}
+
 ShownVerdict shown_verdict(const PanelContext& c) {
   const Scripting& scripting = *c.scripting;
   const script::Outcome* outcome = scripting.outcome();
-  const bool has_verdict =
-      outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;
+  const bool has_verdict = outcome != nullptr && outcome->run.verdict &&
+                           outcome->run.verdict->began && !is_scenario_empty(c);
   const explain::Failure failure = shown_failure(c);
   if (scripting.has_left_scenario() && failure.brief.empty()) return {};
   // Time that passes after the last line may still violate a property.

@@ -23,6 +23,8 @@ struct ShownVerdict {
 };
 // True if the text or an own core has changed since the shown run.
 bool is_verdict_old(const PanelContext& c);
+// True if the text has run, but has no statement. It would mislead to say that it passes.
+bool is_scenario_empty(const PanelContext& c);
 ShownVerdict shown_verdict(const PanelContext& c);
 
 // The width that it needs for all its words.

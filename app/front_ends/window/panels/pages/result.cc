@@ -78,6 +78,10 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
 }
 
 void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
+  if (is_scenario_empty(c)) {
+    result_marks::draw_title(page, tr("No verdict yet"));
+    return page.paragraph(tr("The scenario has no command yet."), result_marks::lead_style(page));
+  }
   const std::vector<script::Line>& lines = outcome.run.lines;
   const auto held = std::count_if(lines.begin(), lines.end(), [](const script::Line& line) {
     return line.state == script::LineState::kHeld;

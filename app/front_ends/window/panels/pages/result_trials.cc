@@ -128,6 +128,7 @@ void draw_dependence(const PanelContext& c, Column& page) {
 }
 
 std::string other_seeds_summary(const PanelContext& c) {
+  if (is_scenario_empty(c)) return "";
   if (const script::Trials* trials = trials_of_text(c)) return seeds_summary(*trials).text();
   if (!c.scripting->is_scenario()) return "";
   const std::vector<std::size_t>& wrong = c.scripting->check().wrong_lines();
