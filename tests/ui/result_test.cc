@@ -47,6 +47,7 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   ASSERT_TRUE(h.click("result.without:7"));
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Passes without line 7"));
+  EXPECT_TRUE(h.draws("with line 7: 0 of 20 tried"));
   EXPECT_EQ(h.app().scripting().text(), text);
   ASSERT_TRUE(h.click("result.without:7"));
   finish_diagnosis(h);
@@ -64,6 +65,16 @@ TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
   open_in_result(h, "# nothing yet\n");
   EXPECT_TRUE(h.draws("The scenario has no command yet."));
   EXPECT_FALSE(h.draws("Passes") || h.has("script.seeds"));
+}
+
+TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
+  Harness h(started(), 1440, 900);
+  const std::string core = "python3 " + in_source_tree("assets/cores/raft.py");
+  ASSERT_TRUE(h.app().scripting().open({.text = "nodes 1\ntick 1\n", .core = core}));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes"));
+  h.state().core.loop.stage = CoreState::Loop::Stage::kBroken;
+  EXPECT_TRUE(h.draws("Last run: passes"));
 }
 
 TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {

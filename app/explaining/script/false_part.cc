@@ -158,8 +158,12 @@ Reason FalsePart::reason_without_title(const Witnessed& seen) const {
 
 Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& failed) const {
   Reason reason = reason_without_title(seen);
+  // The crash explains the role of a node that is down, whatever it was before.
+  const sim::NodeView* node = seen.session.view().node(node_);
+  const bool has_crashed = node != nullptr && node->state == sim::NodeState::kDown &&
+                           std::holds_alternative<scenario::RoleIs>(part_.predicate.what);
   // A wait is about what still keeps the condition from coming true.
-  if (at_turn_ && std::holds_alternative<scenario::Expect>(failed.what)) {
+  if (at_turn_ && !has_crashed && std::holds_alternative<scenario::Expect>(failed.what)) {
     reason = {
         .clauses = {phrase("it was as expected until tick {1}, and this is what happened then",
                            sim::short_text({turn_->at.at.millis}))},
@@ -172,7 +176,7 @@ Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& fail
     reason.events = reason.answer->events;
   }
   // Any write disturbs a converged cluster for a moment, so that event explains nothing.
-  if (turn_ && !std::holds_alternative<scenario::Converged>(part_.predicate.what))
+  if (turn_ && !has_crashed && !std::holds_alternative<scenario::Converged>(part_.predicate.what))
     reason.events.push_back(*turn_);
   sort_by_time(reason.events);
   return reason;

@@ -55,7 +55,8 @@ class QuestionChooser {
         actual <= p.value && (scenario::compare(p.value, p.comparison, p.value) == wanted_ ||
                               scenario::compare(p.value + 1, p.comparison, p.value) == wanted_);
     if (is_low && (p.number == kFirst || p.number == kLength)) return lag(p.node);
-    if (is_low && is_in_a_log({actual + 1})) {
+    const bool needs_more = scenario::compare(p.value, p.comparison, p.value) != wanted_;
+    if (is_low && is_in_a_log({p.value + (needs_more ? 1 : 0)})) {
       if (!counts_commits) return about(Asks::kBehind, p.node);
       return why::Question{Asks::kNotApplied, p.node, {{actual + 1}, {}}};
     }

@@ -129,7 +129,13 @@ void draw_dependence(const PanelContext& c, Column& page) {
 
 std::string other_seeds_summary(const PanelContext& c) {
   if (is_scenario_empty(c)) return "";
-  if (const script::Trials* trials = trials_of_text(c)) return seeds_summary(*trials).text();
+  if (const script::Trials* trials = trials_of_text(c)) {
+    const auto& trial = c.scripting->trial();
+    const std::string summary = seeds_summary(*trials).text();
+    return trial && trial->kind == ScriptTrial::Kind::kWithoutLine
+               ? tr("with line {1}: {2}", trial->number, summary)
+               : summary;
+  }
   if (!c.scripting->is_scenario()) return "";
   const std::vector<std::size_t>& wrong = c.scripting->check().wrong_lines();
   return wrong.empty() ? tr("waiting for the run") : tr("waiting for line {1}", wrong.front());
@@ -149,6 +155,8 @@ void draw_other_seeds(PanelContext& c, Column& page) {
   page.gap(Gap::kTight);
   if (trials == nullptr)
     return page.text(tr("A seed decides all delays and timeouts."), page.type().faint);
+  if (trial && shown == 0)
+    return page.text(tr("Apply the trial to test it with other seeds."), page.type().faint);
   const words::Phrase remark = seeds_remark(*trials),
                       click = words::phrase("Click a seed to open its run.");
   page.text((remark.empty() ? click : words::phrase("{1} {2}", remark, click)).text(),

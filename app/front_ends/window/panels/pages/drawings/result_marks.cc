@@ -15,7 +15,7 @@ bool draw_seed_tile(Surface& s, const scene::Box& box, const script::Trial& tria
   const Touch touch = trial.number != 0 ? s.touch(name, box) : Touch{};
   s.list().rect(box, 5,
                 {.fill = touch.hovered || is_shown ? t.select : t.raised,
-                 .stroke = is_shown ? t.accent : scene::Color{}});
+                 .stroke = is_shown ? t.accent : t.divider});
   if (trial.number == 0) return false;
   const bool is_tried = trial.end != script::TrialEnd::kNotTried,
              passes = trial.end == script::TrialEnd::kPasses;
