@@ -119,7 +119,9 @@ void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run
   Piece offer = piece::none();
   if (progress == kHeld) {
     text = tr("This text has not run yet.");
-    offer = piece::button("result.run", {.label = tr("Run it")}, c.sends(InScript{}));
+    // The editor has this button, but a small window shows only one of the two panes.
+    if (c.state.tabbed)
+      offer = piece::button("result.run", {.label = tr("Run it")}, c.sends(InScript{}));
   } else if (progress == kErrors && !scripting.check().wrong_lines().empty()) {
     const std::size_t line = scripting.check().wrong_lines().front();
     if (has_last_run && c.state.script_pane && c.state.script_pane->typed_line == line) return;
