@@ -228,10 +228,19 @@ TEST_F(ScriptEditor, TheGutterAndTheBannersAct) {
   EXPECT_EQ(text(), wrong_belief());
 }
 
+TEST_F(ScriptEditor, ALongResultUsesTheRoomThatItsLineLeaves) {
+  open_in_editor(h, "crash n1\ncrash n3\ncrash n4\ntick 60\n");
+  const std::string result = scripting().line(4).run->result.text();
+  ASSERT_GT(h.app().gui().fonts->width_in(result, {.size = 13}), 98) << result;
+  EXPECT_TRUE(h.draws(result));
+}
+
 TEST_F(ScriptEditor, ASlowRunCanBeCancelled) {
   edit("\n");
   h.type("tick 999999999");
+  const float top = point(0, 0).y;
   for (int i = 0; i < 4; ++i) h.app().frame(0.4);
+  EXPECT_EQ(point(0, 0).y, top) << "the banner moves no line";
   ASSERT_TRUE(h.click("script.cancel"));
   EXPECT_EQ(scripting().progress(), Scripting::Progress::kHeld);
   EXPECT_TRUE(h.has("script.run"));

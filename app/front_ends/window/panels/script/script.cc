@@ -86,8 +86,9 @@ void draw_script(PanelContext& c, scene::Box box) {
   constexpr float kLeastForFolds = 130;
   if (!c.state.script_pane) c.state.script_pane = std::make_shared<ScriptPane>();
   ScriptPane& pane = *c.state.script_pane;
-  draw_script_head(c, pane, box);
+  draw_script_head(c, box);
   if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
+  draw_run_banner(c, pane, box);
   draw_script_editor(c, pane, box);
 }
 

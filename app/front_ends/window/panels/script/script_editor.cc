@@ -128,7 +128,7 @@ void follow_script_position(const Scripting& scripting, ScriptPane& pane, TextFi
 
 void draw_column_heads(Surface& s, const ScriptColumns& columns) {
   s.list().rect({columns.results, 0, s.w() - columns.results, s.h()}, 0,
-                {.fill = has_dark_paper(s.t()) ? s.t().panel : s.t().canvas});
+                {.fill = results_paper(s.t())});
   if (column_heads_height(s) == 0) return;
   scene::Style style{.size = 13, .color = s.t().ink3};
   if (!columns.is_trace) s.list().text(columns.results + 9, 19, tr("result"), style);

@@ -1,4 +1,4 @@
-// The scenario's name with its menu, and the banners below it.
+// The scenario's name with its menu, and the banners.
 #include <algorithm>
 #include <array>
 
@@ -98,7 +98,7 @@ float choices_width(const PanelContext& c, const ScriptBanner& banner) {
 }
 
 void draw_script_banner(PanelContext& c, const char* id, const ScriptBanner& banner,
-                        scene::Box& rest) {
+                        scene::Box& rest, scene::Box (*cut)(scene::Box&, float) = cut_top) {
   constexpr float kLine = 17;
   constexpr std::size_t kMostLines = 4;
   if (banner.words.empty()) return;
@@ -110,7 +110,7 @@ void draw_script_banner(PanelContext& c, const char* id, const ScriptBanner& ban
     lines.back() += "…";
   }
   const float words = kLine * static_cast<float>(lines.size());
-  Pane s(c.gui, id, cut_top(rest, std::max(44.0F, words + 10)), c.gui.theme->raised);
+  Pane s(c.gui, id, cut(rest, std::max(44.0F, words + 10)), c.gui.theme->raised);
   draw_head_border(s);
   if (banner.progress > 0)
     s.list().rect({0, s.h() - 2, s.w() * banner.progress, 2}, 0, {.fill = s.t().ink2});
@@ -192,11 +192,14 @@ bool script_button(Surface& s, const std::string& name, scene::Point right_middl
   return clicked;
 }
 
-void draw_script_head(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+void draw_script_head(PanelContext& c, scene::Box& rest) {
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
   draw_script_banner(c, "###script_change", change_banner(*c.scripting), rest);
-  draw_script_banner(c, "###script_run", run_banner(c, pane.running_since), rest);
+}
+
+void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  draw_script_banner(c, "###script_run", run_banner(c, pane.running_since), rest, cut_bottom);
 }
 
 }  // namespace ui

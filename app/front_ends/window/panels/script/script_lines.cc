@@ -37,6 +37,8 @@ class ShownScriptLine {
   void touch_result(const std::string& words, const std::string& time) const;
   // Draws when the line ends. `wanted` is where its result would end. Returns where that must end.
   float draw_time(const std::string& time, float wanted) const;
+  // Extends the column to the left, as far as the text leaves room. Returns by how much.
+  float widen_result(float lacking) const;
 
   PanelContext& c_;
   Surface& s_;
@@ -241,6 +243,16 @@ float ShownScriptLine::draw_time(const std::string& time, float wanted) const {
   return below ? whole : beside;
 }
 
+float ShownScriptLine::widen_result(float lacking) const {
+  const float unused = columns_.results - rows_.front().row->edges.back().x - 12;
+  const float more = std::min(lacking + 1, unused);
+  if (more <= 0) return 0;
+  if (!current_ && failure_ == nullptr)
+    s_.list().rect({columns_.results - more, top_, more + 4, kScriptRow}, 4,
+                   {.fill = results_paper(s_.t())});
+  return more;
+}
+
 void ShownScriptLine::draw_result(bool covered) const {
   if (!shows_first_row()) return;
   const scene::Theme& t = s_.t();
@@ -251,13 +263,16 @@ void ShownScriptLine::draw_result(bool covered) const {
   if (ended && !covered) touch_result(words, time);
   s_.list().push_alpha(line_.faded && ended ? 0.5F : 1);
   float left = columns_.results + 9, right = columns_.right + 4;
-  if (fails_ || is(LineState::kHeld)) {
+  const scene::Style style = result_style();
+  const float sign = fails_ || is(LineState::kHeld) ? 18 : 0;
+  const float wanted = left + sign + s_.list().width(words, style);
+  if (ended && columns_.has_times) right = draw_time(time, wanted);
+  if (wanted > right && !words.empty() && rows_.size() == 1) left -= widen_result(wanted - right);
+  if (sign > 0) {
     scene::draw_icon(s_.pen(), fails_ ? scene::Icon::kCross : scene::Icon::kCheck, left + 7,
                      top_ + kScriptRow / 2, fails_ ? t.danger : t.ink2, 0.82F);
-    left += 18;
+    left += sign;
   }
-  const scene::Style style = result_style();
-  if (ended && columns_.has_times) right = draw_time(time, left + s_.list().width(words, style));
   // A long result goes on in the line's second row, if there is one.
   std::string_view rest = words;
   float baseline = top_ + kScriptBaseline;

@@ -45,13 +45,19 @@ inline bool has_dark_paper(const scene::Theme& t) { return t.ink.g > t.sunken.g;
 inline scene::Color script_paper(const scene::Theme& t) {
   return has_dark_paper(t) ? t.sunken : t.panel;
 }
+inline scene::Color results_paper(const scene::Theme& t) {
+  return has_dark_paper(t) ? t.panel : t.canvas;
+}
 inline scene::Style script_style(scene::Color color, int weight = 400) {
   return {.size = 13, .color = color, .face = scene::Face::kMono, .weight = weight};
 }
 
 // --- script_head.cc
 // Takes the title and the banners from the top of `rest`.
-void draw_script_head(PanelContext& c, ScriptPane& pane, scene::Box& rest);
+void draw_script_head(PanelContext& c, scene::Box& rest);
+// The banner of a slow run comes and goes by itself. It stands at the bottom, so that no line
+// moves.
+void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest);
 // A low button with small letters. Returns true on a click.
 bool script_button(Surface& s, const std::string& name, scene::Point right_middle,
                    const ButtonOptions& options);
