@@ -235,6 +235,14 @@ TEST_F(ScriptEditor, ALongResultUsesTheRoomThatItsLineLeaves) {
   EXPECT_TRUE(h.draws(result));
 }
 
+TEST_F(ScriptEditor, ThePositionStaysInSightWhenTheWindowShrinks) {
+  open_in_editor(h, script::wrong_belief());
+  ImGui::GetIO().DisplaySize = {900, 540};
+  h.state().step.tab = StepTab::kScenario;
+  h.frame(3);
+  EXPECT_TRUE(h.has("script:12") && !h.has("script:3"));
+}
+
 TEST_F(ScriptEditor, ASlowRunCanBeCancelled) {
   edit("\n");
   h.type("tick 999999999");

@@ -178,9 +178,12 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
                       .own_keys = [&] { return pane.completions.take_keys(c, pane.text); }});
   pane.text.owner = {};
   field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
+  const scene::Point window{c.layout.w, c.layout.h};
+  const bool resized = std::exchange(pane.window, window) != window;
+  if (resized && !field.active()) pane.followed_line = 0;
   follow_script_position(*c.scripting, pane, field,
                          line_note_height(c, pane, columns, c.scripting->current_line()));
-  if (undone) field.reveal(pane.text.caret(), kScriptRow);
+  if (undone || (resized && field.active())) field.reveal(pane.text.caret(), kScriptRow);
   field.scroll(on_list ? scene::Box{} : area);
 
   draw_column_heads(s, columns);

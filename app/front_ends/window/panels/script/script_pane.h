@@ -27,6 +27,7 @@ struct ScriptPane {
   bool focus = false;             // the editor takes the keyboard in the next frame
   std::vector<scene::Box> notes;  // where the last frame drew them
   std::size_t mends = 0;          // the line whose offer the user has just accepted
+  scene::Point window;            // its size in that frame
   CompletionList completions;
   std::optional<double> running_since;
   std::optional<bool> seeds_open;  // none until the user chooses
