@@ -236,11 +236,22 @@ TEST_F(ScriptEditor, ALongResultUsesTheRoomThatItsLineLeaves) {
 }
 
 TEST_F(ScriptEditor, ThePositionStaysInSightWhenTheWindowShrinks) {
-  open_in_editor(h, script::wrong_belief());
+  open_in_editor(h, wrong_belief());
   ImGui::GetIO().DisplaySize = {900, 540};
   h.state().step.tab = StepTab::kScenario;
   h.frame(3);
   EXPECT_TRUE(h.has("script:12") && !h.has("script:3"));
+}
+
+TEST_F(ScriptEditor, ItKeepsTheKeysWhenItBecomesATab) {
+  edit("tick 1\n");
+  ImGui::GetIO().DisplaySize = {900, 540};
+  h.frame(3);
+  h.key(key::kF10);
+  h.type("#");
+  EXPECT_TRUE(text().starts_with("#tick")) << text();
+  ASSERT_TRUE(h.click("step.tab:Result"));
+  EXPECT_FALSE(h.has("script.text"));
 }
 
 TEST_F(ScriptEditor, ASlowRunCanBeCancelled) {

@@ -4,6 +4,7 @@
 #include "app/front_ends/window/panels/script/script.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
 #include "app/front_ends/window/panels/story/story.h"
+#include "app/front_ends/window/widgets/text_field.h"
 
 namespace ui {
 
@@ -33,6 +34,8 @@ void draw_window(PanelContext& c) {
   }
   if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
   if (c.state.shown.has(Show::kTrial)) draw_trial_bar(c);
+  // If the editor went out of sight during typing, the next letters would be shortcuts.
+  if (c.layout.tabbed && editor_has_keys(c.gui)) c.state.step.tab = StepTab::kScenario;
   if (c.layout.has_script) draw_step_side(c);
   if (c.layout.has_faults) draw_faults_pane(c);
   if (c.compare != nullptr) {
