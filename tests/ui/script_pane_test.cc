@@ -93,6 +93,15 @@ TEST_F(ScriptEditor, BothSetsOfKeysCutCopyAndPaste) {
   EXPECT_STREQ(clipboard::get(), "# 中文\t🎉\n");
 }
 
+TEST_F(ScriptEditor, AKeyMakesCommentsOfLinesAndBack) {
+  edit("tick 1\n\n  # why\ntick 2\n");
+  field().select({{0, 3}, {3, 0}});
+  h.key(key::kSlash, true);
+  EXPECT_EQ(text(), "# tick 1\n\n#   # why\ntick 2\n");
+  h.key(key::kSlash, true);
+  EXPECT_EQ(text(), "tick 1\n\n  # why\ntick 2\n");
+}
+
 TEST_F(ScriptEditor, UndoGoesBackByWordsAndPauses) {
   edit("\ntick 1\n");
   h.type("# one t");

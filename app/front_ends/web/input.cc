@@ -100,7 +100,7 @@ int scancode_of(std::string_view place) {
 bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
-    return std::string_view(" ABCIKXYZ").find(static_cast<char>(code)) != std::string::npos;
+    return std::string_view(" /ABCIKXYZ").find(static_cast<char>(code)) != std::string::npos;
   // Leave Ctrl with Tab, Page Up, Page Down or a function key to the browser. It uses them to
   // switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;

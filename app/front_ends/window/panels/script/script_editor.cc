@@ -86,6 +86,34 @@ void mend_line(const PanelContext& c, characters::PlainText& text, std::size_t l
   text.end_undo_step();
 }
 
+// Makes comments of the selected lines. If all are comments already, it takes their signs away.
+void toggle_comments(characters::PlainText& text) {
+  const auto [from, to] = text.selection();
+  const std::size_t last = to.paragraph - (to.letter == 0 && from < to ? 1 : 0);
+  std::string with, without;
+  bool all_comments = true;
+  for (std::size_t i = from.paragraph; i <= last; ++i) {
+    std::string line = std::string(text.line(i)) + (i < last ? "\n" : "");
+    const std::size_t first = line.find_first_not_of(" \t\n");
+    with += first == std::string::npos ? line : "# " + line;
+    if (first != std::string::npos) {
+      all_comments = all_comments && line[first] == '#';
+      line.erase(first, line[first + 1] == ' ' ? 2 : 1);
+    }
+    without += line;
+  }
+  text.select({{from.paragraph, 0}, {last, text.length(last)}});
+  text.type(all_comments ? without : with);
+  text.select({from < to ? TextPlace{from.paragraph, 0} : text.caret(), text.caret()});
+}
+
+bool take_script_keys(const PanelContext& c, ScriptPane& pane) {
+  if (!control_key_pressed(key::kSlash)) return pane.completions.take_keys(c, pane.text);
+  toggle_comments(pane.text);
+  pane.completions.close();
+  return true;
+}
+
 TextLook script_look(const PanelContext& c, Surface& s, const ScriptPane& pane,
                      const ScriptColumns& columns) {
   const auto begins_clause = [&pane, &columns](TextPlace place) {
@@ -175,7 +203,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
                                (on_list && ImGui::IsMouseClicked(ImGuiMouseButton_Left)),
                       .covered = on_list || on_note,
                       .is_editor = true,
-                      .own_keys = [&] { return pane.completions.take_keys(c, pane.text); }});
+                      .own_keys = [&] { return take_script_keys(c, pane); }});
   pane.text.owner = {};
   field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
   const scene::Point window{c.layout.w, c.layout.h};
