@@ -102,6 +102,15 @@ TEST_F(ScriptEditor, AKeyMakesCommentsOfLinesAndBack) {
   EXPECT_EQ(text(), "tick 1\n\n  # why\ntick 2\n");
 }
 
+TEST_F(ScriptEditor, ARightClickOffersCutAndPaste) {
+  edit("tick 1\ntick 2\n");
+  h.key(key::kDown, false, true);
+  ASSERT_TRUE(h.right_click("script.text") && h.click("text.cut"));
+  h.key(key::kDown);
+  ASSERT_TRUE(h.right_click("script.text") && h.click("text.paste"));
+  EXPECT_EQ(text(), "tick 2\ntick 1\n");
+}
+
 TEST_F(ScriptEditor, UndoGoesBackByWordsAndPauses) {
   edit("\ntick 1\n");
   h.type("# one t");
@@ -238,7 +247,7 @@ TEST_F(ScriptEditor, TheGutterAndTheBannersAct) {
 }
 
 TEST_F(ScriptEditor, ALongResultUsesTheRoomThatItsLineLeaves) {
-  open_in_editor(h, "crash n1\ncrash n3\ncrash n4\ntick 60\n");
+  open_in_editor(h, "isolate n1\nisolate n3\nisolate n4\ntick 60\n");
   const std::string result = scripting().line(4).run->result.text();
   ASSERT_GT(h.app().gui().fonts->width_in(result, {.size = 13}), 98) << result;
   EXPECT_TRUE(h.draws(result));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/own_field.h"
 
 namespace ui {
@@ -114,6 +115,38 @@ bool take_script_keys(const PanelContext& c, ScriptPane& pane) {
   return true;
 }
 
+// A right click in `box` opens it. Its items act on the selection, or else at the caret.
+void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::Box& box) {
+  if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && box.contains(s.mouse()) &&
+      ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem)) {
+    imgui::leave_field();
+    ImGui::OpenPopup("menu.text");
+    c.state.menu_at = ImGui::GetIO().MousePos;
+  }
+  if (!ImGui::IsPopupOpen("menu.text")) return;
+  characters::PlainText& text = pane.text;
+  constexpr int kCut = 0, kCopy = 1, kPaste = 2, kComment = 3;
+  const auto with_control = [](char letter) {
+    std::string key = key_of(info(Action::kUndo));
+    key.back() = letter;
+    return key;
+  };
+  const int chosen = menu(c.gui, "menu.text", c.state.menu_at, "",
+                          {{"text.cut", tr("Cut text"), with_control('X'), text.selects()},
+                           {"text.copy", tr("Copy text"), with_control('C'), text.selects()},
+                           // A browser hands over its clipboard only for the key.
+                           {"text.paste", tr("Paste text"), with_control('V'), !c.state.in_browser},
+                           {"text.comment", tr("Comment or uncomment"), with_control('/')}});
+  if (chosen < 0) return;
+  text.end_undo_step();
+  if (chosen == kCut || chosen == kCopy) clipboard::set(text.selected_words().c_str());
+  if (chosen == kCut) text.erase(1);
+  if (const char* pasted = chosen == kPaste ? clipboard::get() : nullptr) text.type(pasted);
+  if (chosen == kComment) toggle_comments(text);
+  text.end_undo_step();
+  pane.focus = true;
+}
+
 TextLook script_look(const PanelContext& c, Surface& s, const ScriptPane& pane,
                      const ScriptColumns& columns) {
   const auto begins_clause = [&pane, &columns](TextPlace place) {
@@ -194,6 +227,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   const scene::Box area{0, column_heads_height(s), s.w(), s.h() - column_heads_height(s)};
   const scene::Box room{columns.text, area.y + columns.air, columns.results - columns.text - 2,
                         std::max(1.0F, area.h - 2 * columns.air)};
+  if (!columns.is_trace) draw_text_menu(c, s, pane, room);
   TextField field(s, kScriptField, pane.text, script_look(c, s, pane, columns), room);
   const bool on_list = pane.completions.take_mouse(s, pane.text);
   const bool on_note = scene::overlaps_any({s.mouse().x, s.mouse().y, 1, 1}, pane.notes);
