@@ -126,10 +126,14 @@ void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::
   if (!ImGui::IsPopupOpen("menu.text")) return;
   characters::PlainText& text = pane.text;
   constexpr int kCut = 0, kCopy = 1, kPaste = 2, kComment = 3;
+  // key_of() names a key as the user's keyboard does.
   const auto with_control = [](char letter) {
-    std::string key = key_of(info(Action::kUndo));
-    key.back() = letter;
-    return key;
+    ActionInfo row = info(Action::kUndo);
+    std::string keys(row.keys);
+    keys.back() = letter;
+    row.keys = keys;
+    row.code = static_cast<unsigned char>(letter);
+    return key_of(row);
   };
   const int chosen = menu(c.gui, "menu.text", c.state.menu_at, "",
                           {{"text.cut", tr("Cut text"), with_control('X'), text.selects()},
