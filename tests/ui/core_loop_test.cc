@@ -79,6 +79,19 @@ TEST_F(CoreLoops, EachSaveGetsTheVerdictOfRunAtTheSamePosition) {
   EXPECT_EQ(loop().stage, Stage::kIdle);
 }
 
+TEST_F(CoreLoops, AnEditOfARecordingWaitsUntilItsCoreIsAllowed) {
+  write("raft.py", right);
+  open(kNeedsACommit, command());
+  ASSERT_TRUE(w.app().files().save(w.folder() + "a.raftrec"));
+  ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec"));
+  perform(Action::kStepMode);
+  edit("put y 2", "put y 3");
+  EXPECT_EQ(scripting().progress(), Scripting::Progress::kHeld);
+  EXPECT_TRUE(w.state().core.asked);
+  allow(command(), "");
+  EXPECT_EQ(w.app().view().nodes[0].rows->at("y").value, "3");
+}
+
 TEST_F(CoreLoops, ALiveRunInWatchKeepsWhatLiesAfterThePosition) {
   write("raft.py", wrong);
   ASSERT_TRUE(w.app().cores().start(command(), 1, 1));

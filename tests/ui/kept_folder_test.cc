@@ -11,6 +11,7 @@
 #include <string>
 #include <thread>
 
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/settings.h"
@@ -98,6 +99,19 @@ TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
   EXPECT_EQ(x_in_folder(), "3");
   window.app().playback().open_branch(0);
   rest();
+  EXPECT_EQ(x_in_folder(), "2");
+}
+
+TEST_F(KeptFolderInWindow, ItFollowsAnEditedTextButNoTrial) {
+  keep();
+  window.app().perform(Action::kStepMode);
+  Scripting& scripting = window.app().scripting();
+  scripting.type(scripting.whole_text().find("x 1"), 3, "x 2");
+  rest();
+  EXPECT_EQ(x_in_folder(), "2");
+  scripting.carry_out({InScript::What::kTryWithout, scripting.line_count() - 1});
+  rest();
+  EXPECT_EQ(x_of(h().view()), "nothing");
   EXPECT_EQ(x_in_folder(), "2");
 }
 

@@ -103,6 +103,9 @@ TEST_F(TextAsRun, RerunsAfterAPauseAndMarksWhatChanged) {
   EXPECT_EQ(h.state().selected_node().value, 2U);
   type_over("# I", "# We");
   EXPECT_FALSE(s.line(7).changed);
+  s.type(0, s.text().size(), "");
+  perform(Action::kUndo);
+  EXPECT_TRUE(s.line(9).stop);
 }
 
 TEST_F(TextAsRun, ThePositionStaysOnItsLineAndUndoRestoresIt) {
@@ -119,6 +122,16 @@ TEST_F(TextAsRun, ThePositionStaysOnItsLineAndUndoRestoresIt) {
   EXPECT_EQ(millis_into(6), 5000U);
   perform(Action::kRedo);
   EXPECT_EQ(millis_into(6), 2000U);
+}
+
+TEST_F(TextAsRun, ANewScenarioKeepsToItsEndUntilTheUserGoesBack) {
+  perform(Action::kNewScenario);
+  edit("", "tick 1\n");
+  edit("1\n", "1\ntick 2\n");
+  EXPECT_EQ(s.current_line(), 2U);
+  ask(What::kGoToLine, 1);
+  edit("2\n", "2\ntick 3\n");
+  EXPECT_EQ(s.current_line(), 1U);
 }
 
 TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
@@ -255,6 +268,8 @@ TEST_F(TextAsRun, ACommandInWatchAfterAFailureGetsABranch) {
   EXPECT_TRUE(s.text().ends_with("heal\nuntil converged\ncrash n2\n")) << s.text();
   EXPECT_FALSE(s.holds_file());
   EXPECT_FALSE(h.has("header.verdict"));
+  perform(Action::kStepMode);
+  EXPECT_TRUE(h.has("script.branches"));
   perform(Action::kNextBranch);
   EXPECT_EQ(s.text(), wrong_belief());
 }

@@ -26,7 +26,7 @@ void BranchText::set_text(std::string text) {
 }
 
 void BranchText::begin_edit(const session::Session& session, bool joins) {
-  history_.add({text_.get(), kind_, spot(session)}, joins, text_.get().size());
+  history_.add({text_.get(), kind_, spot(session), text_.stops()}, joins, text_.get().size());
   if (kind_ != Kind::kScenario) mark_saved();
 }
 
@@ -37,9 +37,14 @@ void BranchText::change(std::string text) {
 }
 
 void BranchText::undo(const session::Session& session, bool redo) {
-  Undone state{text_.get(), kind_, spot(session)};
+  Undone state{text_.get(), kind_, spot(session), text_.stops()};
   if (!(redo ? history_.redo(state) : history_.undo(state))) return;
+  const LineMap map(text_.get(), state.text);
   change(std::move(state.text));
+  // A deleted line comes back with its stop.
+  for (const std::size_t line : state.stops) {
+    if (map.was(line) == 0) text_.toggle_stop(line);
+  }
   kind_ = state.kind;
   aim = state.spot;
 }
@@ -51,7 +56,8 @@ bool BranchText::needs_run() const {
 
 Spot BranchText::spot(const session::Session& session) const {
   if (aim) return *aim;
-  return results_ ? results_->spot(session, session.position()) : Spot{text_.lines()};
+  if (!results_ || (keeps_to_end_ && !session.in_past())) return {text_.lines()};
+  return results_->spot(session, session.position());
 }
 
 void BranchText::begin_growing(const std::vector<session::Mark>& known) {
@@ -71,6 +77,7 @@ void BranchText::take_run(Outcome outcome, const session::Session& session) {
   results_ = std::move(results);
   ++results_revision_;
   behind_ = grown_ = rewritten_ = false;
+  keeps_to_end_ = !session.in_past() && (keeps_to_end_ || results_->line_at(session.tip()) == 0);
   marks_to_write_ = 0;
   aim.reset();
   actions_ = actions_in(session);

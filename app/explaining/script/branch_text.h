@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,6 +85,7 @@ class BranchText {
     std::string text;
     Kind kind = Kind::kLive;
     Spot spot;
+    std::set<std::size_t> stops{};
   };
   // What the user has done in the branch.
   struct Actions {
@@ -108,6 +110,9 @@ class BranchText {
   bool grown_ = false;      // `results_` come from `growth_`
   bool rewritten_ = false;  // the text fits the branch, but `results_` belong to another text
   bool has_new_command_ = false;
+  // A text without statements has no line for the position. It then keeps to the end, until the
+  // user goes back.
+  bool keeps_to_end_ = false;
   std::optional<Actions> actions_;
   sim::Position last_seen_;
   std::size_t marks_to_write_ = 0;  // an upper limit

@@ -80,6 +80,8 @@ void Storytelling::enter() {
     });
   } else if (document_ == nullptr || (!tried && !file_.is_unsaved() && run_has_changed())) {
     show_error(state_, draft_run());
+  } else if (!tried && run_has_changed()) {
+    state_.notice = tr("Your story keeps its own run. Draft again uses the changed one");
   }
   if (document_ != nullptr) show();
 }

@@ -141,6 +141,10 @@ ScriptBanner change_banner(const Scripting& scripting) {
               {.label = tr("Go back"), .key = "Esc"},
               InScript{InScript::What::kEndTrial}}}};
   }
+  if (scripting.has_left_scenario()) {
+    return {tr("This is a branch. It lacks the later lines of the scenario."),
+            {{"script.branches", {.label = tr("Branches…")}, Action::kBranches}}};
+  }
   if (scripting.new_line() == 0) return {};
   return {
       tr("Line {1} is new.", scripting.new_line()),
