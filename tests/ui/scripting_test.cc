@@ -134,6 +134,16 @@ TEST_F(TextAsRun, ANewScenarioKeepsToItsEndUntilTheUserGoesBack) {
   EXPECT_EQ(s.current_line(), 1U);
 }
 
+TEST_F(TextAsRun, TheVerdictLeadsToAFailureInTheSameTick) {
+  open("nodes 3\nuntil leader\n");
+  s.reload(s.text() + "crash n1\nrestart n1\nrestart n1\n");
+  h.settle();
+  EXPECT_EQ(s.current_line(), 2U);
+  ASSERT_TRUE(h.click("failure"));
+  h.settle();
+  EXPECT_EQ(s.current_line(), 5U);
+}
+
 TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
   open(wrong_belief());
   edit("heal", "heel");
