@@ -153,6 +153,7 @@ TEST(StepTick, ATraceGoesBackByTicksAndNamesWhatItLacks) {
   EXPECT_TRUE(tick->remarks.back().english().starts_with("not reported"));
   EXPECT_FALSE(h.has("quick.write"));
   press_in_step(h, key::kHome);
+  expect_step_draws(h, {"3 violated later"});
   press_in_step(h, key::kF10);
   EXPECT_EQ(h.app().view().node({3})->state, sim::NodeState::kDown);
   ask_of_line(h, InScript::What::kToggleStop, 2);

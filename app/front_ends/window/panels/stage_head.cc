@@ -67,6 +67,10 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
   if (broken != nullptr)
     words = tr(checks.broken == 1 ? "{1} property is violated" : "{1} properties are violated",
                checks.broken);
+  // A trace is checked as a whole, so its first violation may still lie ahead.
+  const bool is_ahead = broken != nullptr && c.run.shown_trace() != nullptr &&
+                        c.run.event_of(checks.violations->front()) > c.view.position.events;
+  if (is_ahead) words = tr("{1} violated later", checks.broken);
   const scene::Style style{.size = 13, .color = broken != nullptr ? t.danger : t.ink2};
   // A phone may have room for the sign only.
   if (s.list().width(words, style) + 32 > room) words.clear();
@@ -83,7 +87,7 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
                                             : "Click for the list"));
   // The frame pulses twice when the violation is new.
   const auto share = static_cast<float>(std::abs(std::cos(c.state.alarm / 0.8 * 3.14159265)));
-  frame_stage(s, t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1));
+  if (!is_ahead) frame_stage(s, t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1));
   if (touch.clicked) c.state.check_chosen = broken->property;
   open(touch, c.state.shown.has(Show::kStep) ? tr("Click to go to this event")
                                              : tr("Click to see the two facts that contradict"));
