@@ -80,6 +80,15 @@ TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
   EXPECT_EQ(h.state().step.tab, StepTab::kEvent);
 }
 
+TEST(StepTick, ATickLeavesOutWhatRanBeforeTheKeyAndMergesEqualRows) {
+  Harness h(started(), 1440, 900);
+  step_lost_write(h, 3);
+  const sim::Position start = h.session().position();
+  press_in_step(h, 'T');
+  EXPECT_EQ(h.app().stepping().tick()->from, start);
+  expect_step_draws(h, {"n1 did not change.", "likewise n3 n4 n5"});
+}
+
 TEST(StepTick, AClickOnANodeOpensItsPage) {
   Harness h(started(), 1440, 900);
   step_lost_write(h, 9);

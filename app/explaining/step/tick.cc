@@ -202,6 +202,11 @@ void add_traced_line(TickBuilder& builder, const explain::TraceRun& trace) {
   builder.end_event(std::move(event));
 }
 
+bool begins_with_step(const sim::Position& to, const TickOptions& options) {
+  return options.stepped_from.at + sim::ticks(1) == to.at &&
+         options.stepped_from.events <= to.events;
+}
+
 Status check_tick_size(const sim::Position& from, const sim::Position& to,
                        const TickOptions& options) {
   if (from == to)
@@ -222,7 +227,8 @@ sim::Instant start_of_tick(sim::Instant end) {
 Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
                                 const TickOptions& options) {
   const sim::Position to = session.position();
-  RAFT_TRY(rerun.go_before(session, start_of_tick(to.at)));
+  RAFT_TRY(begins_with_step(to, options) ? rerun.go_to(session, options.stepped_from.events)
+                                         : rerun.go_before(session, start_of_tick(to.at)));
   const sim::Position from{start_of_tick(to.at), rerun.cluster().position().events};
   RAFT_TRY(check_tick_size(from, to, options));
   TickListener heard;  // it must outlive the copy
@@ -251,6 +257,7 @@ Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& opt
   const sim::Position to{trace.now(), last};
   std::size_t before = last;
   while (before > 0 && trace.line(before).at >= start_of_tick(to.at)) --before;
+  if (begins_with_step(to, options)) before = static_cast<std::size_t>(options.stepped_from.events);
   const sim::Position from{start_of_tick(to.at), before};
   RAFT_TRY(check_tick_size(from, to, options));
   trace.seek(before);

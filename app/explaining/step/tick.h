@@ -46,6 +46,8 @@ struct TickOptions {
   // Returns the scenario's line whose command is this event, or 0. It may be empty.
   std::function<std::size_t(std::uint64_t event)> line_of_event{};
   std::uint64_t most_events = UINT64_MAX;
+  // Where the user began the step. If that is in the tick's first instant, the tick begins there.
+  sim::Position stepped_from{};
 };
 
 // Returns the instant at which the tick begins that ends at `end`. The first one may be shorter.

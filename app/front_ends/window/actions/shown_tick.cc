@@ -20,6 +20,7 @@ void ShownTick::follow(Run& run, std::optional<std::uint64_t> opened_event,
                          !session::is_before(account_->to, here);
   if (branch == branch_ && (end_ == here || is_inside)) return;
   options.most_events = kMostEvents;
+  options.stepped_from = std::exchange(stepped_from_, {});
   Result<step::TickAccount> tick = session != nullptr ? step::latest_tick(*session, rerun_, options)
                                                       : step::latest_tick(*run.trace(), options);
   if (tick) {
@@ -31,6 +32,11 @@ void ShownTick::follow(Run& run, std::optional<std::uint64_t> opened_event,
   }
   end_ = here;
   branch_ = branch;
+}
+
+void ShownTick::step_from(const sim::Position& here) {
+  stepped_from_ = here;
+  end_.reset();
 }
 
 void ShownTick::drop(std::string why) {

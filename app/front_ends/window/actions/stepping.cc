@@ -297,8 +297,11 @@ void Stepping::back() {
 
 void Stepping::go_by_tick(bool ahead) {
   turn_to_step_tab(state_.step, StepTab::kTick);
-  if (ahead) return playback_.one_tick();
   const sim::Position here = playback_.run().view().position;
+  if (ahead) {
+    tick_->step_from(here);
+    return playback_.one_tick();
+  }
   if (here == sim::Position{}) return playback_.tick_back();
   playback_.go_to(session::AtTick{step::start_of_tick(here.at)});
 }
@@ -357,6 +360,7 @@ void Stepping::finish_going_to_stop() {
       step::nearest_line_stop(stops(), playback_.run().view().position, ahead);
   if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
                                          : session::is_before(hit->at, line->at)))) {
+    turn_to_step_tab(state_.step, StepTab::kTick);
     playback_.go_to(session::AtPosition{line->at});
     state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
     return;

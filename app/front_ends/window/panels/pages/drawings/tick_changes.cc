@@ -13,6 +13,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/tape_marks.h"
 #include "app/support/characters/shortened.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/server_names.h"
 
 namespace ui::drawing {
@@ -29,17 +30,25 @@ struct ChangeColumn {
   float width = 0;
 };
 
+// A picture does not draw its text. The table compares cells by it.
+Piece known_by(std::string text, Piece picture) {
+  picture.text = std::move(text);
+  return picture;
+}
+
 // "before → after", closer together than other pieces of a line.
 Piece change_arrow(const Column& page, const Piece& before, const Piece& after) {
   const float most = (page.width() - kChangeName - kChangeArrow) / 2;
   const float left = std::min(most, before.size(page.surface(), most).x),
               right = std::min(most, after.size(page.surface(), most).x);
-  return piece::picture({left + kChangeArrow + right, 22}, [=](Surface& s, const scene::Box& box) {
-    before.draw(s, {box.x, box.y, left, box.h});
-    s.list().text(box.x + left + kChangeArrow / 2, box.y + box.h / 2 + 4.5F, "→",
-                  {.size = 13, .color = s.t().ink3, .anchor = scene::Anchor::kMiddle});
-    after.draw(s, {box.x + left + kChangeArrow, box.y, right, box.h});
-  });
+  const Piece both =
+      piece::picture({left + kChangeArrow + right, 22}, [=](Surface& s, const scene::Box& box) {
+        before.draw(s, {box.x, box.y, left, box.h});
+        s.list().text(box.x + left + kChangeArrow / 2, box.y + box.h / 2 + 4.5F, "→",
+                      {.size = 13, .color = s.t().ink3, .anchor = scene::Anchor::kMiddle});
+        after.draw(s, {box.x + left + kChangeArrow, box.y, right, box.h});
+      });
+  return known_by(before.text + "→" + after.text, both);
 }
 
 Piece changed_text(const Column& page, const std::string& before, const std::string& after) {
@@ -52,10 +61,13 @@ Piece changed_text(const Column& page, const std::string& before, const std::str
 Piece changed_card(const Column& page, const raft::EntryPtr& entry, const analysis::Aspects& node) {
   if (entry == nullptr) return piece::label(tr("none"), page.type().small);
   const std::string text = scene::term_text(entry->term) + scene::entry_label(*entry);
-  return piece::picture({std::clamp(scene::label_width(text, 13) + 24, 60.0F, 120.0F), 22},
-                        [entry, &node](Surface& s, const scene::Box& box) {
-                          scene::draw_entry_card(s.pen(), box, entry, node);
-                        });
+  const Piece card =
+      piece::picture({std::clamp(scene::label_width(text, 13) + 24, 60.0F, 120.0F), 22},
+                     [entry, &node](Surface& s, const scene::Box& box) {
+                       scene::draw_entry_card(s.pen(), box, entry, node);
+                     });
+  const auto reaches = [&](Aspect index) { return node[index] >= entry->index.value ? "+" : "-"; };
+  return known_by(text + reaches(Aspect::kStored) + reaches(Aspect::kCommit), card);
 }
 
 void add_value_columns(const Column& page, const step::TickAccount& tick, Aspect first, Aspect last,
@@ -137,17 +149,41 @@ void add_key_columns(const Column& page, const step::TickAccount& tick,
   all.push_back(std::move(others));
 }
 
+// Returns the nodes that get a row, each with the others that it stands for. Three or more equal
+// rows become one. A shortened text may hide a difference, so its row stays.
+std::map<raft::NodeId, std::vector<raft::NodeId>> merged_change_rows(
+    std::span<const ChangeColumn> columns) {
+  std::map<raft::NodeId, std::string> texts;
+  for (const ChangeColumn& column : columns) {
+    for (const auto& [node, cell] : column.cells)
+      texts[node] += column.head + '\n' + cell.text + '\n';
+  }
+  std::map<std::string, std::vector<raft::NodeId>> equal;
+  for (const auto& [node, text] : texts) equal[text].push_back(node);
+  std::map<raft::NodeId, std::vector<raft::NodeId>> rows;
+  for (const auto& [text, nodes] : equal) {
+    if (nodes.size() >= 3 && text.find("…") == std::string::npos) {
+      rows[nodes.front()].assign(nodes.begin() + 1, nodes.end());
+    } else {
+      for (const raft::NodeId node : nodes) rows[node] = {};
+    }
+  }
+  return rows;
+}
+
 void draw_change_table(PanelContext& c, Column& page, std::span<const ChangeColumn> columns,
                        std::size_t number) {
   Surface& s = page.surface();
   page.gap(Gap::kSmall);
   const scene::Box head = page.picture(20);
   std::map<raft::NodeId, scene::Box> rows;
-  for (const ChangeColumn& column : columns) {
-    for (const auto& [node, cell] : column.cells) rows[node] = {};
-  }
-  for (auto& [node, row] : rows) {
-    row = page.picture(kChangeRow);
+  for (const auto& [node, equals] : merged_change_rows(columns)) {
+    const scene::Box row = rows[node] = page.picture(kChangeRow);
+    if (!equals.empty()) {
+      const scene::Box below = page.picture(18);
+      piece::label(tr("likewise {1}", words::node_list(equals).text()), page.type().small)
+          .draw(s, {below.x + kChangeName, below.y - 3, below.w - kChangeName, below.h});
+    }
     const std::string name = words::short_name(node);
     const scene::Box reach{row.x - 6, row.y, row.w + 12, row.h};
     const Touch touch =
@@ -161,8 +197,9 @@ void draw_change_table(PanelContext& c, Column& page, std::span<const ChangeColu
   float x = head.x + kChangeName;
   for (const ChangeColumn& column : columns) {
     piece::label(column.head, page.type().faint).draw(s, {x, head.y, column.width, head.h});
-    for (const auto& [node, cell] : column.cells)
-      cell.draw(s, {x, rows[node].y + 2, column.width, kChangeRow - 4});
+    for (const auto& [node, cell] : column.cells) {
+      if (rows.contains(node)) cell.draw(s, {x, rows[node].y + 2, column.width, kChangeRow - 4});
+    }
     x += column.width + kChangeGap;
   }
 }
