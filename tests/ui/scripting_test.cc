@@ -163,6 +163,10 @@ TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
 TEST_F(TextAsRun, AFileWithAnErrorOpens) {
   open("nodes 3\nheel\ntick 2\n");
   EXPECT_EQ(s.outcome(), nullptr);
+  EXPECT_EQ(h.view().nodes.size(), 3U);
+  perform(Action::kOneTick);
+  EXPECT_EQ(h.session().position(), sim::Position{});
+  EXPECT_EQ(h.state().notice, "Line 2 has an error. Correct it first");
   perform(Action::kExport);
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   edit("heel", "heal");

@@ -24,6 +24,12 @@ bool copies_run(Action action) {
          action == kStoryMode;
 }
 
+bool passes_time(Action action) {
+  using enum Action;
+  return action == kPlayPause || action == kOneEvent || action == kOneTick || action == kNextStop ||
+         action == kNextLine || action == kNextAtNode;
+}
+
 }  // namespace
 
 std::optional<sim::Command> App::command_of(Action action) {
@@ -95,7 +101,7 @@ void App::perform(Action action) {
     state_.notice = std::move(why);
     return;
   }
-  if (copies_run(action) && !state_.shown.has(Show::kStory)) {
+  if ((copies_run(action) || passes_time(action)) && !state_.shown.has(Show::kStory)) {
     if (const Status ran = scripting_->require_first_run(); !ran) return show_error(state_, ran);
   }
   if (!stays_on_welcome(action)) state_.welcome_open = false;

@@ -3,11 +3,15 @@
 #include <chrono>
 #include <utility>
 
+#include "app/explaining/script/written_line.h"
 #include "app/front_ends/window/actions/scripting_state.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/scenario_disks.h"
 #include "app/simulation/own_core/program.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/script_errors.h"
 #include "app/simulation/session/own_program.h"
+#include "app/support/characters/lines.h"
 
 namespace ui {
 
@@ -25,6 +29,21 @@ session::Target where_scenario_opens(const session::Target& wanted,
                                      const script::Verdict& verdict) {
   if (!std::holds_alternative<session::AtEnd>(wanted) || !verdict.violation) return wanted;
   return session::AtEvent{std::min(verdict.violation->event, verdict.end.events)};
+}
+
+// Returns the cluster that the header describes, without its lines that have errors.
+sim::ClusterConfig config_despite_errors(const std::string& text) {
+  constexpr std::size_t kMostBytes = 16'384;
+  std::string header;
+  for (const std::string_view line :
+       characters::lines_of(std::string_view(text).substr(0, kMostBytes))) {
+    const auto statement = script::first_statement(line);
+    if (!statement) continue;
+    if (!scenario::is_only_for_header(*statement) && !script::needs_end_of_header(line)) break;
+    header += std::string(line) + "\n";
+  }
+  const auto parsed = scenario::parse_script(header, "");
+  return parsed ? parsed->config : sim::ClusterConfig();
 }
 
 }  // namespace
@@ -51,10 +70,11 @@ Status Scripting::open(Opening opening) {
     s.files.begin(*job.runner.take_session());
   } else {
     // Until the text has run, the window shows a cluster that has just booted.
-    RAFT_TRY_ASSIGN(
-        session::Session booted,
-        session::Session::start(run == nullptr ? sim::ClusterConfig() : run->cluster().config()));
-    s.files.begin(std::move(booted));
+    auto booted = session::Session::start(run == nullptr ? config_despite_errors(opening.text)
+                                                         : run->cluster().config());
+    if (!booted) booted = session::Session::start({});
+    if (!booted) return booted.error();
+    s.files.begin(*std::move(booted));
   }
   s.ui.opened = split_path(opening.file).rest;
   s.ui.file.clear();
