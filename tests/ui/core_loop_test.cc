@@ -124,6 +124,37 @@ TEST_F(CoreLoops, ACommandThatHasBecomeImpossibleIsNoVerdictOnTheCore) {
   EXPECT_EQ(loop().stage, Stage::kHolds);
 }
 
+TEST_F(CoreLoops, TheCoreStaysForAScenarioThatIsOpenedBegunOrRecovered) {
+  const auto fails = [&] { return scripting().outcome()->run.verdict->exit != session::Exit::kOk; };
+  write("raft.py", wrong);
+  open("heel\n", command());
+  open(kNeedsACommit);
+  EXPECT_TRUE(fails());
+  perform(Action::kNewScenario);
+  edit("", kNeedsACommit);
+  EXPECT_TRUE(fails());
+  w.restart();
+  open("nodes 1\n", command());
+  perform(Action::kRecover);
+  press(key::kEnter);
+  rest();
+  EXPECT_TRUE(fails());
+}
+
+TEST_F(CoreLoops, TheEditorKeepsTheKeyboardDuringARoundAndItsWaitingScreen) {
+  write("raft.py", right);
+  open("nodes 1\n", command());
+  ASSERT_TRUE(w.h().click("script.text"));
+  press(key::kEnd, true);
+  w.type("# one");
+  w.play();
+  for (int i = 0; i < 3; ++i) w.app().draw_waiting({});
+  save(wrong);
+  w.type("two");
+  w.play();
+  EXPECT_EQ(scripting().text(), "nodes 1\n# onetwo");
+}
+
 TEST_F(CoreLoops, OnlySourceCountsAndACoreThatDoesNotStartKeepsTheRun) {
   write("raft.py", right);
   open(kNeedsACommit, command());
@@ -197,7 +228,10 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   open(kNeedsACommit);
   allow(command(), build("touch ran"));
   ASSERT_TRUE(has_run() && w.app().files().save(w.folder() + "own.raftrec"));
+  open_and_save("own.raftrec");
   open_and_save("a.scenario");
+  w.state().step.tab = StepTab::kResult;
+  EXPECT_TRUE(w.h().draws("This run uses the built-in core, not yours."));
   open_and_save("own.raftrec");
   EXPECT_FALSE(has_run());
   perform(Action::kBuildAgain);

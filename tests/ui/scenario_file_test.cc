@@ -105,6 +105,8 @@ TEST_F(ScenarioFiles, ASlowOneOpensAtOnceAndAFileOfAnotherKindDoesNot) {
   ASSERT_TRUE(w.app().open_file(w.folder() + "slow.scenario"));
   w.play();
   EXPECT_TRUE(scripting().busy());
+  w.app().frame(3);
+  EXPECT_TRUE(w.state().shown.has(Show::kStep));
   write("trace.scenario", *files::read_file(in_source_tree("tests/ui/lab.jsonl"), 9'999'999));
   const Status opened = w.app().open_file(w.folder() + "trace.scenario");
   ASSERT_FALSE(opened);
@@ -308,8 +310,17 @@ TEST_F(ScenarioFiles, AnotherBranchNeitherHidesTheTypedTextNorReplacesIt) {
   press(key::kEscape);
   perform(Action::kStepMode);
   edit("crash n3", "crash n2");
-  press('S', true);
-  EXPECT_EQ(dialog(), Dialog::kOverwrite);
+  for (const bool killed : {false, true}) {
+    if (killed) {
+      w.restart();
+      press(key::kEnter);
+      press(key::kEscape);
+    }
+    ASSERT_NE(scripting().text().find("crash n2"), std::string::npos);
+    save_as(Action::kSave, "a.scenario");
+    EXPECT_EQ(dialog(), Dialog::kOverwrite);
+    EXPECT_EQ(bytes_of("a.scenario"), replaced(kOwnScenario, "mine", "typed"));
+  }
 }
 
 TEST_F(ScenarioFiles, DiscardingOneTextLosesNoOtherBranchEvenInABrowser) {
@@ -349,6 +360,9 @@ TEST_F(ScenarioFiles, AKillLosesNeitherTheTextsOfBranchesNorARunThatAnEditHasLef
   EXPECT_NE(texts.find("first 1"), std::string::npos) << texts;
   EXPECT_NE(texts.find("campaign n2"), std::string::npos) << texts;
   EXPECT_EQ(branches, 2U);
+  ASSERT_EQ(offered().size(), 3U);
+  EXPECT_EQ(offered()[0].name, "a.scenario · main");
+  EXPECT_EQ(offered()[1].name, "a.scenario");
 }
 
 TEST_F(ScenarioFiles, AReloadOfThePageKeepsTheTextItsFormAndThePosition) {

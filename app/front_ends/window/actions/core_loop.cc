@@ -128,6 +128,7 @@ void CoreLoop::follow_run() {
   if (command.empty()) return;
   // A command from the command line is allowed, too.
   const StartCore& wish = allowed_.try_emplace(command, StartCore{command}).first->second;
+  cores_.remember(command);
   if (!kInBrowser) watch(wish);
 }
 
@@ -291,7 +292,8 @@ void CoreLoop::report(CoreState::Loop loop) {
   if (!loop.title.empty() || state_.notice == state_.core.loop.title.text())
     state_.notice = loop.title.text();
   if (loop.stage == LoopStage::kBroken && state_.dialog.open == Dialog::kNone) {
-    state_.step.tab = StepTab::kResult;
+    // In a small window, the editor is a tab of the same pane.
+    if (state_.step.tab != StepTab::kScenario) state_.step.tab = StepTab::kResult;
     if (!state_.shown.has(Show::kStep)) open_page(state_, Page::kProgram);
   }
   state_.core.loop = std::move(loop);

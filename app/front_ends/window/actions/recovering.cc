@@ -1,5 +1,6 @@
 #include "app/front_ends/window/actions/recovering.h"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <string>
@@ -36,6 +37,9 @@ bool find_spares(Leaving& leaving, UiState& state) {
       state.dialog.spares.push_back(std::move(spare));
     }
   }
+  // Enter opens the first, and a typed text is worth more than its run.
+  std::stable_partition(state.dialog.spares.begin(), state.dialog.spares.end(),
+                        [](const Spare& spare) { return spare.kind == Writing::kScenario; });
   return !state.dialog.spares.empty();
 }
 

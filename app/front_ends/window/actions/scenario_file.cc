@@ -11,7 +11,9 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/scenario_disks.h"
 #include "app/presenting/wrong_file.h"
+#include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/own_program.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
@@ -56,9 +58,19 @@ Result<TextWork::Origin> ScenarioFile::read_scenario(const std::string& path) {
   return Origin{os::absolute(path), true, *std::move(text), std::move(bytes)};
 }
 
+// A student who opens one test after another must not get the built-in core's verdicts. This is
+// only ever a command that the user has allowed, and never one that a file names.
+std::string ScenarioFile::core_in_use() const {
+  const std::shared_ptr<own::Program>& program = session::program_of(files_.own_run());
+  if (program != nullptr) return program->may_run() ? program->command() : "";
+  return opened_with_;  // a text with errors has not started it yet
+}
+
 Status ScenarioFile::open_text(const std::string& text, const std::string& name,
                                const session::Target& at, const std::string& core) {
-  RAFT_TRY(scripting_.open({.text = text, .file = name, .core = core, .at = at}));
+  const std::string command = core.empty() ? core_in_use() : core;
+  RAFT_TRY(scripting_.open({.text = text, .file = name, .core = command, .at = at}));
+  opened_with_ = command;
   name_ = split_path(name).rest;
   adopt({.saved = text, .bytes = text});
   return ok();
@@ -79,6 +91,7 @@ Status ScenarioFile::open_file(const std::string& path, const session::Target& a
   RAFT_TRY(open_text(read.saved, path, at, core));
   adopt(std::move(read));
   known_ = seen_ = stamp;
+  opening_for_ = 0;
   note_recent(state().recent, path);
   return ok();
 }
@@ -103,7 +116,7 @@ void ScenarioFile::adopt(Origin origin) {
   revision_ = scripting_.revision();
   edits_ = scripting_.edits();
   text_id_ = scripting_.text_id();
-  open_ = true;
+  open_ = of_file_ = true;
   unkept_ = state().scenario_file.changed_outside = false;
   known_ = seen_ = files::stamp_of_file(origin.source);
   begin(std::move(origin));
@@ -145,9 +158,14 @@ void ScenarioFile::take_edits() {
   }
   if (switched && would_lose_text()) park(text_);
   text_id_ = scripting_.text_id();
+  branch_ = files_.own_run().branch(files_.own_run().active_branch()).name;
+  of_file_ = scripting_.holds_file();
   // The edited run is no longer that of the recording's file.
   if (open && !open_ && !state().file.empty())
     state().opened = split_path(std::exchange(state().file, "")).rest;
+  // Saving a recording later must not rename the text.
+  if (open && name_.empty()) name_ = files_.name();
+  if (!open && origin().source.empty()) name_.clear();
   // Time that passes lengthens the text, but that alone is nothing to ask about.
   const bool edited = std::exchange(edits_, scripting_.edits()) != scripting_.edits();
   if (edited || switched || (open_ && !open)) unkept_ = true;
@@ -170,7 +188,19 @@ void ScenarioFile::catch_up() {
   keep_in_ = std::min(kRestsFor * taken.count(), kLongestRest);
 }
 
+// Only Step shows how far a slow file has run, and can cancel it.
+void ScenarioFile::follow_opening(double seconds) {
+  constexpr double kSlow = 2;
+  if (!opening_for_) return;
+  if (scripting_.progress() != Scripting::Progress::kRunning) return opening_for_.reset();
+  *opening_for_ += seconds;
+  if (*opening_for_ < kSlow) return;
+  opening_for_.reset();
+  if (state().shown.has(Show::kWatch)) show();
+}
+
 void ScenarioFile::follow(double seconds) {
+  follow_opening(seconds);
   keep_in_ -= seconds;
   look_in_ -= seconds;
   if (state().dialog.open == Dialog::kNone) asked_for_shown_ = false;
@@ -195,12 +225,12 @@ bool ScenarioFile::busy() const { return unkept_ || (watches() && seen_ != known
 
 // A read-only text, as during a game, takes the changes later.
 bool ScenarioFile::watches() const {
-  return !kInBrowser && !path().empty() && is_in_editor() && scripting_.why_read_only().empty();
+  return !kInBrowser && origin().writable && is_in_editor() && scripting_.why_read_only().empty();
 }
 
 bool ScenarioFile::look() {
   if (!watches()) return false;
-  seen_ = files::stamp_of_file(path());
+  seen_ = files::stamp_of_file(origin().source);
   look_in_ = seen_ == known_ ? files::kLookEvery : files::kSettlesWithin;
   return seen_ != known_;
 }
@@ -208,18 +238,18 @@ bool ScenarioFile::look() {
 void ScenarioFile::read_changed_file() {
   known_ = seen_;
   catch_up();
-  Result<Origin> read = read_scenario(path());
+  Result<Origin> read = read_scenario(origin().source);
   state().scenario_file.changed_outside = false;
   if (!read) {
     state().notice = tr("Ctrl+S writes your text again. {1}", read.error().message);
     // The editor has the only copy now. The old bytes stay, so that saving keeps their form.
-    begin({.source = path(), .writable = true, .bytes = origin().bytes});
+    begin({.source = origin().source, .writable = true, .bytes = origin().bytes});
     return;
   }
   // Some editors, and git, remove a file before they write it.
   if (const Result<std::string> old = files::plain_text(origin().bytes);
       old && *old != origin().saved)
-    begin({path(), true, *old, origin().bytes});
+    begin({origin().source, true, *old, origin().bytes});
   if (read->bytes == origin().bytes) return;
   if (scripting_.holds_file() && (read->saved == text_ || !is_unsaved())) return load();
   state().scenario_file.changed_outside = true;
@@ -228,13 +258,13 @@ void ScenarioFile::read_changed_file() {
 }
 
 void ScenarioFile::load() {
-  const files::FileStamp stamp = files::stamp_of_file(path());
-  Result<Origin> read = read_scenario(path());
+  const files::FileStamp stamp = files::stamp_of_file(origin().source);
+  Result<Origin> read = read_scenario(origin().source);
   if (!read) {
     state().notice = read.error().message;
     return;
   }
-  remember(path());
+  remember(origin().source);
   state().notice = tr("Loaded the changes to {1}", name());
   scripting_.reload(read->saved);
   take_edits();
@@ -246,7 +276,7 @@ void ScenarioFile::answer(bool load) {
   if (!watches() || !std::exchange(state().scenario_file.changed_outside, false)) return;
   if (load) return this->load();
   // The text is unsaved even if the user undoes all edits, since the file has another one now.
-  if (Result<Origin> read = read_scenario(path())) begin(*std::move(read));
+  if (Result<Origin> read = read_scenario(origin().source)) begin(*std::move(read));
 }
 
 // --- Saving
@@ -265,7 +295,7 @@ std::string ScenarioFile::encoded(const std::string& text) const {
 
 std::string ScenarioFile::objection_to(const std::string& path) {
   if (std::string why = Work::objection_to(path); !why.empty()) return why;
-  const bool other = saves_shown_text() && !scripting_.holds_file();
+  const bool other = saves_shown_text() ? !scripting_.holds_file() : !of_file_;
   return other && os::absolute(path) == origin().source
              ? tr("The file holds the text of another branch.")
              : "";

@@ -53,6 +53,8 @@ class ScenarioFile final : public TextWork, public RunText {
   void close() override;
 
   std::string name() const override;
+  // The text of another branch has no file, also after it is recovered.
+  std::string path() const override { return of_file_ ? TextWork::path() : ""; }
   std::string text() const override { return text_; }
   void show() override;
   void catch_up() override;
@@ -79,10 +81,12 @@ class ScenarioFile final : public TextWork, public RunText {
 
   Status open_text(const std::string& text, const std::string& name, const session::Target& at,
                    const std::string& core);
+  std::string core_in_use() const;
   bool is_in_editor() const;
   bool saves_shown_text() const;
   bool would_lose_text() const;
   void take_edits();
+  void follow_opening(double seconds);
   void park(const std::string& text);
   static Result<Origin> read_scenario(const std::string& path);
   void read_changed_file();
@@ -90,16 +94,19 @@ class ScenarioFile final : public TextWork, public RunText {
 
   Files& files_;
   Scripting& scripting_;
-  std::string name_;  // of a text without a file, such as an example
+  std::string name_;         // of a text without a file, such as an example
+  std::string opened_with_;  // the command of an own core, or empty
   // These follow Scripting, except while another run is visited.
-  std::string text_;
+  std::string text_, branch_;
   std::uint64_t text_id_ = 0, revision_ = 0, edits_ = 0;
   bool open_ = false;
-  bool unkept_ = false;  // the spare copy lacks an edit
+  bool of_file_ = false;  // the text is that of the branch that was opened, or saved last
+  bool unkept_ = false;   // the spare copy lacks an edit
   bool may_lose_ = false;
   bool asked_for_shown_ = false;
-  double keep_in_ = 0, look_in_ = 0;  // seconds
-  files::FileStamp known_, seen_;     // the file when it was last read, and at the last look
+  double keep_in_ = 0, look_in_ = 0;   // seconds
+  files::FileStamp known_, seen_;      // the file when it was last read, and at the last look
+  std::optional<double> opening_for_;  // the seconds that a file has run since it was opened
   std::list<Parked> parked_;
 };
 

@@ -25,6 +25,7 @@ void ScenarioFile::close() {
   parked_.clear();
   const std::string last = std::exchange(text_, "");
   name_.clear();
+  opened_with_.clear();
   open_ = unkept_ = false;
   state().scenario_file = {};
   begin({});
@@ -38,10 +39,13 @@ void ScenarioFile::park(const std::string& text) {
   parked.path = folder() + "/unsaved-" + std::to_string(time) + "-" +
                 std::to_string(parked_.size()) + kScenarioEnding;
   parked.text = text;
-  parked.note.write(parked.path, {.name = name(),
-                                  .source = origin().source,
-                                  .fingerprint = std::hash<std::string>()(origin().bytes),
-                                  .writable = origin().writable});
+  const bool names_branch = text_id_ != scripting_.text_id() && text == text_;
+  const std::string title = names_branch ? name() + " · " + branch_ : name();
+  parked.note.write(parked.path,
+                    {.name = title,
+                     .source = origin().source,
+                     .fingerprint = std::hash<std::string>()(origin().bytes),
+                     .writable = !path().empty() && Work::objection_to(path()).empty()});
   Status kept = files::make_private_folder(folder());
   if (kept) kept = write(parked.path, text);
   if (!kept) state().notice = kept.error().message;

@@ -5,10 +5,12 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/widgets/own_field.h"
 
 namespace ui {
 
 void draw_waiting(const Gui& gui, const Waiting& waiting) {
+  imgui::keep_field();
   scene::DisplayList list(*gui.fonts);
   const scene::Theme& t = *gui.theme;
   const float w = gui.display.x / gui.k, h = gui.display.y / gui.k;

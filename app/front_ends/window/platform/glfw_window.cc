@@ -60,10 +60,15 @@ struct Listener {
   Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
   std::uint64_t heard = 0;  // counts input events of all kinds
   // While we wait for the user's program, all input is ignored except Esc, which cancels the wait.
+  // Only the keys for a text field outside a dialog are kept for the next frame.
   bool waiting = false;
   bool gave_up = false;
   // Under Wayland, GLFW crashes if we query keys before it has seen a keyboard.
   bool has_keyboard = !os::is_wayland();
+
+  bool ignores_keys() const {
+    return waiting && !(ImGui::GetIO().WantTextInput && app.state().dialog.open == Dialog::kNone);
+  }
 };
 
 Listener& listener_of(GLFWwindow* window) {
@@ -85,7 +90,8 @@ void listen_for_keys(GLFWwindow* window) {
     listener.has_keyboard = true;
     const x_keyboard::AtHand pressed = key_at_hand(place, scancode);
     const int key = meant_key(place, pressed.gives);
-    if (listener.waiting && action != GLFW_RELEASE) {
+    if (action != GLFW_RELEASE &&
+        (key == key::kEscape ? listener.waiting : listener.ignores_keys())) {
       listener.gave_up = listener.gave_up || key == key::kEscape;
       return;
     }
@@ -99,7 +105,7 @@ void listen_for_keys(GLFWwindow* window) {
   });
   glfwSetCharCallback(window, [](GLFWwindow* at, unsigned int character) {
     ++listener_of(at).heard;
-    if (listener_of(at).waiting) return;
+    if (listener_of(at).ignores_keys()) return;
     if (!x_keyboard::listens()) listener_of(at).keyboard.name_last(character);
     listener_of(at).keyboard.add({.character = true, .value = character});
   });

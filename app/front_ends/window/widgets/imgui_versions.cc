@@ -189,6 +189,21 @@ FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus) {
   return {true, hovered && pressed};
 }
 
+void keep_field() {
+  ImGuiContext& context = *ImGui::GetCurrentContext();
+  if (!context.IO.WantTextInput || context.ActiveId == 0) return;
+  ImGui::KeepAliveID(context.ActiveId);
+  // The next frame would take the focus from the undrawn window, and the keyboard with it.
+  context.ActiveIdNoClearOnFocusLoss = true;
+  ImGui::FocusWindow(nullptr);
+  context.ActiveIdNoClearOnFocusLoss = false;
+#if IMGUI_VERSION_NUM >= 19200
+  context.PlatformImeData.WantTextInput = true;
+#else
+  context.WantTextInputNextFrame = 1;
+#endif
+}
+
 void leave_field() { ImGui::ClearActiveID(); }
 
 void keep_wheel() {

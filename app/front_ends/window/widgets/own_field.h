@@ -14,6 +14,8 @@ struct FieldHold {
 // Call it in each frame, also while the field is out of sight. A click inside or `focus` gives it
 // the keyboard, and a click elsewhere takes it away.
 FieldHold hold_field(const char* name, ImVec2 low, ImVec2 high, bool focus);
+// Call it in a frame that draws no widgets, so that the field with the keyboard keeps it.
+void keep_field();
 void leave_field();
 // Call it after hold_field(). The wheel then does not scroll the window around the field.
 void keep_wheel();

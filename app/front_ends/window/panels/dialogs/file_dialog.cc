@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/choosing.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/session/folder_boot.h"
@@ -214,6 +215,11 @@ std::string hint_of(const DialogState& dialog, const Column& box) {
 
 void draw_file_dialog(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
+  if (dialog.open == Dialog::kSave && dialog.ending == ".raftrec" && c.scripting->is_scenario()) {
+    box.paragraph(tr("A recording keeps the run, but not the scenario's text with its expect lines "
+                     "and comments."),
+                  box.type().soft);
+  }
   if (dialog.on_desktop) return draw_waiting_for_desktop(dialog, box);
   if (!dialog.listed) {
     dialog.chosen = -1;

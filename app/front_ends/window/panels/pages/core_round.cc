@@ -4,6 +4,7 @@
 
 #include "app/explaining/explain/printed_log.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
 
@@ -46,7 +47,18 @@ void draw_core_round(PanelContext& c, Column& page) {
 }
 
 void draw_core_loop(PanelContext& c, Column& page) {
-  if (c.run.session() == nullptr || c.view.config.program == nullptr) return;
+  if (c.run.session() == nullptr) return;
+  if (c.view.config.program == nullptr) {
+    // A user who has a core must not take this verdict for theirs.
+    if (!c.state.core.started.empty())
+      page.paragraph(tr("This run uses the built-in core, not yours."), page.type().soft);
+    return;
+  }
+  if (c.state.shown.has(Show::kStep)) {
+    page.line(
+        {piece::text(tr("The nodes run {1}", scenario::printable(c.view.config.program->command())),
+                     page.type().small)});
+  }
   draw_core_round(c, page);
   const std::string& folder = c.state.core.watched;
   const std::string more = folder.empty() ? tr("Compile it first, if it needs that")

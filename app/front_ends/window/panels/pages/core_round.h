@@ -12,7 +12,7 @@ struct PanelContext;
 // Draws what a build or a core printed when it failed.
 void draw_failed_output(Column& card, const std::vector<std::string>& lines);
 void draw_core_round(PanelContext& c, Column& page);
-// The same with the button that begins a round. It draws nothing for the built-in core.
+// The same with the button that begins a round. It also says which core runs.
 void draw_core_loop(PanelContext& c, Column& page);
 
 }  // namespace ui
