@@ -101,7 +101,7 @@ TEST(Headliner, AWriteAfterTheLeadersCrashSaysWhyItWaitsAndTheWaitIsSkipped) {
 TEST(Headliner, AfterAHealItSaysWhyANodeStaysBehind) {
   Viewer v(kLedByN2 + "partition {n5}\nput x 1\nuntil term n5 = 2\ntick 1\n");
   v.give("heal");
-  EXPECT_EQ(v.first(), "n5 stays behind: it ignores the leader n2");
+  EXPECT_EQ(v.first(), "n5 stays behind: it has a newer term than the leader n2");
   EXPECT_EQ(v.second().at(0), "n5 is in term 2, and accepts nothing from a leader of term 1.");
   v.watch_skip();
   EXPECT_EQ(v.awaited, "n5 times out");

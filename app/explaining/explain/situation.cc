@@ -221,8 +221,9 @@ Headline with_node_behind(const ClusterView& view, const NodeView& leader) {
               {lag_words(view, leader, node)}};
     }
     return {node.applied < leader.commit
-                ? phrase("{1} stays behind: it ignores the leader {2}", node.id, leader.id)
-                : phrase("{1} ignores the leader {2}", node.id, leader.id),
+                ? phrase("{1} stays behind: it has a newer term than the leader {2}", node.id,
+                         leader.id)
+                : phrase("{1} has a newer term than the leader {2}", node.id, leader.id),
             {phrase("{1} is in term {2}, and accepts nothing from a leader of term {3}", node.id,
                     node.term, leader.term),
              timeout_words(view, &node)}};

@@ -90,7 +90,11 @@ Phrase outgoing_title(std::string_view type, std::uint64_t message, const sim::E
 
 Phrase arrival_words(const Input& input, std::optional<bool> refusal) {
   const raft::NodeId from = input.from.node, to = input.to.node;
-  if (!refusal || from == raft::kNoNode) return {};
+  if (from == raft::kNoNode) return {};
+  if (input.type == "vote") return phrase("{1} receives {2}'s request for a vote", to, from);
+  if (input.type == "pre-vote")
+    return phrase("{1} receives {2}'s request for a pre-vote", to, from);
+  if (!refusal) return {};
   if (input.type != "append-reply" && input.type != "vote-reply") return {};
   if (*refusal) return phrase("{1} receives a refusal from {2}", to, from);
   return input.type == "vote-reply" ? phrase("{1} receives a vote from {2}", to, from)

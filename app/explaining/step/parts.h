@@ -46,7 +46,7 @@ words::Phrase request_words(std::string_view type, std::uint64_t message,
                             std::optional<raft::Index> previous);
 Link end_link(const sim::Position& at, bool lost, bool expected = false);
 words::Phrase outgoing_title(std::string_view type, std::uint64_t message, const sim::Endpoint& to);
-// Returns a headline for a reply that arrives, or an empty phrase for any other message.
+// Returns a headline for a reply or a request for a vote that arrives, or else an empty phrase.
 words::Phrase arrival_words(const Input& input, std::optional<bool> refusal);
 // Sets Input::sent and Input::answers from the latest facts. `cause` is that of the message.
 void link_input(const session::Session& session, Rerun& rerun, std::uint64_t cause, Input& input);

@@ -76,7 +76,7 @@ RoleNote leader_note(const RingContext& c, const sim::NodeView& node) {
   if (const auto count = is_new ? std::nullopt : analysis::answering_followers(c.view, node)) {
     if (*count == 0) return {tr("no follower answers"), tr("none answers")};
     return {tr(*count == 1 ? "{1} follower answers" : "{1} followers answer", *count),
-            tr(*count == 1 ? "{1} answers it" : "{1} answer it", *count)};
+            tr("hears from {1}", *count)};
   }
   const raft::ConfState* members = c.view.members();
   const bool told = members != nullptr && !members->voters.empty();

@@ -364,7 +364,10 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     if (analysis::is_heartbeat_type(lost.type) && lost.why != sim::Loss::kOnTheWay &&
         lost.why != sim::Loss::kByHand)
       continue;
-    const std::string why = words::loss_words(lost.why).text();
+    // The label stays for a while, also after a heal or a restart.
+    std::string why = words::loss_words(lost.why).text();
+    if (lost.why == sim::Loss::kCut) why = tr("the link was cut");
+    if (lost.why == sim::Loss::kReceiverDown) why = tr("the receiver was down");
     labels.push_back({p,
                       lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)
                                                        : tr("m{1} lost: {2}", lost.id, why),

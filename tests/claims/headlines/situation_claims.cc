@@ -382,8 +382,8 @@ void add_entry_claims(Book<H>& book) {
   const auto ignores = [](S s, H& h) {
     return h.node(s.node(2)).leads() && h.node(s.node(1)).term > h.node(s.node(2)).term;
   };
-  book.claim("{1} ignores the leader {2}", ignores);
-  book.claim("{1} stays behind: it ignores the leader {2}", [=](S s, H& h) {
+  book.claim("{1} has a newer term than the leader {2}", ignores);
+  book.claim("{1} stays behind: it has a newer term than the leader {2}", [=](S s, H& h) {
     return ignores(s, h) && h.node(s.node(1)).applied < h.node(s.node(2)).commit;
   });
   book.claim("{1} is in term {2}, and accepts nothing from a leader of term {3}", [](S s, H& h) {

@@ -136,6 +136,9 @@ void draw_step_input(PanelContext& c, Column& page, const step::Account& account
     fields.push_back(named_value(page, field.name, field.value.shown().text()));
     fields.push_back(piece::space(Gap::kNone));
   }
+  // The rules below count this tick, too.
+  if (input.kind == step::Input::Kind::kTimer && !fields.empty() && !account.nodes.empty())
+    fields.push_back(piece::label(tr("before this event"), type.faint));
   if (!fields.empty()) page.flow(fields, Gap::kSmall);
   const auto draw_link = [&](const char* name, const std::string& label,
                              const std::optional<step::Link>& link) {
