@@ -65,6 +65,15 @@ TEST(Completion, ReadsTheLinesAboveIfTheyHaveNotRun) {
   EXPECT_TRUE(complete("expect first violation ", around).usage.starts_with("expect"));
 }
 
+TEST(Completion, ExplainsAnOption) {
+  PlayedText run("tick 1\nset election-tick 20\nset n2 max-inflight 3\n");
+  const Surroundings around{.view = &run.session().view(), .in_file = true};
+  for (const char* typed : {"set elec", "set n1 election-tick "})
+    EXPECT_EQ(complete(typed, around).notes.at(0).english(),
+              "The election timeout, in ticks. So far it is 20.");
+  EXPECT_EQ(complete("set max-inflight ", around).notes.at(0).english(), "The default is 256.");
+}
+
 TEST(Completion, KnowsTheValuesAtItsLine) {
   const PlayedText run(wrong_belief());
   const auto cluster = cluster_before(run.played, 12);

@@ -215,6 +215,14 @@ void add_statement_claims(LineBook& book) {
              (fact.has_core && fact.core.kind == raft::EventKind::kTransferStarted);
     });
   });
+  claim("no leader", [](L l) { return l.after.nodes_view().leader == raft::kNoNode; });
+  book.claim("{1}: {2}", [](const Said& said, LineScene& scene) {
+    return sim::role_name(scene.after.nodes_view().node(said.node(1))->role) == said.text(2);
+  });
+  // The runs ask only for a last index in this form.
+  book.quotation("{1} ({2})", [](const Said& said, LineScene& scene) {
+    return scene.after.nodes_view().node(said.clause(2).node(1))->last.value == said.number(1);
+  });
   claim("at once", [](L l) { return l.succeeded && l.before.position() == l.after.position(); });
   claim("holds", [](L l) { return l.succeeded; });
   claim("never true", [](L l) {
@@ -291,6 +299,8 @@ TEST(LineClaims, ResultsAreTrueOnUntidyRuns) {
                                             "restart n1",
                                             "never halted n1 for 0.01",
                                             "until leader any within 9",
+                                            "put q 1\nuntil last n1 > 4 within 9",
+                                            "campaign n2\nuntil role n2 = leader within 9",
                                             "crash n2 at=snapshot-chunk:9\ntick 51"};
   for (const std::uint64_t seed : claims::seeds_to_play(24)) {
     SCOPED_TRACE("seed " + std::to_string(seed));

@@ -98,6 +98,14 @@ TEST(Runner, ACheckThatCannotFailHasNotHeld) {
   EXPECT_TRUE(results_of(ran("crash leader").run())[0].starts_with("not possible: no node leads"));
 }
 
+TEST(Runner, ACheckNamesWhatItIsAbout) {
+  EXPECT_EQ(results_of(ran("campaign n1\nuntil last n2 = 1\nnever term n1 > 1 for 5\ncampaign "
+                           "n2\nuntil role n1 = follower\nexpect term n1 = 1\n")
+                           .run()),
+            (Texts{"asks for votes", "1 (last index of n2)", "never true", "asks for votes",
+                   "n1: follower", "n1: term 2"}));
+}
+
 TEST(Runner, AViolationBelongsToTheLineInWhichItHappened) {
   const Runner runner = ran(kStaleRead + "expect no leader\n");
   EXPECT_EQ(runner.run().verdict->exit, session::Exit::kNotLinearizable);

@@ -20,6 +20,7 @@ raftarium_library(script COLD
   mark_lines.cc
   missing_value.cc
   part_reasons.cc
+  option_words.cc
   parser_words.cc
   played.cc
   reason.cc

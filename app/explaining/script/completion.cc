@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/explaining/script/completion_words.h"
+#include "app/explaining/script/option_words.h"
 #include "app/explaining/why/question.h"
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/cluster/message_pattern.h"
@@ -189,6 +190,11 @@ Completion complete(std::string_view text, const Surroundings& around) {
       add_node_names(around, out.candidates);
     }
     keep_continuations(text.substr(out.start), out.candidates);
+    if (verb == "set" && around.in_file) {
+      const words::Phrase of_key = option_note(typed.words.back(), around.view);
+      for (const std::string& word : out.candidates)
+        out.notes.push_back(of_key.empty() ? option_note(word, around.view) : of_key);
+    }
   }
   if (help != nullptr) {
     if (out.usage.empty()) out.usage = help->usage;

@@ -33,7 +33,8 @@ struct Completion {
   std::vector<std::string> candidates;  // one may have several words: "refused stale-command"
   // So many candidates, the first ones, finish a condition that is true in the view.
   std::size_t true_ones = 0;
-  words::Phrase note;  // "r2 is the write of line 8."; often empty
+  words::Phrase note;                // "r2 is the write of line 8."; often empty
+  std::vector<words::Phrase> notes;  // after `set` in a file: one for each candidate
 
   // Returns what Tab adds in a field without a list. `text` is the line up to the caret.
   std::string rest_of(std::string_view text) const;

@@ -120,6 +120,41 @@ Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& 
   return {};
 }
 
+// Says what is so, with the value early enough for a narrow column.
+Phrase part_result(const explain::LinePart& part, const sim::ClusterView& view) {
+  using namespace scenario;
+  const AnyPredicate& what = part.predicate.what;
+  if (const auto* asked = std::get_if<ResultIs>(&what);
+      asked && asked->request <= view.requests.size())
+    return request_result(view.requests[asked->request - 1]);
+  if (const auto* role = std::get_if<RoleIs>(&what); role && view.node(role->node))
+    return analysis::is_up(*view.node(role->node)) ? phrase("{1}: {2}", role->node, part.actual)
+                                                   : part.found;
+  if (const auto* is = std::get_if<NumberIs>(&what); is && view.node(is->node)) {
+    if (is->number == Number::kTerm) return phrase("{1}: term {2}", is->node, part.actual);
+    if (is->number == Number::kCommit) return phrase("{1}: commit {2}", is->node, part.actual);
+    if (is->number == Number::kApplied) return phrase("{1}: applied {2}", is->node, part.actual);
+  }
+  if (std::holds_alternative<LeaderIs>(what) || std::holds_alternative<NoLeader>(what)) {
+    const auto leaders = std::count_if(view.nodes.begin(), view.nodes.end(), analysis::leads);
+    if (leaders == 0) return phrase("no leader");
+    return leaders == 1 ? phrase("{1} leads", view.leader) : part.found;
+  }
+  const bool ends_with_value = part.found.arguments() == std::vector{part.subject, part.actual};
+  if (!ends_with_value || std::holds_alternative<ValueIs>(what)) return part.found;
+  return phrase("{1} ({2})", part.actual, part.subject);
+}
+
+// Names what an `until` has waited for. `converged` is about everything, so it gives no words.
+Phrase goal_result(const scenario::Statement& until, const sim::ClusterView& view) {
+  if (!until.unresolved.empty()) return phrase("holds");
+  for (const explain::LinePart& part : explain::parts_of(until, view)) {
+    if (part.holds && !std::holds_alternative<scenario::Converged>(part.predicate.what))
+      return part_result(part, view);
+  }
+  return {};
+}
+
 bool has_cut_off_leader(const sim::Cluster& cluster) {
   const sim::ClusterView view = cluster.view();
   const sim::NodeView* leader = view.node(view.leader);
@@ -182,23 +217,22 @@ Phrase LineWatch::result(const Line& line, const scenario::Statement& statement,
   }
   if (const auto* command = std::get_if<sim::Command>(&statement.what))
     return result_of_command(*command, cluster);
-  if (is_statement_of<scenario::Until>(statement) && line.from == line.to) return phrase("at once");
+  if (is_statement_of<scenario::Never>(statement)) return phrase("never true");
+  if (is_statement_of<scenario::Until>(statement)) {
+    if (line.from == line.to) return phrase("at once");
+    if (Phrase goal = goal_result(statement, cluster.view()); !goal.empty()) return goal;
+  }
   if (Phrase change = change_result(changes_.biggest(cluster.nodes_view()), cluster);
       !change.empty())
     return change;
-  if (is_statement_of<scenario::Never>(statement)) return phrase("never true");
   return line.state == LineState::kHeld ? phrase("holds") : Phrase();
 }
 
 Phrase result_of_failure(const scenario::Statement& statement,
                          const std::vector<explain::LinePart>& parts, session::Session& session,
                          std::string_view error) {
-  if (const explain::LinePart* part = explain::first_to_blame(parts)) {
-    const auto* asked = std::get_if<scenario::ResultIs>(&part->predicate.what);
-    const sim::RequestView* request =
-        asked != nullptr ? session.cluster().request(asked->request) : nullptr;
-    return request != nullptr ? request_result(*request) : part->found;
-  }
+  if (const explain::LinePart* part = explain::first_to_blame(parts))
+    return part_result(*part, session.view());
   if (const std::string place = statement.place.text() + ": "; error.starts_with(place))
     error.remove_prefix(place.size());
   if (const auto* command = std::get_if<sim::Command>(&statement.what)) {

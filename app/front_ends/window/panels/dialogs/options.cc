@@ -2,6 +2,7 @@
 // sets the option for the run that will start there.
 #include <algorithm>
 
+#include "app/explaining/script/option_words.h"
 #include "app/front_ends/window/actions/setting_up.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 
@@ -10,7 +11,6 @@ namespace {
 
 struct OptionRow {  // NOLINT(*-member-init): always built with all its fields
   const char* key;
-  const char* hint;
   std::initializer_list<const char*> values;  // empty: on or off
 };
 
@@ -35,7 +35,8 @@ void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
                                    : c.sends(sim::Command{sim::SetOption{{}, key, to}});
   };
   const std::string name = "option." + std::string(row.key);
-  const std::string hint = same ? tr(row.hint) : tr("The nodes differ. A click sets all of them.");
+  const std::string hint = same ? script::option_meaning(row.key).text()
+                                : tr("The nodes differ. A click sets all of them.");
   if (row.values.size() == 0) {
     return box.row(
         row.key, hint,
@@ -54,17 +55,13 @@ void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
 
 void draw_options(PanelContext& c, DialogBox& box) {
   const OptionRow rows[] = {
-      {"pre-vote", tr_later("A node asks whether it could win before it raises its term."), {}},
-      {"check-quorum", tr_later("A leader steps down if no majority answers."), {}},
-      {"answer-old-terms",
-       tr_later("A node refuses a request of an older term, as in the paper."),
-       {}},
-      {"election-tick", tr_later("The election timeout, in ticks."), {"5", "10", "20", "50"}},
-      {"heartbeat-tick", tr_later("Ticks between two heartbeats."), {"1", "2", "3", "5"}},
-      {"apply-latency", tr_later("Ticks between commit and apply."), {"0", "0.5", "2", "5"}},
-      {"log-gc-count",
-       tr_later("Compact at this many entries. 0 is never."),
-       {"0", "5", "20", "100"}},
+      {"pre-vote", {}},
+      {"check-quorum", {}},
+      {"answer-old-terms", {}},
+      {"election-tick", {"5", "10", "20", "50"}},
+      {"heartbeat-tick", {"1", "2", "3", "5"}},
+      {"apply-latency", {"0", "0.5", "2", "5"}},
+      {"log-gc-count", {"0", "5", "20", "100"}},
   };
   if (c.state.dialog.fresh) c.state.console.error.clear();
   for (const OptionRow& row : rows) draw_option(c, box, row);

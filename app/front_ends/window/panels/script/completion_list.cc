@@ -190,7 +190,8 @@ void CompletionList::draw(Surface& s, TextField& field) {
   constexpr float kMostRows = 7, kWidth = 336, kHintLine = 17;
   box_ = {};
   const std::size_t count = found_.candidates.size();
-  const std::string hint = found_.note.empty() ? found_.usage : found_.note.text();
+  const words::Phrase& note = chosen_ < found_.notes.size() ? found_.notes[chosen_] : found_.note;
+  const std::string hint = note.empty() ? found_.usage : note.text();
   const std::optional<scene::Box> caret = open_ ? field.box_at(caret_) : std::nullopt;
   if (!caret || (count == 0 && hint.empty())) return;
   const scene::Theme& t = s.t();
