@@ -8,6 +8,7 @@
 #include "app/explaining/explain/part_words.h"
 #include "app/explaining/script/part_reasons.h"
 #include "app/explaining/why/last_leader.h"
+#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/parser.h"
 
 namespace script {
@@ -34,28 +35,43 @@ std::optional<scenario::ValueIs> value_to_read(const Witnessed& seen,
   return scenario::ValueIs{{}, request->key, text != nullptr ? std::optional(*text) : std::nullopt};
 }
 
-// Returns no node unless the predicate is about the role, the term or the vote of one.
-raft::NodeId node_in_elections(const scenario::Predicate& predicate) {
-  if (const auto* leader = std::get_if<scenario::LeaderIs>(&predicate.what)) return leader->node;
-  if (const auto* role = std::get_if<scenario::RoleIs>(&predicate.what)) return role->node;
-  if (const auto* vote = std::get_if<scenario::VoteIs>(&predicate.what)) return vote->node;
-  const auto* number = std::get_if<scenario::NumberIs>(&predicate.what);
-  return number != nullptr && number->number == scenario::Number::kTerm ? number->node
-                                                                        : raft::kNoNode;
+// Returns the node whose new term would end the part: it is about a leader, a term or a vote.
+raft::NodeId node_in_elections(const explain::LinePart& part) {
+  const scenario::Predicate::What& what = part.predicate.what;
+  const auto* number = std::get_if<scenario::NumberIs>(&what);
+  if (number != nullptr && number->number == scenario::Number::kTerm) return number->node;
+  if (!part.wanted) return {};
+  if (const auto* leader = std::get_if<scenario::LeaderIs>(&what)) return leader->node;
+  if (const auto* vote = std::get_if<scenario::VoteIs>(&what)) return vote->node;
+  const auto* role = std::get_if<scenario::RoleIs>(&what);
+  return role != nullptr && role->role == sim::RoleName::kLeader ? role->node : raft::kNoNode;
 }
 
-// `why term` goes on to the node that began the term only for an own core. A failure always needs
-// it.
-std::optional<why::Answer> origin_of_new_term(session::Session& session, raft::NodeId node) {
-  std::optional<why::Answer> answer = ask_why(session, {why::Asks::kTerm, node});
-  const analysis::Moment moment{session.view(), session.facts()};
-  const sim::Fact* change = moment.latest(node, sim::FactKind::kTerm);
-  if (!answer || moment.view.config.program || change == nullptr ||
-      change->event != moment.view.position.events)
-    return answer;
-  why::Answer start;
-  why::tell_origin_of_term(moment, *change, start);
-  answer->more.insert(answer->more.end(), start.more.begin(), start.more.end());
+// Says why the node has just taken a new term. It is read later, so it uses the past tense.
+std::optional<why::Answer> origin_of_new_term(session::Session& session,
+                                              const sim::NodeView& node) {
+  analysis::Moment moment{session.view(), session.facts()};
+  if (moment.view.config.program) {
+    moment.source = analysis::Source::kOwnCore;
+    moment.orders = why::orders_in(session);
+  }
+  const sim::Fact* change = moment.latest(node.id, sim::FactKind::kTerm);
+  if (change == nullptr || change->event != moment.view.position.events) return std::nullopt;
+  const std::string tick = why::tick_text(change->at);
+  const sim::Fact* arrival = analysis::arrival_behind(moment, *change);
+  why::Answer answer;
+  if (node.vote == node.id) {
+    answer.reason =
+        phrase("at tick {1}, {2} started an election for term {3}", tick, node.id, node.term);
+  } else if (arrival != nullptr) {
+    answer.reason = phrase("at tick {1}, {2} learned of term {3} from {4}", tick, node.id,
+                           node.term, arrival->from.node);
+    why::tell_origin_of_term(moment, *change, answer);
+  } else {
+    return std::nullopt;
+  }
+  for (why::Cause& event : answer.events)
+    event.text = words::narrate(*analysis::find_fact(moment.facts, event.fact)).what;
   return answer;
 }
 
@@ -81,8 +97,8 @@ Phrase false_part_title(const explain::LinePart& part, const scenario::Statement
 
 FalsePart::FalsePart(explain::LinePart part, const Witnessed& at_boot) : part_(std::move(part)) {
   held_ = at_boot.session.holds(part_.predicate) == part_.wanted;
+  node_ = node_in_elections(part_);
   if (!part_.wanted) return;
-  node_ = node_in_elections(part_.predicate);
   if (const auto* value = std::get_if<scenario::ValueIs>(&part_.predicate.what))
     value_.emplace(*value);
   if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
@@ -104,9 +120,7 @@ void FalsePart::look(const Witnessed& seen) {
     explain::LinePart then = part_;
     explain::describe_part(then, seen.session.view());
     turn_ = {seen.session.position(), 0, phrase("now {1}", then.found)};
-    if (node != nullptr)
-      at_turn_ = has_new_term ? origin_of_new_term(seen.session, node_)
-                              : reason_at_failure(seen.session, part_).answer;
+    at_turn_ = has_new_term ? origin_of_new_term(seen.session, *node) : std::nullopt;
   }
   if (value_) value_->look(seen);
   if (const auto* result = std::get_if<scenario::ResultIs>(&part_.predicate.what))
@@ -158,17 +172,13 @@ Reason FalsePart::reason_without_title(const Witnessed& seen) const {
 
 Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& failed) const {
   Reason reason = reason_without_title(seen);
-  // The crash explains the role of a node that is down, whatever it was before.
+  // Only the present explains a role, unless the node was deposed and still runs.
   const sim::NodeView* node = seen.session.view().node(node_);
-  const bool has_crashed = node != nullptr && node->state == sim::NodeState::kDown &&
-                           std::holds_alternative<scenario::RoleIs>(part_.predicate.what);
-  // A wait is about what still keeps the condition from coming true.
-  if (at_turn_ && !has_crashed && std::holds_alternative<scenario::Expect>(failed.what)) {
-    reason = {
-        .clauses = {phrase("it was as expected until tick {1}, and this is what happened then",
-                           sim::short_text({turn_->at.at.millis}))},
-        .answer = at_turn_};
-  }
+  const bool ignores_turn = std::holds_alternative<scenario::RoleIs>(part_.predicate.what) &&
+                            (node == nullptr || node->state == sim::NodeState::kDown);
+  // An `until` is about what still keeps the condition from coming true.
+  if (at_turn_ && !ignores_turn && !std::holds_alternative<scenario::Until>(failed.what))
+    reason = {.answer = at_turn_};
   reason.title = false_part_title(part_, failed);
   reason.wrong = part_.actual;
   if (reason.events.empty() && reason.answer) {
@@ -176,7 +186,7 @@ Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& fail
     reason.events = reason.answer->events;
   }
   // Any write disturbs a converged cluster for a moment, so that event explains nothing.
-  if (turn_ && !has_crashed && !std::holds_alternative<scenario::Converged>(part_.predicate.what))
+  if (turn_ && !ignores_turn && !std::holds_alternative<scenario::Converged>(part_.predicate.what))
     reason.events.push_back(*turn_);
   sort_by_time(reason.events);
   return reason;

@@ -25,7 +25,7 @@ class FalsePart {
   explain::LinePart part_;
   bool held_ = false;               // after the latest event
   std::optional<why::Cause> turn_;  // when it last stopped to be as expected
-  // For a role, a term or a vote, the moment of that turn explains more than the present.
+  // For a leader, a term or a vote, the moment of that turn explains more than the present.
   raft::NodeId node_;
   raft::Term term_;  // of that node, after the latest event
   std::optional<why::Answer> at_turn_;

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <set>
+#include <variant>
 
 #include "app/checking/experiment/script.h"
 #include "app/explaining/explain/obstacle_words.h"
@@ -30,8 +31,11 @@ void FaultLines::look(session::Session& session) {
     note(link.from.node, link.to.node, analysis::on_link(view, link.from.node, link.to.node));
   }
   const auto command = scenario::parse_command(recorded->line);
-  if (command && experiment::breaks_assumptions(*command))
-    against_rules_.push_back({at, 0, command_words()});
+  if (!command) return;
+  if (sim::is_one_of<sim::SetNetwork>(*command)) link_settings_.clear();
+  if (const auto* link = std::get_if<sim::SetLink>(&*command))
+    link_settings_[{link->from, link->to}] = {at, 0, command_words()};
+  if (experiment::breaks_assumptions(*command)) against_rules_.push_back({at, 0, command_words()});
 }
 
 words::Phrase FaultLines::words_for(const analysis::Obstacle& obstacle) const {
@@ -49,6 +53,9 @@ std::vector<why::Cause> FaultLines::in_force() const {
     if (origin.kind != analysis::Obstacle::Kind::kNone &&
         events.insert(origin.cause.at.events).second)
       causes.push_back(origin.cause);
+  }
+  for (const auto& [ends, cause] : link_settings_) {
+    if (!events.contains(cause.at.events)) causes.push_back(cause);
   }
   sort_by_time(causes);
   return causes;

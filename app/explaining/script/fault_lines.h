@@ -36,6 +36,8 @@ class FaultLines {
   const std::vector<Line>& lines_;
   // By the two ends of a link. A node's own fault has no second end.
   std::map<std::pair<raft::NodeId, raft::NodeId>, Origin> origins_;
+  std::map<std::pair<sim::Endpoint, sim::Endpoint>, why::Cause>
+      link_settings_;  // the latest `link`
   std::vector<why::Cause> against_rules_;
 };
 

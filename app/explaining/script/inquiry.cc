@@ -86,7 +86,7 @@ void Inquiry::replay_one_event() {
 
 void Inquiry::conclude() {
   replay_->run_until(explanation_.at.at);
-  explanation_.faults_title = phrase("faults that are still in force");
+  explanation_.faults_title = phrase("faults and link settings still in force");
   explanation_.faults = faults_.in_force();
   if (verdict_.violation) return explain_violation(*verdict_.violation);
   if (!verdict_.failed) return;
@@ -97,6 +97,7 @@ void Inquiry::conclude() {
     return explain_expected_violations();
   if (parts_.empty()) return explain_refusal();
   explanation_.reasons.clear();
+  Phrase last_gist;
   for (const FalsePart& part : parts_) {
     Reason reason = part.explain(seen(), failed);
     // The list of faults has these events, with their lines.
@@ -105,8 +106,11 @@ void Inquiry::conclude() {
              std::any_of(explanation_.faults.begin(), explanation_.faults.end(),
                          [&](const why::Cause& fault) { return fault.at == event.at; });
     });
-    if (!explanation_.reasons.empty() && reason.answer &&
-        text_of(reason) == text_of(explanation_.reasons.back()))
+    // What became of a write is the same for all nodes that have applied it.
+    const Phrase gist = reason.answer || reason.clauses.size() != 2 || reason.events_title.empty()
+                            ? text_of(reason)
+                            : reason.clauses.front();
+    if (std::exchange(last_gist, gist) == gist && !gist.empty())
       reason = {reason.title, reason.wrong, {phrase("the reason is the same as above")}};
     explanation_.reasons.push_back(std::move(reason));
   }

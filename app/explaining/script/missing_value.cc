@@ -67,6 +67,11 @@ WriteFate fate_after_commit(const Witnessed& seen, const sim::RequestView& reque
             why::Question{why::Asks::kNotApplied, node.id, entry}};
   }
   const LastWrite last = last_write_of(seen, node, key);
+  if (last.index > entry.index && last.request->id < request.id)
+    return {
+        phrase("{1} was sent earlier but overwrote it: a line does not wait for its answer, so the "
+               "two writes raced",
+               writer_name(seen, *last.request))};
   if (last.index > entry.index)
     return {phrase("{1} changed the key after that write", writer_name(seen, *last.request))};
   if (last.index == entry.index) return {phrase("that write left another value")};

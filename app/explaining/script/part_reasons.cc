@@ -8,6 +8,8 @@
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/convergence.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/outlook.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/convergence_words.h"
 #include "app/simulation/scenario/node_number.h"
@@ -35,7 +37,11 @@ class QuestionChooser {
       return std::nullopt;
     if (p.role == sim::RoleName::kLeader) return leadership(p.node, wanted_);
     if (p.role == sim::RoleName::kLearner || p.role == sim::RoleName::kNone) return lag(p.node);
-    return about(Asks::kTerm, p.node);
+    const sim::NodeView* node = view_.node(p.node);
+    if (node != nullptr && analysis::leads(*node)) return leadership(p.node, false);
+    if (node == nullptr || !analysis::is_candidate(*node)) return about(Asks::kTerm, p.node);
+    clauses_.push_back(phrase("a node that hears from no leader keeps starting elections"));
+    return about(Asks::kNotLeader, p.node);
   }
   Choice operator()(const scenario::IsUp& p) const { return trouble(p.node); }
   Choice operator()(const scenario::IsHalted& p) const { return trouble(p.node); }
@@ -115,8 +121,23 @@ class QuestionChooser {
   static Choice about(Asks asks, raft::NodeId node) { return why::Question{asks, node}; }
 
   Choice leadership(raft::NodeId node, bool wants_leader) const {
-    if (!wants_leader) return about(Asks::kTerm, node == raft::kNoNode ? view_.leader : node);
-    return about(node == raft::kNoNode ? Asks::kNoLeader : Asks::kNotLeader, node);
+    if (wants_leader)
+      return about(node == raft::kNoNode ? Asks::kNoLeader : Asks::kNotLeader, node);
+    const sim::NodeView* leader = view_.node(node == raft::kNoNode ? view_.leader : node);
+    if (leader == nullptr) return std::nullopt;
+    if (analysis::may_break_rules(view_) || !analysis::is_up(*leader) ||
+        !analysis::is_cut_off(view_, *leader))
+      return about(Asks::kTerm, leader->id);
+    clauses_.push_back(phrase(
+        "{1} reaches no majority, but has heard of no newer term, so it still leads", leader->id));
+    clauses_.push_back(
+        leader->options.check_quorum
+            ? phrase("check-quorum makes {1} step down only after an election timeout without a "
+                     "majority",
+                     leader->id)
+            : phrase("{1} has check-quorum off, so it does not step down for lack of answers",
+                     leader->id));
+    return std::nullopt;
   }
   // Asks for the next entry of the leader that the node has not applied.
   Choice lag(raft::NodeId id) const {

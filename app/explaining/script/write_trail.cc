@@ -28,7 +28,8 @@ void WriteTrail::look(session::Session& session, const analysis::EntryLives& liv
       const analysis::Nodes holders = analysis::holders_of(view, id).all;
       entries_.push_back({id, holders.empty() ? raft::kNoNode : holders.front(), holders});
       if (!holders.empty() && i < kMostTriesTold)
-        tell(view, phrase("{1} appends it as entry {2}", holders.front(), why::print(id)));
+        tell(view, phrase("{1} appends it as entry {2} (index {3}, term {4})", holders.front(),
+                          why::print(id), id.index, id.term));
     }
     Followed& entry = entries_[i];
     if (!tries[i]->commit) {
@@ -60,6 +61,10 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
   const analysis::Holders holders = analysis::holders_of(view, entry.id);
   for (const raft::NodeId node : entry.holders) {
     if (analysis::lists(holders.all, node) || analysis::lists(entry.losers, node)) continue;
+    if (view.node(node)->state == sim::NodeState::kDown) {
+      tell(view, phrase("{1} crashes, and loses entry {2}", node, name));
+      continue;
+    }
     entry.removed = {view.position, 0,
                      entry.losers.empty() ? phrase("{1} drops entry {2}", node, name)
                                           : phrase("{1} drops entry {2}, as {3} did before", node,
@@ -86,6 +91,15 @@ void WriteTrail::follow_open_entry(const sim::ClusterView& view, const FaultLine
           outlook.obstacle.flow() >= analysis::Flow::kStalled)
         hindrance = phrase("the leader must hear from a majority, but {1}",
                            faults.words_for(outlook.obstacle));
+      analysis::Nodes cut;
+      for (const sim::NodeView& other : view.nodes) {
+        if (other.id != outlook.obstacle.node && other.id != outlook.obstacle.to &&
+            analysis::has_cut(view, leader->id, other.id))
+          cut.push_back(other.id);
+      }
+      if (!hindrance.empty() && !cut.empty())
+        hindrance = phrase("{1}; {2} is also cut off from {3}", hindrance, leader->id,
+                           words::named_nodes(cut));
     }
   }
   // A hindrance that has gone remains the reason for the delay.

@@ -161,17 +161,6 @@ void claim_states(FailureBook& book) {
   book.claim("{1} is paused", [](const Said& s, At& a) {
     return a.run->record.node(s.node(1), a.now).state == sim::NodeState::kPaused;
   });
-  book.claim("it was as expected until tick {1}, and this is what happened then",
-             [](const Said& s, At& a) {
-               bool held = false;
-               for (Event at = 1; at <= a.now; ++at) {
-                 if (a.run->record.time_of(at) == s.tick(1) && At{a.run, at - 1}.holds(a.part))
-                   held = true;
-                 if (a.run->record.time_of(at) > s.tick(1))
-                   return held && !At{a.run, at}.holds(a.part);
-               }
-               return held;
-             });
   book.claim("now {1}", [](const Said&, At& a) {
     return At{a.run, a.now - 1}.holds(a.part) && !a.holds(a.part);
   });
@@ -293,7 +282,7 @@ bool line_has_caused(const Said& s, At& a) {
 }
 
 void claim_trail(FailureBook& book) {
-  book.claim("{1} appends it as entry {2}", [](const Said& s, At& a) {
+  book.claim("{1} appends it as entry {2} (index {3}, term {4})", [](const Said& s, At& a) {
     const Record& r = a.run->record;
     return r.request_in(s.entry(2)) == a.write && r.holds(s.node(1), s.entry(2), a.now) &&
            !r.holds(s.node(1), s.entry(2), a.now - 1);
@@ -362,6 +351,65 @@ void claim_trail(FailureBook& book) {
   });
   book.claim("here is how things stand at tick {1}, when {2} answers r{3}",
              [](const Said& s, At& a) { return a.run->record.time_of(a.now) == s.tick(1); });
+}
+
+void claim_terms_and_races(FailureBook& book) {
+  const auto entered = [](const Said& s, const At& a) {
+    return a.run->record.last(0, a.now, [&](const Fact& fact) {
+      return fact.kind == FactKind::kTerm && fact.at == s.tick(1) && fact.node == s.node(2) &&
+             fact.term.value == s.number(3);
+    });
+  };
+  book.claim("at tick {1}, {2} started an election for term {3}", [entered](const Said& s, At& a) {
+    const Fact* change = entered(s, a);
+    return change != nullptr && a.run->record.node(s.node(2), change->event).vote == s.node(2);
+  });
+  book.claim("at tick {1}, {2} learned of term {3} from {4}", [entered](const Said& s, At& a) {
+    const Fact* change = entered(s, a);
+    return change != nullptr &&
+           a.run->record.last(change->event, change->event, [&](const Fact& fact) {
+             return fact.kind == FactKind::kReceive && fact.from.node == s.node(4);
+           }) != nullptr;
+  });
+  const auto is_cut = [](const At& a, NodeId one, NodeId other) {
+    const auto& links = a.run->view_at(a.now).links;
+    return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+      return (link.cut || link.quality.loss == sim::Ratio{1, 1}) &&
+             std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
+    });
+  };
+  book.claim("{1} reaches no majority, but has heard of no newer term, so it still leads",
+             [is_cut](const Said& s, At& a) {
+               const NodeState& leader = a.run->record.node(s.node(1), a.now);
+               return leader.leads() && !is_majority(leader.members, [&](NodeId id) {
+                        return a.run->record.node(id, a.now).runs() && !is_cut(a, s.node(1), id);
+                      });
+             });
+  book.claim("{1}; {2} is also cut off from {3}", [is_cut](const Said& s, At& a) {
+    const auto nodes = s.nodes(3);
+    return std::all_of(nodes.begin(), nodes.end(),
+                       [&](NodeId id) { return is_cut(a, s.node(2), id); });
+  });
+  const auto checks_quorum = [](const Said& s, At& a) {
+    return a.run->view_at(a.now).node(s.node(1))->options.check_quorum;
+  };
+  book.claim("check-quorum makes {1} step down only after an election timeout without a majority",
+             checks_quorum);
+  book.claim("{1} has check-quorum off, so it does not step down for lack of answers",
+             std::not_fn(checks_quorum));
+  book.claim(
+      "{1} was sent earlier but overwrote it: a line does not wait for its answer, so the two "
+      "writes raced",
+      [](const Said& s, At& a) {
+        const sim::RequestView& other = a.request_of(s.clause(1));
+        return other.call_event < a.write->call_event &&
+               index_of_effect(a, other) > index_of_effect(a, *a.write);
+      });
+  book.claim("{1} crashes, and loses entry {2}", [](const Said& s, At& a) {
+    const Record& r = a.run->record;
+    return !a.holds("up " + s.text(1)) && r.holds(s.node(1), s.entry(2), a.now - 1) &&
+           !r.holds(s.node(1), s.entry(2), a.now);
+  });
 }
 
 void claim_lines(FailureBook& book) {
@@ -449,7 +497,8 @@ Book<FailureScene> failure_book() {
        "state of {1}",
        "the nodes to converge",
        "what happened to the write of {1}",
-       "faults that are still in force",
+       "faults and link settings still in force",
+       "a node that hears from no leader keeps starting elections",
        "commands that break Raft's assumptions",
        "a change of members takes effect when it is applied",
        "a leader sends a snapshot only to a node that needs entries which it has compacted"});
@@ -457,6 +506,7 @@ Book<FailureScene> failure_book() {
   claim_states(book);
   claim_writes(book);
   claim_trail(book);
+  claim_terms_and_races(book);
   claim_lines(book);
   return book;
 }

@@ -58,6 +58,8 @@ class FailureClaims : public testing::Test {
       scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
     check_said(reason.title, scene);
     said_ += text_of(reason).english() + "\n";
+    if (reason.answer && reason.answer->reason.key().starts_with("at tick {1}, {2}"))
+      book_.check(reason.answer->reason, scene);
     if (part == nullptr) {
       // The first clause about a violation quotes its check.
       const bool is_refusal = reason.title.key() == "Line {1} cannot be carried out";
@@ -135,6 +137,16 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"pause n2\nput x 2\ntick 4\nexpect commit n2 >= 5", "No log reaches index 5"},
       {"campaign n2\ntick 4\ncrash n2\nexpect role n2 = follower",
        "expects follower\n\n\nline 7: crash n2"},
+      {"partition {n1}\ntick 30\nexpect role n1 = follower", "n1 has check-quorum off"},
+      {"set check-quorum on\npartition {n1}\ntick 50\nexpect role n1 = follower",
+       "keeps starting elections"},
+      {"link n1->n4 delay=25\nnever term n1 > 1 for 70", "n4 had last heard from n1"},
+      {"link c1->n1 delay=3\nput x 2\nput x 3 via n1\ntick 9\nexpect value n1 x = 3",
+       "the two writes raced"},
+      {"link n1->n2 delay=1\nput x 2\ntick 9\nexpect value n1 x = 1 and value n2 x = 1",
+       "same as above.\n\nline 5: link"},
+      {"set sync-latency 3\nput x 2\nuntil last n1 = 3\ncrash n1\nexpect value n2 x = 2",
+       "n1 crashes, and loses entry 3:1"},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},

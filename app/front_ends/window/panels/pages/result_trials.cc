@@ -47,6 +47,14 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
     if (trial.end == end) rows.push_back(&trial);
   }
   page.gap(Gap::kTight);
+  // If a line or a result is too long for its third of the row, all results go below their lines.
+  const auto is_long = [&](const script::Trial* trial) {
+    const auto& list = page.surface().list();
+    return std::max(list.width(trial->text, page.type().small_code),
+                    list.width(trial->result.text(), page.type().faint)) > page.width() / 3;
+  };
+  const bool has_two_rows =
+      end == TrialEnd::kFailsOtherwise && std::any_of(rows.begin(), rows.end(), is_long);
   page.long_list(rows.size(), [&](Column& row, std::size_t i) {
     const script::Trial& trial = *rows[i];
     const std::string number = std::to_string(trial.number), name = "result.without:" + number;
@@ -59,7 +67,7 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
     const Piece code = piece::text(
         trial.text,
         with_face(colored(page.type().small_code, stands_out ? t.ink : t.ink2), trial.text));
-    const bool has_result = end == TrialEnd::kFailsOtherwise;
+    const bool has_result = end == TrialEnd::kFailsOtherwise && !has_two_rows;
     row.padded(0, stands_out ? Gap::kTight : Gap::kSmall, [&](Column& inside) {
       inside.line({piece::right_aligned(number, page.type().faint, widest),
                    has_result ? piece::exactly(Share::kThird, code) : code,
@@ -69,6 +77,9 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
                               : piece::touchable(
                                     name, drawing::link(piece::label(label, page.type().small)),
                                     tip, click)});
+      if (has_two_rows)
+        inside.line({piece::blank(piece::label(widest, page.type().faint)),
+                     piece::text(trial.result.text(), page.type().faint)});
     });
   });
 }
@@ -83,7 +94,9 @@ void draw_trial_group(const PanelContext& c, Column& page, const script::Trials&
   };
   if (end == TrialEnd::kFailsOtherwise) {
     page.gap(Gap::kMedium);
-    draw_head(page, piece::icon(scene::Icon::kCross, t.danger), page.type().body);
+    const bool passes = trials.verdict().exit == session::Exit::kOk;
+    draw_head(page, passes ? piece::none() : piece::icon(scene::Icon::kCross, t.danger),
+              page.type().body);
     return draw_tried_lines(c, page, trials, end, false);
   }
   if (end == TrialEnd::kPasses && trials.verdict().exit != session::Exit::kOk) {
