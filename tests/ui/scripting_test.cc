@@ -180,6 +180,7 @@ TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   expect_true_to_text();
   EXPECT_TRUE(has("tick 24\ncrash n3\ntick 6\n"));
   EXPECT_EQ(s.new_line(), 10U);
+  EXPECT_TRUE(h.draws("Line 10 is new."));
   EXPECT_EQ(s.current_line(), 10U);
   EXPECT_EQ(failing_line(), 14U);
   say("crash n3");
@@ -188,6 +189,12 @@ TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(millis_into(9), 24000U);
   EXPECT_EQ(h.session().branches(), 1U);
+}
+
+TEST_F(TextAsRun, TheWaitBeforeAnActionCountsAsNew) {
+  open("nodes 3\nuntil leader any within 2\n");
+  say("campaign n1");
+  EXPECT_TRUE(h.draws("Lines 2 to 3 are new.")) << s.text();
 }
 
 TEST_F(TextAsRun, UndoInTheConsoleTakesBackItsLine) {

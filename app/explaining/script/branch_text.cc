@@ -145,7 +145,8 @@ void BranchText::follow(const session::Session& session, const std::function<boo
   if (behind_) return;
   if (std::exchange(has_new_command_, false)) {
     const auto& commands = session.branch(session.active_branch()).commands;
-    new_line = line_of_event(results_->outcome().run.lines, commands.back().at.events + 1);
+    first_new_line = new_line =
+        line_of_event(results_->outcome().run.lines, commands.back().at.events + 1);
   }
   if (marks_to_write_ > 0 && !is_written_from_run()) write_marks(session);
 }

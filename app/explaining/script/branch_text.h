@@ -78,7 +78,8 @@ class BranchText {
   void take_results(Outcome outcome);
 
   std::optional<Spot> aim;   // overrides the session's position in spot()
-  std::size_t new_line = 0;  // the line that an action has just inserted
+  std::size_t new_line = 0;  // the last line that an action has just inserted
+  std::size_t first_new_line = 0;
 
  private:
   struct Undone {

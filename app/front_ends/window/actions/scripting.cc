@@ -154,6 +154,7 @@ std::size_t Scripting::insertion_line() const {
   return shown == nullptr ? 0 : shown->line_after(state_->playback.run().view().position);
 }
 
+std::size_t Scripting::first_new_line() const { return state_->branch().first_new_line; }
 std::size_t Scripting::new_line() const { return state_->branch().new_line; }
 
 std::vector<Scripting::Stop> Scripting::stops() const {

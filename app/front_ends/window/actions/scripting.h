@@ -81,8 +81,10 @@ class Scripting {
   std::size_t current_line() const;
   // The line that an action would go before, or split. It is 0 at the end of the text.
   std::size_t insertion_line() const;
-  // The line that an action has just inserted, until the next change.
+  // The last line that an action has just inserted, until the next change.
   std::size_t new_line() const;
+  // The first such line, which may be a wait that leads to the action. REQUIRES: new_line() > 0.
+  std::size_t first_new_line() const;
   // The stops of the gutter, by line. `at` is where the line begins, if the run reaches it.
   struct Stop {
     std::size_t line = 0;

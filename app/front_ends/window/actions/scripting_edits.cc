@@ -128,7 +128,9 @@ Status Scripting::insert(const std::vector<std::string>& lines) {
   branch.begin_edit(s.session);
   s.change(std::move(inserted.text));
   branch.aim = script::Spot{inserted.last};
-  branch.new_line = inserted.first;
+  branch.new_line = inserted.last;
+  while (inserted.first > 1 && results.map().was(inserted.first - 1) == 0) --inserted.first;
+  branch.first_new_line = inserted.first;
   s.work_at_once();
   return ok();
 }

@@ -147,7 +147,9 @@ ScriptBanner change_banner(const Scripting& scripting) {
   }
   if (scripting.new_line() == 0) return {};
   return {
-      tr("Line {1} is new.", scripting.new_line()),
+      scripting.first_new_line() == scripting.new_line()
+          ? tr("Line {1} is new.", scripting.new_line())
+          : tr("Lines {1} to {2} are new.", scripting.first_new_line(), scripting.new_line()),
       {{"script.undo", {.label = tr("Undo"), .key = key_of(info(Action::kUndo))}, Action::kUndo}}};
 }
 
