@@ -32,7 +32,7 @@ class Failed(CliCase):
         for lines, words in (("crash n1 n2 n3\nuntil leader any", "3 of 5 nodes are down"), ("pause n2\nput x 1\nuntil converged", "n2 is paused"),
                              ("cut n1 n2\nput x 1\nuntil value n2 x = 1", "from n1 to n2 is cut")):
             self.write("a.scenario", f"campaign n1\nuntil converged\n{lines} within 8\n")
-            self.assertIn(words, self.run_cli("run", self.path("a.scenario")).err)
+            self.assertIn(words, self.run_cli("run", self.path("a.scenario")).out.splitlines()[-3])
 
     def test_each_seed_has_the_verdict_of_its_own_run_and_the_hint_works(self):
         self.write("it's lucky.scenario", LUCKY)

@@ -48,24 +48,22 @@ Result<Exit> run_command(const Arguments& arguments) {
   auto outcome = onto ? session::run_scenario_onto(file, *onto, target, options)
                       : run_text(text, file, options);
   if (outcome.session) report.tell_rest(*outcome.session);
-  if (!outcome.message.empty()) message(outcome.message);
+  if (!outcome.message.empty())
+    message(outcome.message + (outcome.session ? hint_to_ask(arguments, seed) : ""));
   if (!outcome.note.empty()) message(outcome.note);
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
   const bool has_failed = outcome.exit != Exit::kOk;
-  const Exit exit =
-      report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
-        if (!has_failed) return;
-        std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
-        if (const auto* violation = session::first_unexpected(outcome.session->violations()))
-          line = report.line_of_event(violation->event);
-        object.add("line", line_json(line));
-        object.add("passes_without", quick_passes_without(arguments, text, *outcome.session));
-      });
-  if (!has_failed) return exit;
-  tell_cause(outcome);
-  tell_how_to_ask(arguments, seed);
-  return exit;
+  if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines"))
+    tell_cause(outcome);
+  return report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
+    if (!has_failed) return;
+    std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;
+    if (const auto* violation = session::first_unexpected(outcome.session->violations()))
+      line = report.line_of_event(violation->event);
+    object.add("line", line_json(line));
+    object.add("passes_without", quick_passes_without(arguments, text, *outcome.session));
+  });
 }
 
 }  // namespace cli

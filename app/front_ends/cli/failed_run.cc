@@ -32,19 +32,19 @@ void tell_cause(session::RunOutcome& outcome) {
     const auto parts = explain::parts_of(*outcome.failed, outcome.session->view());
     if (const explain::LinePart* part = explain::first_to_blame(parts)) {
       const words::Phrase reason = text_of(script::reason_at_failure(*outcome.session, *part));
-      if (!reason.empty()) message(reason.english());
+      if (!reason.empty()) print_one_line(reason.english());
     }
   }
 }
 
-void tell_how_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed) {
+std::string hint_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed) {
   const std::string& file = arguments.rest().front();
-  if (continues_other_run(arguments) || !can_be_read_again(file)) return;
+  if (continues_other_run(arguments) || !can_be_read_again(file)) return "";
   std::vector<std::string> command = {"raftarium", "why",
                                       file.starts_with('-') ? "./" + file : file, "failed"};
   if (seed) command.insert(command.end(), {"--seed", std::to_string(*seed)});
   if (const auto core = arguments.value("--core")) command.insert(command.end(), {"--core", *core});
-  message("to see why, run: " + step::shell_line(command));
+  return "; to see why, run: " + step::shell_line(command);
 }
 
 std::optional<std::vector<std::uint64_t>> quick_passes_without(const Arguments& arguments,

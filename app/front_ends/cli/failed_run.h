@@ -18,8 +18,9 @@ Result<Exit> run_seeds(const Arguments& arguments);
 
 // Prints the reason that the last moment shows, if a condition has failed.
 void tell_cause(session::RunOutcome& outcome);
-// Prints the command that explains the failure, if another command can repeat the run.
-void tell_how_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed);
+// Returns the end of the error line, with the command that explains the failure. It is empty if no
+// other command can repeat the run.
+std::string hint_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed);
 // Returns the lines without any one of which the failed scenario passes. Returns nullopt if they
 // were not all tried: with an own core, --onto or --disk, and if that would take long.
 std::optional<std::vector<std::uint64_t>> quick_passes_without(const Arguments& arguments,

@@ -53,8 +53,7 @@ Result<Exit> run_seeds(const Arguments& arguments) {
   }
   if (failing == 0) return Exit::kOk;
   message("it fails with " + std::to_string(failing) + " of " +
-          counted(seeds.second - seeds.first + 1, "seed"));
-  tell_how_to_ask(arguments, first_failing);
+          counted(seeds.second - seeds.first + 1, "seed") + hint_to_ask(arguments, first_failing));
   return first_exit;
 }
 
