@@ -115,7 +115,7 @@ TEST(Rows, StoresThatAppliedOtherEntriesDiffer) {
 
 TEST(Rows, ACommittedWriteWaitsInSight) {
   session::Session run = led_by_n1("set apply-latency 8\nput y 5\ntick 5\n");
-  EXPECT_EQ(DrawnRows(run).store(1), "– (1 to apply)");
+  EXPECT_EQ(DrawnRows(run).store(1), "no y (1 to apply)");
   run = led_by_n1(
       "set n2 apply-latency 20\nput y 5\ntick 5\nset apply-latency 20\nput y 6\ntick 5\n");
   EXPECT_EQ(DrawnRows(run).store(1), "y=5 (1 to apply)");
