@@ -81,7 +81,7 @@ void measure_pauses(const char* name, const std::string& text) {
 
 }  // namespace
 
-int main() {
+int main() try {
   const std::string small = scenario_of(50), large = scenario_of(500);
   if (!measure_edit("50 lines, first line edited", small,
                     "put x 2" + small.substr(small.find('\n'))) ||
@@ -93,4 +93,7 @@ int main() {
   measure_pauses("a hard history",
                  "campaign n1\nclients 60 keys=2 think=0..1 ops=put,get,cas,delete "
                  "read=local\ntick 15\ncrash n1\ntick 35\n");
+} catch (...) {
+  std::fputs("rerun_bench: an exception ended the measurement\n", stderr);
+  return 1;
 }
