@@ -61,6 +61,10 @@ TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   EXPECT_TRUE(h.draws("Line 4 fails"));
   ASSERT_TRUE(h.click("failure"));
   h.settle();
+  // The click opens Result. In Step the editor shows the failure, and in Watch the headline does.
+  EXPECT_TRUE(h.state().shown.has(Show::kStep) && h.state().step.tab == StepTab::kResult);
+  h.app().perform(Action::kWatchMode);
+  h.frame(2);
   EXPECT_TRUE(h.draws(failed));
   // A branch that leaves the scenario before that line has not failed.
   ASSERT_TRUE(h.session().back(5) && h.session().act(sim::Crash{{1}}));

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "app/front_ends/window/actions/asking.h"
+#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/panels/menu_bar.h"
 #include "app/front_ends/window/panels/verdict.h"
 #include "app/pictures/scene/leadership.h"
@@ -166,7 +167,11 @@ void draw_header(PanelContext& c) {
       w += s.list().width(fact.label, label) + 8 + s.list().width(fact.value, style_of(fact)) + gap;
     return w;
   };
-  const float for_verdict = dense ? 56 : verdict_width(s, verdict) + gap + 10;
+  // A plain pass shrinks to its check mark before a figure has to go.
+  const bool is_plain_pass =
+      verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old && !c.scripting->trial();
+  const float wanted = is_plain_pass ? 28 : verdict_width(s, verdict);
+  const float for_verdict = dense ? 56 : wanted + gap + 10;
   const float kept_free = has_verdict ? for_verdict : 12;
   // Drop what does not fit: first the other leaders, then the commit index.
   while (!facts.empty() && total() > right - x - kept_free) facts.pop_back();
