@@ -227,7 +227,12 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   };
   open(kNeedsACommit);
   allow(command(), build("touch ran"));
-  ASSERT_TRUE(has_run() && w.app().files().save(w.folder() + "own.raftrec"));
+  ASSERT_TRUE(w.app().files().save(w.folder() + "own.raftrec"));
+  // Step starts the allowed core without waiting for it. So the mark is removed only after that
+  // process has ended, together with its run or its window.
+  ASSERT_TRUE(w.app().files().start(1, 1));
+  rest();
+  ASSERT_TRUE(has_run());
   open_and_save("own.raftrec");
   open_and_save("a.scenario");
   w.state().step.tab = StepTab::kResult;
@@ -236,10 +241,10 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   EXPECT_FALSE(has_run());
   perform(Action::kBuildAgain);
   end_round();
-  EXPECT_TRUE(has_run());
   w.app().files().forgive();
   rest();
   w.restart();
+  EXPECT_TRUE(has_run());
   open_and_save("own.raftrec");
   edit("x 1", "x 5");
   perform(Action::kRunScenario);
