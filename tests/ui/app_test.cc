@@ -565,6 +565,7 @@ TEST(Window, TabReachesWhatCanBePressedAndEnterPressesIt) {
   for (int i = 0; i < 80 && h.app().gui().focus != "tick"; ++i) h.key(key::kTab);
   const auto at = h.session().position().at;
   h.key(key::kEnter);
+  ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis, at.millis + 1000);
   // A dialog keeps the focus within.
   h.key('N', true);

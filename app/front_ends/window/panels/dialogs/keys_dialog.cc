@@ -29,7 +29,7 @@ enum Place : std::uint8_t {
 Place place_of(const ActionInfo& row) {
   if (row.on_node() != nullptr) return kNode;
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
-  if (row.scope == KeyScope::kCompare) return kComparing;
+  if (row.scope == KeyScope::kCompare || row.action == Action::kCompare) return kComparing;
   if (row.scope == KeyScope::kLecture || row.name.starts_with("room.")) return kClass;
   if (row.menu == Menu::kFile) return kFile;
   if (row.name.starts_with("view.")) return kView;
