@@ -25,7 +25,7 @@ def tick_until(window, what, holds):
             return
         tick = window.state()["tick"]
         window.click("tick")
-        window.wait_for("a tick", lambda dump, before=tick: dump["state"]["tick"] > before and not dump["state"]["playing"])
+        window.wait_for("a tick", lambda dump, before=tick: dump["state"]["tick"] > before and not dump["playing"])
     raise Failure(f"not within 80 ticks: {what}")
 
 

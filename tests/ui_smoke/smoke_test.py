@@ -59,7 +59,7 @@ def play_and_pause(window):
     window.key("Right")
     window.wait_for("one event by the arrow key", lambda dump: dump["state"]["event"] == event + 1)
     window.click("tick")
-    window.wait_for("one tick by its button", lambda dump: dump["state"]["tick"] >= tick + 1 and not dump["state"]["playing"])
+    window.wait_for("one tick by its button", lambda dump: dump["state"]["tick"] >= tick + 1 and not dump["playing"])
 
     for _ in range(6):
         window.key("equal")  # faster, so that the test need not wait for real elections
