@@ -467,8 +467,13 @@ class Manners(unittest.TestCase):
         for event in (558, 513):
             user.click("quick.session.previous_stop")
             user.wait("raftarium.state().event === arguments[0]", event)
-        user.wait("['step.rule:decides', 'step.sql'].every((name) => name in raftarium.places())")
-        user.picture(PICTURES / "step.png")
+        # In a lower window, the tab Event scrolls before the SQL.
+        user.resize(1440, 1100)
+        try:
+            user.wait("['step.rule:decides', 'step.sql'].every((name) => name in raftarium.places())")
+            user.picture(PICTURES / "step.png")
+        finally:
+            user.resize(1440, 844)
 
     def test_a_question_is_answered_in_a_run_from_drawn_logs(self) -> None:
         user = self.open_link_to("tests/scenarios/commands/boot.scenario")
