@@ -101,7 +101,8 @@ RoleNote copy_note(const analysis::EntryId& entry, bool stored, bool is_only_one
   if (is_only_one)
     return stored ? RoleNote{tr("has a copy")}
                   : RoleNote{tr("copy not stored yet"), tr("not on disk")};
-  return {tr(stored ? "has entry {1}" : "entry {1} not stored yet", entry.index.value)};
+  return {tr(stored ? "has entry {1}" : "entry {1} not stored yet",
+             std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value))};
 }
 
 // `awaited` is the entry of the request whose client has the line.

@@ -127,11 +127,12 @@ bool counts_votes(const Said& s, Glance& g) {
          s.number(3) == g.own().members.voters.size() / 2 + 1;
 }
 
-bool holds_request(const Glance& g, bool stored, std::uint64_t index = 0) {
+bool holds_request(const Glance& g, bool stored, const Said* named = nullptr) {
   const std::vector<EntryName> entries = g.record.entries_of(*g.cluster.request(g.about.request));
   return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
-    return (index == 0 || index == entry.index) && g.record.holds(g.about.node, entry, g.now) &&
-           stored == (entry.index <= g.own().durable);
+    return (named == nullptr ||
+            (named->number(1) == entry.index && named->number(2) == entry.term)) &&
+           g.record.holds(g.about.node, entry, g.now) && stored == (entry.index <= g.own().durable);
   });
 }
 
@@ -150,10 +151,10 @@ void add_role_notes(LabelBook& book) {
     return false;
   });
   book.claim("ring", "has a copy", [](const Said&, Glance& g) { return holds_request(g, true); });
-  book.claim("ring", "has entry #",
-             [](const Said& s, Glance& g) { return holds_request(g, true, s.number(1)); });
-  book.claim("ring", "entry # not stored yet",
-             [](const Said& s, Glance& g) { return holds_request(g, false, s.number(1)); });
+  book.claim("ring", "has entry #:#",
+             [](const Said& s, Glance& g) { return holds_request(g, true, &s); });
+  book.claim("ring", "entry #:# not stored yet",
+             [](const Said& s, Glance& g) { return holds_request(g, false, &s); });
   for (const char* pattern : {"copy not stored yet", "not on disk"})
     book.claim("ring", pattern, [](const Said&, Glance& g) { return holds_request(g, false); });
   book.claim("ring", "catches up", [](const Said&, Glance& g) {
