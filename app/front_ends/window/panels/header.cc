@@ -95,6 +95,13 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
   return x + wide + 12;
 }
 
+// A plain pass shrinks to its check mark before a figure has to go.
+float least_verdict_width(const PanelContext& c, Surface& s, const ShownVerdict& verdict) {
+  const bool is_plain_pass =
+      verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old && !c.scripting->trial();
+  return is_plain_pass ? 28 : verdict_width(s, verdict);
+}
+
 }  // namespace
 
 void draw_header(PanelContext& c) {
@@ -167,11 +174,7 @@ void draw_header(PanelContext& c) {
       w += s.list().width(fact.label, label) + 8 + s.list().width(fact.value, style_of(fact)) + gap;
     return w;
   };
-  // A plain pass shrinks to its check mark before a figure has to go.
-  const bool is_plain_pass =
-      verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old && !c.scripting->trial();
-  const float wanted = is_plain_pass ? 28 : verdict_width(s, verdict);
-  const float for_verdict = dense ? 56 : wanted + gap + 10;
+  const float for_verdict = dense ? 56 : least_verdict_width(c, s, verdict) + gap + 10;
   const float kept_free = has_verdict ? for_verdict : 12;
   // Drop what does not fit: first the other leaders, then the commit index.
   while (!facts.empty() && total() > right - x - kept_free) facts.pop_back();
