@@ -36,6 +36,7 @@
 namespace ui {
 
 class CoreLoop;
+class LectureEditor;
 class ScenarioFile;
 class Scripting;
 class Diagnosing;
@@ -112,7 +113,7 @@ class App {
   SettingUp& setting_up() { return setting_up_; }
   Storytelling& story() { return story_; }
   DrawingFile& drawing() { return setting_up_.file(); }
-  // The run, its scenario, the story or the drawing: the one that Ctrl+S saves.
+  // The run, its scenario, the story, the drawing or the lecture: the one that Ctrl+S saves.
   Work& shown_work();
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
@@ -125,6 +126,7 @@ class App {
   const Audience& audience() const { return audience_; }
   Learning& learning() { return learning_; }
   Welcome& welcome() { return welcome_; }
+  LectureEditor& lecture_editor() { return *lecture_editor_; }
   LectureSlides& slides() { return slides_; }
   Exporting& exporting() { return exporting_; }
   Diagnosing& diagnosing() { return *diagnosing_; }
@@ -177,6 +179,7 @@ class App {
   Welcome welcome_{*this};
   LectureSlides slides_{state_};
   std::unique_ptr<Diagnosing> diagnosing_;
+  std::shared_ptr<LectureEditor> lecture_editor_;
   Wait shows_;
   bool drawing_ = false;  // true between ImGui::NewFrame() and ImGui::Render()
   // The last frame has carried out requests after drawing, or has left the checks unfinished.

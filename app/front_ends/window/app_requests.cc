@@ -137,6 +137,7 @@ struct Handler {
       case Writing::kDrawing:
       case Writing::kScenario:
       case Writing::kStory:
+      case Writing::kLecture:
         return app.leaving().work_of(dialog.writing)->save_from_dialog(ask.path);
       case Writing::kExport:
         dialog.open = Dialog::kExport;
@@ -176,6 +177,7 @@ struct Handler {
   }
   void operator()(const FromWelcome& ask) { app.welcome().choose(ask.what); }
   void operator()(const SlidesOfLecture& ask) { app.slides().ask(ask.playlist); }
+  void operator()(const EditLecture&) const {}
   void operator()(const CopyLink& ask) {
     DialogState& dialog = app.state().dialog;
     if (const Status fits = session::check_sentence(ask.sentence); !fits) {

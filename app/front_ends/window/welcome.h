@@ -3,6 +3,7 @@
 
 #include <array>
 #include <optional>
+#include <vector>
 
 #include "app/front_ends/window/actions/welcome_page.h"
 
@@ -19,6 +20,7 @@ class Welcome {
   // Goes back from the lectures to the first page, and from there to the window.
   void go_back();
   void choose(FromWelcome::What what);
+  void open_lectures();
   WelcomePage page();
 
  private:
@@ -30,7 +32,8 @@ class Welcome {
   void crash_leader();
 
   App& app_;
-  bool lectures_ = false;  // the second page is shown
+  bool lectures_ = false;                    // the second page is shown
+  std::vector<WelcomeChoice> own_lectures_;  // read when that page opens
   // For the three cards. They are moments of a short run, which is played when it is first needed.
   std::optional<std::array<class_picture::Content, 3>> pictures_;
 };

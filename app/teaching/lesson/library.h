@@ -14,6 +14,9 @@ namespace lesson {
 std::string lessons_folder();
 // True if the lesson comes with the program.
 bool comes_along(const std::string& path);
+// Returns the path of a bundled file such as "01-first-election.md", in the current language.
+// Returns an empty string if there is no such file.
+std::string shipped_file(const std::string& name);
 
 // These return a lesson's name and its number. For lessons/01-first-election.md, they are
 // "01-first-election" and 1.

@@ -91,6 +91,11 @@ Result<Scene> parse_scene(std::string_view line) {
 
 }  // namespace
 
+bool Scene::is_picture() const {
+  const std::string ending = files::ending_of(file);
+  return ending == ".png" || ending == ".jpg" || ending == ".jpeg";
+}
+
 std::uint64_t Playlist::minutes() const {
   std::uint64_t sum = 0;
   for (const Scene& scene : scenes) sum += scene.minutes;

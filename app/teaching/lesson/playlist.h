@@ -3,7 +3,8 @@
 //   title: A first lecture
 //   3  What may be lost when a server burns?
 //   8  01-first-election.md
-//   7? 07-heal.md omit 4,5  Healing
+//   7? 07-heal.md omit 4,5?,6  Healing
+//   3  sites.png  Our three data centres
 //   5  figure-8.raftrec at bookmark:the question
 #pragma once
 
@@ -28,12 +29,20 @@ struct Scene {
   std::vector<std::size_t> omitted;  // from `omit 3,5`: steps that pass without a press, from 1
   std::string at;                    // from `at TARGET`, for a run; empty: the run's beginning
   std::string title;                 // as written; if empty, load_playlist() fills it in
+  // From `omit 5?`: steps whose questions show only their result and reason, from 1.
+  std::vector<std::size_t> unasked{};
+  std::string shipped{};  // the lesson's path, if it is not beside the playlist but in the program
+
+  bool is_picture() const;  // `file` is a PNG or JPEG file
+  bool operator==(const Scene&) const = default;
 };
 
 struct Playlist {
   std::string file;  // the path to show in errors
   std::string title;
   std::vector<Scene> scenes;  // one or more
+  // "FILE:LINE: …" for each title that looks like a missing file.
+  std::vector<std::string> warnings{};
   std::uint64_t minutes() const;
 };
 

@@ -78,6 +78,13 @@ struct FromWelcome {
 struct SlidesOfLecture {
   std::string playlist;
 };
+// A request to the lecture editor. lecture_editor.h lists the kinds, and the values that each uses.
+enum class LectureEdit : std::uint8_t;
+struct EditLecture {
+  LectureEdit what{};
+  std::size_t scene = 0, number = 0;
+  std::string text{};
+};
 
 // --- Runs and files
 struct StartRun {
@@ -201,7 +208,7 @@ using AnyRequest =
                  StartCore, ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
                  OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
                  Practise, AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping,
-                 InScript, InStory>;
+                 InScript, InStory, EditLecture>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

@@ -18,6 +18,8 @@ struct WelcomeChoice {
   const class_picture::Content* picture = nullptr;  // not owned
   bool as_slide = false;                            // the picture is a slide, not a ring
   std::optional<Request> slides{};                  // for a button on a lecture's card
+  std::optional<Request> edit{};                    // likewise
+  std::string edit_label{};
 };
 
 struct WelcomePage {

@@ -45,7 +45,8 @@ std::string choosing_title(const DialogState& dialog) {
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 
-void ask_which_file(UiState& state, const std::string& proposed) {
+void ask_which_file(UiState& state, const std::string& proposed, Sought what) {
+  state.dialog.sought = what;
   state.dialog.ending.clear();
   begin_choosing(state, Dialog::kOpen, proposed);
 }

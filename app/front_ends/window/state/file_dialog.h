@@ -8,7 +8,7 @@
 namespace ui {
 
 // `proposed` is the initial path. A bare file name is placed in the last used folder.
-void ask_which_file(UiState& state, const std::string& proposed);
+void ask_which_file(UiState& state, const std::string& proposed, Sought what = Sought::kAnything);
 void ask_where_to_write(UiState& state, Writing what, const std::string& proposed);
 void ask_which_folder(UiState& state, const std::string& proposed);
 bool chooses_folder(const DialogState& dialog);

@@ -17,6 +17,7 @@ enum class FileKind : std::uint8_t {
   kInteraction,
   kDrawing,
   kDatabase,
+  kPicture,
   kOther  // any other file with the same extension as the file being saved
 };
 

@@ -1,5 +1,5 @@
-// Work whose file is a text: a scenario, a story or a drawing. Until the user saves, a spare copy
-// follows each edit.
+// Work whose file is a text: a scenario, a story, a drawing or a lecture. Until the user saves, a
+// spare copy follows each edit.
 #pragma once
 
 #include <cstdint>

@@ -289,8 +289,12 @@ enum class Writing : std::uint8_t {
   kSlides,
   kDrawing,
   kScenario,
-  kStory
+  kStory,
+  kLecture
 };
+
+// What the Open dialog asks for. The lecture editor asks for the file of a new scene.
+enum class Sought : std::uint8_t { kAnything, kSceneRun, kScenePicture };
 
 // The copy of a piece of work that was not saved when its program ended.
 struct Spare {
@@ -317,6 +321,7 @@ struct DialogState {
   // --- The file dialog.
   bool on_desktop = false;  // the desktop's file dialog is open instead of ours
   Writing writing = Writing::kRun;
+  Sought sought = Sought::kAnything;
   std::string ending;    // extension, with its dot, for a name that has none
   std::string proposed;  // the folder that the dialog prefilled in `path`
   // The cached listing of the path's folder.
@@ -422,7 +427,8 @@ struct UiState {
   CoreState core;
   ScenarioFileState scenario_file;
   KeptFolder kept;
-  std::vector<std::string> recent;  // see recent.h; the newest is first
+  std::vector<std::string> recent;    // see recent.h; the newest is first
+  std::vector<std::string> lectures;  // the user's own playlists; the newest is first
   check::Property check_chosen = check::Property::kElectionSafety;
   bool checks_all = false;          // also list the properties that hold
   std::size_t unexpected_seen = 0;  // how many violations have triggered `alarm`

@@ -40,6 +40,8 @@ const char* kind_name(FileKind kind) {
       return tr_later("drawing");
     case FileKind::kDatabase:
       return tr_later("database");
+    case FileKind::kPicture:
+      return tr_later("picture");
     case FileKind::kOther:
       return tr_later("file");
   }
