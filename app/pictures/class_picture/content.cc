@@ -25,4 +25,9 @@ std::size_t Content::island_of(NodeId id) const {
   return place;
 }
 
+bool Content::is_cut(NodeId from, NodeId to) const {
+  return std::count(cuts.begin(), cuts.end(), std::pair(from, to)) > 0 ||
+         island_of(from) != island_of(to);
+}
+
 }  // namespace class_picture

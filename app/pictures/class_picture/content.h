@@ -74,6 +74,7 @@ struct Node {
   std::optional<std::uint64_t> commit{}, applied{};
   std::string value{};  // from its store, such as "x=1"; empty: not shown
   Note note{};
+  std::vector<std::string> store{};  // its values of the keys that were written last
   bool operator==(const Node&) const = default;
 
   bool steps_forward() const { return role != Role::kFollower; }
@@ -154,11 +155,14 @@ struct Content {
   std::vector<Node> nodes{};
   std::vector<Message> messages{};
   std::vector<Island> islands{};                  // a whole network is one island
-  std::vector<std::pair<NodeId, NodeId>> cuts{};  // single links within an island
+  std::vector<std::pair<NodeId, NodeId>> cuts{};  // from and to, within an island
   std::vector<Count> counts{};
   std::vector<Client> clients{};
   std::vector<Highlight> highlights{};
   std::vector<NodeId> highlighted_nodes{};
+  // The entries that the words name. Like highlighted ones, they keep their commands.
+  std::vector<std::uint64_t> named{};
+  bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame
   bool operator==(const Content&) const = default;
@@ -166,6 +170,8 @@ struct Content {
   const Node* node(NodeId id) const;  // null if there is none
   // Returns the number of islands for an unknown node.
   std::size_t island_of(NodeId id) const;
+  // True if this direction is cut, within an island or between two.
+  bool is_cut(NodeId from, NodeId to) const;
 };
 
 // A paragraph is a row of these.
@@ -184,6 +190,12 @@ struct Option {
   bool operator==(const Option&) const = default;
 };
 
+struct Clock {
+  std::uint64_t tick = 0;
+  bool runs = false;
+  bool operator==(const Clock&) const = default;
+};
+
 // What stands above and below the stage. Each part may be empty.
 struct Words {
   std::string headline{};
@@ -193,6 +205,9 @@ struct Words {
   bool tallied = false;  // the options keep room for their shares
   std::string corner{};  // a short line at the top edge, such as a room's code
   std::optional<float> progress{};
+  // Free play shows its tick beside the headline. The newest client then stands there, too, and the
+  // lower edge stays empty for the bar.
+  std::optional<Clock> clock{};
   bool operator==(const Words&) const = default;
 };
 

@@ -1,6 +1,7 @@
 #include "app/pictures/class_picture/mark.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace class_picture {
 namespace {
@@ -30,6 +31,36 @@ const Mark* mark_at(const Marks& marks, MarkKind kind, scene::Point point) {
     if (mark.kind == kind && mark.box.contains(point)) return &mark;
   }
   return nullptr;
+}
+
+const Mark* mark_near(const Marks& marks, MarkKind kind, scene::Point point, float reach) {
+  const Mark* nearest = nullptr;
+  for (const Mark& mark : marks) {
+    if (mark.kind != kind) continue;
+    const scene::Box& box = mark.box;
+    const float away = std::hypot(gap_between(box.x, box.right(), point.x, point.x),
+                                  gap_between(box.y, box.bottom(), point.y, point.y));
+    if (away > reach) continue;
+    reach = away;
+    nearest = &mark;
+  }
+  return nearest;
+}
+
+std::vector<std::pair<NodeId, NodeId>> links_of(const Content& content, const Mark& zigzag) {
+  std::vector<std::pair<NodeId, NodeId>> links;
+  const auto add = [&](NodeId one, NodeId other) {
+    if (content.is_cut(one, other)) links.emplace_back(one, other);
+    if (content.is_cut(other, one)) links.emplace_back(other, one);
+  };
+  if (zigzag.kind == MarkKind::kCut) add(zigzag.node, {zigzag.number});
+  const std::vector<Island>& islands = content.islands;
+  if (zigzag.kind != MarkKind::kPartition || zigzag.number >= islands.size()) return links;
+  const auto place = static_cast<std::size_t>(zigzag.number);
+  for (const NodeId one : islands[place].nodes) {
+    for (const NodeId other : islands[(place + 1) % islands.size()].nodes) add(one, other);
+  }
+  return links;
 }
 
 }  // namespace class_picture

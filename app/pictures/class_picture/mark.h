@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "app/pictures/class_picture/content.h"
@@ -21,6 +22,12 @@ enum class MarkKind : std::uint8_t {
   kCount,
   kOption,
   kWords,
+  kStore,
+  kCut,  // the zigzag of the link between `node` and the node whose id is `number`
+  // The kinds from here on are areas, which other marks may overlap.
+  kRow,        // the whole width of a node's row
+  kLogs,       // the room of all logs
+  kPartition,  // the zigzag between the island at the place `number` and the next one
 };
 
 struct Mark {
@@ -31,11 +38,18 @@ struct Mark {
   Stretch entries{};  // for kEntries and kSnapshot; a node has only the term
   // A message's or request's id, the place of an option, or the filled seats of a count.
   std::uint64_t number = 0;
+
+  bool is_area() const { return kind >= MarkKind::kRow; }
 };
 using Marks = std::vector<Mark>;
 
 bool overlap(const Mark& one, const Mark& other);
 // Returns the mark of this kind at the point, or null.
 const Mark* mark_at(const Marks& marks, MarkKind kind, scene::Point point);
+// Returns the nearest mark of this kind that is at most `reach` away, or null. It is for small
+// marks, such as dots and zigzags.
+const Mark* mark_near(const Marks& marks, MarkKind kind, scene::Point point, float reach);
+// Returns the cut directions, each as from and to, that a kCut or kPartition stands for.
+std::vector<std::pair<NodeId, NodeId>> links_of(const Content& content, const Mark& zigzag);
 
 }  // namespace class_picture

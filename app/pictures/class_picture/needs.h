@@ -1,5 +1,5 @@
 // What a whole scene needs room for. The layout follows from this, not from one moment, so it keeps
-// still while the scene is played.
+// still while the scene is played. Only the columns of the logs are chosen for each moment.
 #pragma once
 
 #include <cstdint>
@@ -25,6 +25,7 @@ struct Needs {
   std::vector<std::vector<NodeId>> islands{};  // of the first partition
   bool two_in_front = false, numbers = false;
   std::size_t counts = 0;
+  bool wide_lane = false;  // free play gives the messages more room, as Step needs it
 
   std::uint64_t last = 0;
   Term highest_term{};

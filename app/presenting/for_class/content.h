@@ -2,6 +2,9 @@
 // Stage, so it hides what a lesson hides.
 #pragma once
 
+#include <string>
+#include <string_view>
+
 #include "app/presenting/for_class/subject.h"
 #include "app/presenting/stage.h"
 
@@ -9,6 +12,16 @@ namespace presenting {
 
 // REQUIRES: the run has not moved since Stage::show().
 class_picture::Content content_of(const Stage& stage, const Subject& subject);
+
+// Gives the logs the commands that the picture may show. Call it again after a change of the
+// content's highlights or named entries.
+void add_commands(const sim::ClusterView& view, class_picture::Content& content);
+// Finds the entries that a text names by index ("entries 3–5", "条目 4") or by command ("x=3"), and
+// lets them keep their commands in the picture.
+void name_entries(const sim::ClusterView& view, std::string_view text,
+                  class_picture::Content& content);
+// Returns the headline, the text and the options, each on a line of its own.
+std::string all_text_of(const class_picture::Words& words);
 
 // "Election safety is broken"
 words::Phrase violation_title(const check::Violation& violation);
