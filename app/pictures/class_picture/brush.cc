@@ -11,6 +11,7 @@ constexpr float kHalfCapital = 0.362F;
 scene::Style style_of(const Type& type, float scale) {
   scene::Style style{.size = type.size * scale, .color = type.color, .anchor = type.anchor};
   if (type.font == Font::kStrong) style.weight = 600;
+  if (type.font == Font::kPlainCode) style.face = scene::Face::kMono;
   if (type.font == Font::kCode) {
     style.face = scene::Face::kMono;
     style.weight = 700;

@@ -16,7 +16,7 @@ using scene::Point;
 
 inline constexpr float kSmallestText = 24;
 
-enum class Font : std::uint8_t { kPlain, kStrong, kCode };
+enum class Font : std::uint8_t { kPlain, kStrong, kCode, kPlainCode };
 
 struct Type {
   float size = kSmallestText;

@@ -2,12 +2,21 @@
 
 #include <algorithm>
 
+#include "app/pictures/class_picture/exhibit.h"
+
 namespace class_picture {
 
 const Stretch* Log::stretch_at(std::uint64_t index) const {
   const auto found = std::partition_point(stretches.begin(), stretches.end(),
                                           [index](const Stretch& one) { return one.last < index; });
   return found != stretches.end() && found->first <= index ? &*found : nullptr;
+}
+
+SharedExhibit::SharedExhibit(Exhibit exhibit)
+    : exhibit_(std::make_shared<const Exhibit>(std::move(exhibit))) {}
+
+bool SharedExhibit::operator==(const SharedExhibit& other) const {
+  return exhibit_ == other.exhibit_ || (exhibit_ && other.exhibit_ && *exhibit_ == *other.exhibit_);
 }
 
 const Node* Content::node(NodeId id) const {

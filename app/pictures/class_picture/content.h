@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -151,6 +152,20 @@ struct Highlight {
   bool operator==(const Highlight&) const = default;
 };
 
+// Holds an Exhibit (exhibit.h), or none. Copies share it, and two are compared by their values.
+struct Exhibit;
+class SharedExhibit {
+ public:
+  SharedExhibit() = default;
+  explicit SharedExhibit(Exhibit exhibit);
+  explicit operator bool() const { return exhibit_ != nullptr; }
+  const Exhibit* operator->() const { return exhibit_.get(); }
+  bool operator==(const SharedExhibit& other) const;
+
+ private:
+  std::shared_ptr<const Exhibit> exhibit_;
+};
+
 struct Content {
   std::vector<Node> nodes{};
   std::vector<Message> messages{};
@@ -165,6 +180,7 @@ struct Content {
   bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame
+  SharedExhibit exhibit{};  // the stage shows it in place of the cluster
   bool operator==(const Content&) const = default;
 
   const Node* node(NodeId id) const;  // null if there is none

@@ -59,7 +59,7 @@ void draw_entries(const Brush& brush, Box box, const Stretch& entries, const Cel
     box = {box.x + 14, box.y, box.w - 14, box.h};
   }
   Type type{.color = solid ? own.on_fill : c.ink, .anchor = Anchor::kMiddle};
-  const std::string text = text_of(brush, entries, look, box.w - 4, type);
+  const std::string text = look.blank ? "" : text_of(brush, entries, look, box.w - 4, type);
   const float corner = kCorner * box.h, width = box.h > 44 && box.w > 64 ? 3 : 2;
   if (solid) {
     brush.box(box, corner, own.fill);

@@ -1,0 +1,84 @@
+// The inside of one node: its memory, its disk and its state machine, with the paper's names.
+// An optional without a value is hidden or not known, and is drawn as "?".
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/content.h"
+
+namespace class_picture {
+
+struct Stage;
+
+struct TermAndVote {
+  std::optional<std::uint64_t> term{};
+  std::optional<NodeId> vote{};
+  bool operator==(const TermAndVote&) const = default;
+};
+
+struct FollowerIndexes {
+  NodeId node{};
+  std::optional<std::uint64_t> next{}, match{};
+  bool operator==(const FollowerIndexes&) const = default;
+};
+
+struct NodeMemory {
+  bool lost = false;  // the values are those before the crash
+  std::string remark{};
+  std::string role{};            // empty: nothing is known of the lost memory
+  NodeId leader{};               // of a follower
+  std::string timer{}, votes{};  // such as "1 of 11"; empty: not shown
+  std::optional<std::uint64_t> commit{};
+  std::vector<FollowerIndexes> followers{};
+  // These two have only what the disk lacks, or is not known to have.
+  std::optional<TermAndVote> term_and_vote{};
+  Log log{};
+  bool operator==(const NodeMemory&) const = default;
+};
+
+struct NodeDisk {
+  std::string remark{};
+  bool faulty = false;
+  TermAndVote term_and_vote{};
+  std::optional<std::uint64_t> commit{};  // shown once the memory is lost
+  std::optional<Log> log{};
+  bool operator==(const NodeDisk&) const = default;
+};
+
+struct StoreLine {
+  std::string text{};  // such as "x=1", or "3 more"
+  bool is_value = true;
+  bool outdated = false;  // the waiting entry writes this key
+  bool unsynced = false;
+  bool operator==(const StoreLine&) const = default;
+};
+
+struct StateMachine {
+  std::optional<std::uint64_t> applied{};
+  std::vector<StoreLine> store{};  // at most three lines
+  std::uint64_t waiting = 0;       // the first entry that is committed, but not applied
+  bool said_to_be_on_disk = false;
+  bool operator==(const StateMachine&) const = default;
+};
+
+struct NodeCloseUp {
+  NodeId node{};
+  NodeMemory memory{};
+  NodeDisk disk{};
+  StateMachine machine{};
+  bool operator==(const NodeCloseUp&) const = default;
+
+  // True if the disk is known to have another term or vote than the memory.
+  bool has_unfinished_vote() const {
+    return memory.term_and_vote && (disk.term_and_vote.term || disk.term_and_vote.vote);
+  }
+};
+
+float least_height(const NodeCloseUp& inside, bool narrow);
+void draw_on(const Stage& stage, const NodeCloseUp& inside);
+std::vector<std::string> described(const NodeCloseUp& inside, const Content& content);
+
+}  // namespace class_picture
