@@ -2,6 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstring>
+#include <memory>
+
+#include "app/support/files/image.h"
 
 namespace exporter {
 namespace {
@@ -11,6 +15,32 @@ using scene::Shape;
 using scene::ShapeKind;
 
 constexpr double kPi = 3.14159265358979;
+
+// The caller destroys the surface.
+cairo_surface_t* surface_of(const scene::SharedImage& image) {
+  const files::Pixels& pixels = image->pixels;
+  cairo_surface_t* surface =
+      cairo_image_surface_create(CAIRO_FORMAT_RGB24, pixels.width, pixels.height);
+  unsigned char* const to = cairo_image_surface_get_data(surface);
+  if (to == nullptr) return surface;
+  const std::uint8_t* const from = pixels.rgba.data();
+  // With four bytes a pixel, Cairo leaves no gaps between the rows.
+  for (std::size_t at = 0; at < pixels.rgba.size(); at += 4) {
+    const auto word = static_cast<std::uint32_t>(from[at] << 16 | from[at + 1] << 8 | from[at + 2]);
+    std::memcpy(to + at, &word, sizeof word);
+  }
+  cairo_surface_mark_dirty(surface);
+  if (!image->jpeg) return surface;
+  // A PDF then holds the small JPEG file. Cairo reads it later, so it gets a share of the image.
+  cairo_surface_set_mime_data(
+      surface, CAIRO_MIME_TYPE_JPEG, reinterpret_cast<const unsigned char*>(image->bytes.data()),
+      static_cast<std::uint32_t>(image->bytes.size()),
+      [](void* share) {
+        const std::unique_ptr<scene::SharedImage> ends(static_cast<scene::SharedImage*>(share));
+      },
+      std::make_unique<scene::SharedImage>(image).release());
+  return surface;
+}
 
 class BackEnd {
  public:
@@ -42,6 +72,9 @@ class BackEnd {
           if (!shape.style.color.visible() || shape.count == 0) break;
           source(shape.style.color);
           fonts_.show(to_, list_.text_of(shape), shape.box.x, shape.box.y, shape.style);
+          break;
+        case ShapeKind::kImage:
+          image(shape);
           break;
         case ShapeKind::kClip:
           cairo_save(to_);
@@ -115,6 +148,23 @@ class BackEnd {
       cairo_close_path(to_);
     }
     paint(shape.paint);
+  }
+
+  void image(const Shape& shape) const {
+    if (shape.box.w <= 0 || shape.box.h <= 0) return;
+    const files::Pixels& size = list_.image_of(shape)->pixels;
+    cairo_surface_t* const surface = surface_of(list_.image_of(shape));
+    cairo_save(to_);
+    cairo_translate(to_, shape.box.x, shape.box.y);
+    cairo_scale(to_, double{shape.box.w} / size.width, double{shape.box.h} / size.height);
+    cairo_set_source_surface(to_, surface, 0, 0);
+    // Otherwise the edge of an enlarged picture would fade out.
+    if (pixels_) cairo_pattern_set_extend(cairo_get_source(to_), CAIRO_EXTEND_PAD);
+    cairo_new_path(to_);
+    cairo_rectangle(to_, 0, 0, size.width, size.height);
+    cairo_fill(to_);
+    cairo_restore(to_);
+    cairo_surface_destroy(surface);
   }
 
   void path(const Shape& shape) const {

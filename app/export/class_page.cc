@@ -36,6 +36,7 @@ bool has_same_parts(const scene::DisplayList& one, const scene::DisplayList& oth
       [&](const scene::Shape& a, const scene::Shape& b) {
         return a.kind == b.kind && a.count == b.count && a.closed == b.closed &&
                a.paint == b.paint && a.style == b.style &&
+               (a.kind != scene::ShapeKind::kImage || one.image_of(a) == other.image_of(b)) &&
                (a.kind != scene::ShapeKind::kText || one.text_of(a) == other.text_of(b));
       });
 }

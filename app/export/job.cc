@@ -14,14 +14,23 @@ using session::Parcel;
 
 // Each of these names all parts of its value, so a new part cannot be forgotten.
 void carry_scene(Parcel& parcel, story::Scene& scene) {
-  auto& [kind, step, at, title, text, options, question, covers, focus, hides_mistakes] = scene;
-  parcel(kind, step, at, title, question, covers, hides_mistakes);
-  parcel.each(text, [&](lesson::Text& paragraph) {
+  auto& [kind, step, at, title, text, options, question, covers, focus, hides_mistakes, figure,
+         slide, slides, added] = scene;
+  bool has_figure = figure.has_value();
+  parcel(kind, step, at, title, question, covers, hides_mistakes, has_figure, slide, slides, added);
+  const auto carry_text = [&](lesson::Text& paragraph) {
     parcel.each(paragraph, [&](lesson::Span& span) {
       auto& [words, emphasis, strong, code, link] = span;
       parcel(words, emphasis, strong, code, link);
     });
-  });
+  };
+  parcel.each(text, carry_text);
+  if (has_figure) {
+    lesson::Block block = figure.value_or(lesson::Block());
+    parcel(block.kind, block.info, block.code);
+    carry_text(block.text);
+    figure = std::move(block);
+  }
   parcel.each(options, [&](story::Option& option) {
     auto& [words, comment, right, holds] = option;
     parcel(words, comment, right, holds);
@@ -35,8 +44,8 @@ void carry_scene(Parcel& parcel, story::Scene& scene) {
 void carry_story(Parcel& parcel, std::shared_ptr<const story::Outline>& shared) {
   bool there = shared != nullptr;
   story::Outline outline = there ? *shared : story::Outline{};
-  auto& [title, goal, scenes, trimmed, names] = outline;
-  parcel(there, title, goal, trimmed, names);
+  auto& [title, goal, scenes, trimmed, names, file] = outline;
+  parcel(there, title, goal, trimmed, names, file);
   parcel.each(scenes, [&](story::Scene& scene) { carry_scene(parcel, scene); });
   if (there) shared = std::make_shared<story::Outline>(std::move(outline));
 }

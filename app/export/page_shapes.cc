@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "app/pictures/class_picture/palette.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/support/files/image.h"
 
 namespace exporter {
 namespace {
@@ -21,6 +23,7 @@ bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::
   moved.first = x.first;  // equal points or texts may lie at different offsets
   if (x != moved) return false;
   if (x.kind == ShapeKind::kText) return a.text_of(x) == b.text_of(y);
+  if (x.kind == ShapeKind::kImage) return a.image_of(x) == b.image_of(y);
   return x.kind != ShapeKind::kPath || std::equal(a.points(x), a.points(x) + x.count, b.points(y));
 }
 
@@ -126,6 +129,9 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
       geom.add(shape.style.weight + (shape.style.face == scene::Face::kMono ? 1 : 0));
       for (const float value : {b.x, b.y, b.w}) geom.add(tenths(value));
       break;
+    case ShapeKind::kImage:
+      geom.add(images_.number(own::base64(main.image_of(shape)->bytes)));
+      [[fallthrough]];
     case ShapeKind::kClip:
       for (const float value : {b.x, b.y, b.w, b.h}) geom.add(tenths(value));
       break;
@@ -185,7 +191,7 @@ void ShapeBook::add_to(json::Object& page) const {
   }
   page.add_line("geoms", geoms_.list()).add("paints", paints_.list());
   page.add("forms", steps).add("looks", looks_);
-  page.add("texts", texts_.list()).add("colors", colors_.list());
+  page.add("texts", texts_.list()).add("colors", colors_.list()).add("images", images_.list());
 }
 
 void Layer::add(std::size_t moment, const Build& build) {

@@ -53,7 +53,7 @@ class ShapeBook {
   // `build` draws in the first theme.
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
-  // Adds the fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
+  // Adds the fields geoms, paints, forms, looks, texts, colors and images. The geometry of shape i
   // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]]; a look of -1 means no paint.
   void add_to(json::Object& page) const;
 
@@ -65,7 +65,7 @@ class ShapeBook {
 
   const scene::TextMeasure* measure_;
   Themes themes_;  // not empty
-  Dictionary geoms_, paints_, shapes_, texts_, colors_;
+  Dictionary geoms_, paints_, shapes_, texts_, colors_, images_;
   Ids forms_;         // for each shape, its number in geoms_
   json::List looks_;  // for each shape, its number in paints_
 };

@@ -4,6 +4,8 @@
 #include <cstdlib>
 
 #include "app/export/markup.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/support/files/image.h"
 
 namespace exporter {
 namespace {
@@ -66,6 +68,12 @@ std::string text_element(std::string_view text, const scene::Shape& shape) {
   return element("text", attributes, escaped(text));
 }
 
+std::string image_element(const files::Image& image, const scene::Box& box) {
+  const std::string type = image.jpeg ? "jpeg" : "png";
+  return "<image" + box_attributes(box) + attribute("preserveAspectRatio", "none") +
+         attribute("href", "data:image/" + type + ";base64," + own::base64(image.bytes)) + "/>";
+}
+
 }  // namespace
 
 std::string number_attribute(std::string_view name, float value) {
@@ -96,6 +104,9 @@ std::string svg_of(const scene::DisplayList& list, float width, float height, bo
         break;
       case scene::ShapeKind::kText:
         if (words) out += text_element(list.text_of(shape), shape);
+        break;
+      case scene::ShapeKind::kImage:
+        out += image_element(*list.image_of(shape), box);
         break;
       case scene::ShapeKind::kClip:
         out += "<svg" + box_attributes(box) + view_box(box) + ">";

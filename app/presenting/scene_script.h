@@ -16,6 +16,7 @@ namespace presenting {
 struct Press {
   session::Target target;  // its moment in the run
   Sight sight;
+  bool is_card = false;  // it only says that a new run begins, and has the moment of the next press
 
   // Returns null unless the press belongs to a deck.
   const story::Scene* in_outline() const;
@@ -40,6 +41,10 @@ struct OpenedScene {
 // Errors: the file cannot be read, a lesson cannot be played to its end, or the playlist asks for a
 // step or a moment that is not there.
 Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number);
+// Returns the card with which the scene begins, if its run is another one than the class saw last.
+class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number);
+// Returns the one slide of a scene that shows a picture. Errors: those of files::read_image().
+Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number);
 // The run is at the lesson's end.
 Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scene = {});
 

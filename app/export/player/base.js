@@ -9,12 +9,16 @@ async function openPage() {
     el('message').hidden = false;
   };
 
-  async function read() {
-    const packed = atob(el('data').textContent.trim());
+  function blobOf(base64) {
+    const packed = atob(base64);
     // A plain loop: Uint8Array.from asks an iterator for each of a million characters.
     const bytes = new Uint8Array(packed.length);
     for (let i = 0; i < packed.length; i++) bytes[i] = packed.charCodeAt(i);
-    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
+    return new Blob([bytes]);
+  }
+
+  async function read() {
+    const stream = blobOf(el('data').textContent.trim()).stream().pipeThrough(new DecompressionStream('deflate'));
     return JSON.parse(await new Response(stream).text());
   }
 
@@ -23,8 +27,10 @@ async function openPage() {
     return null;
   }
   let data;
+  let images;
   try {
     data = await read();
+    images = await Promise.all(data.images.map((file) => window.createImageBitmap(blobOf(file))));
   } catch (error) {
     fail('The page is damaged: its data cannot be read (' + error + ').');
     return null;
@@ -42,14 +48,14 @@ async function openPage() {
 
   // ---------------------------------------------------------------- drawing
 
-  const KIND = { rect: 0, circle: 1, path: 2, text: 3, clip: 4, unclip: 5 };
+  const KIND = { rect: 0, circle: 1, path: 2, text: 3, clip: 4, unclip: 5, image: 6 };
   const SANS = 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", sans-serif';
   const MONO = '"JetBrains Mono", ui-monospace, "DejaVu Sans Mono", Consolas, monospace';
   const widths = new Map();
   let variant = 0;
 
   // From where on the numbers of a form are places.
-  const places = (form) => (form[0] === KIND.path ? 2 : form[0] === KIND.text ? 4 : 1);
+  const places = (form) => (form[0] === KIND.path || form[0] === KIND.image ? 2 : form[0] === KIND.text ? 4 : 1);
 
   function fit(context, font, text) {
     const key = font + '\n' + text;
@@ -104,6 +110,10 @@ async function openPage() {
         if (form[1] === 1) c.closePath();
         break;
       }
+      case KIND.image:
+        c.imageSmoothingQuality = 'high';
+        c.drawImage(images[form[1]], form[2] / 10, form[3] / 10, form[4] / 10, form[5] / 10);
+        return;
       case KIND.clip:
         c.save();
         c.rect(form[1] / 10, form[2] / 10, form[3] / 10, form[4] / 10);

@@ -10,6 +10,7 @@
 #include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -20,9 +21,6 @@
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
 #include "os/paths.h"
-#ifdef RAFTARIUM_HAS_PICTURES
-#include "app/front_ends/window/window.h"
-#endif
 
 namespace cli {
 namespace {
@@ -144,10 +142,7 @@ void look_for_needs(const std::string& path, Verdict& verdict) {
 void look_for_pictures(const std::string& path, Verdict& verdict) {
   for (const lesson::Block* block : lesson::pictures_of(*verdict.read)) {
     const auto file = lesson::picture_path(path, block->code);
-    Status fine = file ? ok() : Status(file.error());
-#ifdef RAFTARIUM_HAS_PICTURES
-    if (file) fine = ui::check_picture(*file);
-#endif
+    const auto fine = file ? files::read_pixels(*file) : file.error();
     if (!fine)
       verdict.errors.push_back(path + ":" + std::to_string(block->line) + ": " +
                                fine.error().message);

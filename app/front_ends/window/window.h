@@ -42,10 +42,6 @@ Status render_trace_png(const std::string& trace, const session::Target& target,
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
                          const std::string& path);
 
-// Checks that the file is a PNG or JPEG that a lesson can show. Fails, with the file's name in the
-// message, if the file is missing, is not a picture, or is too large.
-Status check_picture(const std::string& path);
-
 // Returns the base address for links to runs from the settings, or an empty string if it is not
 // set.
 std::string page_of_links();

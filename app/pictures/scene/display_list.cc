@@ -144,12 +144,14 @@ void DisplayList::clear() {
   shapes_.clear();
   points_.clear();
   chars_.clear();
+  images_.clear();
   alphas_.clear();
 }
 
 bool DisplayList::looks_as(const DisplayList& other) const {
   const std::size_t point_bytes = points_.size() * sizeof(Point);
-  return chars_ == other.chars_ && points_.size() == other.points_.size() &&
+  return chars_ == other.chars_ && images_ == other.images_ &&
+         points_.size() == other.points_.size() &&
          (points_.empty() || std::memcmp(points_.data(), other.points_.data(), point_bytes) == 0) &&
          std::equal(shapes_.begin(), shapes_.end(), other.shapes_.begin(), other.shapes_.end(),
                     look_alike);
@@ -159,6 +161,7 @@ void DisplayList::swap_shapes(DisplayList& other) {
   shapes_.swap(other.shapes_);
   points_.swap(other.points_);
   chars_.swap(other.chars_);
+  images_.swap(other.images_);
   alphas_.swap(other.alphas_);
 }
 
@@ -182,6 +185,11 @@ void DisplayList::pop_alpha() { alphas_.pop_back(); }
 
 void DisplayList::rect(Box box, float radius, Paint paint) {
   add(ShapeKind::kRect, box, paint).radius = radius;
+}
+
+void DisplayList::image(Box box, SharedImage shown) {
+  add(ShapeKind::kImage, box, {}).first = static_cast<std::uint32_t>(images_.size());
+  images_.push_back(std::move(shown));
 }
 
 void DisplayList::circle(float x, float y, float r, Paint paint) {

@@ -4,11 +4,16 @@
 
 #include <cstdint>
 #include <initializer_list>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+
+namespace files {
+struct Image;
+}
 
 namespace scene {
 
@@ -79,14 +84,17 @@ class RoughMeasure final : public TextMeasure {
   float width(std::string_view text, float size, Face face, int weight) const override;
 };
 
-enum class ShapeKind : std::uint8_t { kRect, kCircle, kPath, kText, kClip, kUnclip };
+enum class ShapeKind : std::uint8_t { kRect, kCircle, kPath, kText, kClip, kUnclip, kImage };
+
+// A picture from a file. Only back ends look inside it.
+using SharedImage = std::shared_ptr<const files::Image>;
 
 struct Shape {
   ShapeKind kind = ShapeKind::kRect;
   bool closed = false;  // for kPath; a filled path must be convex
   Box box;              // kCircle: centre x, y and radius w; kText: x, y is on the baseline
   float radius = 0;     // the corner radius of a kRect
-  std::uint32_t first = 0, count = 0;  // kPath: in points; kText: in chars
+  std::uint32_t first = 0, count = 0;  // kPath: in points; kText: in chars; kImage: in images
   Paint paint;
   Style style;
   bool operator==(const Shape&) const = default;
@@ -111,6 +119,8 @@ class DisplayList {
   std::string_view text_of(const Shape& shape) const {
     return std::string_view(chars_).substr(shape.first, shape.count);
   }
+  const SharedImage& image_of(const Shape& shape) const { return images_[shape.first]; }
+  bool has_images() const { return !images_.empty(); }
 
   void rect(Box box, float radius, Paint paint);
   void circle(float x, float y, float r, Paint paint);
@@ -119,6 +129,8 @@ class DisplayList {
   void path(std::initializer_list<Point> points, bool closed, Paint paint) {
     path(std::span<const Point>(points.begin(), points.size()), closed, paint);
   }
+  // Stretches the image over the box. It does not fade. REQUIRES: it is not null.
+  void image(Box box, SharedImage shown);
   // Angles are in degrees, clockwise from twelve o'clock.
   void arc(float x, float y, float r, float from, float to, Paint paint);
   // `y` is the baseline. Returns the right end. The text goes through printable().
@@ -148,6 +160,7 @@ class DisplayList {
   std::vector<Shape> shapes_;
   std::vector<Point> points_;
   std::string chars_;
+  std::vector<SharedImage> images_;
   std::vector<float> alphas_;
 };
 

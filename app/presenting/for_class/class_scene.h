@@ -15,6 +15,10 @@ struct Cue {
   lesson::Covers covers{};
   lesson::Focus focus{};
   bool hides_mistakes = false;
+  std::string text{};  // its words; the entries that they name keep their commands
+  class_picture::SharedExhibit figure{};  // code or a picture
+  bool answers = false;                   // it is the answer to the cue before it
+  std::size_t slide = 0, slides = 1;      // see story::Scene
 };
 
 class ClassScene {
@@ -31,6 +35,10 @@ class ClassScene {
     return moments_[number].content;
   }
   const class_picture::Needs& needs(std::size_t number) const;
+  // What the cue's close-up says by itself. It is empty without a close-up.
+  const std::vector<class_picture::Paragraph>& own_text(std::size_t number) const {
+    return moments_[number].own_text;
+  }
   // What it shows while the session is on its way to that cue.
   class_picture::Content on_the_way(std::size_t number, session::Session& session,
                                     Stage& stage) const;
@@ -43,6 +51,9 @@ class ClassScene {
     Cue cue;
     Subject subject;
     class_picture::Content content{};
+    raft::NodeId opened_node{};  // or the message, if the cue has a close-up
+    std::uint64_t opened_message = 0;
+    std::vector<class_picture::Paragraph> own_text{};
   };
   std::vector<Moment> moments_;
   class_picture::Needs ring_{.form = class_picture::Form::kRing};

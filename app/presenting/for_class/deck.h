@@ -19,8 +19,8 @@ class_picture::Words words_of(const story::Scene& scene, const std::vector<std::
 
 class Deck {
  public:
-  // There is a press for each scene of the outline. The session must hold its run. Errors: those of
-  // ClassScene::of().
+  // There is a press for each scene of outline(), which has more scenes than the given one if a
+  // slide had to be split. The session must hold its run. Errors: those of ClassScene::of().
   static Result<Deck> of(std::shared_ptr<const story::Outline> outline, session::Session& session);
 
   std::size_t size() const { return words_.size(); }

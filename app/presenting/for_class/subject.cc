@@ -28,15 +28,25 @@ Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
     return has_item(focus, lesson::FocusKind::kShow, value);
   };
   const bool only = shows("only"), terms = shows("terms");
+  constexpr std::string_view kKey = "key ";
+  std::vector<std::string> keys;
+  for (const lesson::FocusItem& item : focus.items) {
+    if (item.panel.starts_with(kKey)) keys.push_back(item.panel.substr(kKey.size()));
+  }
   return {.form = form,
           .pointed = pointed_by(&focus),
-          .stores = names_panel(focus, "store"),
+          .stores = names_panel(focus, "store") || !keys.empty(),
           .clients = names_panel(focus, "clients"),
           .numbers = shows("commit"),
           .match = shows("match"),
           .votes = shows("vote"),
           .timers = shows("timer"),
           .held = shows("held"),
+          .members = shows("members"),
+          .timeouts = shows("timeout"),
+          .node_terms = shows("term"),
+          .asks_count = shows("count"),
+          .keys = keys,
           .only_named_links = only || terms,
           .only_named_clients = only,
           .hides_counts = (only || terms) && !shows("count") && !shows("election"),

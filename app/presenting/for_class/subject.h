@@ -23,6 +23,8 @@ struct Subject {
   // The values that the words speak of.
   bool stores = false, clients = false, numbers = false, match = false, votes = false,
        timers = false, held = false;
+  bool members = false, timeouts = false, node_terms = false, asks_count = false;
+  std::vector<std::string> keys{};  // those that `stores` shows; empty: the newest
   // After `show only`, the picture leaves out what the focus does not name.
   bool only_named_links = false, only_named_clients = false, hides_counts = false;
   // The entry whose copies are counted. Without one, the oldest that waits for its commit may be.

@@ -14,6 +14,9 @@ include(GNUInstallDirs)
 target_compile_definitions(files PRIVATE RAFTARIUM_SHARE="${CMAKE_INSTALL_FULL_DATADIR}/raftarium")
 target_link_libraries(files PUBLIC raft PRIVATE characters os ZLIB::ZLIB)
 
+raftarium_library(images image.cc)
+target_link_libraries(images PUBLIC raft PRIVATE files raftarium::stb)
+
 # scripts/release writes the pack.
 if(RAFTARIUM_PACK)
   set_source_files_properties(${RAFTARIUM_PACK} PROPERTIES GENERATED ON)

@@ -27,4 +27,4 @@ raftarium_library(lesson COLD
   verdict.cc walkthrough.cc
   terminal_text.cc
 )
-target_link_libraries(lesson PUBLIC session PRIVATE PkgConfig::MD4C)
+target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)

@@ -259,12 +259,25 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "there is no panel '" + characters::shortened(rest, 40) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
-    constexpr std::array<std::string_view, 9> kValues = {
-        "commit", "match", "vote", "timer", "held", "count", "only", "terms", "election"};
+    constexpr std::array<std::string_view, 13> kValues = {
+        "commit", "match",    "vote",    "timer",   "held",    "count", "only",
+        "terms",  "election", "message", "members", "timeout", "term"};
     item.kind = FocusKind::kShow;
     item.panel = std::string(rest);
     if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
-    wrong = "show expects commit, match, vote, timer, held, count, election, only or terms";
+    const std::string_view value = take_word(rest);
+    if (value == "premise") {
+      item.panel = value;
+      item.index = rest.empty() ? 1 : scenario::to_number(rest).value_or(0);
+      if (item.index != 0) return item;
+    }
+    if (value == "key" && !rest.empty()) {
+      item.panel = "key " + std::string(rest);
+      return item;
+    }
+    wrong =
+        "show expects commit, match, vote, timer, timeout, held, count, election, members, "
+        "message, key NAME, premise COUNT, term, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +
             characters::shortened(text, 40) + "'";

@@ -79,7 +79,7 @@ struct FocusItem {
   FocusKind kind = FocusKind::kNode;
   sim::NodeId node;         // for kNode; for kLink, the sender
   sim::NodeId to;           // for kLink: the receiver
-  std::uint64_t index = 0;  // for kLog: the entry's index
+  std::uint64_t index = 0;  // for kLog: the entry's index; for `show premise`: the count
   std::string panel;        // for kPanel: ring, sequence, logs, …; for kShow: commit, match, …
   bool operator==(const FocusItem&) const = default;
 };
@@ -127,6 +127,7 @@ struct Step {
   std::vector<Part> parts;
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
   std::vector<Block> wall;   // `raft wall`: shown to a class instead of the prose
+  std::vector<std::size_t> wall_lines{};  // of the opening fence of each `raft wall`
 
   const Goal* goal() const;
   // Returns the model answer, or null if the step has no `raft do` block.

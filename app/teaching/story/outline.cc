@@ -243,7 +243,8 @@ class Outliner {
 Outline outline_of(const Played& played) { return Outliner(played).outline(); }
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
-                          const std::vector<std::size_t>& omitted) {
+                          const std::vector<std::size_t>& omitted,
+                          const std::vector<std::size_t>& /*unasked*/) {
   Outline outline = outline_of(played);
   std::erase_if(outline.scenes, [&](const Scene& scene) {
     return scene.step < first_step ||

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,7 +32,11 @@ struct Scene {
   std::size_t question = 0;  // counts the lesson's questions from 0
   lesson::Covers covers{};
   lesson::Focus focus{};
-  bool hides_mistakes = false;  // a `raft hidden` block may have switched one on
+  bool hides_mistakes = false;            // a `raft hidden` block may have switched one on
+  std::optional<lesson::Block> figure{};  // code or a picture, which takes the stage
+  // If the entries that it names do not fit, presenting::Deck splits a scene into several slides.
+  std::size_t slide = 0, slides = 1;
+  bool added = false;  // the split has added this slide to the lesson's own scene
 };
 
 struct Outline {
@@ -39,6 +44,7 @@ struct Outline {
   std::vector<Scene> scenes{};  // in the order of the run
   std::vector<Span> trimmed{};
   std::vector<std::string> names{};  // see lesson::Lesson::names
+  std::string file{};                // of the lesson, beside which its pictures are
 };
 
 // A step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
@@ -47,9 +53,12 @@ struct Outline {
 // tells it. REQUIRES: played.is_whole().
 Outline outline_of(const Played& played);
 
-// The part of it that a playlist shows. `first_step` counts from 0, and the `omitted` steps from 1.
+// The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.
+// The time of the `omitted` steps is trimmed. Each question of an `unasked` step becomes one scene
+// with its result and reason.
 Outline outline_for_class(const Played& played, std::size_t first_step = 0,
-                          const std::vector<std::size_t>& omitted = {});
+                          const std::vector<std::size_t>& omitted = {},
+                          const std::vector<std::size_t>& unasked = {});
 
 // Returns how long an audience needs to read the scene.
 std::uint64_t reading_millis(const Scene& scene);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/front_ends/window/widgets/face_for.h"
+#include "app/front_ends/window/widgets/pictures.h"
 #include "app/front_ends/window/widgets/quads.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 
@@ -81,6 +82,10 @@ class BackEnd {
           break;
         case ShapeKind::kText:
           text(shape);
+          break;
+        case ShapeKind::kImage:
+          quads_.list().AddImage(texture_of(list_.image_of(shape)), place(shape.box.x, shape.box.y),
+                                 place(shape.box.right(), shape.box.bottom()));
           break;
         case ShapeKind::kClip:
           quads_.list().PushClipRect(place(shape.box.x, shape.box.y),

@@ -16,7 +16,8 @@ bool KeptDrawings::draw(scene::DisplayList& list, ImDrawList& out, ImVec2 origin
                         const Fonts& fonts) {
   if (list.shapes().empty()) return false;
   // Bypass the cache while a test watches, because texts are recorded only when they are drawn.
-  if (fonts.watched() != nullptr) {
+  // The cache also knows no texture but the font atlas.
+  if (fonts.watched() != nullptr || list.has_images()) {
     ui::draw(list, out, origin, fonts);
     list.clear();
     return false;

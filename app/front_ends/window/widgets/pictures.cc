@@ -1,42 +1,15 @@
 #include "app/front_ends/window/widgets/pictures.h"
 
-#include <stb/stb_image.h>
-
 #include <utility>
 
 #include "app/front_ends/window/widgets/imgui_versions.h"
-#include "app/front_ends/window/window.h"
-#include "app/support/files/whole_file.h"
+#include "app/support/files/image.h"
 
 namespace ui {
 
 Result<Image> read_picture(const std::string& path) {
-  RAFT_TRY_ASSIGN(const std::string bytes, files::read_file(path, kMaxPictureBytes));
-  const auto* data = reinterpret_cast<const stbi_uc*>(bytes.data());
-  const int size = static_cast<int>(bytes.size());
-  Image image;
-  int channels = 0;
-  // Read the header first, so that a picture that is too large is never decoded.
-  if (stbi_info_from_memory(data, size, &image.width, &image.height, &channels) == 0) {
-    return Error{Code::kCorruption, path + ": is not a PNG or JPEG picture"};
-  }
-  if (image.width > kMaxPictureSide || image.height > kMaxPictureSide) {
-    return Error{Code::kInvalidArgument, path + ": has " + std::to_string(image.width) + "x" +
-                                             std::to_string(image.height) +
-                                             " pixels; a picture may have " +
-                                             std::to_string(kMaxPictureSide) + " each way"};
-  }
-  stbi_uc* pixels = stbi_load_from_memory(data, size, &image.width, &image.height, &channels, 4);
-  if (pixels == nullptr) return Error{Code::kCorruption, path + ": the picture is damaged"};
-  image.rgba.assign(pixels, pixels + 4 * static_cast<std::size_t>(image.width) *
-                                         static_cast<std::size_t>(image.height));
-  stbi_image_free(pixels);
-  return image;
-}
-
-Status check_picture(const std::string& path) {
-  const auto picture = read_picture(path);
-  return picture ? ok() : Status(picture.error());
+  RAFT_TRY_ASSIGN(files::Pixels pixels, files::read_pixels(path));
+  return Image{pixels.width, pixels.height, std::move(pixels.rgba)};
 }
 
 const Pictures::Shown& Pictures::find(const std::string& path) {
@@ -58,6 +31,14 @@ const Pictures::Shown& Pictures::find(const std::string& path) {
 
 ImTextureID texture_of(const Image& image) {
   return imgui::texture_id(reinterpret_cast<std::uintptr_t>(&image));
+}
+
+ImTextureID texture_of(const scene::SharedImage& image) {
+  static std::map<scene::SharedImage, Image> textures;
+  Image& texture = textures[image];
+  if (texture.rgba.empty())
+    texture = {image->pixels.width, image->pixels.height, image->pixels.rgba};
+  return texture_of(texture);
 }
 
 const Image* image_of(const ImDrawCmd& command) {

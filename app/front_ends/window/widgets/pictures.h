@@ -8,12 +8,10 @@
 #include <vector>
 
 #include "app/front_ends/window/widgets/rasteriser.h"
+#include "app/pictures/scene/display_list.h"
 #include "raft/result.h"
 
 namespace ui {
-
-inline constexpr std::size_t kMaxPictureBytes = 8u << 20;
-inline constexpr int kMaxPictureSide = 4096;  // pixels
 
 // Reads and decodes a picture. Returns an error with the file's name if the file is missing, is not
 // a picture, or is too large.
@@ -39,6 +37,8 @@ class Pictures {
 };
 
 ImTextureID texture_of(const Image& image);
+// Keeps the image until the program ends, as Pictures does.
+ImTextureID texture_of(const scene::SharedImage& image);
 // Returns the image that a command draws, or null if it uses the font atlas or is a callback.
 const Image* image_of(const ImDrawCmd& command);
 

@@ -35,6 +35,9 @@ void copy_scaled(const scene::DisplayList& from, scene::Point corner, float scal
       case scene::ShapeKind::kText:
         if (texts == Texts::kKept) to.text(at.x, at.y, from.text_of(shape), style);
         break;
+      case scene::ShapeKind::kImage:
+        to.image(box, from.image_of(shape));
+        break;
       case scene::ShapeKind::kClip:
         to.push_clip(box);
         break;
