@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/front_ends/window/learning/acting.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/hands.h"
@@ -20,7 +21,10 @@ Audience::Audience(UiState& state, Playback& playback, Look& look, Guide& guide,
       look_(look),
       guide_(guide),
       lecture_(lecture),
-      classroom_(classroom) {}
+      classroom_(classroom),
+      acting_(std::make_unique<Acting>()) {}
+
+Audience::~Audience() = default;
 
 double Audience::ticks_per_second() const {
   if (classroom_.busy() && classroom_.plays()) return classroom_.host()->game()->ticks_per_second();

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@
 
 namespace ui {
 
+class Acting;
 class Classroom;
 class Guide;
 class Lecture;
@@ -27,6 +29,7 @@ class Audience {
   // The arguments must outlive this object.
   Audience(UiState& state, Playback& playback, Look& look, Guide& guide, Lecture& lecture,
            Classroom& classroom);
+  ~Audience();
 
   // Call once per frame, before the panels are drawn. `drawn` is what Draw logs shows, and `proof`
   // the title of its run; that may be null. `names` are the paper's names for the nodes of both.
@@ -38,6 +41,7 @@ class Audience {
   // False while drawn logs or a proof cover the lecture, or if there is none.
   bool sees_lecture() const { return sees_lecture_; }
   wall::Voters voters() const;
+  Acting& acting() const { return *acting_; }
 
   // Each place keeps its last picture, because most frames show the same again.
   enum class Place : std::uint8_t { kThisWindow, kSecondWindow, kNextPress };
@@ -66,6 +70,7 @@ class Audience {
   Guide& guide_;
   Lecture& lecture_;
   Classroom& classroom_;
+  std::unique_ptr<Acting> acting_;
   presenting::LiveSight live_;
   std::uint64_t run_ = 0;  // Playback::runs() at the last look
   std::optional<presenting::DrawnBoard> drawn_;

@@ -28,6 +28,8 @@ class Lecture final : private presenting::Venue {
   const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
   // Returns null if nothing has a script. A lesson that is opened during a playlist comes first.
   presenting::Lecture* now();
+  // The shown run, also without a lecture.
+  presenting::Venue& venue() { return *this; }
   // The kind of moment that Page Up and Page Down jump to without a script.
   session::Landmark landmark() const;
 
