@@ -13,6 +13,7 @@ raftarium_library(ui
   app_keys.cc
   app_requests.cc
   dialog_actions.cc
+  hall_actions.cc
   welcome.cc
   actions/asking.cc
   actions/choosing.cc
@@ -56,6 +57,7 @@ raftarium_library(ui
   panels/answer_look.cc
   panels/bar.cc
   panels/class_view.cc
+  panels/hall.cc
   panels/step_bar.cc
   panels/step_stage.cc
   panels/comparison.cc

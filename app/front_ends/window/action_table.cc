@@ -17,6 +17,7 @@
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
+#include "app/front_ends/window/hall_actions.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -191,6 +192,7 @@ void toggle_demo(App& app) {
   if (state.shown.has(Show::kDemo)) return state.shown.close(Show::kDemo);
   state.shown.open(Show::kDemo);
   if (state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
+  hint_at_full_screen(app);
 }
 
 void toggle_notes(App& app) {
@@ -276,6 +278,11 @@ void escape(App& app) {
     state.console.error.clear();
   } else if (state.shown.has(Show::kDemo) &&
              (state.shown.sets_up() || state.selected.kind == scene::Target::Kind::kNone)) {
+    // A remote's start button sends Esc, which must not show the notes to the class.
+    if (in_lecture(app)) {
+      state.console.error.clear();
+      return hint_at_full_screen(app);
+    }
     state.shown.close(Show::kDemo);
   } else {
     state.selected = {};
@@ -524,7 +531,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.state().sequence.all = !app.state().sequence.all; }, .on = [](const UiState& state) { return state.sequence.all; }}},
     {Action::kCause, Menu::kMoreViews, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
      OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
-    {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The picture for a class, in the whole window", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
+    {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The picture for a class, on the whole screen", "Page Up goes back to the last bookmark, Page Down on; F11 ends it.",
      OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
     {Action::kDemoParts, Menu::kNone, "view.demo_parts", "Ring, logs and tape", "", 0, false, "Show them in demo mode, instead of the class picture", "",
      OnWindow{.act = [](App& app) { app.state().demo.parts = !app.state().demo.parts; }, .why_off = [](App& app) { return app.lecture().now() == nullptr ? "" : tr("A lesson or a lecture has only the class picture"); }, .on = [](const UiState& state) { return state.demo.parts; }, .use = Use::kRun}},
@@ -532,6 +539,12 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
      OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
+    {Action::kStartShowing, Menu::kNone, "lecture.show", "Show the picture to the class", "F5", key::kF5, false, "On the projector if there is one, or else on this screen", "",
+     OnWindow{.act = start_showing, .why_off = [](App& app) { return in_lecture(app) ? "" : tr("No lecture is open"); }}, false, KeyScope::kRemote},
+    {Action::kBlack, Menu::kNone, "lecture.black", "Black screen", "B", 'B', false, "Hide the picture from the class, or bring it back", "",
+     OnWindow{.act = toggle_black, .why_off = why_no_black, .on = [](const UiState& state) { return state.presenter.black; }}, false, KeyScope::kRemote},
+    {Action::kSwapScreens, Menu::kNone, "lecture.swap", "Swap screens", "", 0, false, "Your notes and the class's window change places", "",
+     OnWindow{.act = [](App& app) { app.state().presenter.swap = true; }, .why_off = why_no_swap}},
     {Action::kSceneStart, Menu::kNone, "lecture.scene_start", "This step, from its start", "Home", key::kHome, false, "With notes: back to the start of this step or scene", "What you did is kept as a branch.",
      OnWindow{.act = [](App& app) { app.lecture().scene_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
     {Action::kLessonStart, Menu::kNone, "lecture.lesson_start", "This scene, from its start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did is kept as a branch.",
@@ -712,7 +725,8 @@ std::optional<Action> action_of_key(int code, bool control, const KeyScopes& sco
            (scope == KeyScope::kMessage && scopes.message) ||
            (scope == KeyScope::kInbox && scopes.inbox) ||
            (scope == KeyScope::kCompare && scopes.compare) ||
-           (scope == KeyScope::kLecture && scopes.lecture);
+           (scope == KeyScope::kLecture && scopes.lecture) ||
+           (scope == KeyScope::kRemote && scopes.remote);
   };
   std::optional<Action> found;
   KeyScope best = KeyScope::kAlways;

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/hall_actions.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
@@ -283,6 +284,7 @@ void App::frame(double seconds) {
   setting_up_.follow();
   story_.follow(seconds);
   lecture_.pass(seconds);
+  pass_hall_time(*this, seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   scripting_->follow(seconds);

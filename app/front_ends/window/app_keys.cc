@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/hall_actions.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/keys.h"
@@ -85,7 +86,7 @@ void App::handle_focus() {
   const bool completes =
       editor_takes_tab(gui_) || (state_.console.active && !state_.console.text.empty()) ||
       (typing && state_.dialog.open == Dialog::kStops && !state_.dialog.path.empty());
-  if (!key_pressed(key::kTab) || completes || order.empty()) return;
+  if (!key_pressed(key::kTab) || completes || order.empty() || ignores_tab(*this)) return;
   // A dialog or a click puts the caret into a field without giving it our focus.
   const auto found = std::find(order.begin(), order.end(), typing ? gui_.edited : gui_.focus);
   const std::size_t count = order.size();
@@ -109,8 +110,13 @@ void App::handle_keys() {
   if (welcomes && free) welcome_keys(gui_);
   if (!welcomes && gui_.focus.starts_with("welcome.")) gui_.focus.clear();
   const bool for_mode = free && !welcomes && !gui_.press;
-  if (state_.shown.sets_up() && for_mode && setting_up_.take_keys()) return;
+  // In Practice, the B of a remote must not answer the class's problem. The key 2 still does.
+  const bool blanks = state_.shown.has(Show::kPractice) && key_pressed('B', false) &&
+                      listens_to_remote(*this) && why_no_black(*this).empty();
+  if (state_.shown.sets_up() && for_mode && !blanks && setting_up_.take_keys()) return;
   if (state_.shown.has(Show::kStory) && for_mode && story_.take_keys()) return;
+  const bool covered = welcomes || state_.dialog.open != Dialog::kNone || gui_.menu_open;
+  if (!covered && take_remote_key(*this)) return;
   // The console keeps the keys after it has inserted a line, which Ctrl+Z must still take back.
   const bool has_sent_line =
       state_.console.active && state_.console.text.empty() && state_.shown.has(Show::kStep);
@@ -136,10 +142,10 @@ void App::handle_keys() {
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
                          row.scope == KeyScope::kInbox;
     if (!key_pressed(row.code, repeats)) continue;
-    const KeyScopes scopes{state_.shown.has(Show::kStep),
-                           state_.selected.kind == scene::Target::Kind::kMessage,
-                           state_.inbox && !state_.playing, playback_.comparison() != nullptr,
-                           state_.shown.has(Show::kNotes)};
+    const KeyScopes scopes{
+        state_.shown.has(Show::kStep),   state_.selected.kind == scene::Target::Kind::kMessage,
+        state_.inbox && !state_.playing, playback_.comparison() != nullptr,
+        state_.shown.has(Show::kNotes),  listens_to_remote(*this)};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;
     // Enter is not a shortcut while a field, a menu or a widget has the focus.
     if (row.code == key::kEnter && !row.control &&

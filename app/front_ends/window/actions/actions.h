@@ -175,6 +175,9 @@ enum class Action : std::uint8_t {
   kDemoParts,
   kNotes,
   kSecondWindow,
+  kStartShowing,
+  kBlack,
+  kSwapScreens,
   kSceneStart,
   kLessonStart,
   kHealthy,
@@ -220,10 +223,18 @@ enum class Menu : std::uint8_t {
   kNone
 };
 
-// The situation in which a shortcut applies. A key can have another meaning in five situations: the
-// mode is Step, a message is selected, the inbox is shown, two branches are compared, or the
-// lecturer's notes are shown.
-enum class KeyScope : std::uint8_t { kAlways, kStepping, kMessage, kInbox, kCompare, kLecture };
+// The situation in which a shortcut applies. A key can have another meaning in six situations: the
+// mode is Step, a message is selected, the inbox is shown, two branches are compared, the
+// lecturer's notes are shown, or a lecture listens to a remote.
+enum class KeyScope : std::uint8_t {
+  kAlways,
+  kStepping,
+  kMessage,
+  kInbox,
+  kCompare,
+  kLecture,
+  kRemote
+};
 
 // In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
 // is enabled. A null `why_off` means that it is always enabled.
@@ -293,6 +304,7 @@ void copy_link_with(App& app, const std::string& sentence);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool stepping = false, message = false, inbox = false, compare = false, lecture = false;
+  bool remote = false;
 };
 // Returns the action that the key triggers, if any. If several match, the one whose scope comes
 // last in KeyScope wins.

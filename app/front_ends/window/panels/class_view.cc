@@ -7,6 +7,7 @@
 #include "app/front_ends/window/learning/audience.h"
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/lecture.h"
+#include "app/front_ends/window/panels/hall.h"
 #include "app/presenting/quick_offers.h"
 #include "raft/node_name.h"
 
@@ -90,6 +91,7 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
   // In a light theme, the picture has the colour of the lecturer's screen around it.
   if (c.layout.notes) s.list().rect(all, 0, {.stroke = s.t().divider, .width = 2});
   if (!c.gui.picture) touch_class_marks(c, s, marks);
+  point_for_class(c, s);
 }
 
 }  // namespace ui

@@ -181,7 +181,7 @@ void draw_caption(PanelContext& c) {
 }
 
 void draw_demo(PanelContext& c) {
-  if (c.gui.picture && c.state.presenter.black) {
+  if (c.state.presenter.black) {
     const Pane s(c.gui, "###demo_black", {0, 0, c.layout.w, c.layout.h}, {0, 0, 0, 255});
     return;
   }

@@ -22,7 +22,7 @@ int key_of_sign(char sign) {
   if (sign >= 'a' && sign <= 'z') return sign - 'a' + 'A';
   if (sign == '+') return key::kEqual;
   const bool known = is_letter(sign) || is_figure(sign) ||
-                     std::string_view(" /-=,").find(sign) != std::string_view::npos;
+                     std::string_view(" /-=,.").find(sign) != std::string_view::npos;
   return known ? static_cast<int>(sign) : 0;
 }
 

@@ -22,6 +22,7 @@
 #include "app/front_ends/window/state/kept_folder.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/pages.h"
+#include "app/front_ends/window/state/projector.h"
 #include "app/front_ends/window/state/shown.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
@@ -389,11 +390,22 @@ struct UiState {
   struct Presenter {
     bool wall = false;    // the second window is requested or open
     bool frozen = false;  // the second window keeps its picture
-    bool black = false;   // the second window shows nothing
+    bool black = false;   // the second window and demo mode show nothing
     ImVec2 size{0, 0};    // the second window's size in pixels; 0 while it is closed
     std::string hands;    // the typed counts of raised hands, one per answer
     bool bars = false;    // the class sees those counts as bars
     bool room = false;    // a room for phones is open
+    Projector projector = Projector::kNone;
+    bool swap = false;  // the two windows are to swap their screens
+    double hint = 0;    // seconds until the hint about F11 hides again
+    // Where the lecturer points.
+    struct Pointing {
+      scene::Point at{};     // as shares of the picture's width and height
+      ImVec2 mouse{};        // the same place in pixels
+      double seconds = 0;    // until its mark hides again
+      bool on_wall = false;  // the mouse is in the second window
+    };
+    Pointing pointing;
   };
   Presenter presenter;
   bool inbox = false;  // while time is stopped, messages wait beside their receivers

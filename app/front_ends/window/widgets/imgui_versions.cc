@@ -85,6 +85,7 @@ ImGuiKey key_of(int code) {
   for (const auto& [named, name] : kNamedKeys) {
     if (named == code) return name;
   }
+  if (code == key::kPeriod) return ImGuiKey_Period;
   return code == key::kSpace   ? ImGuiKey_Space
          : code == key::kSlash ? ImGuiKey_Slash
          : code == key::kMinus ? ImGuiKey_Minus

@@ -19,6 +19,7 @@ enum Place : std::uint8_t {
   kSession,
   kNode,
   kMessage,
+  kRemote,
   kClass,
   kComparing,
   kLesson,
@@ -30,6 +31,7 @@ Place place_of(const ActionInfo& row) {
   if (row.on_node() != nullptr) return kNode;
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
   if (row.scope == KeyScope::kCompare || row.action == Action::kCompare) return kComparing;
+  if (row.scope == KeyScope::kRemote) return kRemote;
   if (row.scope == KeyScope::kLecture || row.name.starts_with("room.")) return kClass;
   if (row.menu == Menu::kFile) return kFile;
   if (row.name.starts_with("view.")) return kView;
@@ -38,19 +40,21 @@ Place place_of(const ActionInfo& row) {
 }
 
 std::vector<Group> groups() {
-  const std::array<std::string, kPlaces> headings = {tr("File"),
-                                                     tr("Session"),
-                                                     tr("A chosen node"),
-                                                     tr("A chosen message, and the inbox"),
-                                                     tr("With lecturer's notes, or a room"),
-                                                     tr("Comparing"),
-                                                     tr("Lesson"),
-                                                     tr("View and help")};
+  const std::array<std::string, kPlaces> headings = {
+      tr("File"),          tr("Session"),
+      tr("A chosen node"), tr("A chosen message, and the inbox"),
+      tr("In a lecture"),  tr("With lecturer's notes, or a room"),
+      tr("Comparing"),     tr("Lesson"),
+      tr("View and help")};
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});
+  out[kRemote].push_back({"Right, Down", tr("Go on")});
+  out[kRemote].push_back({"Space, Enter", tr("Go on, except in free play")});
+  out[kRemote].push_back({"Left, Up", tr("Back")});
   for (const ActionInfo& row : action_table()) {
-    if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row), tr(row.label)});
+    const std::string second_key = row.action == Action::kBlack ? ", ." : "";
+    if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row) + second_key, tr(row.label)});
   }
   return out;
 }

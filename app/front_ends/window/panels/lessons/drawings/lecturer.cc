@@ -9,6 +9,7 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/panels/class_view.h"
+#include "app/front_ends/window/panels/hall.h"
 #include "app/front_ends/window/panels/lessons/drawings/lecturer_parts.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/state/outside.h"
@@ -112,41 +113,6 @@ void draw_lecturer_head(PanelContext& c, const LecturerLayout& l,
   draw_lecturer_menu(c, s.at(more.x, more.bottom() + 4));
 }
 
-Piece wall_switch(const char* name, const std::string& label, bool& on) {
-  return piece::button(name,
-                       {.label = label, .kind = on ? ButtonKind::kChosen : ButtonKind::kPlain},
-                       [&on] { on = !on; });
-}
-
-void add_wall_buttons(PanelContext& c, Column& column) {
-  UiState::Presenter& presenter = c.state.presenter;
-  const Type& type = column.type();
-  if (presenter.wall) {
-    std::string remark = c.layout.narrow ? "" : tr("Click a node to act on it");
-    if (presenter.frozen) remark = tr("an earlier picture");
-    if (presenter.black) remark = tr("a black screen");
-    column.line({piece::label(tr("The class sees"), type.heading),
-                 piece::text(remark, presenter.frozen || presenter.black
-                                         ? colored(type.heading, column.theme().warn)
-                                         : type.soft),
-                 piece::fill(), wall_switch("notes.freeze", tr("Freeze"), presenter.frozen),
-                 wall_switch("notes.black", tr("Black"), presenter.black)});
-    return;
-  }
-  const ButtonOptions open{.label = tr("Open a window for the class"),
-                           .kind = ButtonKind::kChosen,
-                           .tip = {tr("On the second screen if there is one; else a window to be "
-                                      "dragged there, or shared in a call")}};
-  const bool two_windows = c.why_off(Action::kSecondWindow).empty();
-  const Piece here = piece::button(
-      "notes.show_here", {.label = tr("Show it here"), .key = key_of(info(Action::kDemo))},
-      c.sends(Action::kDemo));
-  column.line({c.layout.narrow ? piece::none() : piece::text(tr("For the class"), type.heading),
-               piece::fill(), two_windows && c.layout.narrow ? piece::none() : here,
-               two_windows ? piece::button("notes.open_wall", open, c.sends(Action::kSecondWindow))
-                           : piece::none()});
-}
-
 void draw_next_press(PanelContext& c, const LecturerLayout& l, presenting::Lecture& lecture) {
   {
     Pane s(c.gui, "###notes_next_title", {l.next.x, l.next.y, l.next.w, l.sees.h}, {});
@@ -234,7 +200,7 @@ void draw_lecturer_screen(PanelContext& c) {
     Pane s(c.gui, "###notes_wall", l.sees, {});
     draw_centred(s, 0, [&c](Column& column) { add_wall_buttons(c, column); });
   }
-  draw_class_view(c, l.picture, scene::projector_theme());
+  draw_class_view(c, shaped_like_wall(c.state, l.picture), scene::projector_theme());
   draw_lecture_buttons(c, l.buttons, lecture);
   draw_lecture_status(c, l.status, lecture);
   scene::Box notes = l.notes;
