@@ -129,7 +129,8 @@ void Picture::draw_for_class(session::Session& session) {
   free_play_.show(stage_, {.seconds = frame_seconds_,
                            .ticks_per_second = ticks_per_second_,
                            .names = names_,
-                           .caption = std::string(note_at(notes_, session.position()))});
+                           .caption = std::string(note_at(notes_, session.position())),
+                           .session = &session});
   glide_.pass(frame_seconds_);
   free_play_.draw({list_, theme_}, class_picture::slide_frame(page_), &glide_);
 }

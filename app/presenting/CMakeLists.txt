@@ -6,6 +6,7 @@ raftarium_library(presenting
   drawn_logs.cc
   drawn_ring.cc
   file_kind.cc
+  for_class/class_headline.cc
   for_class/class_scene.cc
   for_class/client_content.cc
   for_class/content.cc
@@ -14,6 +15,7 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
+  for_class/snapshot_remark.cc
   for_class/step_picture.cc
   for_class/subject.cc
   for_class/violation_content.cc

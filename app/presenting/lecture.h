@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -53,6 +54,10 @@ class Lecture {
   Status retell(lesson::Playlist playlist);
   // Call before a command, or before time begins to pass freely.
   Status before_action();
+  // Calls before_action() and `action`. Then back() takes all its commands back together.
+  Status as_one_action(const std::function<Status()>& action);
+  // Leaves the script for a cluster without faults. In a playlist, that is a new run of five nodes.
+  Status start_healthy();
   // Ends the motion at once.
   void arrive();
 
@@ -99,6 +104,7 @@ class Lecture {
   Status stand_at(std::size_t press);
   Status play_to(std::size_t press);
   void note_arrival();
+  bool owns_run() const;
   void show_stage(const lesson::Covers& covers);
   Sight show_live(const Pacing& pacing);
   std::uint64_t planned_seconds() const;
@@ -117,6 +123,7 @@ class Lecture {
   Stage stage_;
   // --- Free play
   std::optional<LiveSight> live_;
+  std::optional<std::uint64_t> healthy_run_;  // Venue::runs() after start_healthy()
   std::vector<lesson::Moment> before_actions_;
   std::vector<std::pair<std::uint64_t, std::string>> headlines_;  // with their events
 };

@@ -29,9 +29,6 @@ Sight LiveSight::show(const Stage& stage, const FreePlay::Setting& setting) {
               .words = play_.words(),
               .room = play_.needs(),
               .fleeting = setting.ticks_per_second > 0};
-  // The latest event may be a command of a lesson's hidden block.
-  if (play_.event() <= setting.untold_until && !sight.words.alarmed && setting.untold_until > 0)
-    sight.words = {};
   if (sight.words.headline.empty())
     sight.words.headline =
         lesson::with_names(explain::cluster_sentence(stage.view()), setting.names);

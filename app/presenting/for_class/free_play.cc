@@ -1,96 +1,51 @@
 #include "app/presenting/for_class/free_play.h"
 
-#include <algorithm>
+#include <utility>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/rule_behind.h"
-#include "app/explaining/explain/run_words.h"
+#include "app/presenting/for_class/class_headline.h"
 #include "app/presenting/for_class/content_parts.h"
-#include "app/simulation/analysis/changes.h"
-#include "app/support/characters/line_breaks.h"
+#include "app/presenting/for_class/snapshot_remark.h"
+#include "app/presenting/nearby_commands.h"
 #include "app/teaching/lesson/node_names.h"
 
 namespace presenting {
 namespace {
 
-using sim::FactKind;
-
-// While time runs, a headline stays long enough to be read.
-constexpr double kHeadlineSeconds = 1.5;
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
 
-class_picture::Highlight cell_of(const sim::Fact& fact) {
-  if (fact.kind == FactKind::kCommit)
-    return {fact.core.index.value, fact.core.index.value, fact.node};
-  if (fact.kind != FactKind::kAppend || fact.entries.empty() || fact.entries.back() == nullptr)
-    return {};
-  return {fact.entries.back()->index.value, fact.entries.back()->index.value, fact.node};
-}
-
-bool has_mistakes(const sim::ClusterView& view) {
-  return std::any_of(view.nodes.begin(), view.nodes.end(),
-                     [](const sim::NodeView& node) { return !node.mistakes.empty(); });
-}
-
-// A text with a long key or value in it is left out.
-std::string if_readable(const words::Phrase& phrase) {
-  constexpr std::size_t kMostColumns = 220;
-  std::string text = phrase.capitalised().text();
-  return text.size() <= 3 * kMostColumns && characters::columns_of(text) <= kMostColumns ? text
-                                                                                         : "";
-}
-
-std::string as_sentence(const std::string& text) {
-  return text.empty() ? "" : words::tr("{1}.", text);
+explain::Headline violation_headline(const Stage& stage) {
+  const check::Violation& violation = *stage.alarm();
+  explain::Headline out{violation_title(violation), {explain::rule_behind(violation)}};
+  if (violation.property == check::Property::kLinearizability && stage.marks().history != nullptr) {
+    const check::Violation told =
+        explain::told_by_values(violation, stage.view().requests, *stage.marks().history, {});
+    if (told.text != violation.text) out.next = {told.text};
+  }
+  return out;
 }
 
 }  // namespace
 
-bool is_news(const sim::Fact& fact) {
-  const analysis::Change change = analysis::change_of(fact);
-  return is_notable(change) && change != analysis::Change::kLoss;
-}
-
-void FreePlay::choose_headline(const Stage& stage, const Setting& setting) {
+// A stale read is found some time after it has happened, so its time counts from then. The
+// lecturer's next action takes the headline back.
+bool FreePlay::is_violation_news(const Stage& stage, const Setting& setting) {
   const sim::Position now = stage.view().position;
-  const bool runs = setting.ticks_per_second > 0 && shown_ && now.events >= looked_to_;
-  headline_age_ += setting.seconds;
-  if (runs && headline_age_ < kHeadlineSeconds) return;
-  // While time runs, all events since the last choice compete. Otherwise only the latest does.
-  const sim::Fact* best = nullptr;
-  last_fact(stage, [&](const sim::Fact& fact) {
-    if (runs ? fact.event <= looked_to_ : best != nullptr && fact.event != best->event) return true;
-    if (is_news(fact) &&
-        (best == nullptr || analysis::change_of(fact) > analysis::change_of(*best)))
-      best = &fact;
-    return false;
-  });
-  std::uint64_t since = best == nullptr ? 0 : best->event;
-  if (runs) since = looked_to_ + 1;
-  const auto network = explain::network_told(stage.milestones(), now, since);
-  looked_to_ = now.events;
-  if (runs && best == nullptr && !network) return;
-  headline_age_ = 0;
-  headline_ = {};
-  if (network && !in_hidden_block(network->event, setting.secrets)) {
-    headline_ = {network->event, network->what};
-  } else if (best != nullptr) {
-    const words::Narration told = headline_of(*best, stage.view().requests, setting.secrets);
-    const bool plain =
-        !in_hidden_block(best->event, setting.secrets) && !has_mistakes(stage.view());
-    headline_ = {best->event, told.what, plain ? explain::rule_behind(*best) : words::Phrase(),
-                 cell_of(*best)};
+  const std::optional<check::Violation>& alarm = stage.alarm();
+  meets_violation_ = alarm && !violation_seen_ && shown_;
+  if (!alarm) violation_seen_.reset();
+  if (alarm && !violation_seen_) {
+    violation_seen_ = now;
+    if (!shown_) violation_seen_->at = alarm->at;
   }
-}
-
-// A stale read is found some time after it has happened, so its time counts from then.
-bool FreePlay::is_violation_news(const Stage& stage) {
-  const sim::Instant now = stage.view().position.at;
-  meets_violation_ = stage.alarm() && !violation_seen_ && shown_;
-  if (!stage.alarm()) violation_seen_.reset();
-  if (stage.alarm() && !violation_seen_) violation_seen_ = shown_ ? now : stage.alarm()->at;
-  return violation_seen_ && now < *violation_seen_ + kViolationStays;
+  if (!alarm || (setting.untold_until > 0 && alarm->event <= setting.untold_until)) return false;
+  const session::RecordedCommand* action =
+      setting.session != nullptr ? nearby_commands(*setting.session).last : nullptr;
+  const bool has_acted = action != nullptr && action->at.events >= violation_seen_->events &&
+                         !setting.proves_drawing && !setting.session->in_past();
+  return !has_acted && now.at < violation_seen_->at + kViolationStays;
 }
 
 // Drawn logs are long, so they get rows, and the width that free play keeps for numbers. The room
@@ -108,8 +63,10 @@ void FreePlay::keep_room(bool of_drawn_logs) {
 
 void FreePlay::show(const Stage& stage, const Setting& setting) {
   const bool drawn = setting.proves_drawing || has_drawn_logs(stage.view());
-  choose_headline(stage, setting);
-  const bool broken = is_violation_news(stage);
+  if (headline_ == nullptr) headline_ = std::make_shared<ClassHeadline>();
+  headline_->follow(stage, setting);
+  const bool broken = is_violation_news(stage, setting);
+  event_ = broken ? stage.alarm()->event : headline_->event();
   shown_ = true;
   Subject subject{.names = setting.names,
                   .numbers = !drawn,
@@ -123,19 +80,21 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   subject.clients = broken && stage.alarm()->property == check::Property::kLinearizability;
   content_ = content_of(stage, subject);
   keep_room(drawn);
-  const class_picture::Highlight& cell = headline_.cell;
+  const class_picture::Highlight& cell = headline_->cell();
   const class_picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
 
-  std::string headline = if_readable(broken ? violation_title(*stage.alarm()) : headline_.what);
-  std::string sentence =
-      as_sentence(if_readable(broken ? explain::rule_behind(*stage.alarm()) : headline_.why));
-  if (!setting.title.empty() && !broken)
-    sentence = as_sentence(std::exchange(headline, setting.title));
-  if (!setting.caption.empty()) sentence = setting.caption;
-  words_ = {.headline = lesson::with_names(headline, setting.names), .alarmed = broken};
-  if (!sentence.empty()) words_.text = {{{lesson::with_names(sentence, setting.names)}}};
+  explain::Headline said = broken ? violation_headline(stage) : headline_->headline();
+  if (words::Phrase remark = snapshot_remark(content_); !remark.empty() && !broken)
+    said.next = {std::move(remark)};
+  const bool has_title = !setting.title.empty() && !broken;
+  if (has_title) said.next = {said.first};
+  words_ = words_for_class(said, setting.names);
+  words_.alarmed = broken;
+  if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);
+  if (!setting.caption.empty())
+    words_.text = {{{lesson::with_names(setting.caption, setting.names)}}};
 }
 
 class_picture::Marks FreePlay::draw(const scene::Pen& pen, const class_picture::Frame& frame,

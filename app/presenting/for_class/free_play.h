@@ -1,7 +1,7 @@
-// The class picture of a run without a script. Its headline is the latest event that changed a
-// node.
+// The class picture of a run without a script. class_headline.h chooses its words.
 #pragma once
 
+#include <memory>
 #include <string>
 
 #include "app/pictures/class_picture/picture.h"
@@ -9,6 +9,8 @@
 #include "app/presenting/for_class/content.h"
 
 namespace presenting {
+
+class ClassHeadline;
 
 class FreePlay {
  public:
@@ -21,9 +23,10 @@ class FreePlay {
     // The author's words, such as a bookmark and a `say`. They replace the headline and the
     // sentence.
     std::string title{}, caption{};
-    // LiveSight gives no headline to the events up to this one, which a script has told or hidden.
+    // The events up to this one get no headline, because a script has told or hidden them.
     std::uint64_t untold_until = 0;
-    bool proves_drawing = false;  // the run makes drawn logs, so only their terms matter
+    bool proves_drawing = false;          // the run makes drawn logs, so only their terms matter
+    session::Session* session = nullptr;  // null for a trace
   };
   // Call before each picture. REQUIRES: the run has not moved since Stage::show().
   void show(const Stage& stage, const Setting& setting);
@@ -33,8 +36,8 @@ class FreePlay {
   const class_picture::Content& content() const { return content_; }
   const class_picture::Words& words() const { return words_; }
   const class_picture::Needs& needs() const { return needs_; }
-  // The event that the headline tells.
-  std::uint64_t event() const { return headline_.event; }
+  // The event that the headline tells. It is 0 if the headline tells the situation.
+  std::uint64_t event() const { return event_; }
   // Returns true in the first picture of a violation. A front end then stops time.
   bool meets_violation() const { return meets_violation_; }
   // `words` replace words() if they are not null.
@@ -43,20 +46,13 @@ class FreePlay {
                             const class_picture::Words* words = nullptr) const;
 
  private:
-  struct Headline {
-    std::uint64_t event = 0;
-    words::Phrase what{}, why{};
-    class_picture::Highlight cell{};  // the entry that it speaks of, if any
-  };
-  void choose_headline(const Stage& stage, const Setting& setting);
-  bool is_violation_news(const Stage& stage);
+  bool is_violation_news(const Stage& stage, const Setting& setting);
   void keep_room(bool of_drawn_logs);
 
-  Headline headline_;
-  double headline_age_ = 0;      // in seconds
-  std::uint64_t looked_to_ = 0;  // the newest event when the headline was chosen
+  std::shared_ptr<ClassHeadline> headline_;
+  std::uint64_t event_ = 0;
   bool shown_ = false, meets_violation_ = false;
-  std::optional<sim::Instant> violation_seen_;
+  std::optional<sim::Position> violation_seen_;
   class_picture::Content content_;
   class_picture::Words words_;
   class_picture::Needs needs_;

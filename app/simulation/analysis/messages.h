@@ -17,6 +17,8 @@ enum class Course : std::uint8_t {
   kLostOnWay,
   kLostAtReceiver,  // its receiver is down or halted
 };
+// A message that is delayed by this much counts as held: it waits until the user delivers it.
+inline constexpr sim::Duration kUntilDelivered = sim::ticks(1'000'000);
 Course course_of(const ClusterView& view, const sim::MessageView& message);
 constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 

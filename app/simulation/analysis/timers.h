@@ -38,5 +38,8 @@ struct AwaitedTimer {
 // would only fail again does not count. `was_idle` says that the cluster has waited up to now; then
 // the messages of such an election do not end the wait. A trace has no timers.
 AwaitedTimer awaited_timer(const ClusterView& view, bool was_idle = false);
+// True if no message and no timer can bring a commit or a new leader. False if that is not certain.
+// It knows nothing of requests that have not begun.
+bool is_at_rest(const ClusterView& view);
 
 }  // namespace analysis

@@ -41,6 +41,7 @@ void Audience::show_run(double seconds, const std::string* proof,
   const presenting::Stage& stage = playback_.stage();
   presenting::FreePlay::Setting setting{
       .seconds = seconds, .ticks_per_second = ticks_per_second(), .secrets = {run.covers()}};
+  setting.session = run.session();
   if (const LessonRun* lesson = guide_.lesson(); lesson != nullptr && lesson->hides_mistakes()) {
     setting.secrets.unfinished = &lesson->walk();
     setting.hides_mistakes = true;

@@ -1,0 +1,211 @@
+#include "app/presenting/for_class/class_headline.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/rule_behind.h"
+#include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/nearby_commands.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/majority.h"
+#include "app/simulation/analysis/messages.h"
+#include "app/support/characters/line_breaks.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/node_names.h"
+
+namespace presenting {
+namespace {
+
+using analysis::Change;
+using sim::FactKind;
+using words::phrase;
+
+// While time runs, news stays long enough to be read, unless the run has left it far behind.
+constexpr double kNewsSeconds = 1.5;
+constexpr sim::Duration kNewsLasts = sim::ticks(3);
+
+class_picture::Highlight cell_of(const sim::Fact& fact) {
+  if (fact.kind == FactKind::kCommit)
+    return {fact.core.index.value, fact.core.index.value, fact.node};
+  if (fact.kind != FactKind::kAppend || fact.entries.empty() || fact.entries.back() == nullptr)
+    return {};
+  return {fact.entries.back()->index.value, fact.entries.back()->index.value, fact.node};
+}
+
+bool has_mistakes(const sim::ClusterView& view) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(),
+                     [](const sim::NodeView& node) { return !node.mistakes.empty(); });
+}
+
+// The situation could give away the answer of a lesson or a puzzle, and a proof's is of no
+// interest.
+bool tells_only_events(const FreePlay::Setting& setting) {
+  return setting.secrets.covers.any() || setting.secrets.unfinished != nullptr ||
+         setting.proves_drawing || (setting.hides_mistakes && setting.untold_until == 0);
+}
+
+// New members and a client's answer matter more than the commit that has led to them.
+Change weight_as_news(const sim::Fact& fact) {
+  const bool outweighs_commit =
+      (fact.kind == FactKind::kConfig && fact.role == raft::Role::kLeader) ||
+      std::holds_alternative<sim::Ending>(fact.detail);
+  return outweighs_commit ? Change::kCompaction : analysis::change_of(fact);
+}
+
+// A text with a long key or value in it is left out.
+std::string if_readable(const words::Phrase& words) {
+  constexpr std::size_t kMostColumns = 220;
+  std::string text = words.capitalised().text();
+  const bool fits = text.size() <= 3 * kMostColumns && characters::columns_of(text) <= kMostColumns;
+  return fits ? text : "";
+}
+
+}  // namespace
+
+bool is_news(const sim::Fact& fact) {
+  const Change change = analysis::change_of(fact);
+  return is_notable(change) && change != Change::kLoss;
+}
+
+bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view) {
+  // Of several nodes that do the same, the last one is news.
+  const auto none_is_due = [&view](std::string_view type) {
+    return std::none_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
+      return message.type == type &&
+             analysis::course_of(view, message) <= analysis::Course::kUnsent;
+    });
+  };
+  const bool leads = fact.role == raft::Role::kLeader;
+  const Change change = analysis::change_of(fact);
+  if (fact.kind == FactKind::kAppend)
+    return leads || (view.leader == raft::kNoNode && none_is_due("append"));
+  if (fact.kind == FactKind::kRequest) return fact.client < sim::kFirstWorkloadClient;
+  if (change == Change::kVote) return none_is_due("vote") && none_is_due("pre-vote");
+  if (change == Change::kMembers || change == Change::kCompaction) return leads;
+  return change >= Change::kLeaderCommits;
+}
+
+ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& stage,
+                                           const FreePlay::Setting& setting) {
+  const words::Narration told = headline_of(fact, stage.view().requests, setting.secrets);
+  News news{{fact.event, told.what, {}}, fact.at, cell_of(fact)};
+  if (in_hidden_block(fact.event, setting.secrets)) return news;
+  if (!has_mistakes(stage.view())) news.told.why = explain::rule_behind(fact);
+  if (tells_only_events(setting)) return news;
+  const Change change = analysis::change_of(fact);
+  const sim::NodeView* node = stage.view().node(fact.node);
+  news.rule_first = change < Change::kDiskFault;
+  if (change == Change::kRefusal) news.told.why = told.reason;
+  if (const auto* note = std::get_if<kv::Note>(&fact.detail);
+      note != nullptr && change == Change::kSnapshotSent)
+    news.told.what =
+        phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node, note->peer);
+  if (fact.kind == FactKind::kCommit && node != nullptr && node->applying)
+    news.told.why = phrase("it changes its store when it applies the entry");
+  if (fact.kind == FactKind::kConfig && fact.config.outgoing.empty() &&
+      fact.config.voters.size() > 1) {
+    const analysis::Count all =
+        analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
+    news.told.what =
+        phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
+  }
+  // Only the caption knows whether a read was stale.
+  if (fact.kind == FactKind::kRequest && setting.session != nullptr) {
+    scene::Told caption = caption_of(*setting.session, setting.secrets);
+    if (caption.event == fact.event) news.told = std::move(caption);
+  }
+  return news;
+}
+
+void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setting) {
+  const sim::ClusterView& view = stage.view();
+  const sim::Position now = view.position;
+  const std::optional<sim::Position> before = std::exchange(before_, now);
+  const bool runs = setting.ticks_per_second > 0 && before, ran = std::exchange(ran_, runs);
+  const bool only_events = tells_only_events(setting);
+  if (before == now && !only_events) return;
+  const session::RecordedCommand* action =
+      setting.session != nullptr ? nearby_commands(*setting.session).last : nullptr;
+  const bool has_acted = action != nullptr && action->at.events >= looked_to_;
+  age_ += setting.seconds;
+  if (runs && event() > 0 && age_ < kNewsSeconds &&
+      (only_events || (!has_acted && now.at < news_.at + kNewsLasts)))
+    return;
+
+  // After a step of one event, or a jump to one, any change is news.
+  const bool has_stepped = !runs && !ran && (!before || before->events + 1 == now.events);
+  // News that would be gone before it is read is left out.
+  const bool is_fast = setting.ticks_per_second * kNewsSeconds * 1000 > 2 * kNewsLasts.millis;
+  std::uint64_t after = std::max(setting.untold_until, runs ? looked_to_ : 0);
+  if (action != nullptr && !only_events) after = std::max(after, action->at.events);
+  if (is_fast && !only_events) after = now.events;
+  const sim::Duration recent{runs ? 1500U : 50U};
+  const sim::Fact* best = nullptr;
+  last_fact(stage, [&](const sim::Fact& fact) {
+    if (fact.event <= after || (!only_events && fact.at + recent < now.at)) return true;
+    if ((only_events || has_stepped) && !runs && best != nullptr && fact.event != best->event)
+      return true;
+    const bool takes_any = only_events || (has_stepped && fact.event == now.events);
+    if (is_news(fact) && (takes_any || is_turning_point(fact, view)) &&
+        (best == nullptr || weight_as_news(fact) > weight_as_news(*best)))
+      best = &fact;
+    return false;
+  });
+  const bool takes_network = only_events || setting.session == nullptr ||
+                             (action != nullptr && now.at <= action->at.at + recent);
+  const auto network = explain::network_told(stage.milestones(), now,
+                                             best == nullptr || runs ? after + 1 : best->event);
+  looked_to_ = now.events;
+  if (only_events && runs && best == nullptr && !network) return;
+  age_ = 0;
+  news_ = {};
+  if (network && takes_network && !in_hidden_block(network->event, setting.secrets) &&
+      (only_events || setting.session != nullptr || network->event == now.events)) {
+    news_ = {{network->event, network->what, {}}, now.at};
+  } else if (best != nullptr) {
+    news_ = news_of(*best, stage, setting);
+  }
+}
+
+void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting) {
+  find_news(stage, setting);
+  shown_ = {};
+  if (!tells_only_events(setting)) {
+    const scene::Told no_event;
+    const explain::Failure no_failure;
+    headliner_.follow({.view = stage.view(),
+                       .session = setting.session,
+                       .event = no_event,
+                       .failure = no_failure,
+                       .runs = setting.ticks_per_second > 0,
+                       .seconds = setting.seconds,
+                       .with_notes = false});
+    shown_ = headliner_.headline();
+  }
+  if (news_.told.what.empty()) return;
+  if (shown_.topic >= explain::HeadlineTopic::kFault) shown_.next.clear();
+  shown_.next.insert(shown_.next.begin(), std::exchange(shown_.first, news_.told.what));
+  if (!news_.told.why.empty() && (news_.rule_first || shown_.next.front().empty()))
+    shown_.next = {news_.told.why};
+}
+
+class_picture::Words words_for_class(const explain::Headline& headline,
+                                     const std::vector<std::string>& names) {
+  constexpr std::size_t kMostColumns = 116;
+  class_picture::Words out{.headline = lesson::with_names(if_readable(headline.first), names)};
+  std::string text;
+  for (const words::Phrase& one : headline.next) {
+    std::string sentence = if_readable(one);
+    if (sentence.empty()) continue;
+    if (!sentence.ends_with('.') && !sentence.ends_with("。"))
+      sentence = words::tr("{1}.", sentence);
+    if (!text.empty() && characters::columns_of(text + sentence) > kMostColumns) break;
+    text += (text.ends_with('.') ? " " : "") + sentence;
+  }
+  if (!text.empty()) out.text = {{{lesson::with_names(text, names)}}};
+  return out;
+}
+
+}  // namespace presenting

@@ -1,0 +1,49 @@
+// The words of free play before a class. They are those of Headliner, but a turning point of the
+// run, such as a new leader or a commit, takes the first line while it is news.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/presenting/for_class/free_play.h"
+#include "app/presenting/headliner.h"
+
+namespace presenting {
+
+// True if "What happens next" stops for this fact. `view` shows the end of the fact's instant.
+bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view);
+
+class ClassHeadline {
+ public:
+  void follow(const Stage& stage, const FreePlay::Setting& setting);
+  const explain::Headline& headline() const { return shown_; }
+  // The event that the first line tells. It is 0 if that line tells the situation.
+  std::uint64_t event() const { return news_.told.event; }
+  const class_picture::Highlight& cell() const { return news_.cell; }
+
+ private:
+  struct News {
+    scene::Told told{};
+    sim::Instant at{};
+    class_picture::Highlight cell{};  // the entry that it speaks of, if any
+    bool rule_first = false;          // the rule behind it says more than the situation
+  };
+  static News news_of(const sim::Fact& fact, const Stage& stage, const FreePlay::Setting& setting);
+  void find_news(const Stage& stage, const FreePlay::Setting& setting);
+
+  Headliner headliner_;
+  explain::Headline shown_;
+  News news_;
+  double age_ = 0;                       // of the news, in seconds
+  std::uint64_t looked_to_ = 0;          // the newest event when the news was chosen
+  std::optional<sim::Position> before_;  // the position at the last call
+  bool ran_ = false;                     // time was running then
+};
+
+// Returns the headline with as many of its sentences as a class can read at a glance.
+class_picture::Words words_for_class(const explain::Headline& headline,
+                                     const std::vector<std::string>& names);
+
+}  // namespace presenting
