@@ -131,6 +131,7 @@ struct Count {
   std::uint64_t index = 0;
   Term term{};
   bool outgoing = false;
+  bool spoken_of = false;  // it is drawn, even if the stage must give way for it
   bool operator==(const Count&) const = default;
 };
 

@@ -53,6 +53,14 @@ float Glide::follow(What what, std::uint64_t of, float goal) {
   return follow(what, of, goal, goal);
 }
 
+void Glide::settle(What what, std::uint64_t of, float goal) {
+  values_[{what, of}] = {goal, goal, now_, frame_};
+}
+
+float Glide::appear(NodeId node, std::size_t place) {
+  return follow(What::kRowPlace, node.value << 8U | place, 1, 0);
+}
+
 float Glide::drop(NodeId node, std::uint64_t index, Term term) {
   return follow(What::kEntry, index << 24U | (term.value & 0xFFFFU) << 8U | node.value, 1, 0);
 }

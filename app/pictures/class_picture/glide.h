@@ -12,7 +12,18 @@ namespace class_picture {
 
 class Glide {
  public:
-  enum class What : std::uint8_t { kNodeX, kNodeY, kNodeSize, kColumnX, kColumnWidth, kEntry };
+  enum class What : std::uint8_t {
+    kNodeX,
+    kNodeY,
+    kRows,
+    kLogsX,
+    kNodeSize,
+    // These are quicker.
+    kColumnX,
+    kColumnWidth,
+    kEntry,
+    kRowPlace
+  };
 
   // Call before each picture, with the seconds since the last one.
   void pass(double seconds);
@@ -22,6 +33,10 @@ class Glide {
 
   // Returns where a value is on its way to `goal`. `of` tells the values of one kind apart.
   float follow(What what, std::uint64_t of, float goal);
+  // Puts a value at its goal at once, because it would cover something on its way.
+  void settle(What what, std::uint64_t of, float goal);
+  // Returns how far a row has faded in at this place among the rows, from 0 to 1.
+  float appear(NodeId node, std::size_t place);
   // Returns how far a new entry has dropped into its cell, from 0 to 1.
   float drop(NodeId node, std::uint64_t index, Term term);
   // Lets each message travel to its place, and a delivered one on to its receiver. A script needs

@@ -16,6 +16,7 @@ struct Stage {
   bool narrow = false;  // as on a phone: nothing stands beside the cluster
   bool counts_at_side = false;
   Glide* glide = nullptr;  // null: a still picture
+  bool clients_in_head = false;
 };
 
 // The width that counts take at the stage's right side.
