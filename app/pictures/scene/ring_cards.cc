@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include <array>
 #include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
@@ -41,6 +42,7 @@ bool shows_votes(const sim::NodeView& node) {
 // The second line of a card, and a shorter wording for a tight place.
 struct RoleNote {
   std::string full{}, brief{};
+  bool of_copy = false;
 };
 
 RoleNote down_note(const RingContext& c, const sim::NodeView& node) {
@@ -99,10 +101,12 @@ std::ptrdiff_t waiting_clients(const sim::ClusterView& view) {
 // If several requests wait, "a copy" would not say of which.
 RoleNote copy_note(const analysis::EntryId& entry, bool stored, bool is_only_one) {
   if (is_only_one)
-    return stored ? RoleNote{tr("has a copy")}
-                  : RoleNote{tr("copy not stored yet"), tr("not on disk")};
-  return {tr(stored ? "has entry {1}" : "entry {1} not stored yet",
-             std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value))};
+    return stored ? RoleNote{tr("has a copy"), "", true}
+                  : RoleNote{tr("copy not stored yet"), tr("not on disk"), true};
+  const std::string name =
+      std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value);
+  return stored ? RoleNote{tr("has entry {1}", name), tr("has {1}", name), true}
+                : RoleNote{tr("entry {1} not stored yet", name), "", true};
 }
 
 // `awaited` is the entry of the request whose client has the line.
@@ -145,7 +149,7 @@ class RoleCard {
   }
 
   // Leaves out more and more until the card has a place.
-  void draw(const RoleNote& note) {
+  void place(const RoleNote& note) {
     const bool votes = shows_votes(node_) && (note.full.empty() || !is_crowded(c_.view));
     if (title_.empty() && note.full.empty() && printed_.empty()) return;
     // A shorter wording is better than another side.
@@ -157,6 +161,31 @@ class RoleCard {
     if (put("", votes, 100)) return;
     printed_.clear();
     put("", false, 100);
+  }
+
+  bool has_note() const { return !note_.empty(); }
+
+  void draw() const {
+    if (!box_) return;
+    const Box& box = *box_;
+    Anchor anchor = Anchor::kMiddle;
+    float lean = 0.5F, y = box.y;
+    if (box.x > p_.x || box.right() < p_.x) {
+      lean = box.x > p_.x ? 0 : 1;
+      anchor = box.x > p_.x ? Anchor::kStart : Anchor::kEnd;
+    }
+    for (Run line : lines(note_)) {
+      if (line.text.empty()) continue;
+      line.style.anchor = anchor;
+      c_.list.text_within(box.x + lean * box.w, y + 14, line.text, box.w + 1, line.style);
+      y += kLine;
+    }
+    if (votes_) {
+      VotePips dots = vote_pips(node_);
+      dots.size = dots.gap = kPip / 3;
+      draw_pips(c_.pen(), box.x + lean * (box.w - pips_width()), y + 10, dots);
+    }
+    c_.texts.cards.push_back({node_.id, box});
   }
 
  private:
@@ -208,37 +237,25 @@ class RoleCard {
                        [&](const auto& other) { return gap(other.second) < own; });
   }
 
-  bool put(const std::string& note, bool votes, float widest) {
+  std::array<Run, 3> lines(const std::string& note) const {
     const Style code{.size = 13, .color = c_.t.ink, .face = Face::kMono};
-    const Run lines[] = {{title_, title_style_}, {note, note_style_}, {printed_, code}};
-    const float pips = votes ? kPip * static_cast<float>(node_.config.voters.size()) - 5 : 0;
-    float w = std::max(0.0F, pips), h = votes ? kLine : 0;
-    for (const Run& line : lines) {
+    return {{{title_, title_style_}, {note, note_style_}, {printed_, code}}};
+  }
+
+  float pips_width() const { return kPip * static_cast<float>(node_.config.voters.size()) - 5; }
+
+  bool put(const std::string& note, bool votes, float widest) {
+    float w = votes ? std::max(0.0F, pips_width()) : 0, h = votes ? kLine : 0;
+    for (const Run& line : lines(note)) {
       if (line.text.empty()) continue;
       w = std::max(w, std::min(widest, c_.list.width(line.text, line.style)));
       h += kLine;
     }
-    const std::optional<Box> box = find_place(w, h);
-    if (!box) return false;
-    Anchor anchor = Anchor::kMiddle;
-    float lean = 0.5F, y = box->y;
-    if (box->x > p_.x || box->right() < p_.x) {
-      lean = box->x > p_.x ? 0 : 1;
-      anchor = box->x > p_.x ? Anchor::kStart : Anchor::kEnd;
-    }
-    for (Run line : lines) {
-      if (line.text.empty()) continue;
-      line.style.anchor = anchor;
-      c_.list.text_within(box->x + lean * w, y + 14, line.text, w + 1, line.style);
-      y += kLine;
-    }
-    if (votes) {
-      VotePips dots = vote_pips(node_);
-      dots.size = dots.gap = kPip / 3;
-      draw_pips(c_.pen(), box->x + lean * (w - pips), y + 10, dots);
-    }
-    c_.texts.cards.push_back({node_.id, *box});
-    c_.taken.push_back(box->inset(-2));
+    box_ = find_place(w, h);
+    if (!box_) return false;
+    note_ = note;
+    votes_ = votes;
+    c_.taken.push_back(box_->inset(-2));
     return true;
   }
 
@@ -246,10 +263,39 @@ class RoleCard {
   const sim::NodeView& node_;
   Point p_;
   const Box* land_ = nullptr;
-  bool only_outer_ = false;
-  std::string title_, printed_;
+  bool only_outer_ = false, votes_ = false;
+  std::string title_, note_, printed_;
   Style title_style_, note_style_;
+  std::optional<Box> box_;
 };
+
+// Followers have least to say, so they take the room that is left.
+std::vector<const sim::NodeView*> followers_last(const sim::ClusterView& view) {
+  std::vector<const sim::NodeView*> nodes;
+  for (const bool followers : {false, true}) {
+    for (const sim::NodeView& node : view.nodes) {
+      if (only_follows(node) == followers) nodes.push_back(&node);
+    }
+  }
+  return nodes;
+}
+
+// Draws nothing and returns false if the note of one copy has no room. Beside the notes of the
+// other copies, its node would seem to lack the entry.
+bool draw_role_cards(const RingContext& c, const std::optional<analysis::EntryId>& awaited) {
+  const std::size_t taken_before = c.taken.size();
+  std::vector<RoleCard> cards;
+  for (const sim::NodeView* node : followers_last(c.view)) {
+    const RoleNote note = role_note(c, *node, awaited);
+    cards.emplace_back(c, *node).place(note);
+    if (note.of_copy && !cards.back().has_note()) {
+      c.taken.resize(taken_before);
+      return false;
+    }
+  }
+  for (const RoleCard& card : cards) card.draw();
+  return true;
+}
 
 }  // namespace
 
@@ -283,16 +329,10 @@ void draw_cards(const RingContext& c) {
   const auto awaited = asked == nullptr || asked->unknown.commit
                            ? std::nullopt
                            : analysis::uncommitted_entry_of(*asked, *request);
-  // Followers have least to say, so they take the room that is left.
-  for (const bool followers : {false, true}) {
-    for (const sim::NodeView& node : c.view.nodes) {
-      if (only_follows(node) != followers) continue;
-      if (c.layout.bare) {
-        draw_bare_card(c, node);
-      } else {
-        RoleCard(c, node).draw(role_note(c, node, awaited));
-      }
-    }
+  if (c.layout.bare) {
+    for (const sim::NodeView* node : followers_last(c.view)) draw_bare_card(c, *node);
+  } else if (!draw_role_cards(c, awaited)) {
+    draw_role_cards(c, std::nullopt);
   }
 }
 

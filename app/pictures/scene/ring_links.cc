@@ -54,6 +54,8 @@ void draw_direction(const RingContext& c, const Lane& way, bool cut) {
   c.list.line(polar(p.x, p.y, 10 * scale, heading), way.to, c.pen().dashed(c.t.danger, 1.6F, 2, 5));
   draw_cut_mark(c.pen(), p.x, p.y, heading, scale);
   c.taken.push_back(Box{p.x, p.y, 0, 0}.inset(-9 * scale));
+  const Point head = polar(way.to.x, way.to.y, -6, heading);
+  c.taken.push_back(Box{head.x, head.y, 0, 0}.inset(-5));
 }
 
 void draw_link(const RingContext& c, NodeId a, NodeId b, bool all_wait) {

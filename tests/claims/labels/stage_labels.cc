@@ -151,8 +151,9 @@ void add_role_notes(LabelBook& book) {
     return false;
   });
   book.claim("ring", "has a copy", [](const Said&, Glance& g) { return holds_request(g, true); });
-  book.claim("ring", "has entry #:#",
-             [](const Said& s, Glance& g) { return holds_request(g, true, &s); });
+  for (const char* pattern : {"has entry #:#", "has #:#"})
+    book.claim("ring", pattern,
+               [](const Said& s, Glance& g) { return holds_request(g, true, &s); });
   book.claim("ring", "entry #:# not stored yet",
              [](const Said& s, Glance& g) { return holds_request(g, false, &s); });
   for (const char* pattern : {"copy not stored yet", "not on disk"})

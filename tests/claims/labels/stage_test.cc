@@ -163,6 +163,20 @@ TEST(StagePictures, ACopyIsNamedIfTwoWritesWait) {
   EXPECT_THAT(words, Not(Contains("has a copy")));
 }
 
+TEST(StagePictures, AllCopiesAreNamedOrNone) {
+  session::Session run =
+      stage_run(kStageLed + "link *->n1 delay=9\nput x 1 via n1\nput y 2 via n1\ntick 3\n");
+  std::vector<std::ptrdiff_t> named;
+  for (int width = 330; width < 900; width += 10) {
+    const StagePicture picture(run, watch_look(static_cast<float>(width), 370));
+    named.push_back(
+        std::count_if(picture.texts.begin(), picture.texts.end(),
+                      [](const std::string& text) { return text.starts_with("has "); }));
+  }
+  EXPECT_THAT(named, testing::Each(testing::AnyOf(0, 5)));
+  EXPECT_THAT(named, Contains(5));
+}
+
 TEST(StagePictures, ALessonsClientHearsThatItsCasChangedNothing) {
   session::Session run = stage_run(kStageLed + "cas x 1 2\ntick 5\n");
   const StagePicture picture(run, {.box = {0, 0, 500, 330}, .clients = true});
