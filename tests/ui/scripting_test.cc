@@ -173,6 +173,12 @@ TEST_F(TextAsRun, AFileWithAnErrorOpens) {
   EXPECT_EQ(s.current_line(), 3U);
 }
 
+TEST_F(TextAsRun, AHeaderThatCannotBootKeepsItsNumberOfNodes) {
+  open("nodes 3\nset heartbeat-tick 50\nset election-tick 5\nheel\n");
+  EXPECT_EQ(s.outcome(), nullptr);
+  EXPECT_EQ(h.view().nodes.size(), 3U);
+}
+
 TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   open(wrong_belief());
   go_into(9, 24);

@@ -31,19 +31,26 @@ session::Target where_scenario_opens(const session::Target& wanted,
   return session::AtEvent{std::min(verdict.violation->event, verdict.end.events)};
 }
 
-// Returns the cluster that the header describes, without its lines that have errors.
-sim::ClusterConfig config_despite_errors(const std::string& text) {
+// Boots the cluster that the header describes, without its lines that have errors. If the other
+// lines do not fit together, only the number of nodes is kept.
+Result<session::Session> boot_despite_errors(const std::string& text) {
   constexpr std::size_t kMostBytes = 16'384;
   std::string header;
+  sim::ClusterConfig plain;
+  const auto usual_nodes = plain.nodes;
   for (const std::string_view line :
        characters::lines_of(std::string_view(text).substr(0, kMostBytes))) {
     const auto statement = script::first_statement(line);
     if (!statement) continue;
     if (!scenario::is_only_for_header(*statement) && !script::needs_end_of_header(line)) break;
     header += std::string(line) + "\n";
+    const auto alone = scenario::parse_script(line, "");
+    if (alone && alone->config.nodes != usual_nodes) plain.nodes = alone->config.nodes;
   }
-  const auto parsed = scenario::parse_script(header, "");
-  return parsed ? parsed->config : sim::ClusterConfig();
+  if (const auto parsed = scenario::parse_script(header, "")) {
+    if (auto booted = session::Session::start(parsed->config)) return booted;
+  }
+  return session::Session::start(plain);
 }
 
 }  // namespace
@@ -70,9 +77,9 @@ Status Scripting::open(Opening opening) {
     s.files.begin(*job.runner.take_session());
   } else {
     // Until the text has run, the window shows a cluster that has just booted.
-    auto booted = session::Session::start(run == nullptr ? config_despite_errors(opening.text)
-                                                         : run->cluster().config());
-    if (!booted) booted = session::Session::start({});
+    auto booted = run == nullptr ? boot_despite_errors(opening.text)
+                                 : session::Session::start(run->cluster().config());
+    if (!booted) booted = boot_despite_errors(opening.text);
     if (!booted) return booted.error();
     s.files.begin(*std::move(booted));
   }
