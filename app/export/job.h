@@ -7,18 +7,12 @@
 #include "app/export/options.h"
 #include "app/simulation/session/child.h"
 
-namespace lesson {
-struct Playlist;
-}
-
 namespace exporter {
 
 class Job {
  public:
   // Starts writing `path`. A cancelled job leaves no file. Errors: kIo if no process can start.
   static Result<Job> start(const session::Recording& recording, Options options, std::string path);
-  // The same for the slides of a playlist, which need not be saved.
-  static Result<Job> start(lesson::Playlist playlist, Options options, std::string path);
 
   // Reads the child's reports. Returns true while it runs.
   bool poll();

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/export/options.h"
@@ -19,9 +20,13 @@ class Slides {
   // REQUIRES: options.story.
   explicit Slides(const Options& options, scene::Point size = kSlide);
 
+  // Both may grow in prepare(), if a slide is split.
+  const std::shared_ptr<const story::Outline>& outline() const { return outline_; }
   std::size_t pages() const { return outline_->scenes.size() + 1; }
   // For a story among others: `before` pages come before it, and all have `all` together.
   void set_place(std::size_t before, std::size_t all);
+  // The class picture then shows this card in place of the title page.
+  void set_card(class_picture::SharedExhibit card) { card_ = std::move(card); }
   // Call before draw(). It moves the session. Errors: those of Session::seek().
   Status prepare(session::Session& session);
   // Moves the session to the page's moment, and draws it. Errors: those of approach().
@@ -47,7 +52,8 @@ class Slides {
   View view_;
   const scene::Theme& theme_;
   scene::Point size_;
-  std::size_t before_ = 0, all_;  // pages
+  std::size_t before_ = 0, all_ = 0;  // pages; 0: the story stands alone
+  class_picture::SharedExhibit card_;
   ViewPainter painter_;
   std::optional<presenting::Deck> deck_;  // for the class picture
   presenting::Stage stage_;
@@ -67,6 +73,8 @@ Result<std::string> slides(session::Session& session, const Options& options,
 struct SlidesPart {
   session::Session* session = nullptr;
   Options options;
+  class_picture::SharedExhibit card{};  // see Slides::set_card()
+  bool titled = true;                   // false: it has no title page
 };
 // REQUIRES: each part has a session and options.story. Errors: as above.
 Result<std::string> slides(const std::string& title, const std::vector<SlidesPart>& parts,

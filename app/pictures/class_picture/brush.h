@@ -83,6 +83,9 @@ class Brush : public Ruler {
   }
   // REQUIRES: a shape with a fill is convex.
   void shape(std::span<const Point> points, Color fill, Edge edge = {}) const;
+  void image(const Box& box, const scene::SharedImage& shown) const {
+    list_.image(placed(box), shown);
+  }
   // `at.y` is the middle of the capital letters. This leaves no mark: it is for text on a shape.
   void text(Point at, std::string_view text, const Type& type) const;
   Box box_of(Point at, std::string_view text, const Type& type) const;

@@ -55,6 +55,14 @@ class ClassScene {
     std::uint64_t opened_message = 0;
     std::vector<class_picture::Paragraph> own_text{};
   };
+  void choose_close_up(const sim::ClusterView& view);
+  std::vector<class_picture::Paragraph> add_exhibit(std::size_t number,
+                                                    const session::Session& session,
+                                                    const Stage& stage,
+                                                    class_picture::Content& content) const;
+  class_picture::Content cluster_at(std::size_t number, session::Session& session, Stage& stage,
+                                    const lesson::Covers& covers) const;
+
   std::vector<Moment> moments_;
   class_picture::Needs ring_{.form = class_picture::Form::kRing};
   class_picture::Needs rows_{.form = class_picture::Form::kRows};

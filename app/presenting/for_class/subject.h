@@ -43,6 +43,8 @@ struct Subject {
 
 bool names_panel(const lesson::Focus& focus, std::string_view panel);
 bool is_about_logs(const lesson::Focus& focus);
+// True if the focus has `show VALUE`.
+bool shows_value(const lesson::Focus& focus, std::string_view value);
 // Fills in what a lesson's `focus` says.
 Subject subject_of(const lesson::Focus& focus, class_picture::Form form);
 

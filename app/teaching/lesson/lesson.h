@@ -127,7 +127,6 @@ struct Step {
   std::vector<Part> parts;
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
   std::vector<Block> wall;   // `raft wall`: shown to a class instead of the prose
-  std::vector<std::size_t> wall_lines{};  // of the opening fence of each `raft wall`
 
   const Goal* goal() const;
   // Returns the model answer, or null if the step has no `raft do` block.

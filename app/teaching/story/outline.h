@@ -60,6 +60,10 @@ Outline outline_for_class(const Played& played, std::size_t first_step = 0,
                           const std::vector<std::size_t>& omitted = {},
                           const std::vector<std::size_t>& unasked = {});
 
+// Turns an answer into a step without options. Its text begins with the right option and its
+// reason.
+Scene result_of(Scene answer);
+
 // Returns how long an audience needs to read the scene.
 std::uint64_t reading_millis(const Scene& scene);
 

@@ -31,8 +31,12 @@ struct TextField {
   // These say where the field stands in the lesson.
   std::optional<FiledParagraph> heading{};
   std::vector<FiledParagraph> paragraphs{};
+  std::vector<Piece> figures{};      // the code and pictures of a press, which no field edits
   std::size_t questions_before = 0;  // in its step
   bool after_task = false;
+
+  // REQUIRES: it is a field of the wall.
+  std::size_t first_line() const;
 };
 
 class StepForm {
@@ -66,6 +70,7 @@ class StepForm {
 
  private:
   void add_walls();
+  void add_figures();
   void add_prose();
   void add_way_in();
   // Returns the paragraphs inside the step's blocks of this kind.

@@ -86,6 +86,7 @@ class Exporting {
   std::string why_no_draft_;
   std::string proposed_;  // the last name that the dialog has proposed, without its ending
   std::shared_ptr<const story::Outline> outline_;  // null unless the story is free of errors
+  std::optional<std::size_t> presses_;             // of its class picture, which may split a scene
   exporter::View story_view_ = exporter::View::kClass;
   std::map<std::uint64_t, std::uint64_t> film_seconds_;  // by speed
   bool has_ffmpeg_ = true, can_copy_ = false;

@@ -80,14 +80,15 @@ class LessonRun {
   bool presented = false;
 
   // --- The state of the lesson pane.
-  std::string error;         // the error of a failed command block, if any
-  bool own_run = false;      // the block failed without learner input, so the lesson is wrong
-  bool hint_shown = false;   // this step's hint is shown
-  bool lines_shown = false;  // command blocks show all their lines
-  bool to_top = true;        // scroll to the top in the next frame
-  int to_end = 0;            // frames left for scrolling to the newest part
-  std::size_t new_from = 0;  // the first part that is new or was just answered
-  bool fresh = true;         // the lesson has not been drawn yet
+  std::string error;           // the error of a failed command block, if any
+  bool own_run = false;        // the block failed without learner input, so the lesson is wrong
+  bool hint_shown = false;     // this step's hint is shown
+  bool figures_shown = false;  // the code and pictures of the steps' walls are unfolded
+  bool lines_shown = false;    // command blocks show all their lines
+  bool to_top = true;          // scroll to the top in the next frame
+  int to_end = 0;              // frames left for scrolling to the newest part
+  std::size_t new_from = 0;    // the first part that is new or was just answered
+  bool fresh = true;           // the lesson has not been drawn yet
   std::size_t shown_step = 0, shown_parts = 0;  // what the pane showed at the last update
   const lesson::Predict* shown_asked = nullptr;
   std::size_t focus_line = 0;  // the file line of the last applied lesson::Focus; 0: none
