@@ -37,17 +37,20 @@ std::string place_of(const Mark& mark) {
          std::to_string(static_cast<int>(mark.box.y));
 }
 
-// A crown or a badge sits on its node.
+// A crown or a badge sits on its node, and any mark may lie in an area.
 bool belong_together(const Mark& one, const Mark& other) {
+  if (one.is_area() || other.is_area()) return true;
   return one.kind <= MarkKind::kBadge && other.kind <= MarkKind::kBadge && one.node == other.node;
 }
 
 // A text lies within one mark, or else it touches none.
 std::string of_text(const Text& text, const Drawn& picture) {
   const auto holds = [&](const Mark& mark) {
-    return class_picture::is_inside(text.mark.box, mark.box.inset(-0.5F));
+    return !mark.is_area() && class_picture::is_inside(text.mark.box, mark.box.inset(-0.5F));
   };
-  const auto touches = [&](const Mark& mark) { return overlap(text.mark, mark); };
+  const auto touches = [&](const Mark& mark) {
+    return !mark.is_area() && overlap(text.mark, mark);
+  };
   if (!class_picture::is_inside(text.mark.box, picture.frame.box))
     return "outside: " + text.text + "\n";
   if (text.text.ends_with("…") && text.text.size() < 20) return "cut: " + text.text + "\n";

@@ -1,7 +1,6 @@
 // The layout of the class picture at its limits.
 #include <gmock/gmock.h>
 
-#include "app/pictures/class_picture/columns.h"
 #include "tests/class_picture/flaws.h"
 
 namespace class_picture {
@@ -72,25 +71,6 @@ TEST(ClassLayout, OneToNineNodesWithHugeLogsAndTermsFit) {
     for (const Form form : {Form::kRing, Form::kRows, Form::kFreePlay})
       EXPECT_EQ(flaws_of(content, {.headline = "H"}, form), "") << nodes << " nodes";
   }
-}
-
-TEST(ClassLayout, LogsGiveWayFromTheOldestColumnOn) {
-  Needs needs{.last = 8};
-  for (std::uint64_t index = 1; index <= needs.last; ++index) needs.commands[index] = "x=1";
-  needs.changes = {3};
-  const auto headings = [&needs](float room) {
-    std::string text;
-    for (const Column& column : columns_for(Ruler(flaws::real_fonts(), 1), needs, room, 28).all)
-      text += column.heading() + (column.wide ? "w " : " ");
-    return text;
-  };
-  EXPECT_EQ(headings(1000), "1w 2w 3w 4w 5w 6w 7w 8w ");
-  EXPECT_EQ(headings(600), "1w 2w 3w 4w 5w 6w 7w 8w ");
-  EXPECT_EQ(headings(545), "1 2 3w 4w 5w 6w 7w 8w ");
-  EXPECT_EQ(headings(290), "1–3 4–6 7w 8w ");
-  EXPECT_EQ(headings(200), "1–6 7 8w ");
-  needs.highlighted = {2};
-  EXPECT_THAT(headings(340), testing::HasSubstr(" 2 "));
 }
 
 }  // namespace

@@ -17,8 +17,9 @@ void keep_nodes_in_place(class_picture::Content& content) {
   class_picture::Island all;
   for (const class_picture::Node& node : content.nodes) {
     for (const raft::NodeId other : all.nodes) {
-      if (content.island_of(other) != content.island_of(node.id))
-        content.cuts.emplace_back(other, node.id);
+      if (content.island_of(other) == content.island_of(node.id)) continue;
+      content.cuts.emplace_back(other, node.id);
+      content.cuts.emplace_back(node.id, other);
     }
     all.nodes.push_back(node.id);
   }

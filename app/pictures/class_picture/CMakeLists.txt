@@ -7,6 +7,8 @@ raftarium_library(class_picture
   entry_signs.cc
   glide.cc
   grid.cc
+  head.cc
+  kept_entries.cc
   mark.cc
   needs.cc
   node_sign.cc
@@ -14,7 +16,9 @@ raftarium_library(class_picture
   palette.cc
   picture.cc
   ring.cc
+  row_cuts.cc
   row_logs.cc
+  row_side.cc
   rows.cc
   side_signs.cc
   text_block.cc

@@ -103,8 +103,13 @@ void Brush::take(Mark mark) const {
 
 bool Brush::is_free(Box box, bool round) const {
   const Mark wanted{.box = placed(box), .round = round};
-  return std::none_of(marks_.begin(), marks_.end(),
-                      [&wanted](const Mark& taken) { return overlap(wanted, taken); });
+  const Box& own = wanted.box;
+  return std::none_of(marks_.begin(), marks_.end(), [&](const Mark& taken) {
+    // Most marks are far away, and this test is much cheaper than overlap().
+    const bool touches = taken.box.y < own.bottom() && own.y < taken.box.bottom() &&
+                         taken.box.x < own.right() && own.x < taken.box.right();
+    return touches && !taken.is_area() && overlap(wanted, taken);
+  });
 }
 
 void Brush::label(Point at, std::string_view words, const Type& type) const {

@@ -2,159 +2,47 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 
+#include "app/pictures/class_picture/kept_entries.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
 namespace {
 
-constexpr float kNarrow = 48, kWidestTerm = 84, kLeastWide = 107, kStack = 14;
-// No picture has room for more columns than these, so older ones begin folded.
-constexpr std::uint64_t kMostSingle = 24;
-constexpr std::size_t kMostFolds = 12;
+constexpr float kNarrow = 48, kWidestTerm = 84, kStack = 14, kEndlessRoom = 1e6F;
+constexpr float kRoomyCell = 107, kRoomyPad = 28, kRoomyGap = 10, kTightGap = 6;
+// No picture has room for more columns than these.
+constexpr std::uint64_t kMostSingle = 40;
 
-class Fitter {
- public:
-  Fitter(const Ruler& ruler, const Needs& needs, float room, float text_size)
-      : ruler_(ruler), needs_(needs), room_(room), text_size_(text_size) {
-    const std::string term = std::to_string(needs.highest_term.value);
-    narrow_ = std::max(kNarrow, ruler.width(term, kSmallestText, Font::kCode) + 10);
-    if (needs.shows_only_terms() || needs.form == Form::kFreePlay) gap_ = 6;
-    add_columns();
+float digits_in(std::uint64_t number) { return number < 10 ? 1 : 1 + digits_in(number / 10); }
+
+float term_cell_width(std::uint64_t count, float room) {
+  constexpr float kLeftToLane = 180;
+  return std::clamp(std::floor((room - kLeftToLane) / real(count)) - kTightGap, kNarrow,
+                    kWidestTerm);
+}
+
+float total_width(const std::vector<Column>& columns, float gap) {
+  float sum = -gap;
+  for (const Column& column : columns) sum += column.w + gap;
+  return sum;
+}
+
+Columns lined_up(std::vector<Column> columns, float gap) {
+  float x = 0;
+  for (Column& column : columns) {
+    column.x = x;
+    x += column.w + gap;
   }
-
-  Columns fit() && {
-    if (needs_.shows_only_terms()) widen_terms();
-    const bool tight = is_too_wide();
-    // In free play, a column would change its width with each new entry.
-    if (tight && needs_.form != Form::kFreePlay) tighten();
-    const bool gave_way = is_too_wide();
-    const auto is_old = [this](const Column& column) {
-      const auto spoken = needs_.highlighted.lower_bound(column.first);
-      return column.last + 2 <= needs_.last &&
-             (spoken == needs_.highlighted.end() || *spoken > column.last);
-    };
-    const auto both_old = [&](const Column& a, const Column& b) { return is_old(a) && is_old(b); };
-    narrow_down(is_old);
-    fold([&](const Column& a, const Column& b) {
-      return both_old(a, b) && !needs_.changes.contains(a.last);
-    });
-    narrow_down([this](const Column& column) { return column.last < needs_.last; });
-    fold([&](const Column& a, const Column& b) {
-      return both_old(a, b) && !needs_.snapshot_ends.contains(a.last);
-    });
-    narrow_down([](const Column&) { return true; });
-    fold(both_old);
-    fold([](const Column&, const Column&) { return true; });
-    // A fold takes what is left, or gives up what is missing.
-    if (!all_.empty() && (all_.front().is_fold() || is_too_wide()))
-      all_.front().w = std::max(8.0F, all_.front().w + room_ - width());
-    float x = 0;
-    for (Column& column : all_) {
-      column.x = x;
-      x += column.w + gap_;
-    }
-    return {std::move(all_), tight, gave_way};
-  }
-
- private:
-  Column narrow(std::uint64_t first, std::uint64_t last) const {
-    Column column{first, last};
-    column.w = std::max(narrow_ + (column.is_fold() ? kStack : 0),
-                        std::ceil(ruler_.width(column.heading(), kSmallestText)) + 10);
-    if (first == 1 && column.is_fold() &&
-        needs_.snapshot_ends.lower_bound(last) != needs_.snapshot_ends.end())
-      column.w = std::max(column.w, ruler_.width(words::tr("snapshot"), kSmallestText) + 20);
-    return column;
-  }
-
-  Column single(std::uint64_t index) const {
-    Column column = narrow(index, index);
-    const auto command = needs_.commands.find(index);
-    if (command == needs_.commands.end() || needs_.shows_only_terms()) return column;
-    const float text = ruler_.width(command->second, text_size_, Font::kCode);
-    column.wide = true;
-    column.w = std::max({column.w, kLeastWide, std::ceil(text) + 28});
-    return column;
-  }
-
-  void add_columns() {
-    const std::uint64_t old = needs_.last > kMostSingle ? needs_.last - kMostSingle : 0;
-    std::set<std::uint64_t> ends(needs_.snapshot_ends.begin(),
-                                 needs_.snapshot_ends.upper_bound(old));
-    auto change = needs_.changes.upper_bound(old);
-    for (std::size_t i = 0; i < kMostFolds && change != needs_.changes.begin(); ++i)
-      ends.insert(*--change);
-    for (const std::uint64_t index : needs_.highlighted) ends.insert({index - 1, index});
-    for (std::uint64_t index = old; index <= needs_.last; ++index) ends.insert(index);
-    std::uint64_t first = 1;
-    for (const std::uint64_t last : ends) {
-      if (last < first) continue;
-      all_.push_back(first == last ? single(first) : narrow(first, last));
-      first = last + 1;
-    }
-  }
-
-  void widen_terms() {
-    constexpr float kLeftToLane = 180;
-    const float each = std::floor((room_ - kLeftToLane) / real(all_.size())) - gap_;
-    for (Column& column : all_) column.w = std::max(column.w, std::min(each, kWidestTerm));
-  }
-
-  float width() const {
-    float sum = -gap_;
-    for (const Column& column : all_) sum += column.w + gap_;
-    return sum;
-  }
-  bool is_too_wide() const { return width() > room_; }
-
-  float tightest(const Column& column) const {
-    const float text = ruler_.width(needs_.commands.at(column.first), text_size_, Font::kCode);
-    return std::max(narrow(column.first, column.first).w, std::ceil(text) + 16);
-  }
-
-  // All cells shrink alike while "term 2" still fits into them. Then each command stays, but
-  // without room around it, and an empty entry shows only its term.
-  void tighten() {
-    constexpr int kLeastForTerm = 86;
-    gap_ = 6;
-    for (int most = static_cast<int>(kLeastWide); most >= kLeastForTerm; --most) {
-      for (Column& column : all_) {
-        if (column.wide) column.w = std::min(column.w, std::max(real(most), tightest(column)));
-      }
-      if (!is_too_wide()) return;
-    }
-    for (Column& column : all_) {
-      if (column.wide && !needs_.commands.at(column.first).empty()) column.w = tightest(column);
-    }
-    narrow_down([this](const Column& column) { return needs_.commands.at(column.first).empty(); });
-  }
-
-  void narrow_down(const std::function<bool(const Column&)>& may) {
-    for (Column& column : all_) {
-      if (column.wide && may(column) && is_too_wide()) column = narrow(column.first, column.last);
-    }
-  }
-
-  void fold(const std::function<bool(const Column&, const Column&)>& may) {
-    for (std::size_t i = 0; i + 1 < all_.size() && is_too_wide();) {
-      if (!may(all_[i], all_[i + 1])) {
-        ++i;
-        continue;
-      }
-      all_[i] = narrow(all_[i].first, all_[i + 1].last);
-      all_.erase(all_.begin() + static_cast<std::ptrdiff_t>(i) + 1);
-    }
-  }
-
-  const Ruler& ruler_;
-  const Needs& needs_;
-  float room_, text_size_, narrow_ = kNarrow, gap_ = 10;
-  std::vector<Column> all_;
-};
+  return {std::move(columns), gap};
+}
 
 }  // namespace
+
+struct ColumnChoice::Spacing {
+  float least = 0, pad = 16, gap = kTightGap;
+  bool bare_terms = false;  // an empty entry reads "2", and not "term 2"
+};
 
 std::string Column::heading() const {
   return is_fold() ? std::to_string(first) + "–" + std::to_string(last) : std::to_string(first);
@@ -170,8 +58,191 @@ std::pair<float, float> Columns::span(std::uint64_t first, std::uint64_t last) c
   return {edge(first, 0), edge(last, 1)};
 }
 
-Columns columns_for(const Ruler& ruler, const Needs& needs, float room, float text_size) {
-  return Fitter(ruler, needs, room, text_size).fit();
+ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look)
+    : ruler_(ruler),
+      content_(content),
+      look_(look),
+      last_(last_index_of(content)),
+      spoken_(spoken_entries(content)),
+      gone_(last_),
+      digit_(ruler.width("0", kSmallestText)) {
+  Term highest{};
+  bool has_commands = false, lacks_commands = false;
+  for (const Node& node : content.nodes) {
+    if (!node.log) continue;
+    const Log& log = *node.log;
+    gone_ = std::min(gone_, log.compacted);
+    compacted_ = std::max(compacted_, log.compacted);
+    for (const Stretch& stretch : log.stretches) highest = std::max(highest, stretch.term);
+    lacks_commands = lacks_commands || log.compacted + log.commands.size() < log.last;
+    for (const auto& one : log.commands) has_commands = has_commands || !one.second.empty();
+  }
+  only_terms_ = !look.compact && lacks_commands && !has_commands;
+  const float figure = digits_in(highest.value) * digit_;
+  narrow_ = std::max(kNarrow, figure + 10);
+  term_ = ruler.width(words::tr("term {1}", ""), kSmallestText, Font::kPlain) + figure;
+  if (compacted_ > 0) snapshot_ = ruler.width(words::tr("snapshot"), kSmallestText) + 20;
+}
+
+ColumnChoice::Texts ColumnChoice::texts_at(std::uint64_t index) const {
+  for (const Texts& known : measured_) {
+    if (known.index == index) return known;
+  }
+  Texts texts{index};
+  const std::string* before = nullptr;
+  for (const Node& node : content_.nodes) {
+    if (!node.log) continue;
+    const auto found = node.log->commands.find(index);
+    if (found == node.log->commands.end() || (before != nullptr && *before == found->second))
+      continue;
+    before = &found->second;
+    if (before->empty()) texts.term = term_;
+    texts.command = std::max(texts.command, ruler_.width(*before, look_.text_size, Font::kCode));
+  }
+  return measured_.emplace_back(texts);
+}
+
+Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
+  const bool folds = column.is_fold();
+  const float heading = digits_in(column.last) + (folds ? digits_in(column.first) + 0.8F : 0);
+  column.w = std::max(narrow_ + (folds ? kStack : 0), std::ceil(heading * digit_) + 4);
+  if (folds && column.first == 1 && column.last <= compacted_)
+    column.w = std::max(column.w, snapshot_);
+  if (!column.wide) return column;
+  Texts texts = only_terms_ ? Texts{} : texts_at(column.first);
+  if (spacing.bare_terms && !std::binary_search(spoken_.begin(), spoken_.end(), column.first))
+    texts.term = 0;
+  // Where room is short, a command of more than five letters gets the smallest text.
+  if (spacing.pad < kRoomyPad && texts.command > 3.3F * look_.text_size)
+    texts.command *= kSmallestText / look_.text_size;
+  column.wide = texts.command > 0 || texts.term > 0;
+  if (column.wide || only_terms_ || spacing.pad == kRoomyPad)
+    column.w = std::max({column.w, spacing.least, std::ceil(texts.command) + spacing.pad,
+                         std::floor(texts.term) + 12});
+  return column;
+}
+
+ColumnChoice::Plan ColumnChoice::all_folded(const Spacing& spacing) const {
+  return last_ == 0 ? Plan{} : Plan{sized({1, last_}, spacing)};
+}
+
+ColumnChoice::Plan ColumnChoice::all_single(const Spacing& spacing) const {
+  Plan plan;
+  for (std::uint64_t index = 1; index <= last_; ++index)
+    plan.push_back(sized({index, index, true}, spacing));
+  return plan;
+}
+
+bool ColumnChoice::unfold(Plan& plan, const Column& part, const Spacing& spacing,
+                          float room) const {
+  const auto fold = std::find_if(plan.begin(), plan.end(),
+                                 [&](const Column& one) { return one.last >= part.last; });
+  if (fold->wide) return true;
+  Plan pieces;
+  pieces.reserve(3);
+  if (fold->first < part.first) pieces.push_back(sized({fold->first, part.first - 1}, spacing));
+  pieces.push_back(sized({std::max(fold->first, part.first), part.last, part.wide}, spacing));
+  if (part.last < fold->last) pieces.push_back(sized({part.last + 1, fold->last}, spacing));
+  if (total_width(plan, spacing.gap) - fold->w + total_width(pieces, spacing.gap) > room)
+    return false;
+  plan.insert(plan.erase(fold), pieces.begin(), pieces.end());
+  return true;
+}
+
+float ColumnChoice::width_with(const std::vector<std::uint64_t>& entries) const {
+  Plan plan = all_folded({});
+  for (const std::uint64_t index : entries) unfold(plan, {index, index, true}, {}, kEndlessRoom);
+  return total_width(plan, kTightGap);
+}
+
+float ColumnChoice::whole_width() const {
+  return last_ > kMostSingle ? kEndlessRoom
+                             : total_width(all_single({.bare_terms = true}), kTightGap);
+}
+
+// Returns false if one of the spoken or helpful entries has found no room.
+bool ColumnChoice::add_needed(Plan& plan, const Spacing& spacing, float room) const {
+  bool all = true;
+  const auto add = [&](const Column& part) { all = unfold(plan, part, spacing, room) && all; };
+  for (const std::uint64_t index : spoken_)
+    unfold(plan, {index, index, true}, spacing, kEndlessRoom);
+  // A phone or a pane cannot split. There the highlights come first, if need be without commands.
+  if (total_width(plan, spacing.gap) > room) {
+    plan = all_folded(spacing);
+    for (const Highlight& one : content_.highlights) {
+      for (const bool wide : {false, true}) add({one.last, one.last, wide});
+    }
+    for (const std::uint64_t index : spoken_) add({index, index, true});
+  }
+  // A snapshot needs a fold of its own, or it would have no room for its word.
+  if (compacted_ > 0) add({1, compacted_});
+  for (const std::uint64_t index : helpful_entries(content_)) {
+    if (index > gone_) add({index, index, true});
+  }
+  for (const Node& node : content_.nodes) {
+    if (node.log && node.log->compacted > 0) add({1, node.log->compacted});
+  }
+  return all;
+}
+
+void ColumnChoice::add_others(Plan& plan, const Spacing& spacing, float room) const {
+  for (std::uint64_t index = last_; index > gone_ && last_ - index < kMostSingle; --index) {
+    if (!unfold(plan, {index, index, true}, spacing, room)) return;
+  }
+}
+
+// A fold of unlike entries takes the spare room for its stripes, and a snapshot for its values.
+void ColumnChoice::widen_mixed_folds(Plan& plan, float spare) const {
+  constexpr float kMostAdded = 200;
+  for (Column& column : plan) {
+    const auto is_mixed = [&column](const Node& node) {
+      if (!node.log || node.log->last < column.first) return false;
+      const Stretch* first = node.log->stretch_at(column.first);
+      return first == nullptr || first->last < column.last;
+    };
+    if (!column.is_fold() || std::none_of(content_.nodes.begin(), content_.nodes.end(), is_mixed))
+      continue;
+    column.w += std::min(spare, kMostAdded);
+    spare -= std::min(spare, kMostAdded);
+  }
+}
+
+Columns ColumnChoice::fit(float room) const {
+  if (last_ == 0) return {};
+  // In a cell of this width, "entry 18" fits above it.
+  const Spacing headed{92, 16, 8}, tight;
+  if (real(last_) * kNarrow <= room) {
+    Spacing roomy{kRoomyCell, kRoomyPad, kRoomyGap};
+    if (only_terms_) roomy = {term_cell_width(last_, room)};
+    if (look_.compact) roomy = {.pad = 18};
+    for (const Spacing& spacing : {roomy, headed, tight, Spacing{.bare_terms = true}}) {
+      Plan plan = all_single(spacing);
+      if (total_width(plan, spacing.gap) <= room) return lined_up(std::move(plan), spacing.gap);
+    }
+  }
+  Spacing spacing = headed;
+  Plan plan = all_folded(spacing);
+  if (look_.compact || only_terms_ || !add_needed(plan, spacing, room)) {
+    spacing = tight;
+    plan = all_folded(spacing);
+    add_needed(plan, spacing, room);
+  }
+  add_others(plan, spacing, room);
+  const float spare = room - total_width(plan, spacing.gap);
+  if (spare > 0) widen_mixed_folds(plan, spare);
+  if (spare < 0) plan.front().w = std::max(8.0F, plan.front().w + spare);
+  return lined_up(std::move(plan), spacing.gap);
+}
+
+float wanted_logs_width(const Ruler& ruler, const Needs& needs, float room) {
+  if (needs.last > kMostSingle) return kEndlessRoom;
+  if (needs.shows_only_terms())
+    return real(needs.last) * (term_cell_width(needs.last, room) + kTightGap) - kTightGap;
+  float width = real(needs.last) * (kRoomyCell + kRoomyGap) - kRoomyGap;
+  for (const auto& one : needs.commands)
+    width += std::max(0.0F,
+                      std::ceil(ruler.width(one.second, 28, Font::kCode)) + kRoomyPad - kRoomyCell);
+  return width;
 }
 
 }  // namespace class_picture

@@ -178,6 +178,9 @@ struct Content {
   std::vector<NodeId> highlighted_nodes{};
   // The entries that the words name. Like highlighted ones, they keep their commands.
   std::vector<std::uint64_t> named{};
+  // The islands that a drag would make. They lie under the rows, which keep their places.
+  std::vector<Island> planned{};
+  bool commands = true;     // false: the logs are not meant to show their commands
   bool stores = false;      // shows each node's store beside its numbers
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame
@@ -225,6 +228,7 @@ struct Words {
   // Free play shows its tick beside the headline. The newest client then stands there, too, and the
   // lower edge stays empty for the bar.
   std::optional<Clock> clock{};
+  bool above_bar = false;  // the picture leaves bar_box() empty, also without a clock
   bool operator==(const Words&) const = default;
 };
 

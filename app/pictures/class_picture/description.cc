@@ -107,6 +107,11 @@ std::string node_words(const Content& content, const Node& node, Form form) {
   if (form != Form::kRing) append(text, log_words(node));
   if (content.numbers)
     append(text, tr("Commit index {1}, applied {2}.", figure(node.commit), figure(node.applied)));
+  if (content.numbers && content.stores && !node.store.empty()) {
+    const std::string& first = node.store.front();
+    append(text, tr("Its store: {1}.",
+                    node.store.size() == 1 ? first : tr("{1}, {2}", first, node.store.back())));
+  }
   if (const Note& note = node.note; !note.text.empty()) {
     const std::string lost =
         note.lost_command.empty() ? tr("term {1}", note.lost_term.value) : note.lost_command;
@@ -129,9 +134,12 @@ std::string network_words(const Content& content) {
         append(text, *island.majority ? tr("It has a majority.") : tr("It has no majority."));
     }
   }
-  for (const auto& [a, b] : content.cuts)
-    append(text,
-           tr("A link between {1} and {2} is cut.", name_of(content, a), name_of(content, b)));
+  for (const auto& [a, b] : cut_links(content)) {
+    const std::string from = name_of(content, a), to = name_of(content, b);
+    append(text, content.is_cut(b, a)
+                     ? tr("A link between {1} and {2} is cut.", from, to)
+                     : tr("The link from {1} to {2} is cut, but not the way back.", from, to));
+  }
   return text;
 }
 

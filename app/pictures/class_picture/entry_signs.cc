@@ -33,6 +33,8 @@ std::string text_of(const Brush& brush, const Stretch& entries, const CellLook& 
     type.font = empty ? Font::kPlain : Font::kCode;
     type.size = empty ? std::max(kSmallestText, 0.9F * look.size) : look.size;
     std::string text = empty ? words::tr("term {1}", entries.term.value) : *look.command;
+    if (brush.width(text, type) <= room - (empty ? 14.0F : 4.0F)) return text;
+    type.size = kSmallestText;
     if (brush.width(text, type) <= room) return text;
   }
   std::string figure = entries.term.value == 0 ? "?" : std::to_string(entries.term.value);

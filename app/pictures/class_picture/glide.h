@@ -19,8 +19,7 @@ class Glide {
     kLogsX,
     kNodeSize,
     // These are quicker.
-    kColumnX,
-    kColumnWidth,
+    kColumnEnd,
     kEntry,
     kRowPlace
   };

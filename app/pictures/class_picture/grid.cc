@@ -13,18 +13,22 @@ constexpr float kIndexes = 42, kRoomyPitch = 48, kSmallPitch = 60;
 constexpr float kAside = 184, kLeastLane = 190, kWidestLane = 420, kSecondInFront = 240;
 constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsualRadius = 37;
 
-constexpr std::uint64_t kMostUnfolded = 14;
+// Long logs get at least this much before anything that the words do not speak of.
+constexpr float kFairLogs = 560;
+// In free play, the logs begin this far from the stage's edge, and further with two nodes in front.
+constexpr float kBeforeLogs = 317, kSecondInFreePlay = 170, kFreePlayRadius = 31, kNumberWidth = 98;
 
 // The widths that do not depend on the logs.
 struct Widths {
-  float aside = 0, nodes = 0, lane = 0, notes = 0, number = 0, count = 0;
-  float side() const { return std::max({notes, 2 * number, count}); }
+  float aside = 0, nodes = 0, lane = 0, notes = 0, number = 0, store = 0, count = 0;
+  float side() const { return std::max({notes, 2 * number + store, count}); }
   float sum() const { return aside + nodes + lane + side(); }
 };
 
 float least_lane(const Ruler& ruler, const Needs& needs) {
   if (needs.two_in_front) return kWidestLane;
   float lane = kLeastLane;
+  if (needs.form == Form::kFreePlay) return lane;
   for (const Message& message : needs.messages) {
     const float reason = ruler.width(message.reason.text(), kSmallestText);
     lane = std::max(lane, Token(ruler, message, 48).width() + std::max(70.0F, reason + 24));
@@ -39,14 +43,15 @@ Widths wanted_widths(const Ruler& ruler, const Needs& needs, float r) {
     widths.aside = std::max(kAside, client_size(ruler, needs.client_command).x + 48);
   for (const Note& note : needs.notes)
     widths.notes = std::clamp(note_width(ruler, note) + 24, widths.notes, kWidestNotes);
-  if (needs.numbers) {
-    const auto plain = [&](const std::string& text) {
-      return ruler.width(text, kSmallestText, Font::kPlain);
-    };
-    widths.number = 15 + std::max({plain(words::tr("commit")), plain(words::tr("applied")),
-                                   ruler.width(std::to_string(needs.last), 32)});
-  }
+  if (needs.numbers)
+    widths.number = std::max(kNumberWidth, 15 + ruler.width(std::to_string(needs.last), 32));
   return widths;
+}
+
+bool show_the_same(const Columns& one, const Columns& other) {
+  return std::equal(
+      one.all.begin(), one.all.end(), other.all.begin(), other.all.end(),
+      [](const Column& a, const Column& b) { return a.last == b.last && a.wide == b.wide; });
 }
 
 class Gridder {
@@ -57,68 +62,123 @@ class Gridder {
   }
 
   Grid grid() && {
-    choose_parts();
-    lay_down();
-    lay_across();
+    lay_down(false);
+    const ColumnChoice choice(stage_.brush, stage_.content, {grid_.text_size, is_free_play()});
+    if (stage_.narrow) {
+      choose_for_phone(choice);
+    } else if (is_free_play()) {
+      choose_for_free_play(choice);
+    } else {
+      choose_for_slide(choice);
+    }
+    const bool has_clients =
+        stage_.narrow ? !stage_.needs.client_command.empty() : stage_.needs.speaks_of_clients;
+    if (widths_.lane == 0 || (has_clients && widths_.aside == 0)) lay_down(true);
+    lay_across(choice);
     choose_fronts();
     for (Row& row : grid_.rows) place(row);
-    for (Row& row : grid_.rows) glide(row);
+    for (Row& row : grid_.rows) dress(row);
     return std::move(grid_);
   }
 
  private:
   bool is_free_play() const { return stage_.needs.form == Form::kFreePlay; }
+  bool has_short_lane() const {
+    return is_free_play() && !stage_.needs.wide_lane && !stage_.narrow;
+  }
   float command_size() const { return stage_.narrow ? 31 : 28; }
-  bool fit_whole(const Widths& widths) const {
-    return !columns_for(stage_.brush, stage_.needs, box_.w - widths.sum(), command_size()).gave_way;
+  float room_beside(const Widths& widths) const { return box_.w - widths.sum(); }
+
+  Widths widths_for(const Needs& needs) const {
+    Widths widths = wanted_widths(stage_.brush, needs, grid_.r);
+    widths.nodes += 2 * (front_radius() - grid_.r);
+    if (stage_.counts_at_side) widths.count = kCountSide;
+    return widths;
   }
 
-  bool folds(const Widths& widths) const {
-    const Columns columns =
-        columns_for(stage_.brush, stage_.needs, box_.w - widths.sum(), command_size());
-    return columns.all.size() < stage_.needs.last;
+  void choose_for_phone(const ColumnChoice& choice) {
+    widths_ = widths_for(stage_.needs);
+    widths_.aside = widths_.notes = 0;
+    if (is_free_play() || stage_.needs.messages.empty() ||
+        room_beside(widths_) < choice.whole_width())
+      widths_.lane = 0;
+    if (is_free_play() || room_beside(widths_) < choice.spoken_width()) widths_.number = 0;
   }
 
-  // Drops what the width has no room for.
-  void choose_parts() {
-    widths_ = wanted_widths(stage_.brush, stage_.needs, kUsualRadius);
-    if (stage_.counts_at_side) widths_.count = kCountSide;
-    if (stage_.narrow) {
-      widths_.aside = widths_.notes = 0;
-      if (is_free_play()) widths_.number = 0;
-      if (is_free_play() || stage_.needs.messages.empty() || !fit_whole(widths_)) widths_.lane = 0;
-      return;
+  // Everything gives way to the entries that the words speak of.
+  void make_room_for_spoken(const ColumnChoice& choice) {
+    const float least = std::max(kLeastLogs, choice.spoken_width());
+    if (room_beside(widths_) < least) widths_.lane = std::min(widths_.lane, kLeastLane);
+    for (float* part : {&widths_.aside, &widths_.store, &widths_.notes, &widths_.number}) {
+      if (room_beside(widths_) < least) *part = 0;
     }
-    // The commands in the logs matter more than what stands around them, except for a value that
-    // the words speak of.
-    const Needs& needs = stage_.needs;
-    const bool has_values =
-        std::any_of(needs.notes.begin(), needs.notes.end(),
-                    [](const Note& note) { return !note.text.arguments().empty(); });
-    if (!is_free_play() && !has_values && !fit_whole(widths_)) widths_.notes = 0;
-    if (!is_free_play() && !needs.two_in_front && !fit_whole(widths_))
-      widths_.lane = std::min(widths_.lane, kLaneForWords);
-    if (!is_free_play() && !needs.speaks_of_clients && !fit_whole(widths_)) widths_.aside = 0;
-    // A second node in front is not worth a fold.
-    if (!is_free_play() && needs.last <= kMostUnfolded && folds(widths_))
-      widths_.lane = std::min(widths_.lane, kLaneForWords);
-    const auto is_crowded = [this] { return box_.w - widths_.sum() < kLeastLogs; };
-    if (is_crowded()) widths_.aside = 0;
-    if (is_crowded()) widths_.lane = kLeastLane;
-    if (is_crowded()) widths_.notes = 0;
   }
 
-  void lay_down() {
+  void choose_for_free_play(const ColumnChoice& choice) {
+    const Needs& needs = stage_.needs;
+    widths_ = widths_for(needs);
+    if (stage_.content.stores && needs.numbers)
+      widths_.store = stores_width(stage_.brush, stage_.content, grid_.pitch);
+    widths_.lane = kBeforeLogs - widths_.nodes + (needs.two_in_front ? kSecondInFreePlay : 0);
+    if (needs.wide_lane) {
+      const float spare =
+          room_beside(widths_) + widths_.lane - std::min(kFairLogs, choice.whole_width());
+      widths_.lane =
+          std::clamp(std::min(spare, box_.w / 2 - widths_.nodes), kLaneForWords, kWidestLane);
+    }
+    make_room_for_spoken(choice);
+  }
+
+  // The commands in the logs matter more than what stands around them, unless the words speak of
+  // it. It all gives way if that avoids a fold.
+  void make_room_for_logs(const ColumnChoice& choice, const Needs& own) {
+    const bool has_values = std::any_of(own.notes.begin(), own.notes.end(), [](const Note& note) {
+      return !note.text.arguments().empty();
+    });
+    Widths least = widths_;
+    least.lane = std::min(least.lane, kLaneForWords);
+    if (!has_values) least.notes = 0;
+    if (!own.speaks_of_clients) least.aside = 0;
+    const float whole = choice.whole_width();
+    const float wanted = whole <= room_beside(least) ? whole : kFairLogs;
+    if (room_beside(widths_) < wanted) widths_.notes = least.notes;
+    if (room_beside(widths_) < wanted && !own.two_in_front) widths_.lane = least.lane;
+    if (room_beside(widths_) < wanted) widths_.aside = least.aside;
+    if (room_beside(widths_) < wanted) widths_.lane = least.lane;
+  }
+
+  // The columns follow from this moment alone. Room is kept for the rest of the scene, so that the
+  // nodes stand still, but only as far as that costs no column.
+  void choose_for_slide(const ColumnChoice& choice) {
+    Needs own = needs_of(stage_.content, Form::kRows);
+    if (stage_.clients_in_head) own.client_command.clear();
+    widths_ = widths_for(own);
+    make_room_for_logs(choice, own);
+    make_room_for_spoken(choice);
+    const Columns columns = choice.fit(room_beside(widths_));
+    const Widths scene = widths_for(stage_.needs);
+    for (float Widths::*part : {&Widths::aside, &Widths::lane, &Widths::number, &Widths::notes}) {
+      Widths wider = widths_;
+      wider.*part = scene.*part;
+      if (wider.*part > widths_.*part && room_beside(wider) >= kLeastLogs &&
+          show_the_same(choice.fit(room_beside(wider)), columns))
+        widths_ = wider;
+    }
+  }
+
+  void lay_down(bool captioned) {
     const bool apart = groups_.size() > 1;
-    const bool has_clients =
-        stage_.narrow ? !stage_.needs.client_command.empty() : stage_.needs.speaks_of_clients;
-    const bool captioned = widths_.lane == 0 || (has_clients && widths_.aside == 0);
     float gap = stage_.narrow ? 34 : 46, shore = apart ? 8 : 0;
+    grid_ = {};
     grid_.caption = captioned ? 38 : 0;
     const float groups = real(groups_.size());
     const auto room = [&] {
       return box_.h - kIndexes - groups * grid_.caption - (groups - 1) * gap - 2 * shore;
     };
+    if (has_short_lane()) {
+      gap = 30;
+      shore = 0;
+    }
     if (room() < kRoomyPitch * count_) {
       gap = 12;
       shore = 0;
@@ -130,7 +190,11 @@ class Gridder {
     grid_.pitch = pitch;
     grid_.cell_height = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
     grid_.text_size = small ? kSmallestText + 2 : command_size();
-    const float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
+    float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
+    if (has_short_lane()) {
+      largest = kFreePlayRadius;
+      grid_.cell_height = std::min(grid_.cell_height, pitch < 100 ? 56.0F : 64.0F);
+    }
     grid_.r =
         std::min(stage_.narrow ? 32.0F : largest, std::round(pitch * (small ? 0.46F : 0.435F)));
     float y = box_.y + std::floor((room() - pitch * count_) / 2) + kIndexes + shore;
@@ -154,7 +218,7 @@ class Gridder {
   }
 
   // The lane takes what the logs leave.
-  void lay_across() {
+  void lay_across(const ColumnChoice& choice) {
     const bool has_lane = widths_.lane > 0;
     const float heads = 2 * grid_.r + 18;
     // Without a lane, a badge may still stand left of its node.
@@ -164,32 +228,61 @@ class Gridder {
         has_badges_left() || stage_.needs.highest_term.value > 9 ? std::max(22.0F, badge) : 0;
     if (has_lane) before_heads = 2 * front_radius();
     widths_.nodes = before_heads + heads;
-    if (is_free_play() && has_lane) {
-      const float half = box_.w / 2 - widths_.aside - widths_.nodes;
-      widths_.lane = std::clamp(half, kLeastLane, kWidestLane);
-    }
-    const float room = box_.w - widths_.sum();
-    grid_.columns = columns_for(stage_.brush, stage_.needs, room, grid_.text_size);
+    const float room = room_beside(widths_);
+    grid_.columns = choice.fit(room);
     grid_.aside = widths_.aside;
     grid_.lane = widths_.lane;
-    if (has_lane && !is_free_play())
-      grid_.lane = std::min(kWidestLane, widths_.lane + room - grid_.columns.width());
+    grid_.short_lane = has_short_lane();
+    if (has_lane && !is_free_play()) {
+      const float logs =
+          std::max(grid_.columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
+      grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs));
+    }
     grid_.front = box_.x + grid_.aside + front_radius();
     grid_.logs = box_.x + grid_.aside + grid_.lane + widths_.nodes;
-    grid_.head = grid_.logs - heads + grid_.r;
+    grid_.side = box_.right() - widths_.side();
     grid_.number = widths_.number;
-    for (Column& column : grid_.columns.all) {
-      column.x = glided(stage_.glide, Glide::What::kColumnX, column.last, grid_.logs + column.x);
-      column.w = glided(stage_.glide, Glide::What::kColumnWidth, column.last, column.w);
-    }
+    grid_.store = widths_.store;
+    resting_head_ = grid_.logs - heads + grid_.r;
+    if (stage_.glide != nullptr) glide_logs(*stage_.glide);
+    grid_.head = grid_.logs - heads + grid_.r;
+    for (Column& column : grid_.columns.all) column.x += grid_.logs;
   }
 
+  // Only the ends of the columns glide, so no cell can cover another. A new column opens as the
+  // others make room. If more than one had to do that, all stand at once.
+  void glide_logs(Glide& glide) {
+    grid_.arriving = glide.follow(Glide::What::kRows, 0, 1) < 1;
+    const float latest = std::max(grid_.logs, grid_.side - grid_.columns.width());
+    grid_.logs = std::min(latest, glide.follow(Glide::What::kLogsX, 0, grid_.logs));
+    std::vector<Column> moved = grid_.columns.all;
+    float x = 0;
+    int opening = 0;
+    bool fits = true;
+    for (Column& column : moved) {
+      const float goal = column.x + column.w;
+      const float end = glide.follow(Glide::What::kColumnEnd, column.last, goal);
+      if (end != goal || std::abs(x - column.x) > 0.01F) {
+        column.opening = end - x < column.w - 8;
+        column.x = x;
+        column.w = std::max(1.0F, end - x);
+      }
+      opening += column.opening && !column.is_fold() ? 1 : 0;
+      fits = fits && grid_.logs + column.x + column.w <= grid_.side + 0.1F;
+      x = column.x + column.w + grid_.columns.gap;
+    }
+    if (fits && opening <= 1) return grid_.columns.all.swap(moved);
+    for (const Column& column : grid_.columns.all)
+      glide.settle(Glide::What::kColumnEnd, column.last, column.x + column.w);
+  }
+
+  float second_in_front() const { return has_short_lane() ? kSecondInFreePlay : kSecondInFront; }
   bool has_badges_left() const { return grid_.pitch < kSmallPitch + 6; }
 
   // In each island, the nodes with the highest terms step forward, and a leader before a candidate.
   void choose_fronts() {
     if (grid_.lane == 0) return;
-    const std::size_t most = grid_.lane >= kWidestLane - 20 ? 2 : 1;
+    const std::size_t most = grid_.lane >= second_in_front() + 160 ? 2 : 1;
     for (std::size_t island = 0; island < stage_.content.islands.size(); ++island) {
       std::vector<Row*> forward;
       for (Row& row : grid_.rows) {
@@ -225,10 +318,28 @@ class Gridder {
     return node.term && (node.term->value == 0 || (best != nullptr && best->term == node.term));
   }
 
+  // Rows that glided past each other would cover their cells. So a node glides only along its row,
+  // and a row fades in at a new place.
   void place(Row& row) const {
+    Point& at = row.look.at;
+    at = {row.in_front() ? grid_.front + real(row.rank) * second_in_front() : resting_head_, row.y};
+    if (stage_.glide == nullptr) return;
+    Glide& glide = *stage_.glide;
+    const NodeId id = row.node->id;
+    at.x = glide.follow(Glide::What::kNodeX, id.value, at.x);
+    if (grid_.arriving) {
+      at.y = glide.follow(Glide::What::kNodeY, id.value, at.y);
+    } else {
+      at.x = std::min(at.x, grid_.head);
+      glide.settle(Glide::What::kNodeY, id.value, at.y);
+    }
+    row.shown = glide.appear(id, static_cast<std::size_t>(&row - grid_.rows.data()));
+  }
+
+  void dress(Row& row) const {
     NodeLook& look = row.look;
-    look = {
-        .at = {grid_.head, row.y}, .r = grid_.r, .within = std::min(grid_.pitch / 2, grid_.r + 11)};
+    look.r = grid_.r;
+    look.within = std::min(grid_.pitch / 2, grid_.r + 11);
     look.badge_left = has_badges_left();
     look.term_badge = !row.in_front() && !has_term_of_front(*row.node);
     // A crown needs the room above its node.
@@ -237,29 +348,31 @@ class Gridder {
           return plate.top < row.y && row.y - plate.top < grid_.caption + grid_.pitch;
         });
     if (grid_.caption > 0 && first_of_group && row.node->role == Role::kLeader) look.within = 0;
-    if (!row.in_front()) return;
-    look.at.x = grid_.front + real(row.rank) * kSecondInFront;
     const float reach = 2.7F * front_radius() + 12;
-    const bool crowded = std::any_of(grid_.rows.begin(), grid_.rows.end(), [&](const Row& other) {
-      return &other != &row && other.rank == row.rank && std::abs(other.y - row.y) < reach;
-    });
-    look.badge_left = false;
-    if (crowded) return;
-    look.r = front_radius();
+    const auto is_near = [&](const Row& other) {
+      return &other != &row && std::abs(other.look.at.x - look.at.x) < reach + 40 &&
+             std::abs(other.y - row.y) < reach;
+    };
+    if (row.in_front() && look.at.x < grid_.head - reach) {
+      look.badge_left = false;
+      if (std::none_of(grid_.rows.begin(), grid_.rows.end(), is_near)) {
+        look.r = front_radius();
+        look.within = 0;
+      }
+    }
+    // A node that is only just stepping back has no room for a badge at its left.
+    if (grid_.lane > 0 && look.at.x < box_.x + look.r + 50)
+      look.badge_left = look.term_badge = false;
+    const float size = glided(stage_.glide, Glide::What::kNodeSize, row.node->id.value, look.r);
+    if (!grid_.arriving) return;
+    look.r = size;
     look.within = 0;
-  }
-
-  void glide(Row& row) const {
-    const std::uint64_t id = row.node->id.value;
-    row.look.at = {glided(stage_.glide, Glide::What::kNodeX, id, row.look.at.x),
-                   glided(stage_.glide, Glide::What::kNodeY, id, row.look.at.y)};
-    row.look.r = glided(stage_.glide, Glide::What::kNodeSize, id, row.look.r);
   }
 
   const Stage& stage_;
   const Box& box_;
   std::vector<std::vector<NodeId>> groups_;
-  float count_ = 0;
+  float count_ = 0, resting_head_ = 0;
   Widths widths_;
   Grid grid_;
 };
@@ -280,7 +393,7 @@ bool rows_have_room_for_count(const Ruler& ruler, const Needs& needs, float widt
   widths.count = kCountSide;
   const float room = width - widths.sum();
   return needs.form == Form::kRows && room >= kLeastLogs &&
-         !columns_for(ruler, needs, room, 28).tight;
+         wanted_logs_width(ruler, needs, room) <= room;
 }
 
 }  // namespace class_picture

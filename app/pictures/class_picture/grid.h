@@ -16,6 +16,7 @@ struct Row {
   float y = 0;      // where it comes to rest
   // 0: it stands furthest to the front; 1: it is the second there; 2: it stands back.
   std::size_t rank = 2;
+  float shown = 1;  // how far it has faded in
   bool in_front() const { return rank < 2; }
 };
 
@@ -33,6 +34,10 @@ struct Grid {
   float front = 0, head = 0;  // the middles of the nodes in front, and of the others
   float logs = 0;             // where they begin
   float number = 0;           // the width of the columns for commit and applied; 0: there are none
+  float store = 0;            // likewise, for the stores
+  float side = 0;             // where the room of the logs ends
+  bool short_lane = false;    // messages keep less room around them
+  bool arriving = false;      // the nodes are still gliding in from a ring
   Columns columns;            // from `logs` on
 
   const Row* row_of(NodeId node) const;
@@ -43,10 +48,11 @@ Grid grid_for(const Stage& stage);
 // The parts of draw_rows().
 void draw_highlights(const Stage& stage, const Grid& grid);
 void draw_logs(const Stage& stage, const Grid& grid);
+void draw_side(const Stage& stage, const Grid& grid);
 void draw_notes(const Stage& stage, const Grid& grid);
-class Lines;
-void draw_traffic(const Stage& stage, const Grid& grid, Lines& lines);
 
+// The width of the column for the stores, in rows of this height.
+float stores_width(const Ruler& ruler, const Content& content, float pitch);
 // The width of a note, with its lost entry.
 float note_width(const Ruler& ruler, const Note& note);
 

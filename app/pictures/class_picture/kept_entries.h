@@ -12,7 +12,9 @@ namespace class_picture {
 
 // Returns the last index that a log holds or a highlight marks.
 std::uint64_t last_index_of(const Content& content);
-// Returns the entries that are named or highlighted, ascending. Of a long range, both ends count.
+// Adds all entries of a short range, and both ends of a long one.
+void add_range(std::uint64_t first, std::uint64_t last, std::vector<std::uint64_t>& entries);
+// Returns the entries that are named or highlighted, ascending.
 std::vector<std::uint64_t> spoken_entries(const Content& content);
 // Returns the entries that get a column next, in this order: the first at which the logs differ,
 // the newest, and the neighbours of the spoken ones.

@@ -13,14 +13,10 @@ void keep_longer(std::string& kept, const std::string& other) {
 
 void add_log(Needs& needs, const Log& log) {
   needs.last = std::max(needs.last, log.last);
-  if (log.compacted > 0) {
-    needs.snapshot_ends.insert(log.compacted);
-    needs.changes.insert(log.compacted);
-  }
-  for (const Stretch& stretch : log.stretches) {
-    needs.changes.insert(stretch.last);
+  for (const Stretch& stretch : log.stretches)
     needs.highest_term = std::max(needs.highest_term, stretch.term);
-  }
+  // Free play has a fixed room for its logs.
+  if (needs.form == Form::kFreePlay) return;
   for (const auto& [index, command] : log.commands) keep_longer(needs.commands[index], command);
 }
 
@@ -58,10 +54,7 @@ void Needs::add(const Content& content) {
       notes.push_back(node.note);
   }
   if (islands.empty() && content.islands.size() > 1) islands = groups_of(content);
-  for (const Highlight& highlight : content.highlights) {
-    last = std::max(last, highlight.last);
-    for (std::uint64_t i = highlight.first; i <= highlight.last; ++i) highlighted.insert(i);
-  }
+  for (const Highlight& highlight : content.highlights) last = std::max(last, highlight.last);
   for (const Message& message : content.messages) add_message(*this, message);
   for (const Client& client : content.clients) {
     keep_longer(client_command, client.command);

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -30,8 +29,6 @@ struct Needs {
   std::uint64_t last = 0;
   Term highest_term{};
   std::map<std::uint64_t, std::string> commands{};  // the longest at each index
-  std::set<std::uint64_t> changes{};  // in some log, the entry after these indexes looks different
-  std::set<std::uint64_t> snapshot_ends{}, highlighted{};
 
   std::vector<Message> messages{};  // the longest of each kind
   std::vector<Note> notes{};

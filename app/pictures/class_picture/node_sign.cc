@@ -107,6 +107,21 @@ void draw_zigzag(const Brush& brush, Point from, Point to, float step) {
   brush.line(points, {brush.colours().danger, 2.8F});
 }
 
+std::string cut_words(const Content& content, NodeId one, NodeId other) {
+  const bool both = content.is_cut(one, other) && content.is_cut(other, one);
+  if (both ? other < one : !content.is_cut(one, other)) std::swap(one, other);
+  const std::string &from = content.node(one)->name, &to = content.node(other)->name;
+  return both ? words::tr("{1}–{2} cut", from, to) : words::tr("{1}→{2} cut", from, to);
+}
+
+std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content) {
+  std::vector<std::pair<NodeId, NodeId>> links;
+  for (const auto& [from, to] : content.cuts) {
+    if (from < to || !content.is_cut(to, from)) links.emplace_back(from, to);
+  }
+  return links;
+}
+
 void draw_highlight(const Brush& brush, const Box& box, float radius) {
   brush.box(box, radius, brush.colours().highlight, {brush.colours().highlight_edge, 1.5F});
 }

@@ -94,12 +94,13 @@ void OptionCards::draw_card(const Brush& brush, const Box& card, std::size_t pla
     draw_tally(brush, {card.x + kIndent, card.bottom() - 7 - tally, card.w - kIndent - 16, tally},
                option, ink);
   }
-  // If the text leaves no room for the tick, it stands on the letter's circle.
+  // If the text leaves no room for the tick, it stands on the card's corner.
   if (option.right && kIndent + text.width() + 56 <= card.w) {
     draw_tick(brush, {card.right() - 32, letter.y - tally / 2}, 12, c.on_ink);
   } else if (option.right) {
-    brush.disc({letter.x + 17, letter.y + 15}, 12, c.paper, {c.ink, 2});
-    draw_tick(brush, {letter.x + 17, letter.y + 15}, 6, c.ink);
+    const Point corner{card.x + 7, card.y + 7};
+    brush.disc(corner, 14, c.paper, {c.ink, 2.5F});
+    draw_tick(brush, corner, 7, c.ink);
   }
   brush.take({.kind = MarkKind::kOption, .box = card, .number = place});
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/pictures/class_picture/head.h"
 #include "app/pictures/class_picture/option_cards.h"
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
@@ -15,6 +16,12 @@ constexpr float kUsualHead = 108, kUsualFoot = 96, kMostKeptFoot = 190, kMostKep
 constexpr float kBelowFoot = 20, kAboveFoot = 16, kAboveOptions = 8, kTab = 32, kBesideCount = 32;
 // Below this, the words shrink too, not only the stage.
 constexpr float kSmallestStage = 0.5F;
+// Free play has a lower head and foot, and a stage that reaches into the margins.
+constexpr float kLiveHead = 90, kLiveFoot = 90, kLiveMiddle = 54, kLiveLeft = 21, kLiveRight = 32;
+constexpr float kBelowBar = 14, kAboveBar = 4;
+
+float bar_height(const Frame& frame) { return frame.narrow ? 190 : 46; }
+bool shows_clock(const Words& words, const Frame& frame) { return words.clock && !frame.narrow; }
 
 // The frame in the picture's units, without its margins.
 Box inner_of(const Frame& frame) {
@@ -30,6 +37,19 @@ TextBlock headline_of(const Ruler& ruler, const Words& words, float width, bool 
   return {ruler, words.headline, width, narrow ? 36.0F : 34.0F, Font::kStrong};
 }
 
+// Beside the clock, a headline shrinks to 32, and then takes two lines. These begin at `top`.
+TextBlock live_headline_of(const Ruler& ruler, const Words& words, float width, float top) {
+  for (const float size : {44.0F, 40.0F, 36.0F, 32.0F}) {
+    if (ruler.width(words.headline, size) <= width)
+      return {ruler, words.headline, width, size, Font::kStrong};
+  }
+  for (const float size : {32.0F, 28.0F}) {
+    TextBlock headline(ruler, words.headline, width, size, Font::kStrong);
+    if (top + headline.height() <= kLiveHead) return headline;
+  }
+  return {ruler, words.headline, width, kSmallestText, Font::kStrong};
+}
+
 // Takes the largest size at which the text is at most this high, or else the smallest.
 TextBlock text_of(const Ruler& ruler, const Words& words, Point room, bool narrow) {
   for (const float size : {narrow ? 29.0F : 32.0F, 28.0F}) {
@@ -41,20 +61,34 @@ TextBlock text_of(const Ruler& ruler, const Words& words, Point room, bool narro
 
 // The words, wrapped for a frame.
 struct Wrapped {
-  Wrapped(const Ruler& ruler, const Words& words, const Frame& frame)
-      : headline(headline_of(ruler, words, inner_of(frame).w, frame.narrow)),
-        text(text_of(ruler, words, {inner_of(frame).w, frame.narrow ? 150.0F : 115.0F},
-                     frame.narrow)),
-        options(ruler, words, inner_of(frame).w, frame.narrow) {}
+  Wrapped(const Ruler& ruler, const Words& words, const Frame& frame, const Content& content = {})
+      : live(shows_clock(words, frame)), options(ruler, words, inner_of(frame).w, frame.narrow) {
+    const float width = inner_of(frame).w;
+    if (live) {
+      const float room = std::max(200.0F, width - head_signs_width(ruler, content, *words.clock));
+      top = content.warning.empty() && words.corner.empty() ? 10 : kTab - 2;
+      headline = live_headline_of(ruler, words, room, top);
+      top = std::clamp(kLiveHead - headline.height(), top,
+                       std::max(top, kLiveMiddle - headline.height() / 2));
+      text = text_of(ruler, words, {width, kLiveFoot}, false);
+    } else {
+      headline = headline_of(ruler, words, width, frame.narrow);
+      top = std::max(kTab, 60 - headline.height() / 2);
+      text = text_of(ruler, words, {width, frame.narrow ? 150.0F : 115.0F}, frame.narrow);
+    }
+  }
 
   Bands bands() const {
     Bands bands{0, text.height() + options.height()};
     if (headline.lines() > 0) bands.head = std::max(kUsualHead, kTab + headline.height() + 2);
+    if (live) bands.head = std::max(kLiveHead, top + headline.height());
     if (text.lines() > 0 && options.height() > 0) bands.foot += kAboveOptions;
-    if (bands.foot > 0) bands.foot = std::max(bands.foot, kUsualFoot);
+    if (bands.foot > 0) bands.foot = std::max(bands.foot, live ? kLiveFoot : kUsualFoot);
     return bands;
   }
 
+  bool live;
+  float top = 0;  // of the headline
   TextBlock headline, text;
   OptionCards options;
 };
@@ -68,14 +102,23 @@ class Composer {
         frame_(frame),
         brush_(pen.list, palette_for(pen.t), marks, {frame.box.x, frame.box.y}, frame.scale),
         inner_(inner_of(frame)),
-        words_(brush_, picture.words, frame) {
+        words_(brush_, picture.words, frame, picture.content) {
     const Bands own = words_.bands();
-    float head = std::max(own.head, picture.bands.head);
+    const Bands kept = words_.live ? Bands{kLiveHead, kLiveFoot} : picture.bands;
+    float head = std::max(own.head, kept.head);
     if (!picture.content.warning.empty() || !picture.words.corner.empty())
       head = std::max(head, kTab);
-    const float foot = std::max(own.foot, picture.bands.foot);
-    foot_ = {inner_.x, inner_.h - kBelowFoot - foot, inner_.w, foot};
-    stage_ = {inner_.x, head, inner_.w, (foot > 0 ? foot_.y : inner_.h) - kAboveFoot - head};
+    const float foot = std::max(own.foot, kept.foot);
+    const bool has_bar = words_.live || picture.words.above_bar;
+    const float end = inner_.h - (has_bar ? kBelowBar + bar_height(frame) + kAboveBar : 0);
+    foot_ = {inner_.x, end - (has_bar ? 0 : kBelowFoot) - foot, inner_.w, foot};
+    stage_ = {inner_.x, head, inner_.w,
+              (foot > 0 ? foot_.y : end) - (words_.live ? kAboveBar : kAboveFoot) - head};
+    if (needs.form == Form::kFreePlay && !picture.content.exhibit &&
+        frame.margin >= Frame{}.margin) {
+      stage_.x -= kLiveLeft;
+      stage_.w += kLiveLeft + kLiveRight;
+    }
     place_counts();
   }
 
@@ -86,9 +129,10 @@ class Composer {
     const Palette& c = brush_.colours();
     const Box all{0, 0, frame_.box.w / frame_.scale, inner_.h};
     if (picture_.paper) brush_.box(all, 0, c.paper);
-    const TextBlock& headline = words_.headline;
-    headline.draw(brush_, {inner_.x, std::max(kTab, 60 - headline.height() / 2)},
-                  picture_.words.alarmed ? c.danger : c.ink);
+    words_.headline.draw(brush_, {inner_.x, words_.top}, picture_.words.alarmed ? c.danger : c.ink);
+    if (words_.live)
+      draw_head_signs(brush_, {inner_.right(), kLiveMiddle + 1}, picture_.content,
+                      *picture_.words.clock);
     if (!picture_.content.nodes.empty()) draw_stage();
     draw_foot();
     if (const auto progress = picture_.words.progress) {
@@ -122,10 +166,14 @@ class Composer {
     at_side_ = !frame_.narrow && stage_.h >= high &&
                (is_ring() ? stage_.w - kRingCountSide >= kLeastRing
                           : rows_have_room_for_count(brush_, needs_, stage_.w));
-    if (at_side_ || (foot_.h > 0 && !frame_.narrow)) return;
+    const std::vector<Count>& counts = picture_.content.counts;
+    const bool shares_foot = counts.size() == 1 && picture_.words.options.empty() && foot_.h > 0;
+    const bool insists =
+        !counts.empty() && counts.front().spoken_of && !counts_stand() && !shares_foot;
+    if (!insists && (at_side_ || (foot_.h > 0 && !frame_.narrow))) return;
     // The counts get a row of their own, if the stage can spare it.
     const float roomy = is_ring() ? kRoomyRing : 42 + kRoomyRow * real(needs_.nodes.size());
-    if (stage_.h - kLyingCountHeight - kAboveFoot < roomy) return;
+    if (stage_.h - kLyingCountHeight - kAboveFoot < (insists ? least_stage() : roomy)) return;
     count_row_ = stage_.bottom() - kLyingCountHeight;
     stage_.h -= kLyingCountHeight + kAboveFoot;
   }
@@ -144,7 +192,8 @@ class Composer {
                       {0, 0, stage_.w / factor, stage_.h / factor},
                       frame_.narrow,
                       at_side_,
-                      picture_.glide};
+                      picture_.glide,
+                      words_.live};
     if (counts_stand()) draw_standing_counts();
     (is_ring() ? draw_ring : draw_rows)(stage);
     // Options leave no room in the foot, but the logs may not have reached the side yet.
@@ -160,10 +209,12 @@ class Composer {
     const bool large = needs_.counts == 1 && stage_.h >= standing_count_size(true).y;
     Point size = standing_count_size(large);
     if (is_ring()) size.x = kRingCountSide - 40;
-    float y = centre_of(stage_).y - size.y * real(counts.size()) / 2;
+    const float high = size.y * real(counts.size());
+    const float gap = counts.size() == 2 ? std::clamp(stage_.h - high, 0.0F, 36.0F) : 0;
+    float y = centre_of(stage_).y - (high + gap) / 2;
     for (const Count& count : counts) {
       draw_standing_count(brush_, {stage_.right() - size.x, y, size.x, size.y}, count, large);
-      y += size.y;
+      y += size.y + gap;
     }
   }
 
@@ -268,12 +319,22 @@ Bands bands_for(const scene::TextMeasure& measure, const Frame& frame,
 
 Bands usual_bands() { return {kUsualHead, kUsualFoot}; }
 
+scene::Box bar_box(const Frame& frame) {
+  const float beside = 20 * frame.scale, high = bar_height(frame) * frame.scale;
+  return {frame.box.x + beside, frame.box.bottom() - kBelowBar * frame.scale - high,
+          frame.box.w - 2 * beside, high};
+}
+
 Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
   constexpr int kMostTries = 40;
   Marks marks;
   if (frame.box.w < 1 || frame.box.h < 1) return marks;
   Needs needs = picture.needs;
   needs.add(picture.content);
+  if (shows_clock(picture.words, frame)) {
+    needs.client_command.clear();
+    needs.speaks_of_clients = false;
+  }
   if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
   Frame smaller = frame;
   // Even a phone's layout needs this width.

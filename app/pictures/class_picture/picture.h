@@ -39,6 +39,9 @@ Bands bands_for(const scene::TextMeasure& measure, const Frame& frame,
 // The bands for a headline of one line, and a sentence of two.
 Bands usual_bands();
 
+// The room for the bar of buttons, in the units of the display list. See Words::above_bar.
+scene::Box bar_box(const Frame& frame);
+
 struct Picture {
   const Content& content;
   const Needs& needs;  // of its scene. The content may need more

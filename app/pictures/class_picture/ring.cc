@@ -17,7 +17,7 @@ using words::tr;
 constexpr float kRadius = 56, kLeastForTwoLines = 50, kCrownRoom = 30, kRingRoom = 14;
 // In a low ring, the messages between neighbours still need their room.
 constexpr float kLeastHalfWidth = 360;
-constexpr std::size_t kMostOnLinks = 40;
+constexpr std::size_t kMostOnLinks = 40, kMostNamedCuts = 3;
 
 float distance(Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); }
 // Returns the point `by` to the right of `on`, seen in the direction from `from` to `to`.
@@ -31,6 +31,7 @@ class Ring {
   explicit Ring(const Stage& stage) : stage_(stage), brush_(stage.brush), room_(stage.box) {
     if (stage.counts_at_side) room_.w -= kRingCountSide;
     lay_out();
+    if (stage.glide != nullptr) stage.glide->settle(Glide::What::kRows, 0, 0);
   }
 
   void draw() {
@@ -42,10 +43,12 @@ class Ring {
         draw_highlight(brush_, box_around(places_[id], 2 * r_ + 16, 2 * r_ + 16), r_ + 8);
     }
     for (const Node& node : stage_.content.nodes) draw_node(brush_, node, look_of(node));
-    for (const auto& [from, to] : zigzags()) keep_free(from, to);
+    std::uint64_t island = 0;
+    for (const auto& [from, to] : zigzags()) keep_free(from, to, island++);
+    const auto cuts = cut_links(stage_.content);
+    for (const auto& [a, b] : cuts) draw_cut(a, b, cuts.size() <= kMostNamedCuts, lines);
     for (const Client& client : stage_.content.clients) draw(client, lines);
     for (const Node& node : stage_.content.nodes) draw_labels(node);
-    for (const auto& [a, b] : stage_.content.cuts) draw_cut(a, b, lines);
     std::vector<const Message*> messages = by_precedence(stage_.messages);
     if (messages.size() > kMostOnLinks) messages.resize(kMostOnLinks);
     for (const Message* message : messages) draw(*message, lines);
@@ -137,11 +140,13 @@ class Ring {
   }
 
   // No label may lie on a zigzag.
-  void keep_free(Point from, Point to) const {
+  void keep_free(Point from, Point to, std::uint64_t island) const {
     const int steps = 1 + static_cast<int>(distance(from, to) / 22);
     for (int step = 0; step <= steps; ++step) {
       const Box spot = box_around(between(from, to, real(step) / real(steps)), 4, 4);
-      if (brush_.is_free(spot) && is_inside(spot, room_)) brush_.take({.box = spot});
+      if (!brush_.is_free(spot) || !is_inside(spot, room_)) continue;
+      brush_.take({.box = spot});
+      brush_.take({.kind = MarkKind::kPartition, .box = spot, .number = island});
     }
   }
 
@@ -230,12 +235,42 @@ class Ring {
     return between(from, to, std::min(0.5F, (r_ + gap) / std::max(1.0F, distance(from, to))));
   }
 
-  void draw_cut(NodeId a, NodeId b, Lines& lines) const {
-    const Point from = rim(a, b), to = rim(b, a), middle = between(from, to, 0.5F);
-    lines.add({from, to}, {brush_.colours().line, 3});
-    if (!brush_.is_free(box_around(middle, 36, 36), true)) return;
-    draw_zigzag(brush_, beside(middle, from, to, -18), beside(middle, from, to, 18), 8);
-    brush_.take({.box = box_around(middle, 36, 36), .round = true});
+  // The direction from `a` to `b` is cut. If the other one is open, that keeps the link's own line,
+  // and the red arrow runs beside it.
+  void draw_cut(NodeId a, NodeId b, bool named, Lines& lines) const {
+    const Edge red{brush_.colours().danger, 4};
+    const bool both = stage_.content.is_cut(b, a);
+    const Point start = rim(a, b), end = rim(b, a), middle = between(start, end, 0.5F);
+    const float out =
+        distance(beside(middle, start, end, 1), centre_) > distance(middle, centre_) ? 1 : -1;
+    const float aside = both ? 0 : 26 * out;
+    const Point from = beside(start, start, end, aside), to = beside(end, start, end, aside);
+    const float gap = 11 / std::max(22.0F, distance(from, to));
+    // Other links cross at the centre of the ring.
+    const float wanted = places_.size() > 2 && distance(middle, centre_) < 20 ? 0.7F : 0.5F;
+    if (!both) lines.add_arrow({end, start}, {brush_.colours().slot, 3});
+    for (const float share : {wanted, 0.62F, 0.38F, 0.75F, 0.25F}) {
+      const Point at = between(from, to, share);
+      const Box box = box_around(at, 30, 30);
+      if (!brush_.is_free(box, true)) continue;
+      draw_zigzag(brush_, beside(at, from, to, -15), beside(at, from, to, 15), 7);
+      brush_.take(
+          {.kind = MarkKind::kCut, .box = box, .round = true, .node = a, .number = b.value});
+      if (both) lines.add({from, between(from, to, share - gap)}, red);
+      if (!both) lines.add_arrow({from, between(from, to, share - gap)}, red);
+      lines.add({to, between(from, to, share + gap)}, both ? red : dotted(red.color, 3, 9));
+      if (named) name_cut(cut_words(stage_.content, a, b), at, beside({}, from, to, out));
+      return;
+    }
+    lines.add({from, to}, dotted(red.color, 3, 9));
+  }
+
+  // `way` has the length 1, and points away from the line.
+  void name_cut(const std::string& text, Point zigzag, Point way) const {
+    const Type type{.color = brush_.colours().danger, .anchor = Anchor::kMiddle};
+    const float away =
+        22 + (std::abs(way.x) * brush_.width(text, type) + std::abs(way.y) * type.size) / 2;
+    brush_.try_label({zigzag.x + away * way.x, zigzag.y + away * way.y}, text, type, room_);
   }
 
   // Returns a free place on the line, as near to the message's true place as possible.
@@ -261,7 +296,11 @@ class Ring {
     const std::pair<std::uint64_t, std::uint64_t> link =
         std::minmax(message.from.value, message.to.value);
     const bool is_news = message.kind != MessageKind::kDot && message.passage != Passage::kLost;
-    if (!is_news && used_.contains(link)) return;
+    // The red line of a cut shows where this message ends.
+    const auto& cuts = stage_.content.cuts;
+    const bool is_cut =
+        std::count(cuts.begin(), cuts.end(), std::pair(message.from, message.to)) > 0;
+    if (!is_news && (is_cut || used_.contains(link))) return;
     const Point from = rim(message.from, message.to), to = rim(message.to, message.from);
     Token token(brush_, message, ry_ < 170 ? 42 : 48);
     std::optional<Point> at = place_for(token, message.share, from, to);
@@ -271,7 +310,7 @@ class Ring {
     }
     if (!at || (token.is_dot() && message.passage == Passage::kLost)) return;
     if (!message.streak) token.draw(brush_, *at);
-    if (used_.insert(link).second) lines.add_way(message, {from, *at}, {*at, to});
+    if (!is_cut && used_.insert(link).second) lines.add_way(message, {from, *at}, {*at, to});
   }
 
   const Stage& stage_;

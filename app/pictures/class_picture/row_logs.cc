@@ -33,20 +33,27 @@ void draw_indexes(const Stage& stage, const Grid& grid) {
   const Brush& brush = stage.brush;
   const Palette& c = brush.colours();
   const std::vector<Column>& all = grid.columns.all;
+  const auto has_room = [&](const Column& one) {
+    return !one.wide ||
+           one.w + grid.columns.gap >= brush.width(tr("entry {1}", one.last), kSmallestText) + 4;
+  };
   const bool named =
-      stage.needs.form == Form::kRows && std::all_of(all.begin(), all.end(), [&](const auto& one) {
-        return one.w >= brush.width(tr("entry {1}", one.last), kNoteSize) + 8 && one.wide;
-      });
+      stage.needs.form == Form::kRows && std::all_of(all.begin(), all.end(), has_room) &&
+      std::any_of(all.begin(), all.end(), [](const Column& one) { return one.wide; });
   std::uint64_t last = 0;
   for (const Node& node : stage.content.nodes) last = std::max(last, node.log ? node.log->last : 0);
   for (const Column& column : all) {
     const bool lit = is_highlighted(stage.content, column, {});
     // A column that is still to come would tell the class what happens next.
     if (column.first > last && !lit) continue;
-    const Type type{named && lit ? kNoteSize : kSmallestText, lit ? c.ink : c.second_ink,
-                    lit ? Font::kStrong : Font::kPlain, Anchor::kMiddle};
+    const Type type{named && lit && column.w > 100 ? kNoteSize : kSmallestText,
+                    lit ? c.ink : c.second_ink, lit ? Font::kStrong : Font::kPlain,
+                    Anchor::kMiddle};
     brush.try_label({column.x + column.w / 2, grid.index_y},
-                    named ? tr("entry {1}", column.first) : column.heading(), type, stage.box);
+                    named && (column.wide || (!column.is_fold() && column.w > 100))
+                        ? tr("entry {1}", column.first)
+                        : column.heading(),
+                    type, stage.box);
   }
   if (named || last == 0) return;
   brush.try_label({grid.logs - 10, grid.index_y}, tr("entry"),
@@ -65,10 +72,11 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
   const bool shown = column.wide && command != log.commands.end();
   const float landed =
       stage.glide == nullptr ? 1 : stage.glide->drop(row.node->id, column.first, stretch->term);
-  box.y -= (1 - landed) * 0.4F * box.h;
+  box.y -= (1 - landed) * (grid.pitch - box.h) / 2;
   stage.brush.list().push_alpha(0.3F + 0.7F * landed);
-  draw_entries(stage.brush, box, {column.first, column.first, stretch->term, stretch->state},
-               {row.node->id, shown ? &command->second : nullptr, grid.text_size});
+  draw_entries(
+      stage.brush, box, {column.first, column.first, stretch->term, stretch->state},
+      {row.node->id, shown ? &command->second : nullptr, grid.text_size, false, column.opening});
   stage.brush.list().pop_alpha();
 }
 
@@ -111,22 +119,6 @@ void draw_log(const Stage& stage, const Grid& grid, const Row& row) {
   }
 }
 
-void draw_numbers(const Stage& stage, const Grid& grid) {
-  const Palette& c = stage.brush.colours();
-  for (const bool applied : {false, true}) {
-    const float x = stage.box.right() + 6 - (applied ? 0.5F : 1.5F) * grid.number;
-    stage.brush.label({x, grid.index_y}, applied ? tr("applied") : tr("commit"),
-                      {kSmallestText, c.second_ink, Font::kPlain, Anchor::kMiddle});
-    for (const Row& row : grid.rows) {
-      const std::optional<std::uint64_t>& value = applied ? row.node->applied : row.node->commit;
-      const bool down = row.node->health == Health::kDown;
-      stage.brush.label({x, row.look.at.y}, value ? std::to_string(*value) : "?",
-                        {grid.pitch < 60 ? kNoteSize : 32, down ? c.second_ink : c.ink,
-                         down ? Font::kPlain : Font::kStrong, Anchor::kMiddle});
-    }
-  }
-}
-
 // Returns where the row's log and its highlights end.
 float end_of_cells(const Stage& stage, const Grid& grid, const Row& row) {
   if (!row.node->log) return grid.columns.width();
@@ -145,20 +137,34 @@ float note_width(const Ruler& ruler, const Note& note) {
 }
 
 void draw_highlights(const Stage& stage, const Grid& grid) {
-  const float rim = std::min(grid.columns.tight ? 5.0F : 7.0F, (grid.pitch - grid.cell_height) / 2);
+  const float rim =
+      std::min(grid.columns.gap < 10 ? 5.0F : 7.0F, (grid.pitch - grid.cell_height) / 2);
   for (const Highlight& highlight : stage.content.highlights) {
     const bool all = highlight.row == NodeId{};
     const Row* row = all ? &grid.rows.back() : grid.row_of(highlight.row);
     if (row == nullptr) continue;
     Box box = cells_of(grid, *row, highlight.first, highlight.last).inset(-rim);
     if (all) box = {box.x, grid.index_y - 21, box.w, box.bottom() - grid.index_y + 21};
-    draw_highlight(stage.brush, box, 0.17F * grid.cell_height + rim);
+    const float corner = 0.17F * grid.cell_height + rim;
+    // An entry that its node has just committed or applied lights the numbers and the store, too.
+    if (!all && grid.store > 0 &&
+        (row->node->commit == highlight.last || row->node->applied == highlight.last)) {
+      const float high = std::min(grid.pitch, 80.0F);
+      const bool adjoins = row->node->log && row->node->log->last == highlight.last;
+      if (!adjoins) draw_highlight(stage.brush, box, corner);
+      const float x = adjoins ? box.x : grid.side + 10;
+      box = {x, row->y - high / 2, stage.box.right() + 4 - x, high};
+    }
+    draw_highlight(stage.brush, box, corner);
   }
 }
 
 void draw_logs(const Stage& stage, const Grid& grid) {
-  if (stage.content.numbers && grid.number > 0) draw_numbers(stage, grid);
-  for (const Row& row : grid.rows) draw_log(stage, grid, row);
+  for (const Row& row : grid.rows) {
+    stage.brush.list().push_alpha(0.3F + 0.7F * row.shown);
+    draw_log(stage, grid, row);
+    stage.brush.list().pop_alpha();
+  }
   draw_indexes(stage, grid);
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/grid.h"
+#include "app/pictures/class_picture/lanes.h"
 #include "app/pictures/class_picture/tokens.h"
 #include "app/support/words/tr.h"
 
@@ -12,26 +13,80 @@ using words::tr;
 
 bool is_parted(const Stage& stage) { return stage.content.islands.size() > 1; }
 
+// Neighbouring rows of one island.
+struct Shore {
+  const Island* island = nullptr;
+  Grid::Plate plate;
+};
+
+// During a drag, these are the planned islands. The rows of such an island may lie apart.
+std::vector<Shore> shores_of(const Stage& stage, const Grid& grid) {
+  const Content& content = stage.content;
+  std::vector<Shore> shores;
+  for (std::size_t i = 0; content.planned.empty() && is_parted(stage) && i < content.islands.size();
+       ++i)
+    shores.push_back({&content.islands[i], grid.plates[i]});
+  for (const Row& row : grid.rows) {
+    for (const Island& island : content.planned) {
+      if (std::count(island.nodes.begin(), island.nodes.end(), row.node->id) == 0) continue;
+      const float half = 0.44F * grid.pitch;
+      if (shores.empty() || shores.back().island != &island)
+        shores.push_back({&island, {row.y - half}});
+      shores.back().plate.bottom = row.y + half;
+    }
+  }
+  return shores;
+}
+
 void draw_islands(const Stage& stage, const Grid& grid) {
-  if (!is_parted(stage)) return;
   const float rim = grid.aside > 0 ? 0 : 14;
   const float left = stage.box.x - rim, width = stage.box.w + 2 * rim;
-  for (std::size_t i = 0; i < grid.plates.size(); ++i) {
-    const auto [top, bottom] = grid.plates[i];
-    stage.brush.box({left, top, width, bottom - top}, 30, stage.brush.colours().plate);
-    if (i == 0) continue;
-    const float y = (grid.plates[i - 1].bottom + top) / 2;
-    draw_zigzag(stage.brush, {left + 24, y}, {left + width - 24, y}, 12);
+  for (const auto& [island, plate] : shores_of(stage, grid))
+    stage.brush.box({left, plate.top, width, plate.bottom - plate.top}, grid.short_lane ? 20 : 30,
+                    stage.brush.colours().plate);
+}
+
+// The zigzag between two islands leaves a gap for whatever stands in its way.
+void draw_partitions(const Stage& stage, const Grid& grid) {
+  constexpr float kTooth = 24;
+  const float left = stage.box.x + 10;
+  const int teeth = static_cast<int>((stage.box.w - 20) / kTooth);
+  for (std::size_t i = 1; i < stage.content.islands.size(); ++i) {
+    const float y = (grid.plates[i - 1].bottom + grid.plates[i].top) / 2;
+    for (int first = 0, end = 0; first < teeth; first = ++end) {
+      while (end < teeth &&
+             stage.brush.is_free({left + real(end) * kTooth - 2, y - 5, kTooth + 4, 10}))
+        ++end;
+      if (end > first)
+        draw_zigzag(stage.brush, {left + real(first) * kTooth, y},
+                    {left + real(end) * kTooth + 0.1F, y}, kTooth / 2);
+    }
+    stage.brush.take({.kind = MarkKind::kPartition,
+                      .box = {left, y - 6, real(teeth) * kTooth, 12},
+                      .number = i - 1});
   }
+}
+
+void mark_areas(const Stage& stage, const Grid& grid) {
+  for (const Row& row : grid.rows) {
+    stage.brush.take({.kind = MarkKind::kRow,
+                      .box = {stage.box.x, row.y - grid.pitch / 2, stage.box.w, grid.pitch},
+                      .node = row.node->id});
+  }
+  const float top = grid.plates.front().top;
+  stage.brush.take(
+      {.kind = MarkKind::kLogs,
+       .box = {grid.logs, top, grid.side - grid.logs, grid.plates.back().bottom - top}});
 }
 
 // A pale tray ties a node in front to its log.
 void draw_tray(const Stage& stage, const Grid& grid, const Row& row) {
   const Palette& c = stage.brush.colours();
-  const float high = std::min(grid.cell_height + 14, grid.pitch - 2);
+  const float high = std::min(grid.cell_height + (grid.store > 0 ? 22.0F : 14.0F), grid.pitch - 2);
   const std::uint64_t last = row.node->log ? row.node->log->last : stage.needs.last;
   float end = last == 0 ? grid.logs - 18 : grid.columns.span(last, last).second;
-  if (stage.content.numbers && grid.number > 0) end = stage.box.right();
+  if (stage.content.numbers && grid.number > 0)
+    end = stage.box.right() - (grid.store > 0 ? 7.0F : 0);
   const Point at = row.look.at;
   stage.brush.box({at.x, at.y - high / 2, end + (high - grid.cell_height) / 2 - at.x, high},
                   0.17F * grid.cell_height + 6, is_parted(stage) ? c.paper : c.plate);
@@ -66,6 +121,11 @@ std::string size_of(const Island& island) {
   return island.voters == 0 ? "" : tr("{1} of {2}", island.running, island.voters);
 }
 
+std::string verdict_words(const Island& island) {
+  if (!island.majority) return "";
+  return *island.majority ? tr("majority") : tr("no majority");
+}
+
 // The line above an island says what has no room beside it.
 void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
   const Content& content = stage.content;
@@ -75,7 +135,8 @@ void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
   };
   std::string right = is_parted(stage) ? size_of(content.islands[place]) : "";
   for (const Client& client : content.clients) {
-    if (is_here(client.asks)) right = tr("{1}: {2}", client.command, hearing_word(client.hearing));
+    if (is_here(client.asks) && !stage.clients_in_head)
+      right = tr("{1}: {2}", client.command, hearing_word(client.hearing));
   }
   const Node* named = nullptr;
   for (const Row& row : grid.rows) {
@@ -96,8 +157,12 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
   constexpr float kScreenMiddle = 28;
   for (const Client& client : stage.content.clients) {
     const Row* row = grid.row_of(client.asks);
-    const Point size = client_size(stage.brush, stage.needs.client_command);
-    const float wanted = (row == nullptr ? centre_of(stage.box).y : row->look.at.y) - kScreenMiddle;
+    const Point size = client_size(stage.brush, client.command);
+    float wanted = (row == nullptr ? centre_of(stage.box).y : row->look.at.y) - kScreenMiddle;
+    // It stays on its node's side of a partition.
+    if (row != nullptr && is_parted(stage))
+      wanted =
+          std::min(wanted, grid.plates[stage.content.island_of(client.asks)].bottom + 10 - size.y);
     for (const float shift : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F}) {
       const float y = std::min(wanted + shift * (size.y + 6), stage.box.bottom() - size.y);
       const Box box{stage.box.x + 6, std::max(y, stage.box.y), size.x, size.y};
@@ -121,14 +186,12 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
 }
 
 void draw_island_sizes(const Stage& stage, const Grid& grid) {
-  if (!is_parted(stage)) return;
   const Brush& brush = stage.brush;
-  for (std::size_t i = 0; i < stage.content.islands.size(); ++i) {
-    const Island& island = stage.content.islands[i];
-    const auto [top, bottom] = grid.plates[i];
+  for (const Shore& shore : shores_of(stage, grid)) {
+    const Island& island = *shore.island;
+    const auto [top, bottom] = shore.plate;
     const Box room{stage.box.x, top, grid.aside, bottom - top};
-    std::string verdict;
-    if (island.majority) verdict = *island.majority ? tr("majority") : tr("no majority");
+    const std::string verdict = verdict_words(island);
     const float high = verdict.empty() ? 40 : 74;
     // A client may stand in the middle.
     for (const float y : {centre_of(room).y - high / 2, bottom - high - 6, top + 6}) {
@@ -137,6 +200,33 @@ void draw_island_sizes(const Stage& stage, const Grid& grid) {
       brush.try_label({room.x + 24, y + 57}, verdict,
                       {kSmallestText, brush.colours().second_ink, Font::kPlain}, room);
       break;
+    }
+  }
+}
+
+// Free play has no aside. An island's size stands after its logs, or else on the zigzag.
+void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
+  constexpr float kWide = 150;
+  const Brush& brush = stage.brush;
+  const Type plain{kSmallestText, brush.colours().second_ink, Font::kPlain};
+  const std::vector<Shore> shores = shores_of(stage, grid);
+  for (std::size_t i = 0; i < shores.size() && shores.size() > 1; ++i) {
+    const Island& island = *shores[i].island;
+    const auto [top, bottom] = shores[i].plate;
+    const std::string size = size_of(island), verdict = verdict_words(island);
+    const Box room{grid.side - kWide - 20, (top + bottom) / 2 - 36, kWide, 72};
+    if (size.empty()) continue;
+    if (room.y >= top && room.x > grid.logs &&
+        brush.is_free({room.x - 12, top, kWide + 12, bottom - top})) {
+      brush.try_label({room.x, room.y + 19}, size, {36, brush.colours().ink}, room);
+      brush.try_label({room.x, room.y + 56}, verdict, plain, room);
+    } else if (!verdict.empty() && stage.content.planned.empty()) {
+      const std::size_t below = std::max<std::size_t>(i, 1);
+      const Point at{i == 0 ? grid.logs : grid.logs + 380,
+                     (grid.plates[below - 1].bottom + grid.plates[below].top) / 2};
+      brush.try_label(
+          at, i == 0 ? tr("above: {1}, {2}", size, verdict) : tr("below: {1}, {2}", size, verdict),
+          plain, stage.box);
     }
   }
 }
@@ -162,7 +252,13 @@ void draw_labels(const Stage& stage, const Grid& grid, const Row& row) {
 
 void draw_rows(const Stage& stage) {
   const Grid grid = grid_for(stage);
+  // Nodes that glide in from a ring cross the whole stage, so the rest waits for them.
+  if (grid.arriving) {
+    for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
+    return;
+  }
   draw_islands(stage, grid);
+  const std::size_t ground = stage.brush.list().shapes().size();
   Lines lines(stage.brush);
   for (const Row& row : grid.rows) {
     if (row.in_front()) draw_tray(stage, grid, row);
@@ -174,19 +270,28 @@ void draw_rows(const Stage& stage) {
     const float r = std::min(row->look.r + 7, std::max(row->look.r + 3, grid.pitch / 2));
     draw_highlight(stage.brush, box_around(row->look.at, 2 * r, 2 * r), r);
   }
-  draw_logs(stage, grid);
   // A badge lies on the node above, so the upper node comes first.
   for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
+  draw_side(stage, grid);
+  draw_logs(stage, grid);
   for (const Row& row : grid.rows) draw_labels(stage, grid, row);
   if (grid.aside > 0) {
-    draw_clients(stage, grid, lines);
+    if (!stage.clients_in_head) draw_clients(stage, grid, lines);
     draw_island_sizes(stage, grid);
   }
   for (std::size_t i = 0; grid.caption > 0 && i < stage.content.islands.size(); ++i)
     draw_caption(stage, grid, i);
   draw_notes(stage, grid);
-  if (grid.lane > 0) draw_traffic(stage, grid, lines);
+  if (grid.aside == 0 && (grid.short_lane || !stage.content.planned.empty()))
+    draw_sizes_after_logs(stage, grid);
+  std::vector<Lane> lanes = lanes_of(stage, grid);
+  draw_cuts(stage, grid, lanes, lines);
+  if (grid.lane > 0) draw_traffic(stage, grid, lanes, lines);
   lines.draw();
+  const std::size_t zigzags = stage.brush.list().shapes().size();
+  draw_partitions(stage, grid);
+  stage.brush.list().send_back(zigzags, ground);
+  mark_areas(stage, grid);
 }
 
 }  // namespace class_picture

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "app/pictures/class_picture/brush.h"
 
@@ -10,6 +12,10 @@ namespace class_picture {
 void draw_tick(const Brush& brush, Point centre, float r, Color color);
 // The red line of a cut.
 void draw_zigzag(const Brush& brush, Point from, Point to, float step);
+// "n2→n1 cut" for one direction, and "n3–n4 cut" for both. REQUIRES: one of them is cut.
+std::string cut_words(const Content& content, NodeId one, NodeId other);
+// Returns each link that has a cut once, in a direction that is cut.
+std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content);
 void draw_highlight(const Brush& brush, const Box& box, float radius);
 
 struct NodeLook {

@@ -22,6 +22,13 @@ std::string lost_word(const Message& message) {
   return answers ? tr("answer is lost") : tr("message is lost");
 }
 
+std::string brief_word_of(const Message& message) {
+  if (message.kind != kDot && message.passage == Passage::kLost) return tr("lost");
+  if (message.kind == kSnapshot) return tr("snapshot");
+  if (message.kind != kEntries || message.first == message.last) return word_of(message);
+  return std::to_string(message.first) + "–" + std::to_string(message.last);
+}
+
 }  // namespace
 
 std::string word_of(const Message& message) {
@@ -56,19 +63,24 @@ std::string word_of(const Message& message) {
   return "";
 }
 
-Token::Token(const Ruler& ruler, Message message, float height, const std::string& sender)
-    : message_(std::move(message)), sender_(sender), word_(word_of(message_)), height_(height) {
+Token::Token(const Ruler& ruler, Message message, float height, const std::string& sender,
+             bool brief)
+    : message_(std::move(message)),
+      sender_(sender),
+      word_(brief ? brief_word_of(message_) : word_of(message_)),
+      height_(height),
+      brief_(brief) {
   if (is_dot()) {
     width_ = height_ = kDotSize;
     return;
   }
   const bool lost = message_.passage == Passage::kLost;
-  if (!sender.empty())
-    word_ = lost ? tr("a message from {1} is lost", sender) : tr("{1}: {2}", sender, word_);
+  if (!sender.empty() && !lost) word_ = tr("{1}: {2}", sender, word_);
+  if (!sender.empty() && lost && !brief) word_ = tr("a message from {1} is lost", sender);
   if (lost) height_ = std::min(height_, 42.0F);
-  width_ = ruler.width(word_, text_size()) + 30;
+  width_ = ruler.width(word_, text_size()) + padding();
   if (lost) return;
-  if (message_.kind == kYes || message_.kind == kHas) width_ += 32;
+  if (message_.kind == kYes || message_.kind == kHas) width_ += 62 - padding();
   if (message_.kind == kNo || message_.kind == kUntold) width_ = std::max(width_, 104.0F);
   if (message_.kind == kEntries && !message_.command.empty())
     width_ += ruler.width(message_.command, 26, Font::kCode) + 22;
@@ -83,6 +95,8 @@ Token Token::smaller(const Ruler& ruler) const {
     less.command.clear();
   } else if (less.passage == Passage::kHeld) {
     less.passage = Passage::kOnItsWay;
+  } else if (!brief_) {
+    return {ruler, std::move(less), height_, sender_, true};
   } else {
     less.kind = kDot;
   }
@@ -102,7 +116,7 @@ bool Token::fits_at(const Brush& brush, Point centre) const {
 void Token::draw_entries(const Brush& brush, const Box& box) const {
   const Palette& c = brush.colours();
   const TermColours own = c.of(message_.last_term);
-  const Box name{box.x, box.y, brush.width(word_, kSmallestText) + 30, box.h};
+  const Box name{box.x, box.y, brush.width(word_, kSmallestText) + padding(), box.h};
   if (!message_.command.empty()) {
     brush.box(box, 9, own.tint, {own.edge, 3});
     brush.box({name.right() - 12, box.y, 12, box.h}, 0, own.edge);
@@ -169,19 +183,23 @@ void Lines::add_way(const Message& message, std::vector<Point> done, std::vector
   if (message.passage == Passage::kLost) return add(std::move(done), {c.line, 3.5F});
   const Color color = c.of(message.term).edge;
   add(std::move(done), {color, kWayWidth});
-  const Point tip = rest.back(), before = rest[rest.size() - 2];
+  add_arrow(std::move(rest), dotted(color, kWayWidth, 10));
+}
+
+void Lines::add_arrow(std::vector<Point> points, Edge edge) {
+  const Point tip = points.back(), before = points[points.size() - 2];
   const float length = std::hypot(tip.x - before.x, tip.y - before.y);
   if (length < 1) return;
   const Point along{(tip.x - before.x) / length, (tip.y - before.y) / length};
   const Point base{tip.x - kArrow * along.x, tip.y - kArrow * along.y};
   const Point side{8 * along.y, -8 * along.x};
   busy_.push_back({{tip, {base.x + side.x, base.y + side.y}, {base.x - side.x, base.y - side.y}},
-                   {color, 2},
+                   {edge.color, 2},
                    true});
   // The dots count from the arrow, so that they stand still while the message moves.
-  if (length > kArrow) rest.back() = base;
-  std::reverse(rest.begin(), rest.end());
-  add(std::move(rest), dotted(color, kWayWidth, 10));
+  if (length > kArrow) points.back() = base;
+  std::reverse(points.begin(), points.end());
+  busy_.push_back({std::move(points), edge});
 }
 
 void Lines::draw() {

@@ -15,8 +15,9 @@ std::string word_of(const Message& message);
 class Token {
  public:
   // `sender` is a name to put before the word, for a message whose line does not show it.
-  Token(const Ruler& ruler, Message message, float height, const std::string& sender = "");
-  // The same message without its command, or else as a dot.
+  Token(const Ruler& ruler, Message message, float height, const std::string& sender = "",
+        bool brief = false);
+  // The same message without its command, or else with a shorter word, or else as a dot.
   Token smaller(const Ruler& ruler) const;
 
   bool is_dot() const { return message_.kind == MessageKind::kDot; }
@@ -27,12 +28,14 @@ class Token {
 
  private:
   float text_size() const;
+  float padding() const { return height_ < 40 ? 20 : 30; }
   void draw_word(const Brush& brush, const Box& box) const;
   void draw_entries(const Brush& brush, const Box& box) const;
 
   Message message_;
   std::string sender_, word_;
   float width_ = 0, height_ = 0;
+  bool brief_ = false;
   float gate_ = 0;  // the part of the width for the sign that it is held
 };
 
@@ -44,6 +47,8 @@ class Lines {
 
   // Thin lines lie under thick ones.
   void add(std::vector<Point> points, Edge edge);
+  // The line ends in an arrow. REQUIRES: it has at least two points.
+  void add_arrow(std::vector<Point> points, Edge edge);
   // The way done is solid. The rest is dotted, and ends in an arrow. `done` runs from the sender to
   // the token, and `rest` from there to the receiver.
   void add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest);

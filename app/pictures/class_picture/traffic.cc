@@ -6,13 +6,12 @@
 #include <optional>
 #include <utility>
 
-#include "app/pictures/class_picture/grid.h"
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/class_picture/lanes.h"
 
 namespace class_picture {
 namespace {
 
-constexpr float kBend = 28, kArrowRoom = 24, kLeastSplitPitch = 70;
+constexpr float kArrowRoom = 24;
 // A row cannot show more, so the rest is not even tried.
 constexpr std::size_t kMostInRow = 12;
 
@@ -23,15 +22,27 @@ struct Trip {
   bool towards_front = false;
 };
 
+float bend_of(const Grid& grid) { return grid.short_lane ? 18 : 28; }
+
+float track_start(const Grid& grid, const Row* trunk) {
+  if (!grid.short_lane)
+    return (trunk == nullptr ? grid.front : trunk->look.at.x) + bend_of(grid) + 8;
+  if (trunk != nullptr) return trunk->look.at.x + bend_of(grid) + 1;
+  const bool has_front = std::any_of(grid.rows.begin(), grid.rows.end(),
+                                     [](const Row& row) { return row.in_front(); });
+  return grid.front + (has_front ? 8 : -grid.r);
+}
+
 class RowTraffic {
  public:
-  RowTraffic(const Stage& stage, const Grid& grid, const Row& row, Lines& lines)
-      : stage_(stage), brush_(stage.brush), grid_(grid), row_(row), lines_(lines) {
-    // The lane ends before the node, its badge and its word.
-    end_ = row.look.at.x - row.look.r - (row.node->steps_forward() ? 20.0F : 8.0F);
-    for (int step = 0; step < 24 && !brush_.is_free({end_ - 14, y() - 4, 18, 8}); ++step)
-      end_ -= 10;
-  }
+  RowTraffic(const Stage& stage, const Grid& grid, const Row& row, const Lane& lane, Lines& lines)
+      : stage_(stage),
+        brush_(stage.brush),
+        grid_(grid),
+        row_(row),
+        lane_(lane),
+        lines_(lines),
+        end_(lane.end) {}
 
   void draw(std::vector<Trip> trips) {
     const auto is_news = [](const Trip& trip) {
@@ -55,41 +66,19 @@ class RowTraffic {
   }
 
  private:
-  float y() const { return row_.look.at.y; }
-  bool may_split() const { return grid_.pitch >= kLeastSplitPitch; }
+  float y() const { return lane_.track; }
+  bool may_split() const { return grid_.pitch >= kLeastSplitPitch && lane_.cuts == 0; }
   std::size_t track_of(const Trip& trip) const {
     if (by_trunk_) return trip.trunk != nullptr && trip.trunk->rank == 0 ? 0 : 1;
     return trip.towards_front ? 1 : 0;
-  }
-  float start_of(const Row* trunk) const {
-    return (trunk == nullptr ? grid_.front : trunk->look.at.x) + kBend + 8;
-  }
-
-  // Returns the way from the node in front to the start of the track at this height.
-  std::vector<Point> way_from(const Row* trunk, float track) const {
-    if (trunk == nullptr) return {{start_of(trunk), track}};
-    const Point node = trunk->look.at;
-    const float down = track > node.y ? 1 : -1;
-    float clear = trunk->look.r + (trunk->node->role == Role::kLeader ? 0.0F : 16.0F);
-    if (trunk->node->role == Role::kLeader && down < 0) clear = 1.65F * trunk->look.r + 8;
-    const float free = std::abs(track - node.y) - clear;
-    const float turn = std::clamp(free, 0.0F, kBend);
-    std::vector<Point> way;
-    if (free > turn) way.push_back({node.x, node.y + down * clear});
-    for (int degrees = 0; degrees <= 90 && turn > 1; degrees += 15) {
-      const Point on = scene::polar(0, 0, turn, real(degrees));
-      way.push_back({node.x + turn + on.y, track - down * (turn - on.x)});
-    }
-    way.push_back({start_of(trunk), track});
-    return way;
   }
 
   // Returns the x of a free place for the token, as near to its true place as possible.
   std::optional<float> place_for(const Token& token, const Trip& trip, float track) const {
     const Message& message = *trip.message;
     const bool arrow = message.passage < Passage::kLost && !token.is_dot();
-    const float low =
-        start_of(trip.trunk) + token.width() / 2 + (arrow && trip.towards_front ? kArrowRoom : 0);
+    const float low = track_start(grid_, trip.trunk) + token.width() / 2 +
+                      (arrow && trip.towards_front ? kArrowRoom : 0);
     const float high = end_ - token.width() / 2 - (arrow && !trip.towards_front ? kArrowRoom : 0);
     if (high < low) return std::nullopt;
     const float x = low + (high - low) * (trip.towards_front ? 1 - message.share : message.share);
@@ -104,11 +93,16 @@ class RowTraffic {
 
   void draw(const Trip& trip) {
     const Message& message = *trip.message;
-    const float high = split_ ? std::min(38.0F, std::floor(grid_.pitch / 2) - 4)
-                              : std::min(50.0F, grid_.cell_height);
+    float high = std::min(grid_.short_lane ? 38.0F : 50.0F, grid_.cell_height);
+    if (split_) high = std::min(38.0F, std::floor(grid_.pitch / 2) - 4);
+    if (lane_.cuts > 0) high = 32;
     const std::size_t number = split_ ? track_of(trip) : 0;
     const float track = y() + (split_ ? (real(number) - 0.5F) * (high + 4) : 0);
     if (message.streak) return;
+    // On the open track, a dot would seem to get through.
+    if (lane_.cuts > 0 && message.kind == MessageKind::kDot &&
+        stage_.content.is_cut(message.from, message.to))
+      return;
     Token token(brush_, message, high,
                 trip.trunk == nullptr ? stage_.content.node(message.from)->name : "");
     std::optional<float> x = place_for(token, trip, track);
@@ -120,12 +114,14 @@ class RowTraffic {
     const Point at{*x, track};
     token.draw(brush_, at);
     if (message.passage == Passage::kArrived) return write_reason(message, token.box_at(at));
+    // The red line of a cut shows where this message ends.
+    if (lane_.cuts > 0 && stage_.content.is_cut(message.from, message.to)) return;
     if (message.kind == MessageKind::kDot || std::exchange(has_line_[number], true)) return;
     // At its end, a track bends towards its node.
     std::vector<Point> tail{at};
     if (split_ && end_ - 44 > at.x) tail.push_back({end_ - 44, track});
     tail.push_back({end_, track + 0.45F * (y() - track)});
-    std::vector<Point> trunk = way_from(trip.trunk, track);
+    std::vector<Point> trunk = way_from(grid_, trip.trunk, track);
     if (trip.towards_front) {
       lines_.add(trunk, {brush_.colours().line, 3});
       return lines_.add_way(message, std::move(tail), {at, trunk.back()});
@@ -142,25 +138,33 @@ class RowTraffic {
     if (brush_.try_label(at, message.reason.text(), type, room)) idle_end_ = token.x + 4;
   }
 
+  // Beside a one-way cut, a grey arrow shows the direction that still works.
+  void draw_open_direction(const Row& trunk) const {
+    const bool outwards = !stage_.content.is_cut(trunk.node->id, row_.node->id);
+    const bool inwards = !stage_.content.is_cut(row_.node->id, trunk.node->id);
+    if (lane_.cuts != 1 || has_line_[0] || outwards == inwards) return;
+    std::vector<Point> way = way_from(grid_, &trunk, y());
+    const Point start = way.back(), end{end_, y()};
+    lines_.add(std::move(way), {brush_.colours().line, 3});
+    lines_.add_arrow({outwards ? start : end, outwards ? end : start}, {brush_.colours().slot, 3});
+  }
+
   // A grey line leads from a node in front to each of its followers.
   void draw_idle_line(const Row& trunk, const std::vector<Trip>& trips) const {
     const Content& content = stage_.content;
     const Node &node = *row_.node, &leader = *trunk.node;
     if (trunk.rank >= row_.rank || content.island_of(node.id) != content.island_of(leader.id))
       return;
-    const bool cut = std::any_of(content.cuts.begin(), content.cuts.end(), [&](const auto& link) {
-      return std::minmax(link.first, link.second) == std::minmax(node.id, leader.id);
-    });
-    const Box zigzag = box_around({end_ - 14, y()}, 10, std::min(36.0F, grid_.cell_height));
-    if (cut && brush_.is_free(zigzag))
-      draw_zigzag(brush_, {end_ - 14, zigzag.y}, {end_ - 14, zigzag.bottom()}, 8);
+    if (!content.cuts.empty() &&
+        (content.is_cut(leader.id, node.id) || content.is_cut(node.id, leader.id)))
+      return draw_open_direction(trunk);
     const auto used = std::find_if(trips.begin(), trips.end(),
                                    [&](const Trip& trip) { return trip.trunk == &trunk; });
     const bool follows = node.follows == leader.id && node.term == leader.term;
     if (has_line_[0] || (has_line_[1] && used == trips.end())) return;
-    if (!follows && !cut && used == trips.end()) return;
+    if (!follows && used == trips.end()) return;
     if (split_ && used != trips.end()) return;
-    std::vector<Point> way = way_from(&trunk, y());
+    std::vector<Point> way = way_from(grid_, &trunk, y());
     way.push_back({idle_end_.value_or(end_), y()});
     const Palette& c = brush_.colours();
     const bool busy = used != trips.end() && used->message->streak;
@@ -171,6 +175,7 @@ class RowTraffic {
   const Brush& brush_;
   const Grid& grid_;
   const Row& row_;
+  const Lane& lane_;
   Lines& lines_;
   float end_ = 0;
   std::optional<float> idle_end_;
@@ -184,7 +189,9 @@ void draw_on_cut(const Stage& stage, const Grid& grid, const Message& message,
   const std::size_t from = stage.content.island_of(message.from);
   const std::size_t above = from < stage.content.island_of(message.to) ? from : from - 1;
   const float y = (grid.plates[above].bottom + grid.plates[above + 1].top) / 2;
-  const Token token(stage.brush, message, 34, stage.content.node(message.from)->name);
+  Token token(stage.brush, message, 34, stage.content.node(message.from)->name);
+  if (token.width() > grid.head - grid.front - 2 * grid.r - 12) token = token.smaller(stage.brush);
+  if (token.is_dot()) return;
   for (const float before : {0.0F, 60.0F, 120.0F, 180.0F, 240.0F}) {
     const Point at{grid.head - grid.r - 12 - token.width() / 2 - before, y};
     const Box box = token.box_at(at);
@@ -198,7 +205,38 @@ void draw_on_cut(const Stage& stage, const Grid& grid, const Message& message,
 
 }  // namespace
 
-void draw_traffic(const Stage& stage, const Grid& grid, Lines& lines) {
+std::vector<Lane> lanes_of(const Stage& stage, const Grid& grid) {
+  std::vector<Lane> lanes;
+  lanes.reserve(grid.rows.size());
+  for (const Row& row : grid.rows) {
+    float end = row.look.at.x - row.look.r - (row.node->steps_forward() ? 20.0F : 8.0F);
+    for (int step = 0; step < 24 && !stage.brush.is_free({end - 14, row.y - 4, 18, 8}); ++step)
+      end -= 10;
+    lanes.push_back({end, row.y});
+  }
+  return lanes;
+}
+
+std::vector<Point> way_from(const Grid& grid, const Row* trunk, float track) {
+  if (trunk == nullptr) return {{track_start(grid, trunk), track}};
+  const Point node = trunk->look.at;
+  const float down = track > node.y ? 1 : -1;
+  float clear = trunk->look.r + (trunk->node->role == Role::kLeader ? 0.0F : 16.0F);
+  if (trunk->node->role == Role::kLeader && down < 0) clear = 1.65F * trunk->look.r + 8;
+  const float free = std::abs(track - node.y) - clear;
+  const float turn = std::clamp(free, 0.0F, bend_of(grid));
+  std::vector<Point> way;
+  if (free > turn) way.push_back({node.x, node.y + down * clear});
+  for (int degrees = 0; degrees <= 90 && turn > 1; degrees += 15) {
+    const Point on = scene::polar(0, 0, turn, real(degrees));
+    way.push_back({node.x + turn + on.y, track - down * (turn - on.x)});
+  }
+  way.push_back({track_start(grid, trunk), track});
+  return way;
+}
+
+void draw_traffic(const Stage& stage, const Grid& grid, const std::vector<Lane>& lanes,
+                  Lines& lines) {
   std::vector<std::vector<Trip>> trips(grid.rows.size());
   std::vector<const Message*> on_cuts;
   for (const Message* message : by_precedence(stage.messages)) {
@@ -219,7 +257,7 @@ void draw_traffic(const Stage& stage, const Grid& grid, Lines& lines) {
         {message, trunk, towards_front});
   }
   for (std::size_t i = 0; i < grid.rows.size(); ++i)
-    RowTraffic(stage, grid, grid.rows[i], lines).draw(std::move(trips[i]));
+    RowTraffic(stage, grid, grid.rows[i], lanes[i], lines).draw(std::move(trips[i]));
   std::vector<std::size_t> used;
   for (auto newest = on_cuts.rbegin(); newest != on_cuts.rend(); ++newest)
     draw_on_cut(stage, grid, **newest, used);

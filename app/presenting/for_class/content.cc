@@ -8,6 +8,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/analysis/stores.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
 
@@ -101,15 +102,14 @@ std::string value_of(const sim::NodeView& node, const std::optional<std::string>
                                           : *key + "=" + row->second.value);
 }
 
-Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject,
-             KnownCommands& known) {
+Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
   Node out{.id = node.id,
            .name = lesson::name_of_node(node.id, subject.names),
            .role = role_of(node),
            .health = health_of(node),
            .follows = node.state == sim::NodeState::kDown ? raft::kNoNode : node.leader,
            .timer = timer_of(stage, node, subject),
-           .log = log_of(stage.view(), node, subject, known)};
+           .log = log_of(stage.view(), node, subject)};
   if (!node.unknown.term) out.term = node.term;
   if (!node.unknown.commit) out.commit = node.commit.value;
   if (!node.unknown.applied) out.applied = node.applied.value;
@@ -119,28 +119,36 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
 
 void add_network(const Stage& stage, Content& content) {
   const sim::ClusterView& view = stage.view();
-  for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
-    const analysis::Strength strength = analysis::strength_of(view, nodes);
-    // One figure and one word cannot tell the other cases.
-    const analysis::IslandVerdict verdict = analysis::verdict_of(view, nodes, strength);
-    if (verdict != analysis::IslandVerdict::kMajority &&
-        verdict != analysis::IslandVerdict::kNoMajority) {
-      content.islands.push_back({std::move(nodes)});
+  content.islands = islands_for_class(view, stage.covers());
+  for (const sim::LinkView& link : view.links) {
+    const raft::NodeId from = link.from.node, to = link.to.node;
+    if (link.cut && from != to && content.node(from) != nullptr && !content.is_cut(from, to))
+      content.cuts.emplace_back(from, to);
+  }
+}
+
+// A value is whole or absent, so a store with only long values shows how many keys it has.
+void add_stores(const sim::ClusterView& view, Content& content) {
+  constexpr std::size_t kShownKeys = 2, kLongest = 10;
+  std::vector<std::string> keys = analysis::last_written_keys(view, kShownKeys);
+  std::sort(keys.begin(), keys.end());
+  for (Node& out : content.nodes) {
+    const sim::NodeView& node = *view.node(out.id);
+    if (!analysis::has_known_store(node)) {
+      out.store = {"?"};
       continue;
     }
-    class_picture::Island island{std::move(nodes), strength.tally.voters.have,
-                                 strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
-    // With two lists of voters, this verdict is what a question asks for.
-    const bool answers =
-        strength.tally.outgoing.of != 0 && stage.covers().hides(lesson::Coverable::kForecast);
-    if (!scene::covers_majority(view) && !answers) island.majority = strength.tally.is_majority();
-    content.islands.push_back(std::move(island));
-  }
-  for (const sim::LinkView& link : view.links) {
-    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(link.from.node, link.to.node);
-    if (link.cut && content.island_of(ends.first) == content.island_of(ends.second) &&
-        std::count(content.cuts.begin(), content.cuts.end(), ends) == 0)
-      content.cuts.push_back(ends);
+    content.stores = true;
+    for (const std::string& key : keys) {
+      const kv::Row* row = analysis::stored_row(node, key);
+      if (row == nullptr && !node.rows->empty() && key.size() + 3 <= kLongest)
+        out.store.push_back(words::tr("no {1}", key));
+      if (row != nullptr && key.size() + row->value.size() < kLongest)
+        out.store.push_back(key + "=" + row->value);
+    }
+    if (out.store.empty() && !node.rows->empty())
+      out.store = {node.rows->size() == 1 ? words::tr("1 key")
+                                          : words::tr("{1} keys", node.rows->size())};
   }
 }
 
@@ -211,9 +219,8 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
 // rows. So it shows the terms, and the messages that arrive.
 void keep_to_logs(Content& content) {
   std::erase_if(content.messages, [&content](const class_picture::Message& message) {
-    const std::pair<raft::NodeId, raft::NodeId> ends = std::minmax(message.from, message.to);
-    const bool is_cut = content.island_of(message.from) != content.island_of(message.to) ||
-                        std::count(content.cuts.begin(), content.cuts.end(), ends) > 0;
+    const bool is_cut =
+        content.is_cut(message.from, message.to) || content.is_cut(message.to, message.from);
     const bool answers = message.kind >= class_picture::MessageKind::kYes &&
                          message.kind <= class_picture::MessageKind::kNo;
     return message.passage == class_picture::Passage::kLost || (is_cut && !answers);
@@ -222,7 +229,6 @@ void keep_to_logs(Content& content) {
   content.islands = {{}};
   for (Node& node : content.nodes) {
     content.islands.front().nodes.push_back(node.id);
-    if (node.log) node.log->commands.clear();
   }
 }
 
@@ -249,25 +255,50 @@ const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const si
   return nullptr;
 }
 
+std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& view,
+                                                     const lesson::Covers& covers) {
+  std::vector<class_picture::Island> islands;
+  for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
+    const analysis::Strength strength = analysis::strength_of(view, nodes);
+    // One figure and one word cannot tell the other cases.
+    const analysis::IslandVerdict verdict = analysis::verdict_of(view, nodes, strength);
+    if (verdict != analysis::IslandVerdict::kMajority &&
+        verdict != analysis::IslandVerdict::kNoMajority) {
+      islands.push_back({std::move(nodes)});
+      continue;
+    }
+    class_picture::Island island{std::move(nodes), strength.tally.voters.have,
+                                 strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
+    // With two lists of voters, this verdict is what a question asks for.
+    const bool answers =
+        strength.tally.outgoing.of != 0 && covers.hides(lesson::Coverable::kForecast);
+    if (!scene::covers_majority(view) && !answers) island.majority = strength.tally.is_majority();
+    islands.push_back(std::move(island));
+  }
+  return islands;
+}
+
 Content content_of(const Stage& stage, const Subject& subject) {
   const sim::ClusterView& view = stage.view();
   Content content{.numbers = subject.numbers && subject.form != Form::kRing};
   content.nodes.reserve(view.nodes.size());
-  KnownCommands known;
   for (const sim::NodeView& node : view.nodes)
-    content.nodes.push_back(node_of(stage, node, subject, known));
+    content.nodes.push_back(node_of(stage, node, subject));
   add_network(stage, content);
   add_highlights(subject, content);
   add_notes(view, subject, content);
   const std::optional<check::Violation>& alarm = stage.alarm();
   const bool broken = alarm && alarm->event > subject.news_after;
   if (broken) add_violation(stage, subject, content);
+  content.commands = subject.form != Form::kRing && !subject.only_terms;
+  add_commands(view, content);
+  if (content.numbers && subject.is_free_play()) add_stores(view, content);
   if (!broken || !subject.is_free_play()) {
     add_counts(stage, subject, content);
     add_messages(stage, subject, content);
   }
   if (subject.hides_counts) content.counts.clear();
-  const bool has_clients = subject.is_free_play() ? broken && subject.clients : !subject.only_terms;
+  const bool has_clients = subject.is_free_play() ? subject.clients : !subject.only_terms;
   if (has_clients) add_clients(stage, subject, content);
   if (subject.only_terms) keep_to_logs(content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/presenting/for_class/subject.h"
 #include "app/presenting/stage.h"
@@ -12,6 +13,10 @@ namespace presenting {
 
 // REQUIRES: the run has not moved since Stage::show().
 class_picture::Content content_of(const Stage& stage, const Subject& subject);
+
+// Returns the islands of the network, with what the class may know of their size.
+std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& view,
+                                                     const lesson::Covers& covers);
 
 // Gives the logs the commands that the picture may show. Call it again after a change of the
 // content's highlights or named entries.

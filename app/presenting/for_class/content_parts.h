@@ -2,24 +2,21 @@
 #pragma once
 
 #include <functional>
-#include <map>
-#include <utility>
 
 #include "app/presenting/for_class/content.h"
 
 namespace presenting {
 
-// Most logs are alike, so they share what command_of() has said about the entry at each index.
-using KnownCommands =
-    std::map<std::uint64_t, std::pair<raft::EntryPtr, std::optional<std::string>>>;
+inline constexpr std::size_t kShortText = 16;
 
 // Returns nullopt if the log is hidden, or if a trace does not tell how long it is.
 std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                         const Subject& subject, KnownCommands& known);
+                                         const Subject& subject);
 // Returns "" for an empty entry, and nullopt if the command is too long to be shown whole.
-std::optional<std::string> command_of(const raft::Entry& entry);
+std::optional<std::string> command_of(const raft::Entry& entry,
+                                      std::size_t most_columns = kShortText);
 // Returns the text if it is short enough for a cell or a laptop, or else "".
-std::string if_short(std::string text);
+std::string if_short(std::string text, std::size_t most_columns = kShortText);
 // True if a log holds an entry of a drawing, and no log has grown long since.
 bool has_drawn_logs(const sim::ClusterView& view);
 // Returns null if the node has no such entry, or if it is not known.

@@ -130,6 +130,26 @@ EntryId oldest_open_entry(const sim::ClusterView& view) {
   return committed >= leader->last ? EntryId{} : entry_at(view, committed.value + 1);
 }
 
+// For as long as a change of the members is the newest entry, a count shows the new majority.
+void count_members(const sim::ClusterView& view, class_picture::Content& content) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr || content.islands.size() > 1 || scene::covers_majority(view)) return;
+  const raft::EntryPtr newest = entry_of(*leader, leader->last.value);
+  const auto is_unclear = [](const sim::NodeView& node) {
+    return static_cast<bool>(node.unknown.running);
+  };
+  if (newest == nullptr || newest->type == raft::EntryType::kNormal ||
+      leader->applied < leader->last || !leader->config.outgoing.empty() ||
+      std::any_of(view.nodes.begin(), view.nodes.end(), is_unclear))
+    return;
+  const auto runs = [&view](raft::NodeId id) {
+    return view.node(id) != nullptr && view.node(id)->state == sim::NodeState::kUp;
+  };
+  const std::size_t needed = analysis::majority_of(leader->config.voters.size());
+  add_for_voters(view, leader->config, {.what = phrase("voters up, {1} needed", needed)}, runs,
+                 content.counts);
+}
+
 }  // namespace
 
 EntryId entry_at(const sim::ClusterView& view, std::uint64_t index) {
@@ -146,7 +166,8 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
   const bool ring = subject.form == class_picture::Form::kRing;
   if (ring && subject.stores) return;
   // In a script, each island shows its own size.
-  const bool has_copies = !ring && (subject.is_free_play() || content.islands.size() == 1);
+  const bool has_copies =
+      !ring && (subject.is_free_play() || subject.asks_count || content.islands.size() == 1);
   if (has_copies && !subject.pointed.entries.empty())
     add_copies(view, subject.counted, content.counts);
   if (content.counts.empty()) count_candidates(view, content);
@@ -154,6 +175,9 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
   if (content.counts.empty() && has_copies)
     add_copies(view, subject.counts_oldest ? oldest_open_entry(view) : subject.counted,
                content.counts);
+  if (content.counts.empty() && subject.is_free_play() && !subject.of_drawn_logs)
+    count_members(view, content);
+  for (Count& count : content.counts) count.spoken_of = subject.asks_count;
 }
 
 }  // namespace presenting

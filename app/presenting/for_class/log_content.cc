@@ -1,6 +1,7 @@
 // Reads a node's log for the class picture. A log may be very long, so it looks at few entries.
 #include <algorithm>
 
+#include "app/pictures/class_picture/kept_entries.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/presenting/for_class/content_parts.h"
@@ -15,8 +16,10 @@ namespace {
 using class_picture::EntryState;
 using class_picture::Stretch;
 
-// Only the newest entries can have room for their commands.
-constexpr std::uint64_t kMostCommands = 12;
+// Apart from those that matter most, only the newest entries can have room for their commands.
+constexpr std::uint64_t kMostCommands = 14;
+// A command that the words speak of may be this long.
+constexpr std::size_t kSpokenText = 32;
 // A mistake can put terms out of order, so the newest entries are read one by one.
 constexpr std::uint64_t kReadSingly = 64;
 
@@ -95,14 +98,13 @@ std::string snapshot_values_of(const sim::NodeView& node) {
 
 }  // namespace
 
-std::string if_short(std::string text) {
-  constexpr std::size_t kMostColumns = 16, kMostBytes = 3 * kMostColumns;
-  if (text.size() > kMostBytes) return "";
+std::string if_short(std::string text, std::size_t most_columns) {
+  if (text.size() > 3 * most_columns) return "";
   text = scene::printable(text);
-  return characters::columns_of(text) <= kMostColumns ? text : "";
+  return characters::columns_of(text) <= most_columns ? text : "";
 }
 
-std::optional<std::string> command_of(const raft::Entry& entry) {
+std::optional<std::string> command_of(const raft::Entry& entry, std::size_t most_columns) {
   if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
   std::string label = scene::entry_label(entry);
   if (is_drawn(entry, label)) return std::nullopt;
@@ -110,7 +112,7 @@ std::optional<std::string> command_of(const raft::Entry& entry) {
   // Only the console writes a learner as "~n4".
   if (label.starts_with("~n") && entry.type != raft::EntryType::kNormal)
     label = words::tr("learner {1}", label.substr(1));
-  label = if_short(label);
+  label = if_short(label, most_columns);
   // A batch is named only by its first command.
   if (label.empty() || label.ends_with("…")) return std::nullopt;
   return label;
@@ -138,7 +140,7 @@ bool has_drawn_logs(const sim::ClusterView& view) {
 }
 
 std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                         const Subject& subject, KnownCommands& known) {
+                                         const Subject& subject) {
   if (node.unknown.last) return std::nullopt;
   class_picture::Log log{.last = node.last.value};
   if (node.snapshot_index.value > 0) {
@@ -147,22 +149,33 @@ std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim
     if (!subject.is_free_play()) log.snapshot_values = snapshot_values_of(node);
   }
   log.stretches = stretches_of(node, view.node(view.leader));
-  if (subject.form == class_picture::Form::kRing) return log;
-  const auto add_command = [&](std::uint64_t index) {
-    const raft::EntryPtr entry = entry_of(node, index);
-    // A trace may tell an entry's term, but not its command.
-    if (entry == nullptr || (entry->data.empty() && node.unknown.disk)) return;
-    auto& [read, command] = known[index];
-    if (read == nullptr || (read != entry && *read != *entry)) {
-      read = entry;
-      command = command_of(*entry);
-    }
-    if (command) log.commands[index] = *command;
-  };
-  for (std::uint64_t back = 0; back < std::min(log.last, kMostCommands); ++back)
-    add_command(log.last - back);
-  for (const std::uint64_t index : subject.pointed.entries) add_command(index);
   return log;
+}
+
+void add_commands(const sim::ClusterView& view, class_picture::Content& content) {
+  if (!content.commands) return;
+  const auto add = [&](std::uint64_t index, std::size_t most_columns) {
+    // Most logs are alike, so an entry is read again only if it differs from the one before.
+    raft::EntryPtr read;
+    std::optional<std::string> command;
+    for (class_picture::Node& out : content.nodes) {
+      if (!out.log || out.log->commands.contains(index)) continue;
+      const sim::NodeView& node = *view.node(out.id);
+      const raft::EntryPtr entry = entry_of(node, index);
+      // A trace may tell an entry's term, but not its command.
+      if (entry == nullptr || (entry->data.empty() && node.unknown.disk)) continue;
+      if (read == nullptr || (read != entry && *read != *entry)) {
+        read = entry;
+        command = command_of(*entry, most_columns);
+      }
+      if (command) out.log->commands[index] = *command;
+    }
+  };
+  for (const std::uint64_t index : class_picture::spoken_entries(content)) add(index, kSpokenText);
+  for (const std::uint64_t index : class_picture::helpful_entries(content)) add(index, kShortText);
+  const std::uint64_t last = class_picture::last_index_of(content);
+  for (std::uint64_t back = 0; back < std::min(last, kMostCommands); ++back)
+    add(last - back, kShortText);
 }
 
 }  // namespace presenting

@@ -99,6 +99,8 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
                   .news_after = event - std::min<std::uint64_t>(event, 1)};
   if (marked.id != 0) subject.pointed.links = {{marked.from, marked.to}};
   class_picture::Content content = content_of(stage, subject);
+  content.stores = false;
+  for (class_picture::Node& one : content.nodes) one.store.clear();
   content.highlighted_nodes.clear();
   if (content.node(node) != nullptr) content.highlighted_nodes = {node};
   std::uint64_t last = 0;
@@ -119,6 +121,7 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
   for (class_picture::Message& message : content.messages) {
     if (!worded.contains(message.id)) message.kind = class_picture::MessageKind::kDot;
   }
+  add_commands(stage.view(), content);
   return content;
 }
 
@@ -127,7 +130,7 @@ class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& 
   // Its smallest text is as large as that of the panes around it.
   constexpr float kScale = 14.0F / 24, kLeastWide = 860, kMargin = 44;
   const class_picture::Frame frame{box, kScale, box.w / kScale < kLeastWide, kMargin};
-  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay};
+  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay, .wide_lane = true};
   const class_picture::Words words;
   return class_picture::draw(pen, frame,
                              {.content = content, .needs = needs, .words = words, .paper = false});

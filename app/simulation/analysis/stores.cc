@@ -177,4 +177,34 @@ std::vector<std::string> keys_to_show(const ClusterView& view, std::size_t most)
   return choice.keys;
 }
 
+std::vector<std::string> last_written_keys(const ClusterView& view, std::size_t most) {
+  const NodeView* newest = newest_store(view);
+  if (newest == nullptr) return {};
+  KeyChoice choice{view, *newest, most};
+  // A small store is searched whole, because its entries may be compacted or large.
+  if (newest->rows->size() <= 4 * kStoreSearch) {
+    std::vector<const kv::Rows::value_type*> rows;
+    for (const auto& row : *newest->rows) rows.push_back(&row);
+    while (!rows.empty() && !choice.is_full()) {
+      const auto latest = std::max_element(rows.begin(), rows.end(), [](auto* a, auto* b) {
+        return a->second.index < b->second.index;
+      });
+      choice.keys.push_back((*latest)->first);
+      rows.erase(latest);
+    }
+    return choice.keys;
+  }
+  for (raft::Index i = newest->applied;
+       !choice.is_full() && newest->applied.value - i.value < kStoreSearch; --i.value) {
+    const raft::EntryPtr entry = entry_at(*newest, i);
+    if (entry == nullptr) break;
+    for (const std::string& key : keys_written_by(*entry)) {
+      // A repeated request or a failed comparison has written nothing.
+      const kv::Row* row = stored_row(*newest, key);
+      if (row != nullptr && row->index == i) choice.offer(key);
+    }
+  }
+  return choice.keys;
+}
+
 }  // namespace analysis
