@@ -27,6 +27,10 @@ class Commands {
   void watch(std::function<void()> before) { before_ = std::move(before); }
   // Sets the callback for lines that stand for an action of the window, such as `undo`.
   void perform_with(std::function<void(Action)> perform) { perform_ = std::move(perform); }
+  // Sets the callback that returns the names which the class sees. Typed lines may use them.
+  void take_names_from(std::function<std::vector<std::string>()> names) {
+    names_ = std::move(names);
+  }
   // In Step, commands become lines of this text. Call it before the first command.
   void write_into(Scripting& scripting) { scripting_ = &scripting; }
   void act(const sim::Command& command);
@@ -55,6 +59,7 @@ class Commands {
   Scripting* scripting_ = nullptr;
   std::function<void()> before_;
   std::function<void(Action)> perform_;
+  std::function<std::vector<std::string>()> names_;
 };
 
 }  // namespace ui
