@@ -84,8 +84,9 @@ else()
 endif()
 
 if(EMSCRIPTEN)
-  # With -Os, emscripten inlines nothing. So the simulation is compiled for speed, and the rest for size.
-  add_compile_options($<IF:$<BOOL:$<TARGET_PROPERTY:HOT>>,-O2,-Os>)
+  # The simulation is compiled for speed, and the rest for size. With -Oz alone, emscripten would inline nothing,
+  # although a call is often larger than the function.
+  add_compile_options($<IF:$<BOOL:$<TARGET_PROPERTY:HOT>>,-O2,-Oz> -finline-functions)
   # Nothing asks for a type at run time, and the types' names would make the page larger.
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fno-rtti>)
   include(cmake/web_libraries.cmake)
@@ -102,8 +103,8 @@ endif()
 function(raftarium_library name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "COLD" "PRECOMPILED" "")
   add_library(${name} STATIC ${arg_UNPARSED_ARGUMENTS})
-  if(arg_COLD)
-    target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:$<IF:$<BOOL:${EMSCRIPTEN}>,-Oz,-O1>>)
+  if(arg_COLD AND NOT EMSCRIPTEN)
+    target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
   if(arg_PRECOMPILED AND NOT CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} PRIVATE <${arg_PRECOMPILED}>)
@@ -134,10 +135,6 @@ include(cmake/core_libraries.cmake)
 add_subdirectory(app)
 if(EMSCRIPTEN)
   set_target_properties(raft kv storage sim PROPERTIES HOT ON)
-  # The page seldom needs these, so their size counts more than their speed.
-  foreach(library exporter own re2 readers)
-    target_compile_options(${library} PRIVATE -Oz)
-  endforeach()
   return()
 endif()
 if(CMAKE_UNITY_BUILD)
