@@ -86,6 +86,8 @@ Status check(const Options& options) {
                  " shows one moment: give it with --at; --from and --to are for "
                  "--view sequence, pages and films");
   }
+  if (options.close_up && (options.view != View::kClass || !is_still(options.format)))
+    return wrong("--close-up is for --png, --svg or --pdf, with --view class");
   if (options.all_messages &&
       (options.view != View::kSequence || !(is_still(options.format) || is_film(options.format))))
     return wrong("--all-messages is for a picture or a film with --view sequence");

@@ -20,6 +20,8 @@ struct Options {
   Format format = Format::kHtml;
   View view = View::kRing;
   bool all_messages = false;  // the sequence also shows those that do not matter
+  // The class picture shows this node, message or link from close up: "n3", "m12" or "n2->n1".
+  std::optional<std::string> close_up{};
   // The moment that a picture shows (default: the end), or at which a page opens.
   std::optional<session::Target> at;
   // The part of the run to export (default: all of it).

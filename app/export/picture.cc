@@ -1,10 +1,12 @@
 #include "app/export/picture.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/presenting/caption.h"
+#include "app/presenting/for_class/close_ups.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
@@ -123,7 +125,43 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   return list_;
 }
 
+Status Picture::open_close_up(session::Session& session, const std::string& name) {
+  constexpr std::size_t kMostLetters = 120;
+  const sim::ClusterView& view = session.view();
+  presenting::CloseUpOf what;
+  std::string others;
+  for (const sim::NodeView& node : view.nodes) {
+    if (name == words::names({node.id})) what.node = node.id;
+    others += " " + words::names({node.id});
+  }
+  for (const sim::MessageView& message : view.messages) {
+    if (message.from.client != 0 || message.to.client != 0) continue;
+    const std::string link =
+        words::names({message.from.node}) + "->" + words::names({message.to.node});
+    if (name == link)
+      what.message = presenting::oldest_message_on(view, message.from.node, message.to.node);
+    if (others.size() < kMostLetters)
+      others += ", m" + std::to_string(message.id) + " (" + link + ")";
+  }
+  const char* const end = name.data() + name.size();
+  if (name.starts_with('m') && std::from_chars(name.data() + 1, end, what.message).ptr != end)
+    what = {};
+  presenting::check_answers(session);
+  stage_.show(session);
+  close_up_ = presenting::content_of(stage_, {.names = names_});
+  close_up_words_ = presenting::CloseUps().show(stage_, &session, what, close_up_);
+  if (close_up_words_) return ok();
+  return Error{Code::kInvalidArgument, "--close-up: this moment has no node or message '" + name +
+                                           "'; choose another moment with --at, or one of" +
+                                           others};
+}
+
 void Picture::draw_for_class(session::Session& session) {
+  if (close_up_words_) {
+    class_picture::draw({list_, theme_}, class_picture::slide_frame(page_),
+                        {close_up_, free_play_.needs(), *close_up_words_});
+    return;
+  }
   presenting::check_answers(session);
   stage_.show(session);
   free_play_.show(stage_, {.seconds = frame_seconds_,
@@ -136,14 +174,14 @@ void Picture::draw_for_class(session::Session& session) {
 }
 
 std::string Picture::class_description() const {
-  const class_picture::Words& said = free_play_.words();
+  const class_picture::Words& said = close_up_words_ ? *close_up_words_ : free_play_.words();
   std::string text = said.headline.empty() ? "" : words::tr("{1}.", said.headline);
   const auto add = [&text](const std::string& more) { text += (text.empty() ? "" : " ") + more; };
   for (const class_picture::Paragraph& paragraph : said.text) {
     for (const class_picture::Run& run : paragraph) add(run.text);
   }
-  for (const std::string& line :
-       class_picture::description_of(free_play_.content(), class_picture::Form::kFreePlay))
+  for (const std::string& line : class_picture::description_of(
+           close_up_words_ ? close_up_ : free_play_.content(), class_picture::Form::kFreePlay))
     add(line);
   return text;
 }

@@ -37,6 +37,10 @@ class Picture {
   // the next call.
   const scene::DisplayList& build(session::Session& session);
 
+  // From now on the class picture is this close-up of the current moment; see Options::close_up.
+  // Errors: kInvalidArgument, with what the moment has instead.
+  Status open_close_up(session::Session& session, const std::string& name);
+
   // Says in words what the class picture has shown in the last build().
   std::string class_description() const;
 
@@ -69,6 +73,8 @@ class Picture {
   presenting::Stage stage_;
   presenting::FreePlay free_play_;
   class_picture::Glide glide_;
+  class_picture::Content close_up_;
+  std::optional<class_picture::Words> close_up_words_;
 };
 
 }  // namespace exporter

@@ -45,6 +45,7 @@ Result<std::string> still(session::Session& session, const Options& options, con
   RAFT_TRY(options.from ? approach(session, range.to, range.from.at) : approach(session, range.to));
   const session::Recording recording = session.recording();
   Picture picture(*fonts, options, range, recording);
+  if (options.close_up) RAFT_TRY(picture.open_close_up(session, *options.close_up));
   const scene::DisplayList& list = picture.build(session);
   const std::string title = recording.title.empty() ? "Raftarium" : recording.title;
 

@@ -9,6 +9,7 @@ raftarium_library(presenting
   for_class/class_headline.cc
   for_class/class_scene.cc
   for_class/client_content.cc
+  for_class/close_ups.cc
   for_class/content.cc
   for_class/count_content.cc
   for_class/deck.cc
@@ -16,9 +17,13 @@ raftarium_library(presenting
   for_class/log_content.cc
   for_class/message_content.cc
   for_class/named_entries.cc
+  for_class/message_inside.cc
+  for_class/node_inside.cc
+  for_class/node_inside_words.cc
   for_class/snapshot_remark.cc
   for_class/step_picture.cc
   for_class/subject.cc
+  for_class/verdict_words.cc
   for_class/violation_content.cc
   headliner.cc
   idle_skip.cc

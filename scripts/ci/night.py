@@ -49,6 +49,7 @@ PARTS = [
     seeded("differences", 600, "differences_tests", 40, "CorrectCode.*"),
     seeded("step", 1500, "step_tests", 200, "StepInCampaigns.*"),
     seeded("tick claims", 600, "tick_claims_tests", 500),
+    seeded("close-up claims", 600, "close_up_claims_tests", 500),
     seeded("runner", 900, "runner_tests", 1000),
     seeded("untidy edits", 900, "script_edits_tests", 500, "Untidy*"),
     seeded("drawn", 600, "drawn_tests", 210),

@@ -83,6 +83,7 @@ class FilesTest(unittest.TestCase):
             self.assertNotEqual(data, later)
         sequence = ("--view", "sequence", "--at", "tick:20")
         self.assertNotEqual(self.export("important.png", *sequence), self.export("all.png", *sequence, "--all-messages"))
+        self.assertIn(b"lastApplied", self.export("inside.svg", "--close-up", "n1"))
         dark = self.export("dark.png", "--at", "tick:20")
         self.assertNotEqual(dark, self.export("light.png", "--at", "tick:20", "--theme", "light"))
 
@@ -219,6 +220,8 @@ for line in sys.stdin:
         self.refused(1, "give one of --html", "--view", "ring")
         self.refused(1, "one file at a time", "--png", out, "--svg", out)
         self.refused(1, "--all-messages is for a picture or a film with --view sequence", "--png", out, "--all-messages")
+        self.refused(1, "--close-up is for --png, --svg or --pdf", "--png", out, "--close-up", "n1", "--view", "ring")
+        self.refused(1, "no node or message 'n12'", "--png", out, "--close-up", "n12")
         self.refused(1, "--view expects class, ring, sequence, logs or ring-and-logs, found 'both'", "--png", out, "--view", "both")
         self.refused(1, "--theme expects", "--png", out, "--theme", "blue")
         self.refused(1, "--size expects WxH", "--png", out, "--size", "10")

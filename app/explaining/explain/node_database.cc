@@ -195,6 +195,30 @@ TableLine NodeDatabase::line(const DatabaseTable& table, std::uint64_t place, bo
   return turned;
 }
 
+raft::EntryPtr NodeDatabase::stored_entry(raft::Index index) {
+  const sim::NodeView& own = node();
+  // The view has most entries, and is much faster to read.
+  if (index >= own.first && index <= own.last && index < first_unsynced_entry())
+    return analysis::entry_at(own, index);
+  const auto rows =
+      file_->rows("log WHERE idx = " + std::to_string(index.value), "term,type,data", false, 0, 1);
+  if (!rows || rows->empty()) return nullptr;
+  const StoredRow& row = rows->front();
+  const auto *term = std::get_if<std::uint64_t>(&row.front()),
+             *type = std::get_if<std::uint64_t>(&row[1]);
+  const auto* data = std::get_if<std::string>(&row[2]);
+  if (term == nullptr || type == nullptr || data == nullptr) return nullptr;
+  return std::make_shared<const raft::Entry>(
+      raft::Entry{{*term}, index, static_cast<raft::EntryType>(*type), *data});
+}
+
+raft::Term NodeDatabase::compacted_term() {
+  const auto rows = file_->rows("meta", "truncated_term", false, 0, 1);
+  const auto* term =
+      rows && !rows->empty() ? std::get_if<std::uint64_t>(&rows->front().front()) : nullptr;
+  return {term == nullptr ? 0 : *term};
+}
+
 // Two logs that agree at an index agree before it (§5.3).
 raft::Index NodeDatabase::first_unsynced_entry() {
   if (first_unsynced_) return *first_unsynced_;

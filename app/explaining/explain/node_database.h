@@ -70,6 +70,10 @@ class NodeDatabase {
   // Line 0 is the first, or with `from_end` the last. A line that cannot be read has no cells.
   TableLine line(const DatabaseTable& table, std::uint64_t place, bool from_end = false);
 
+  // These two REQUIRE stored(). The entry is null, and the term 0, if its row cannot be read.
+  raft::EntryPtr stored_entry(raft::Index index);
+  raft::Term compacted_term();
+
   // The entries or keys that the node has in memory, and that the synced file lacks.
   std::uint64_t unsynced_lines(TableKind table);
   TableLine unsynced_line(TableKind table, std::uint64_t place);

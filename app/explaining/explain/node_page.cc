@@ -13,15 +13,13 @@ namespace explain {
 
 using words::tr;
 
-namespace {
-
-// The synced file foretells a crash, and a lesson may be asking about that.
 bool hides_crash(const sim::NodeView& node) { return !node.foretells && has_memory(node); }
 
-// On a faulty disk, even the log and the keys foretell more than the node's row shows.
 bool hides_disk_fault(const sim::NodeView& node) {
   return hides_crash(node) && (node.disk_lies || node.disk_fault != sim::DiskFaultKind::kOk);
 }
+
+namespace {
 
 class ValueList {
  public:
@@ -110,11 +108,14 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
   return std::move(list.values);
 }
 
+bool follows_leader(const sim::NodeView& node) {
+  return node.state == sim::NodeState::kUp && node.role == sim::RoleName::kFollower &&
+         node.leader != raft::kNoNode && !node.unknown.role && !node.unknown.leader &&
+         !node.unknown.running;
+}
+
 std::string node_standing(const sim::NodeView& node) {
-  const bool follows = node.state == sim::NodeState::kUp && node.role == sim::RoleName::kFollower &&
-                       node.leader != raft::kNoNode;
-  if (!follows || node.unknown.role || node.unknown.leader || node.unknown.running)
-    return scene::role_label(node);
+  if (!follows_leader(node)) return scene::role_label(node);
   return tr("follower of {1}", scene::node_label(node.leader));
 }
 

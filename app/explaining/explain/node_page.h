@@ -37,6 +37,8 @@ struct NodeValue {
 std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::NodeView& node,
                                    const NodeDatabase* database);
 
+// True if the node is known to run as the follower of some leader.
+bool follows_leader(const sim::NodeView& node);
 // For example, "follower of n3".
 std::string node_standing(const sim::NodeView& node);
 // For example, "all synced".
@@ -46,6 +48,10 @@ std::string damage_words(const NodeDatabase& database);
 // For example, "2 rows".
 std::string rows_words(const DatabaseTable& table);
 
+// The synced file foretells a crash, and a lesson may be asking about that.
+bool hides_crash(const sim::NodeView& node);
+// On a faulty disk, even the log and the keys foretell more than the node's row shows.
+bool hides_disk_fault(const sim::NodeView& node);
 // True if a lesson hides one of the node's values, which the state of its disk could reveal.
 bool has_hidden_value(const sim::NodeView& node);
 bool is_hidden_table(const sim::NodeView& node, TableKind table);

@@ -3,6 +3,7 @@ raftarium_library(step COLD
   account.cc
   changes.cc
   debugger_way.cc
+  delivery.cc
   input.cc
   lab_way.cc
   links.cc

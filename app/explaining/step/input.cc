@@ -152,6 +152,8 @@ std::vector<Field> as_fields(const std::vector<check::WrittenField>& written) {
   return fields;
 }
 
+std::vector<Field> paper_fields(const raft::Message& message) { return fields_of(message); }
+
 std::vector<Field> sent_fields(const raft::Message& message) {
   return check::is_of_own_core(message) ? as_fields(check::written_fields(message))
                                         : fields_of(message);

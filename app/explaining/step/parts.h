@@ -6,6 +6,7 @@
 
 #include "app/checking/readers/written_fields.h"
 #include "app/explaining/step/account.h"
+#include "app/explaining/step/message_fields.h"
 #include "app/simulation/cluster/watchers.h"
 
 namespace step {
@@ -18,8 +19,6 @@ std::vector<Field> sent_fields(const raft::Message& message);
 // `command` is the event's scenario line. If it is null, the event is the queue's next item.
 Input input_of(const sim::Cluster& before, const sim::ClusterView& view,
                const session::RecordedCommand* command);
-// Returns null unless the message is in flight.
-const sim::MessageView* message_in(const sim::ClusterView& view, std::uint64_t id);
 
 // --- changes.cc
 // A node's values that do not point into its cluster.

@@ -52,7 +52,9 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     RAFT_TRY_ASSIGN(*target,
                     or_usage_error(session::parse_target(*text), std::string(name) + ": "));
   }
-  if (options.format == exporter::Format::kSlides) options.view = exporter::View::kClass;
+  if (const auto what = arguments.value("--close-up")) options.close_up = std::string(*what);
+  if (options.format == exporter::Format::kSlides || options.close_up)
+    options.view = exporter::View::kClass;
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
     if (!view) return bad_value("--view", "class, ring, sequence, logs or ring-and-logs", *name);

@@ -321,6 +321,9 @@ constexpr std::array kExportOptions = {
                "lesson's film or page)"},
     OptionSpec{"--all-messages", "", "with --view sequence: show every message"},
     OptionSpec{
+        "--close-up", "WHAT",
+        "draw the inside of a node (n3), a message (m12), or a link's oldest message ('n2->n1')"},
+    OptionSpec{
         "--size", "WxH",
         "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},
     OptionSpec{"--theme", "T",

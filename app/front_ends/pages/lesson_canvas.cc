@@ -18,7 +18,7 @@ std::string class_svg(const scene::TextMeasure& measure, const Room& room,
   class_picture::Frame frame = class_picture::inset_frame({0, 0, room.w, room.h});
   // Beside a text the room is nearly square, so a ring can be larger than rows.
   const float ring_scale = std::min(room.w / 720, room.h / 520);
-  if (needs.form == class_picture::Form::kRing && ring_scale > frame.scale) {
+  if (needs.form == class_picture::Form::kRing && ring_scale > frame.scale && !content.exhibit) {
     frame.scale = ring_scale;
     frame.narrow = true;
   }
@@ -91,7 +91,7 @@ std::string LessonCanvas::note() const {
 }
 
 std::string LessonCanvas::announcement() const {
-  if (!shows_stores()) return escaped(sentence()) + " " + note();
+  if (!shows_stores() && !content_.exhibit) return escaped(sentence()) + " " + note();
   std::string html;
   for (const std::string& line : class_picture::description_of(content_, needs_->form))
     html += escaped(line) + " ";

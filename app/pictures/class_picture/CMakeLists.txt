@@ -1,16 +1,21 @@
 raftarium_library(class_picture
   PRECOMPILED app/simulation/cluster/view.h
   brush.cc
+  close_up_description.cc
   columns.cc
   content.cc
   description.cc
   entry_signs.cc
+  exhibit.cc
   glide.cc
   grid.cc
   head.cc
   kept_entries.cc
+  log_strip.cc
   mark.cc
+  message_close_up.cc
   needs.cc
+  node_close_up.cc
   node_sign.cc
   option_cards.cc
   palette.cc
@@ -21,6 +26,7 @@ raftarium_library(class_picture
   row_side.cc
   rows.cc
   side_signs.cc
+  small_cluster.cc
   text_block.cc
   tokens.cc
   traffic.cc

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/tokens.h"
 #include "app/simulation/analysis/majority.h"
@@ -167,9 +168,15 @@ std::string messages_words(const Content& content) {
 
 }  // namespace
 
+std::string log_description(const std::optional<Log>& log) { return log_words({.log = log}); }
+
 std::vector<std::string> description_of(const Content& content, Form form) {
   std::vector<std::string> lines;
   if (!content.warning.empty()) lines.push_back(content.warning.text());
+  if (content.exhibit) {
+    for (const std::string& line : exhibit_description(content)) lines.push_back(line);
+    return lines;
+  }
   lines.push_back(network_words(content));
   for (const Node& node : content.nodes) lines.push_back(node_words(content, node, form));
   lines.push_back(messages_words(content));

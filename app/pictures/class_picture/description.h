@@ -1,6 +1,7 @@
 // Says in words what the stage of the class picture shows, for those who cannot see it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,5 +12,7 @@ namespace class_picture {
 // Returns a few sentences for the network, each node, the messages, each client and each count.
 // Like the picture, it tells the logs only in the form of rows.
 std::vector<std::string> description_of(const Content& content, Form form);
+// The sentences about one log.
+std::string log_description(const std::optional<Log>& log);
 
 }  // namespace class_picture

@@ -52,7 +52,7 @@ void draw_entries(const Brush& brush, Box box, const Stretch& entries, const Cel
   const Palette& c = brush.colours();
   const TermColours own = c.of(entries.term);
   const bool solid = entries.state == EntryState::kCommitted && entries.term.value != 0;
-  brush.take({MarkKind::kEntries, box, false, look.node, entries});
+  if (!look.blank) brush.take({MarkKind::kEntries, box, false, look.node, entries});
   if (look.stacked) {
     for (const float k : {0.0F, 1.0F}) {
       const Point at{box.x + 5.5F + 5 * k, centre_of(box).y};

@@ -37,8 +37,8 @@ struct MessageCheck {
 
 struct MessageAnswer {
   std::string heading{};  // such as "n1 will answer"; empty: no answer is shown
-  std::string field{};    // such as "success: false"; may be empty
-  bool refuses = false;
+  std::string field{};    // such as "success: false"
+  bool says_yes_or_no = false, refuses = false;
   bool operator==(const MessageAnswer&) const = default;
 };
 

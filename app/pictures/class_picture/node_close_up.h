@@ -28,8 +28,7 @@ struct FollowerIndexes {
 struct NodeMemory {
   bool lost = false;  // the values are those before the crash
   std::string remark{};
-  std::string role{};            // empty: nothing is known of the lost memory
-  NodeId leader{};               // of a follower
+  std::string role{};            // such as "follower of n2"; empty: the lost values are not known
   std::string timer{}, votes{};  // such as "1 of 11"; empty: not shown
   std::optional<std::uint64_t> commit{};
   std::vector<FollowerIndexes> followers{};
@@ -49,7 +48,7 @@ struct NodeDisk {
 };
 
 struct StoreLine {
-  std::string text{};  // such as "x=1", or "3 more"
+  std::string text{};  // such as "x=1", or "+3"
   bool is_value = true;
   bool outdated = false;  // the waiting entry writes this key
   bool unsynced = false;
@@ -58,7 +57,7 @@ struct StoreLine {
 
 struct StateMachine {
   std::optional<std::uint64_t> applied{};
-  std::vector<StoreLine> store{};  // at most three lines
+  std::vector<StoreLine> store{};  // at most six, in columns of two
   std::uint64_t waiting = 0;       // the first entry that is committed, but not applied
   bool said_to_be_on_disk = false;
   bool operator==(const StateMachine&) const = default;
@@ -76,6 +75,11 @@ struct NodeCloseUp {
     return memory.term_and_vote && (disk.term_and_vote.term || disk.term_and_vote.vote);
   }
 };
+
+// "entry 7" or "entries 5–7"
+std::string entries_name(std::uint64_t first, std::uint64_t last);
+std::string name_in(const Content& content, NodeId node);
+std::string vote_name(const TermAndVote& both, const Content& content);
 
 float least_height(const NodeCloseUp& inside, bool narrow);
 void draw_on(const Stage& stage, const NodeCloseUp& inside);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/head.h"
 #include "app/pictures/class_picture/option_cards.h"
 #include "app/pictures/class_picture/signs.h"
@@ -108,7 +109,10 @@ class Composer {
     float head = std::max(own.head, kept.head);
     if (!picture.content.warning.empty() || !picture.words.corner.empty())
       head = std::max(head, kTab);
-    const float foot = std::max(own.foot, kept.foot);
+    // An exhibit takes all room that its words leave, unless they change while time passes.
+    const bool keeps_foot = !picture.content.exhibit ||
+                            (words_.live && exhibit_in<NodeCloseUp>(picture.content) != nullptr);
+    const float foot = !keeps_foot ? own.foot : std::max(own.foot, kept.foot);
     const bool has_bar = words_.live || picture.words.above_bar;
     const float end = inner_.h - (has_bar ? kBelowBar + bar_height(frame) + kAboveBar : 0);
     foot_ = {inner_.x, end - (has_bar ? 0 : kBelowFoot) - foot, inner_.w, foot};
@@ -145,6 +149,7 @@ class Composer {
  private:
   bool is_ring() const { return needs_.form == Form::kRing; }
   float least_stage() const {
+    if (picture_.content.exhibit) return least_exhibit_height(picture_.content, frame_.narrow);
     if (is_ring()) return 200;
     return 30 + 12 * real(needs_.groups_for(picture_.content).size()) +
            36 * real(needs_.nodes.size());
@@ -162,7 +167,7 @@ class Composer {
   void place_counts() {
     constexpr float kLeastRing = 640, kRoomyRow = 56, kRoomyRing = 380;
     const float high = real(needs_.counts) * standing_count_size(false).y;
-    if (needs_.counts == 0) return;
+    if (needs_.counts == 0 || picture_.content.exhibit) return;
     at_side_ = !frame_.narrow && stage_.h >= high &&
                (is_ring() ? stage_.w - kRingCountSide >= kLeastRing
                           : rows_have_room_for_count(brush_, needs_, stage_.w));
@@ -194,6 +199,7 @@ class Composer {
                       at_side_,
                       picture_.glide,
                       words_.live};
+    if (content.exhibit) return draw_exhibit(stage);
     if (counts_stand()) draw_standing_counts();
     (is_ring() ? draw_ring : draw_rows)(stage);
     // Options leave no room in the foot, but the logs may not have reached the side yet.

@@ -41,7 +41,7 @@ struct CellLook {
   const std::string* command = nullptr;
   float size = 28;
   bool stacked = false;
-  bool blank = false;  // the caller writes on the cell
+  bool blank = false;  // the caller writes on the cell, and leaves its mark
 };
 void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look);
 // The place of an entry that the words speak of, but that a log lacks.

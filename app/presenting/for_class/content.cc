@@ -244,6 +244,13 @@ words::Phrase mistakes_words(const sim::ClusterView& view) {
 
 }  // namespace
 
+Node circle_of(const sim::ClusterView& view, const sim::NodeView& node) {
+  Node out{.id = node.id, .role = role_of(node), .health = health_of(node)};
+  if (!node.unknown.term) out.term = node.term;
+  set_word(view, node, out);
+  return out;
+}
+
 const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits) {
   constexpr std::size_t kMostFacts = 6000;
   const std::deque<sim::Fact>& facts = stage.facts();

@@ -9,6 +9,8 @@ namespace presenting {
 
 inline constexpr std::size_t kShortText = 16;
 
+// Returns what the circle of a node shows, without its name and its timer.
+class_picture::Node circle_of(const sim::ClusterView& view, const sim::NodeView& node);
 // Returns nullopt if the log is hidden, or if a trace does not tell how long it is.
 std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
                                          const Subject& subject);

@@ -16,6 +16,8 @@ struct AfterCrash {
   raft::Index survives{};
 };
 
+// Returns only AfterCrash::survives.
+raft::Index last_shared_entry(const sim::NodeView& running, const sim::NodeView& down);
 // Compares a running node with what its disk holds once it is down.
 AfterCrash after_crash(const sim::NodeView& running, const sim::NodeView& down);
 

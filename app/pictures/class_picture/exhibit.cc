@@ -1,0 +1,21 @@
+#include "app/pictures/class_picture/exhibit.h"
+
+#include "app/pictures/class_picture/stage.h"
+
+namespace class_picture {
+
+float least_exhibit_height(const Content& content, bool narrow) {
+  return std::visit([narrow](const auto& kind) { return least_height(kind, narrow); },
+                    content.exhibit->shown);
+}
+
+void draw_exhibit(const Stage& stage) {
+  std::visit([&stage](const auto& kind) { draw_on(stage, kind); }, stage.content.exhibit->shown);
+}
+
+std::vector<std::string> exhibit_description(const Content& content) {
+  return std::visit([&content](const auto& kind) { return described(kind, content); },
+                    content.exhibit->shown);
+}
+
+}  // namespace class_picture

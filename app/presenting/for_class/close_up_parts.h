@@ -1,0 +1,70 @@
+// The parts of CloseUps::show(). Their texts name the nodes as the content does.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/presenting/stage.h"
+
+namespace explain {
+class NodeDatabase;
+}
+namespace step {
+class Delivery;
+}  // namespace step
+
+namespace presenting {
+
+struct CloseUp {
+  class_picture::Exhibit exhibit;
+  class_picture::Words words;
+};
+
+// --- node_inside.cc
+struct NodeSources {
+  const Stage& stage;
+  const class_picture::Content& content;
+  const sim::NodeView& node;
+  explain::NodeDatabase* database = nullptr;  // null in a trace
+  // Of a node that is down. Both are null if they are not known.
+  const sim::Fact* crash = nullptr;
+  const sim::NodeView* before_crash = nullptr;
+};
+CloseUp node_close_up(const NodeSources& from);
+
+// --- node_inside_words.cc
+class_picture::Words inside_words(const NodeSources& from,
+                                  const class_picture::NodeCloseUp& inside);
+
+// --- message_inside.cc
+struct MessageSources {
+  const Stage& stage;
+  const class_picture::Content& content;
+  const session::Session* session = nullptr;  // null in a trace
+  std::uint64_t id = 0;
+  const sim::Fact* end = nullptr;        // its arrival or loss; null while it is in flight
+  const sim::Cluster* before = nullptr;  // the last state that has it in flight; null: not known
+};
+// Returns nullopt unless it is a message between two nodes.
+std::optional<CloseUp> message_close_up(MessageSources from);
+
+// --- verdict_words.cc
+struct VerdictSetting {
+  bool done = false;  // the receiver has acted already
+  bool names_mistakes = true;
+};
+// Sets the checks and the comparison, and returns the headline.
+// REQUIRES: the message has reached its receiver in the delivery.
+std::string add_verdict(const step::Delivery& delivery, const sim::MessageView& message,
+                        const class_picture::Content& content, VerdictSetting setting,
+                        class_picture::MessageCloseUp& out);
+
+// --- close_ups.cc
+// The log has the commands around these entries, and those at its end.
+std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
+                                             const sim::NodeView& node,
+                                             std::vector<std::uint64_t> entries);
+
+}  // namespace presenting

@@ -1,0 +1,45 @@
+// Opens a close-up as a front end does, and checks its sentences and its layout.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/presenting/for_class/close_ups.h"
+#include "app/presenting/stage.h"
+
+namespace close_up_claims {
+
+struct Opened {
+  class_picture::Content content;
+  class_picture::Words words;
+
+  const class_picture::NodeCloseUp& node() const;
+  const class_picture::MessageCloseUp& message() const;
+  std::string sentence() const;
+  // All that is drawn on a slide, and all that a screen reader says.
+  std::string all_text() const;
+  // Returns a line for each overlap, small text or missing name, on one of the slides' frames.
+  std::string flaws(std::size_t frame) const;
+};
+// Both throw std::bad_optional_access if there is no such close-up.
+Opened opened(session::Session& session, const presenting::CloseUpOf& what,
+              const lesson::Covers& covers = {});
+Opened opened(const presenting::Stage& stage, const session::Session* session,
+              const presenting::CloseUpOf& what);
+
+// In a pattern, # stands for a number, and | parts alternatives. The claim gets the numbers.
+using Numbers = const std::vector<std::uint64_t>&;
+struct Claim {
+  std::string patterns;
+  std::function<bool(Numbers)> holds;
+};
+// Fails the test if the text has no claim, or a false one.
+void expect_claim(const std::vector<Claim>& claims, const std::string& text);
+
+// Returns 0 if the node's log has no such entry.
+std::uint64_t term_of(const sim::NodeView& node, std::uint64_t index);
+
+}  // namespace close_up_claims
