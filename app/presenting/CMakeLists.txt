@@ -31,6 +31,10 @@ raftarium_library(presenting
   movement.cc
   nearby_commands.cc
   offers.cc
+  own_lecture/lecture_draft.cc
+  own_lecture/scene_facts.cc
+  own_lecture/scene_files.cc
+  own_lecture/scene_preview.cc
   pictures.cc
   proof.cc
   quick_offers.cc

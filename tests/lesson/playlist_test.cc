@@ -2,7 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "app/support/files/scratch_folder.h"
+#include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/lesson.h"
+#include "app/teaching/lesson/library.h"
 
 namespace lesson {
 namespace {
@@ -55,6 +59,68 @@ TEST(Playlist, SaysWhatIsWrongAndWhere) {
   EXPECT_NE(message(many), "");
   const auto gone = load_playlist("/nowhere/a.playlist");
   EXPECT_FALSE(gone);
+}
+
+TEST(Playlist, LeavesOutStepsAndQuestions) {
+  for (const std::string list : {"4,5?,6", "4, 5?, 6", "4，5？，6"}) {
+    const Scene scene = parse_playlist("5 a.md omit " + list + " Cut", "a.playlist")->scenes[0];
+    EXPECT_EQ(scene.omitted, (std::vector<std::size_t>{4, 6})) << list;
+    EXPECT_EQ(scene.unasked, std::vector<std::size_t>{5});
+    EXPECT_EQ(scene.title, "Cut");
+  }
+}
+
+class PlaylistElsewhere : public testing::Test {
+ protected:
+  std::string write(const std::string& name, const std::string& text) const {
+    const std::string path = folder_.path() + "/" + name;
+    EXPECT_TRUE(files::write_file(path, text));
+    return path;
+  }
+  Result<Playlist> load(const std::string& text) const {
+    return load_playlist(write("a.playlist", text));
+  }
+
+  files::ScratchFolder folder_ = *files::ScratchFolder::make("playlist-");
+};
+
+TEST_F(PlaylistElsewhere, NamesShippedLessonsButAFileBesideItWins) {
+  const auto expect_lesson = [&](const std::string& path) {
+    const auto list = load("6 01-first-election.md\n6 01-first-election omit 2\n");
+    ASSERT_TRUE(list) << list.error().message;
+    for (const Scene& scene : list->scenes) EXPECT_EQ(path_of(*list, scene), path);
+  };
+  expect_lesson(lessons_folder() + "/01-first-election.md");
+  const words::LanguageScope chinese(words::Language::kChinese);
+  expect_lesson(lessons_folder() + "/zh/01-first-election.md");
+  expect_lesson(write("01-first-election.md", ""));
+}
+
+TEST_F(PlaylistElsewhere, WarnsOfATitleThatLooksLikeAMissingFile) {
+  const auto warnings = [&](const std::string& title) {
+    const auto list = load("3 " + title);
+    EXPECT_TRUE(list && list->scenes[0].file.empty() && list->scenes[0].title == title) << title;
+    return list ? list->warnings.size() : 0;
+  };
+  for (const char* title : {"fig.png", "fig.JPG The sites", "fig.svg", "01-frist-election",
+                            "my run.raftrec", "run.raftec Outage"})
+    EXPECT_EQ(warnings(title), 1U) << title;
+  for (const char* title : {"Questions?", "Node.js and Raft", "2-phase commit", "10-minute break",
+                            "5.4.2", "e.g. this", "Wait..."})
+    EXPECT_EQ(warnings(title), 0U) << title;
+}
+
+TEST_F(PlaylistElsewhere, NamesAFileThatCannotBeShown) {
+  write("big.md", std::string(kMaxLessonBytes + 1, 'x'));
+  write("big.png", std::string(9U << 20U, 'x'));
+  for (const std::string name : {"big.md", "big.png", "gone.raftrec"}) {
+    const auto list = load("1 Hello\n2 " + name);
+    ASSERT_FALSE(list) << name;
+    EXPECT_NE(list.error().message.find("a.playlist:2: "), std::string::npos);
+    EXPECT_NE(list.error().message.find(name), std::string::npos);
+  }
+  write("s.md", "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## One\n\n![x](gone.png)\n");
+  EXPECT_NE(load("1 s.md")->warnings.at(0).find("gone.png"), std::string::npos);
 }
 
 TEST(Notes, AreTheLecturersAndNoPartOfTheLesson) {

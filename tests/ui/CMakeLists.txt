@@ -1,5 +1,5 @@
 # The window without a display, for all programs here.
-raftarium_test_library(ui_harness harness.cc unpainted_fonts.cc LIBS ui raftarium::stb)
+raftarium_test_library(ui_harness harness.cc lecture_editing.cc unpainted_fonts.cc LIBS ui raftarium::stb)
 
 raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
@@ -80,6 +80,7 @@ set_target_properties(ui_shots PROPERTIES EXCLUDE_FROM_ALL ${RAFTARIUM_SANITIZE}
 raftarium_test(ui_together_test
   PRECOMPILED tests/ui/harness.h
   keeping_test.cc
+  lecture_editor_test.cc
   mistaken_input_test.cc
   random_keeping_test.cc
   random_script_test.cc

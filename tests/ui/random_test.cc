@@ -7,17 +7,19 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/server_names.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
+#include "tests/ui/lecture_editing.h"
 #include "tests/ui/same_moment.h"
 
 namespace ui {
 namespace {
 
-enum class Opened : std::uint8_t { kRecording, kLesson, kPuzzle, kTrace, kRoom, kDrawn };
+enum class Opened : std::uint8_t { kRecording, kLesson, kPuzzle, kTrace, kRoom, kDrawn, kEditor };
 
 class RandomUser {
  public:
@@ -35,6 +37,10 @@ class RandomUser {
       if (h_.state().dialog.open == Dialog::kUnsaved) wanted_.reset();
       if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
       settle(h_);
+      if (const std::string wrong = misfit_of_lecture_editor(h_); !wrong.empty())
+        return wrong + "\nafter: " + done_;
+      // The editor covers all that the other checks look at.
+      if (h_.app().lecture_editor().is_shown() && !wanted_) continue;
       for (const auto check :
            {&RandomUser::wrong_shown, &RandomUser::script_error, &RandomUser::stray_text,
             &RandomUser::stale_answer, &RandomUser::stale_account, &RandomUser::wrong_in_set_up,
@@ -87,6 +93,10 @@ class RandomUser {
             drawn::boot_lines(drawn::random_drawing(rng_.next(), 1 + rng_.below(7))) + "tick 30\n",
             "drawn"));
         return h_.app().perform(Action::kSetUpMode);
+      case Opened::kEditor:
+        edits_lecture_ = true;
+        return h_.app().lecture_editor().carry_out(
+            {.what = LectureEdit::kOpen, .text = file_in("lessons", ".playlist")});
       case Opened::kRoom:
         open_file(file_in("lessons", ".playlist"));
         EXPECT_TRUE(
@@ -119,7 +129,9 @@ class RandomUser {
   void act() {
     App& app = h_.app();
     const std::uint64_t kind = rng_.below(20);
-    if (h_.state().shown.sets_up() && kind < 14) {
+    if (edits_lecture_ && rng_.below(4) != 0) {
+      edit_lecture();
+    } else if (h_.state().shown.sets_up() && kind < 14) {
       set_up();
     } else if (h_.state().shown.has(Show::kStory) && kind < 14) {
       tell();
@@ -156,6 +168,15 @@ class RandomUser {
         return app.setting_up().practise(1 + rng_.below(3), rng_.next());
       note_what_opens(action);
       app.perform(action);
+    }
+  }
+
+  void edit_lecture() {
+    if (h_.app().lecture_editor().is_shown()) {
+      done_ += edit_lecture_at_random(h_, rng_) + ", ";
+    } else {
+      done_ += "back to the lecture editor, ";
+      h_.app().lecture_editor().carry_out({LectureEdit::kResume});
     }
   }
 
@@ -363,7 +384,7 @@ class RandomUser {
   std::string done_;
   std::optional<std::pair<sim::Position, std::uint64_t>> waiting_;
   std::optional<Show> wanted_;
-  bool had_task_ = false;
+  bool had_task_ = false, edits_lecture_ = false;
 };
 
 class RandomActions : public testing::TestWithParam<Opened> {};
@@ -376,14 +397,15 @@ TEST_P(RandomActions, LeaveTheWindowTrue) {
 }
 
 std::string name_of_kind(const testing::TestParamInfo<Opened>& which) {
-  const std::vector<std::string> names = {"Recording", "Lesson", "Puzzle",
-                                          "Trace",     "Room",   "Drawn"};
+  const std::vector<std::string> names = {"Recording", "Lesson", "Puzzle", "Trace",
+                                          "Room",      "Drawn",  "Editor"};
   return names[which.index];
 }
 
 INSTANTIATE_TEST_SUITE_P(With, RandomActions,
                          testing::Values(Opened::kRecording, Opened::kLesson, Opened::kPuzzle,
-                                         Opened::kTrace, Opened::kRoom, Opened::kDrawn),
+                                         Opened::kTrace, Opened::kRoom, Opened::kDrawn,
+                                         Opened::kEditor),
                          name_of_kind);
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 
@@ -40,6 +41,7 @@ void Restartable::restart() {
   app().story().file().keep_in(folder_ + "state/stories");
   app().scenario_file().keep_in(folder_ + "state/scenarios");
   app().drawing().keep_in(folder_ + "state/drawings");
+  app().lecture_editor().file().keep_in(folder_ + "state/playlists");
   state().folder = folder_;
   app().begin_first_start();
   state().playing = false;

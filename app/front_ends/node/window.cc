@@ -37,7 +37,8 @@ Status add_files(const std::string& path, std::vector<std::string>& found) {
   if (files::ending_of(path) == ".playlist") {
     RAFT_TRY_ASSIGN(const lesson::Playlist playlist, lesson::load_playlist(path));
     for (const lesson::Scene& scene : playlist.scenes) {
-      if (!scene.file.empty() && files::ending_of(scene.file) != ".playlist")
+      if (!scene.file.empty() && scene.shipped.empty() &&
+          files::ending_of(scene.file) != ".playlist")
         RAFT_TRY(add_files(lesson::path_of(playlist, scene), found));
     }
   }

@@ -89,8 +89,9 @@ std::string playlists_html(const Site& site) {
   const std::string folder = words::language() == words::Language::kChinese ? "zh/" : "";
   std::string html;
   for (const std::string name : lesson::kPlaylists) {
-    const auto playlist =
-        lesson::load_playlist(lesson::lessons_folder() + "/" + folder + name + ".playlist");
+    const std::string path = lesson::lessons_folder() + "/" + folder + name + ".playlist";
+    const Result<std::string> text = lesson::read_lesson_file(path);
+    const auto playlist = lesson::parse_playlist(text ? *text : "", path);
     if (playlist)
       html += element("a", link_to(site.root, "start", "&window&lesson=" + playlist->file),
                       icon("play") + text_in("span", "", playlist->title));

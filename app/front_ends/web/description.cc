@@ -6,6 +6,7 @@
 
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/inside.h"
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
@@ -100,6 +101,20 @@ std::string describe_set_up(ui::App& app) {
       .text();
 }
 
+std::string describe_lecture_editor(ui::App& app) {
+  const ui::LectureEditor& editor = app.lecture_editor();
+  std::vector<std::string> scenes;
+  for (const presenting::DraftScene& one : editor.draft().scenes()) {
+    scenes.push_back(tr("{1}: {2}", one.title(), presenting::summary_of(one.scene, *one.facts)) +
+                     " · " + tr("{1} min", one.scene.minutes));
+  }
+  const std::string now = scenes.empty() ? tr("An empty lecture") : scenes[editor.chosen()];
+  return json::Object{{"now", now + " " + app.state().notice},
+                      {"events", scenes},
+                      {"nodes", std::vector<std::string>{}}}
+      .text();
+}
+
 std::string describe_story(ui::App& app) {
   const auto& document = *app.story().document();
   std::vector<std::string> steps;
@@ -116,6 +131,8 @@ std::string describe_welcome(ui::App& app) {
   std::vector<std::pair<std::string, std::string>> controls;  // each widget's name and words
   for (const ui::WelcomeChoice& card : page.cards) {
     controls.emplace_back(card.name, tr("{1}: {2}", card.title, card.line));
+    if (card.edit)
+      controls.emplace_back(card.name + ":edit", tr("{1}: {2}", card.title, card.edit_label));
     if (card.slides)
       controls.emplace_back(card.name + ":slides", tr("{1}: {2}", card.title, tr("Slides…")));
   }
@@ -140,6 +157,7 @@ std::string describe_welcome(ui::App& app) {
 }  // namespace
 
 std::string description(ui::App& app) {
+  if (app.lecture_editor().is_shown()) return describe_lecture_editor(app);
   if (app.state().welcome_open) return describe_welcome(app);
   if (app.state().shown.sets_up()) return describe_set_up(app);
   if (app.state().shown.has(ui::Show::kStory)) return describe_story(app);

@@ -16,8 +16,10 @@
 #include "app/front_ends/web/browser.h"
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
+#include "app/front_ends/web/kept_lectures.h"
 #include "app/front_ends/web/learning_store.h"
 #include "app/front_ends/web/tab_state.h"
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
@@ -89,6 +91,7 @@ void follow_cursor() {
 }
 
 void keep_settings() {
+  keep_lecture_files(window->app);
   const ui::Settings now = window->app.look().settings();
   if (now == window->kept || ImGui::IsMouseDown(ImGuiMouseButton_Left)) return;
   window->kept = now;
@@ -161,6 +164,15 @@ Status begin_window() {
   keep_spares(window->app.scenario_file(), "scenario", ".scenario");
   keep_spares(window->app.story().file(), "story", ".md");
   keep_spares(window->app.drawing(), "drawing", std::string(drawn::kSavedEnding));
+  restore_lecture_files();
+  ui::LectureFile& lecture = window->app.lecture_editor().file();
+  keep_spares(lecture, "playlist", ".playlist");
+  // The kept text does not say where its playlist was, so it names all files by their whole paths.
+  lecture.on_spare = [&lecture](const std::string& text) {
+    presenting::LectureDraft loose = lecture.now().draft;
+    loose.belong_to("");
+    keep("playlist", text.empty() ? "" : loose.text());
+  };
   return ok();
 }
 

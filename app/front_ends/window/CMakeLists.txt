@@ -25,6 +25,8 @@ raftarium_library(ui
   actions/diagnosing.cc
   actions/experimenting.cc
   actions/exporting.cc
+  actions/lecture_editor.cc
+  actions/lecture_file.cc
   actions/lecture_slides.cc
   actions/message_actions.cc
   actions/node_actions.cc
@@ -146,6 +148,7 @@ raftarium_library(ui
   ${on_desktops}
 )
 add_subdirectory(panels/dialogs)
+add_subdirectory(panels/lecture_editor)
 add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
 add_subdirectory(panels/script)

@@ -8,10 +8,12 @@
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/diagnosing.h"
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/hall_actions.h"
+#include "app/front_ends/window/panels/lecture_editor/screen.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/layout.h"
@@ -122,6 +124,9 @@ App::App(session::Session& session)
   commands_.write_into(*scripting_);
   diagnosing_ = std::make_unique<Diagnosing>(
       session, state_, *scripting_, [this](const Waiting& waiting) { return wait(waiting); });
+  lecture_editor_ = std::make_shared<LectureEditor>(
+      LectureEditor::Parts{state_, files_, playback_, story_, lecture_, slides_},
+      [this] { welcome_.open_lectures(); });
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
@@ -147,7 +152,7 @@ bool App::moving() const {
          playback_.busy() || scripting_->busy() || stepping_.busy() || guide_.busy() ||
          classroom_.busy() || slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
          audience_.moving() || console_fades || state_.alarm > 0 || state_.console.focus ||
-         state_.dialog.fresh || look_.waits() || diagnosing_->busy();
+         state_.dialog.fresh || look_.waits() || diagnosing_->busy() || lecture_editor_->busy();
 }
 
 bool App::watches_files() {
@@ -159,6 +164,7 @@ bool App::look_at_files() {
 }
 
 Work& App::shown_work() {
+  if (lecture_editor_->is_shown()) return lecture_editor_->file();
   if (state_.shown.has(Show::kStory) || state_.shown.has(Show::kTrial)) return story_.file();
   if (state_.shown.has(Show::kSetUp)) return drawing();
   if (scenario_file_->is_open() && files_.set_aside() == nullptr) return *scenario_file_;
@@ -228,7 +234,10 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
   }
   if (files::names_lesson(path))
     return Puzzling::takes(path) ? puzzling_.open(path) : guide_.open(path);
-  if (ending == ".playlist") return lecture_.open(path);
+  if (ending == ".playlist") {
+    note_own_lecture(state_, path);
+    return lecture_.open(path);
+  }
   RAFT_TRY(files_.open_recording(path, at));
   return core.empty() ? ok() : cores_.allow(core);
 }
@@ -240,6 +249,7 @@ void App::practise(std::uint64_t level) {
 }
 
 void App::open_by_hand(const std::string& path) {
+  if (lecture_editor_->is_shown()) return lecture_editor_->take_file(path);
   if (files_.offer_folder_of(path)) return;
   // A story does not replace the run.
   if (state_.shown.has(Show::kStory) && files::names_lesson(path) && !files::is_stream(path) &&
@@ -294,6 +304,7 @@ void App::frame(double seconds) {
   learning_.follow();
   exporting_.follow(seconds);
   slides_.follow();
+  lecture_editor_->follow();
   searching_.follow();
   asking_.experiments().work();
   diagnosing_->work();
@@ -449,7 +460,8 @@ void App::draw_panels() {
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);
   if (state_.welcome_open) {
-    draw_welcome(c, welcome_.page());
+    lecture_editor_->is_shown() ? draw_lecture_editor(c, *lecture_editor_)
+                                : draw_welcome(c, welcome_.page());
     return draw_dialogs(c);
   }
   if (again.h > 0) draw_asked_again(c, again);

@@ -1,4 +1,5 @@
 // Performs actions from the action table, either on the window or as commands to the cluster.
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/actions/scripting.h"
@@ -71,6 +72,7 @@ std::string App::why_not_while_shown(Action action) const {
 }
 
 std::string App::why_off(Action action) {
+  if (lecture_editor_->takes(action)) return "";
   if (std::string why = why_not_while_shown(action); !why.empty()) return why;
   if (std::string why = why_no_move(action); !why.empty()) return why;
   const auto& does = info(action).does;
@@ -96,6 +98,7 @@ std::string App::why_off(Action action) {
 }
 
 void App::perform(Action action) {
+  if (lecture_editor_->takes(action)) return lecture_editor_->perform(action);
   if (action != Action::kUndo && action != Action::kEscape) scripting_->catch_up();
   if (std::string why = why_off(action); !why.empty()) {
     state_.notice = std::move(why);

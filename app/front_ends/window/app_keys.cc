@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/hall_actions.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
@@ -107,7 +108,8 @@ void App::handle_keys() {
   if (state_.tour) return tour_keys(state_, gui_);
   const bool free = !typing && state_.dialog.open == Dialog::kNone && !gui_.menu_open;
   const bool welcomes = state_.welcome_open;
-  if (welcomes && free) welcome_keys(gui_);
+  if (welcomes && free)
+    lecture_editor_->is_shown() ? lecture_editor_->take_keys() : welcome_keys(gui_);
   if (!welcomes && gui_.focus.starts_with("welcome.")) gui_.focus.clear();
   const bool for_mode = free && !welcomes && !gui_.press;
   // In Practice, the B of a remote must not answer the class's problem. The key 2 still does.

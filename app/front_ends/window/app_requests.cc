@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/debugging.h"
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
@@ -177,7 +178,7 @@ struct Handler {
   }
   void operator()(const FromWelcome& ask) { app.welcome().choose(ask.what); }
   void operator()(const SlidesOfLecture& ask) { app.slides().ask(ask.playlist); }
-  void operator()(const EditLecture&) const {}
+  void operator()(const EditLecture& ask) { app.lecture_editor().carry_out(ask); }
   void operator()(const CopyLink& ask) {
     DialogState& dialog = app.state().dialog;
     if (const Status fits = session::check_sentence(ask.sentence); !fits) {
@@ -271,6 +272,7 @@ struct Handler {
     if (what == Writing::kRun)
       return files::names_lesson(path) || session::check_recording_name(path).has_value();
     if (what == Writing::kScenario) return files::ending_of(path) == ".scenario";
+    if (what == Writing::kLecture) return files::ending_of(path) == ".playlist";
     // A drawing is also saved in the language of scenarios.
     return what == Writing::kDrawing || files::ending_of(path) != ".scenario";
   }

@@ -4,10 +4,12 @@
 #include <cstddef>
 #include <utility>
 
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/for_class/content.h"
+#include "app/support/files/text_file.h"
 
 namespace ui {
 namespace {
@@ -62,6 +64,36 @@ std::array<Content, 3> play_card_pictures() {
   return all;
 }
 
+// It reads only the playlist, so that the page opens at once.
+WelcomeChoice saved_lecture_card(const std::string& path) {
+  const EditLecture edit{.what = LectureEdit::kOpen, .text = path};
+  const std::string file = split_path(path).rest;
+  const Result<std::string> text = files::read_text_file(path, 4 * lesson::kMaxPlaylistBytes);
+  const Result<lesson::Playlist> list = text ? lesson::parse_playlist(*text, path) : text.error();
+  if (!list) return {"", file, edit, tr("It cannot be taught yet. Click to edit it.")};
+  WelcomeChoice card{"", shown_name(list->title), OpenFile{path},
+                     tr("{1} minutes", list->minutes()) + " · " + shown_name(file)};
+  card.edit = edit;
+  card.edit_label = tr("Edit");
+  if (!kInBrowser) card.slides = SlidesOfLecture{path};
+  return card;
+}
+
+std::vector<WelcomeChoice> own_lecture_cards(const UiState& state, LectureEditor& editor) {
+  std::vector<WelcomeChoice> cards;
+  for (const std::string& path : state.lectures) {
+    if (!files::stamp_of_file(path).exists) continue;
+    cards.push_back(saved_lecture_card(path));
+    cards.back().name = "welcome.own:" + std::to_string(cards.size());
+  }
+  if (editor.file().is_unsaved()) {
+    cards.insert(cards.begin(), {"welcome.draft", shown_name(editor.file().name()),
+                                 EditLecture{LectureEdit::kResume},
+                                 tr("It has unsaved changes. Click to go on editing.")});
+  }
+  return cards;
+}
+
 }  // namespace
 
 void Welcome::open() {
@@ -71,10 +103,23 @@ void Welcome::open() {
   app_.guide().find_lessons();
   app_.clear_focus();
   app_.look().expect_drawn("中文");
+  app_.lecture_editor().hide();
   lectures_ = false;
 }
 
+void Welcome::open_lectures() {
+  open();
+  lectures_ = true;
+  own_lectures_ = own_lecture_cards(app_.state(), app_.lecture_editor());
+}
+
 void Welcome::go_back() {
+  if (LectureEditor& editor = app_.lecture_editor(); editor.is_shown()) {
+    // Esc first ends typing or dragging.
+    const bool types = ImGui::GetIO().WantTextInput && key_pressed(key::kEscape, false);
+    if (!types && !std::exchange(editor.view.drag, std::nullopt)) open_lectures();
+    return;
+  }
   app_.state().welcome_open = std::exchange(lectures_, false);
   app_.clear_focus();
 }
@@ -84,8 +129,7 @@ void Welcome::choose(Way what) {
   app_.state().notice.clear();
   switch (what) {
     case Way::kTeach:
-      lectures_ = true;
-      return;
+      return open_lectures();
     case Way::kBack:
       return go_back();
     case Way::kPlay:
@@ -169,13 +213,17 @@ void Welcome::add_ways(WelcomePage& page) {
 void Welcome::add_lectures(WelcomePage& page) const {
   page.title = tr("Teach a class");
   page.line = tr("Choose a lecture. Each has notes and questions.");
+  page.cards = own_lectures_;
   for (const LessonEntry& entry : app_.guide().lessons()) {
     if (!entry.lecture) continue;
     page.cards.push_back({"welcome.lecture:" + entry.name, entry.title, OpenFile{entry.path},
                           tr("{1} minutes", entry.minutes)});
     if (!kInBrowser) page.cards.back().slides = SlidesOfLecture{entry.path};
+    page.cards.back().edit = EditLecture{.what = LectureEdit::kOpen, .text = entry.path};
+    page.cards.back().edit_label = tr("Edit a copy");
   }
-  page.links = {{"welcome.exercises", tr("Make exercises…"), Action::kExercises},
+  page.links = {{"welcome.new_lecture", tr("New lecture"), EditLecture{LectureEdit::kOpen}},
+                {"welcome.exercises", tr("Make exercises…"), Action::kExercises},
                 {"welcome.open", tr("Open a file…"), Action::kOpen},
                 {"welcome.back", tr("Go back"), FromWelcome{Way::kBack}}};
 }

@@ -13,6 +13,7 @@ raftarium_library(lesson COLD
   parse.cc
   play.cc
   playlist.cc
+  playlist_lines.cc
   slider_read.cc
   slider_run.cc
   slider_text.cc

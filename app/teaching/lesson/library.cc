@@ -6,6 +6,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/program_files.h"
 #include "app/support/files/text_file.h"
+#include "app/support/words/tr.h"
 #include "os/paths.h"
 #include "os/system.h"
 
@@ -59,6 +60,18 @@ bool comes_along(const std::string& path) {
   const fs::path parent = fs::path(os::resolved(path)).parent_path();
   const fs::path folder = lessons.empty() ? "" : os::resolved(lessons);
   return !folder.empty() && (parent == folder || parent.parent_path() == folder);
+}
+
+std::string shipped_file(const std::string& name) {
+  const std::string folder = lessons_folder();
+  const fs::path file = os::normal(name);
+  if (folder.empty() || name.empty() || file.has_root_path() || *file.begin() == "..") return "";
+  const std::string path = os::text_of(folder / file);
+  std::error_code ignored;
+  if (words::language() == words::Language::kChinese &&
+      fs::is_regular_file(translation_path(path), ignored))
+    return translation_path(path);
+  return fs::is_regular_file(path, ignored) ? path : "";
 }
 
 std::string next_beside(const std::string& path) {

@@ -1,100 +1,70 @@
 #include "app/teaching/lesson/playlist.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
-#include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/meant.h"
-#include "app/support/characters/unicode.h"
-#include "app/support/files/named_file.h"
+#include "app/support/files/file_stamp.h"
 #include "app/support/files/text_file.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
 
 namespace lesson {
 namespace {
 
-namespace fs = std::filesystem;
-
-constexpr std::uint64_t kMostSceneMinutes = 600;
-
-bool is_file(std::string_view word) {
-  const std::string ending = files::ending_of(word);
-  return files::names_lesson(word) || ending == ".scenario" || ending == ".raftrec" ||
-         ending == ".jsonl";
-}
-
-// Takes "omit 3,5" from the start of the line. Anything else is the scene's title, and stays.
-std::vector<std::size_t> take_omitted(std::string_view& line) {
-  std::string_view rest = line;
-  if (take_word(rest) != "omit") return {};
-  std::vector<std::size_t> steps;
-  for (const std::string_view item : split_at_commas(take_word(rest))) {
-    const auto step = scenario::to_number(item);
-    if (!step || *step == 0) return {};
-    steps.push_back(static_cast<std::size_t>(*step));
-  }
-  if (!steps.empty()) line = rest;
-  return steps;
-}
-
-Result<Scene> parse_scene(std::string_view line) {
-  const auto wrong = [](std::string what) {
-    return Error{Code::kInvalidArgument, std::move(what)};
+Result<Playlist> playlist_of(const std::vector<PlaylistLine>& lines, const std::string& file) {
+  using Kind = PlaylistLine::Kind;
+  const auto wrong = [&](std::size_t line, const std::string& what) {
+    return Error{Code::kInvalidArgument, at_line(file, line, characters::explained(what))};
   };
-  Scene scene;
-  std::string_view minutes = take_word(line);
-  scene.optional = minutes.ends_with('?');
-  if (scene.optional) minutes.remove_suffix(1);
-  const auto count = scenario::to_number(minutes);
-  if (!count || *count == 0 || *count > kMostSceneMinutes) {
-    return wrong("a scene begins with its minutes, 1 to " + std::to_string(kMostSceneMinutes) +
-                 ", found '" + std::string(characters::beginning(minutes, 40)) + "'");
+  Playlist out;
+  out.file = file;
+  for (const PlaylistLine& line : lines) {
+    if (line.kind == Kind::kUnknown) return wrong(line.scene.line, line.error);
+    if (line.kind == Kind::kTitle) out.title = line.scene.title;
+    if (line.kind == Kind::kScene) out.scenes.push_back(line.scene);
   }
-  scene.minutes = *count;
-  std::string_view rest = line;
-  std::string_view file = characters::take_quoted(rest);
-  if (!is_file(file)) {
-    rest = line;
-    file = take_word(rest);
+  if (out.scenes.empty())
+    return wrong(std::max<std::size_t>(1, lines.size()),
+                 "the playlist has no scene: add a line such as 8 01-first-election.md");
+  if (out.title.empty()) out.title = name_of(file);
+  return out;
+}
+
+// Finds and checks the scene's file, and gives the scene a title. Returns a warning, or "".
+Result<std::string> complete_scene(const std::string& playlist, const PlaylistLine& line,
+                                   Scene& scene) {
+  if (scene.file.empty()) {
+    if (!looks_like_file(line.after_minutes)) return std::string();
+    return words::tr(
+        "“{1}” is shown as a title, because no lesson, run, PNG or JPEG file has that name",
+        scene.title);
   }
-  if (is_file(file)) {
-    scene.file = file;
-    line = rest;
-    const std::string_view how = take_word(rest);
-    const bool lesson = files::names_lesson(file);
-    if (lesson && how == "step") {
-      const std::string_view number = take_word(rest);
-      const auto step = scenario::to_number(number);
-      if (!step || *step == 0) {
-        const bool meant = scenario::to_number(characters::as_meant(number)).has_value();
-        return wrong("expected a number of 1 or more after step" +
-                     (meant ? ", found '" + std::string(number) + "'" : ""));
-      }
-      scene.step = static_cast<std::size_t>(*step);
-      line = rest;
-    } else if (!lesson && how == "at") {
-      // A bookmark's name may contain blanks, so the target takes the rest of the line.
-      if (rest.empty()) return wrong("expected a moment after at: tick:30, event:7, bookmark:NAME");
-      scene.at = rest;
-      line = {};
+  RAFT_TRY_ASSIGN(const std::string file, locate_scene(playlist, scene));
+  // The lists of lectures load the shipped playlists, and must not wait for their pictures.
+  const bool trusted = comes_along(file) && files::stamp_of_file(file).exists;
+  if (const Status usable = trusted ? ok() : check_scene_file(file); !usable) {
+    if (!scene.is_picture() || usable.error().code != Code::kNotFound) {
+      return Error{usable.error().code == Code::kNotFound ? Code::kNotFound : Code::kIo,
+                   at_line(playlist, scene.line, usable.error().message)};
     }
-    if (lesson) scene.omitted = take_omitted(line);
+    // In playlists that are older than pictures, such a line is a title.
+    scene.file.clear();
+    scene.title = line.after_minutes;
+    return words::tr("there is no picture {1}, so its line is shown as a title", file);
   }
-  scene.title = line;
-  if (scene.file.empty() && scene.title.empty())
-    return wrong("expected a lesson, a run or a title after the minutes");
-  return scene;
+  const bool is_lesson = files::names_lesson(file);
+  if (scene.title.empty() && is_lesson) scene.title = front_matter_of(file).title;
+  if (scene.title.empty()) scene.title = name_of(file);
+  return is_lesson && !trusted ? first_lesson_problem(file) : "";
 }
 
 }  // namespace
 
-bool Scene::is_picture() const {
-  const std::string ending = files::ending_of(file);
-  return ending == ".png" || ending == ".jpg" || ending == ".jpeg";
-}
+bool Scene::is_picture() const { return names_picture(file); }
 
 std::uint64_t Playlist::minutes() const {
   std::uint64_t sum = 0;
@@ -103,56 +73,24 @@ std::uint64_t Playlist::minutes() const {
 }
 
 Result<Playlist> parse_playlist(std::string_view text, const std::string& file) {
-  const auto wrong = [&](std::size_t line, const std::string& what) {
-    return Error{Code::kInvalidArgument, at_line(file, line, characters::explained(what))};
-  };
-  if (text.size() > kMaxPlaylistBytes) {
-    return wrong(1, "is larger than " + std::to_string(kMaxPlaylistBytes >> 10) +
-                        " KiB, the limit for a playlist");
-  }
-  Playlist out;
-  out.file = file;
-  const std::string clean = normalised(text);
-  std::size_t number = 0;
-  for (const std::string_view whole : lines_of(clean)) {
-    ++number;
-    const std::string plain = characters::with_plain_blanks(whole);
-    std::string_view line = trimmed(plain);
-    if (line.empty() || line.front() == '#') continue;
-    if (characters::take_label(line, "title")) {
-      out.title = trimmed(line);
-      continue;
-    }
-    auto scene = parse_scene(line);
-    if (!scene) return wrong(number, scene.error().message);
-    scene->line = number;
-    out.scenes.push_back(*std::move(scene));
-    if (out.scenes.size() > kMostScenes)
-      return wrong(number, "a playlist has at most " + std::to_string(kMostScenes) + " scenes");
-  }
-  if (out.scenes.empty())
-    return wrong(std::max<std::size_t>(1, number),
-                 "the playlist has no scene: add a line such as 8 01-first-election.md");
-  if (out.title.empty()) out.title = name_of(file);
-  return out;
+  RAFT_TRY_ASSIGN(const std::vector<PlaylistLine> lines, read_playlist_lines(text, file));
+  return playlist_of(lines, file);
 }
 
 std::string path_of(const Playlist& playlist, const Scene& scene) {
-  return os::beside(playlist.file, scene.file);
+  return scene.shipped.empty() ? os::beside(playlist.file, scene.file) : scene.shipped;
 }
 
 Result<Playlist> load_playlist(const std::string& path) {
   RAFT_TRY_ASSIGN(const std::string text,
                   files::read_text_file(path, 16 * kMaxPlaylistBytes, kMaxPlaylistBytes));
-  RAFT_TRY_ASSIGN(Playlist playlist, parse_playlist(text, path));
-  for (Scene& scene : playlist.scenes) {
-    if (scene.file.empty()) continue;
-    RAFT_TRY_ASSIGN(const std::string file, files::named_by(path, scene.file));
-    std::error_code ignored;
-    if (!fs::is_regular_file(file, ignored))
-      return Error{Code::kNotFound, at_line(path, scene.line, "there is no file " + file)};
-    if (scene.title.empty() && files::names_lesson(file)) scene.title = front_matter_of(file).title;
-    if (scene.title.empty()) scene.title = name_of(file);
+  RAFT_TRY_ASSIGN(const std::vector<PlaylistLine> lines, read_playlist_lines(text, path));
+  RAFT_TRY_ASSIGN(Playlist playlist, playlist_of(lines, path));
+  auto scene = playlist.scenes.begin();
+  for (const PlaylistLine& line : lines) {
+    if (line.kind != PlaylistLine::Kind::kScene) continue;
+    RAFT_TRY_ASSIGN(const std::string warning, complete_scene(path, line, *scene++));
+    if (!warning.empty()) playlist.warnings.push_back(at_line(path, line.scene.line, warning));
   }
   return playlist;
 }

@@ -140,20 +140,24 @@ const onWheel = (event) => {
   heard();
 };
 
-let files = 0;
-/** @param {File | undefined | null} file */
-const openFile = async (file) => {
+/**
+ * Opens one file. The others lie beside it, so that a playlist finds its runs and pictures.
+ * @param {FileList | undefined | null} chosen
+ */
+const openFiles = async (chosen) => {
+  const all = Array.from(chosen ?? []);
+  const file = all.find((one) => /\.playlist$/i.test(one.name)) ?? all.find((one) => /\.(md|raftlesson)$/i.test(one.name)) ?? all[0];
   if (!file) return;
   if (await loadProgress(file)) {
     whenIdle(() => call('progress_loaded'));
     heard();
     return;
   }
-  const folder = '/files/' + ++files;
+  const folder = '/files/' + newName();
   program.FS.mkdirTree(folder);
-  const path = folder + '/' + file.name.replaceAll('/', '_');
-  program.FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
-  whenIdle(() => call('open_by_hand', path));
+  const pathOf = (/** @type {File} */ one) => folder + '/' + one.name.replaceAll('/', '_');
+  for (const one of all) program.FS.writeFile(pathOf(one), new Uint8Array(await one.arrayBuffer()));
+  whenIdle(() => call('open_by_hand', pathOf(file)));
   heard();
 };
 
@@ -174,9 +178,9 @@ const listen = () => {
   }
   canvas.addEventListener('wheel', onWheel, { passive: false });
   canvas.addEventListener('contextmenu', (event) => event.preventDefault());
-  picker.addEventListener('change', () => openFile(picker.files?.[0]));
+  picker.addEventListener('change', () => openFiles(picker.files));
   document.addEventListener('dragover', (event) => event.preventDefault());
-  document.addEventListener('drop', (event) => { event.preventDefault(); openFile(event.dataTransfer?.files[0]); });
+  document.addEventListener('drop', (event) => { event.preventDefault(); openFiles(event.dataTransfer?.files); });
   document.addEventListener('visibilitychange', heard);
   // Esc ends the whole screen before any key is heard of it.
   document.addEventListener('fullscreenchange', () => {

@@ -21,6 +21,12 @@ os::FileQuestion question_of(const DialogState& dialog) {
     question.name = proposed.rest;
     question.kind = "*" + dialog.ending;
     question.endings = {dialog.ending.substr(1)};
+  } else if (dialog.sought == Sought::kScenePicture) {
+    question.kind = tr("PNG or JPEG picture");
+    question.endings = {"png", "jpg", "jpeg", "PNG", "JPG"};
+  } else if (dialog.sought == Sought::kSceneRun) {
+    question.kind = tr("Recording, scenario, trace or story");
+    question.endings = {"raftrec", "scenario", "jsonl", "md", "raftlesson"};
   } else {
     question.kind = tr("Runs, traces and lessons");
     question.endings = {"raftrec",  "scenario", "jsonl", "md",    "raftlesson",

@@ -22,7 +22,9 @@ void LectureSlides::ask(const std::string& playlist) {
 Status LectureSlides::begin(const std::string& path) {
   path_ = os::absolute(path);
   RAFT_TRY(files::check_can_write(path_));
-  RAFT_TRY_ASSIGN(outcome_, start_own_command({"export", playlist_, "--slides", path_}));
+  RAFT_TRY_ASSIGN(outcome_,
+                  start_own_command({"export", playlist_, "--slides", path_, "--lang",
+                                     std::string(words::language_name(state_.language))}));
   remember_folder_of(state_, path_);
   state_.notice = words::tr("Writing {1}…", path_);
   return ok();

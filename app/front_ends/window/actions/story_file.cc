@@ -1,13 +1,12 @@
 #include "app/front_ends/window/actions/story_file.h"
 
-#include <cctype>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <utility>
 
 #include "app/front_ends/window/actions/storytelling.h"
-#include "app/support/characters/unicode.h"
+#include "app/front_ends/window/state/recent.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/draft.h"
 #include "os/paths.h"
@@ -81,21 +80,7 @@ std::vector<Spare> StoryFile::spares() const {
   return found;
 }
 
-std::string StoryFile::first_file_name() const {
-  constexpr std::size_t kMostBytes = 60;
-  const std::string title = name();
-  std::string stem;
-  for (const char c : characters::beginning(title, kMostBytes)) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte >= 0x80 || std::isalnum(byte) != 0) {
-      stem += static_cast<char>(byte >= 0x80 ? byte : std::tolower(byte));
-    } else if (!stem.empty() && stem.back() != '-') {
-      stem += '-';
-    }
-  }
-  if (stem.ends_with('-')) stem.pop_back();
-  return (stem.empty() ? "lesson" : stem) + ".md";
-}
+std::string StoryFile::first_file_name() const { return stem_of_title(name(), "lesson") + ".md"; }
 
 Status StoryFile::take(const std::string& text, const std::string& file) {
   telling_.begin(std::make_unique<story::Document>(text, file));

@@ -49,6 +49,7 @@ void Lecture::expect_texts(const lesson::Playlist& list) {
 }
 
 Status Lecture::open(const std::string& path) {
+  const words::LanguageScope language(state_.language);
   RAFT_TRY_ASSIGN(lesson::Playlist list, lesson::load_playlist(path));
   RAFT_TRY_ASSIGN(presenting::Lecture plan, presenting::Lecture::begin(std::move(list), *this));
   plan_ = std::move(plan);
@@ -62,6 +63,8 @@ Status Lecture::open(const std::string& path) {
   if (demo) state_.shown.open(Show::kDemo);
   state_.welcome_open = false;
   state_.notice.clear();
+  for (const std::string& warning : plan_->playlist().warnings)
+    state_.notice = state_.notice.empty() ? warning : tr("{1}; {2}", state_.notice, warning);
   return ok();
 }
 
@@ -86,10 +89,14 @@ void Lecture::speak() {
   if (!plan_ || !look_.ready()) return;
   const std::string& file = plan_->playlist().file;
   const bool chinese = state_.language == words::Language::kChinese;
-  if (lesson::is_translation(file) == chinese) return;
+  if (chinese && lesson::is_translation(file)) return;
   auto twin =
-      lesson::load_playlist(chinese ? lesson::translation_path(file) : lesson::original_path(file));
-  if (!twin || now() != &*plan_) return;
+      lesson::load_playlist(lesson::is_translation(file) ? lesson::original_path(file) : file);
+  // Without a translation, a playlist still gets the shipped lessons in the new language.
+  if (std::error_code ignored; chinese && fs::exists(lesson::translation_path(file), ignored))
+    twin = lesson::load_playlist(lesson::translation_path(file));
+  if (!twin || now() != &*plan_ || (twin->file == file && twin->scenes == playlist()->scenes))
+    return;
   expect_texts(*twin);
   show_error(state_, plan_->retell(*std::move(twin)));
 }

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
@@ -435,6 +436,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     app.story().file().keep_in(os::state_folder() + "/raftarium/stories");
     app.scenario_file().keep_in(os::state_folder() + "/raftarium/scenarios");
     app.drawing().keep_in(os::state_folder() + "/raftarium/drawings");
+    app.lecture_editor().file().keep_in(os::state_folder() + "/raftarium/playlists");
   }
   const bool bare = !file && options.core.empty() && options.room.empty();
   if (file) {

@@ -31,7 +31,9 @@ Dialog dialog_that_writes(Writing what) {
 }  // namespace
 
 std::string choosing_title(const DialogState& dialog) {
-  if (dialog.open == Dialog::kOpen) return tr("Open");
+  if (dialog.open == Dialog::kOpen)
+    return dialog.sought == Sought::kAnything ? tr("Open") : tr("Add a scene");
+  if (dialog.writing == Writing::kLecture) return tr("Save the lecture");
   if (dialog.writing == Writing::kFolder) return tr("Choose a folder");
   if (dialog.writing == Writing::kExport) return tr("Share");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");

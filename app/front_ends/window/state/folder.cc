@@ -8,6 +8,7 @@
 #include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
+#include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
 #include "os/system.h"
 
@@ -46,6 +47,7 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::str
   if (ending == ".playlist") return FileKind::kPlaylist;
   if (ending == ".raftlesson") return FileKind::kLesson;
   if (ending == ".md" && head_of(entry.path()).starts_with("---")) return FileKind::kLesson;
+  if (lesson::names_picture(os::text_of(entry.path()))) return FileKind::kPicture;
   if (!ending.empty() && ending == also_ending) return FileKind::kOther;
   return std::nullopt;
 }

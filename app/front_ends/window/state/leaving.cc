@@ -13,6 +13,7 @@ namespace {
 std::string question_about(const Work& work, const UiState& state) {
   const std::string name = shown_name(work.name());
   if (work.kind() == Writing::kStory) return words::tr("Save the story “{1}”?", name);
+  if (work.kind() == Writing::kLecture) return words::tr("Save the lecture “{1}”?", name);
   if (work.kind() == Writing::kDrawing) return words::tr("Save the drawing “{1}”?", name);
   if (work.kind() == Writing::kScenario) return words::tr("Save the scenario “{1}”?", name);
   if (state.scenario_file.saved != ScenarioFileState::Saved::kNoFile)

@@ -149,6 +149,7 @@ void Look::adopt(const Settings& settings) {
   state_.folder = settings.folder;
   state_.kept.start = settings.start_folder;
   state_.recent = settings.recent;
+  state_.lectures = settings.lectures;
   state_.page_address = settings.page;
   state_.core.started = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
@@ -168,6 +169,7 @@ Settings Look::settings() const {
   out.folder = state_.folder;
   out.start_folder = state_.kept.start;
   out.recent = state_.recent;
+  out.lectures = state_.lectures;
   out.page = state_.page_address;
   out.core = state_.core.started;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));

@@ -44,9 +44,9 @@ bool read_text(std::string_view text, std::string& out) {
   return true;
 }
 
-bool read_recent(std::string_view path, std::vector<std::string>& out) {
+bool read_recent(std::string_view path, std::size_t most, std::vector<std::string>& out) {
   const bool known = std::find(out.begin(), out.end(), path) != out.end();
-  if (!path.empty() && !known && out.size() < kMostRecent) out.emplace_back(path);
+  if (!path.empty() && !known && out.size() < most) out.emplace_back(path);
   return true;
 }
 
@@ -70,7 +70,8 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   if (is("panes", "logs")) return read_number(value, 120, 1200, out.logs_height);
   if (is("files", "folder")) return read_text(value, out.folder);
   if (is("files", "start-from")) return read_text(value, out.start_folder);
-  if (is("files", "recent")) return read_recent(value, out.recent);
+  if (is("files", "recent")) return read_recent(value, kMostRecent, out.recent);
+  if (is("files", "lecture")) return read_recent(value, kMostOwnLectures, out.lectures);
   if (is("links", "page")) return read_text(value, out.page);
   if (is("core", "command")) return read_text(value, out.core);
   return true;  // an unknown key may come from a newer version
@@ -94,6 +95,7 @@ std::string path_settings(const Settings& settings) {
   };
   add("start-from", settings.start_folder);
   for (const std::string& path : settings.recent) add("recent", path);
+  for (const std::string& path : settings.lectures) add("lecture", path);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/support/files/text_file.h"
+#include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
 
 namespace ui {
@@ -48,6 +49,11 @@ const char* kind_name(FileKind kind) {
   return "";
 }
 
+bool is_sought(Sought sought, const FolderEntry& file) {
+  if ((file.kind == FileKind::kPicture) != (sought == Sought::kScenePicture)) return false;
+  return sought == Sought::kAnything || lesson::names_scene_file(file.name);
+}
+
 std::vector<FileRow> rows_of(DialogState& dialog) {
   const TypedPath typed = split_path(meant_path(dialog.path));
   if (!dialog.listed || dialog.folder != typed.folder) {
@@ -63,6 +69,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
   for (const FolderEntry& entry : that_go_on(dialog.entries, begun)) {
     const bool folder = entry.kind == FileKind::kFolder;
     if (!folder && chooses_folder(dialog)) continue;
+    if (!folder && dialog.open == Dialog::kOpen && !is_sought(dialog.sought, entry)) continue;
     if (!folder && !dialog.ending.empty() && files::ending_of(entry.name) != dialog.ending)
       continue;
     const std::string slash = folder ? "/" : "";
@@ -201,6 +208,9 @@ Piece examples_button(const PanelContext& c) {
 
 // The text above the field. A long folder path is shortened from the left.
 std::string hint_of(const DialogState& dialog, const Column& box) {
+  if (dialog.open == Dialog::kOpen && dialog.sought != Sought::kAnything)
+    return dialog.sought == Sought::kScenePicture ? tr("PNG or JPEG picture")
+                                                  : tr("Recording, scenario, trace or story");
   if (dialog.open == Dialog::kOpen)
     return tr("Recording, scenario, trace, lesson, playlist, drawing or folder of databases");
   if (kInBrowser) return tr("File to write");
@@ -240,7 +250,7 @@ void draw_file_dialog(PanelContext& c, DialogBox& box) {
   // A browser shows no folders: what is saved becomes a download.
   const std::string row = kInBrowser ? "" : draw_file_list(c, box);
   box.error();
-  const bool opens = dialog.open == Dialog::kOpen;
+  const bool opens = dialog.open == Dialog::kOpen && dialog.sought == Sought::kAnything;
   box.foot({.yes = file_dialog_verb(dialog),
             .on_yes = enter,
             .left = opens ? examples_button(c) : other_form_button(dialog)});

@@ -6,6 +6,7 @@ namespace {
 
 std::string kind_of_spare(const Spare& spare) {
   if (spare.kind == Writing::kStory) return tr("a story");
+  if (spare.kind == Writing::kLecture) return tr("a lecture");
   if (spare.kind == Writing::kScenario) return tr("a scenario");
   return spare.kind == Writing::kDrawing ? tr("a drawing of logs") : tr("a run");
 }

@@ -118,7 +118,11 @@ class WelcomeScreen {
     const float pad = 16 * k_, picture = pictured ? 176 * k_ : 0;
     const float left = pictured ? pad + picture + 24 * k_ : 24 * k_;
     const std::string slides = tr("Slides…");
-    const float button_room = card.slides ? button_width(s, slides, "") + pad : 0;
+    const float button_room =
+        card.edit || card.slides
+            ? std::max(button_width(s, slides, ""), button_width(s, card.edit_label, "")) + pad
+            : 0;
+    const float buttons_height = card.edit && card.slides ? 60 : 28;
     const float room = column.width() - left - button_room - (pictured ? pad : 56 * k_);
     const auto texts = [&](Column& lines) {
       lines.text(card.title, style(pictured ? 28 : 24, t.accent, 600));
@@ -126,11 +130,13 @@ class WelcomeScreen {
       lines.text(card.line, style(17, t.ink2));
     };
     const float high = height_of(c_.gui, room, texts);
-    const scene::Box box = column.picture(std::max(pictured ? 131 * k_ : 94 * k_, high + pad));
-    const scene::Box slides_box{box.right() - 48 * k_ - button_room + pad, box.y + box.h / 2 - 16,
-                                button_room - pad, 32};
-    // The mouse is over one widget at a time, so the card gives way to its button.
-    const bool over_button = card.slides && slides_box.contains(s.mouse());
+    const scene::Box box = column.picture(
+        std::max(pictured ? 131 * k_ : 94 * k_, std::max(high, buttons_height) + pad));
+    const scene::Box buttons{box.right() - 48 * k_ - button_room + pad,
+                             box.y + (box.h - buttons_height) / 2, button_room - pad,
+                             buttons_height};
+    // The mouse is over one widget at a time, so the card gives way to its buttons.
+    const bool over_button = button_room > 0 && buttons.contains(s.mouse());
     const Touch touch =
         s.touch(card.name, over_button ? scene::Box{box.x, box.y, left, box.h} : box);
     const bool by_enter = c_.gui.focus.empty() && &card == &page_.cards.front();
@@ -153,7 +159,11 @@ class WelcomeScreen {
     s.list().path({{x - r / 2, y - r}, {x + r / 2, y}, {x - r / 2, y + r}}, false,
                   s.pen().rounded(lit ? t.accent : t.control, 2.5F * k_));
     if (touch.clicked) c_.out.push_back(card.request);
-    if (card.slides && button(s, card.name + ":slides", slides_box, {.label = slides}))
+    if (card.edit && button(s, card.name + ":edit", {buttons.x, buttons.y, buttons.w, 28},
+                            {.label = card.edit_label}))
+      c_.out.push_back(*card.edit);
+    if (card.slides && button(s, card.name + ":slides",
+                              {buttons.x, buttons.bottom() - 28, buttons.w, 28}, {.label = slides}))
       c_.out.push_back(*card.slides);
   }
 
@@ -170,11 +180,16 @@ class WelcomeScreen {
     });
   }
 
-  // The third link stands at the right.
+  // The last of three or more links stands at the right.
   void add_links(Column& column) const {
-    Pieces row{link(page_.links[0]), piece::space(upright_ ? Gap::kSmall : Gap::kLarge),
-               link(page_.links[1]), piece::fill()};
-    if (page_.links.size() > 2) row.push_back(link(page_.links[2]));
+    Pieces row{link(page_.links[0])};
+    for (std::size_t i = 1; i < page_.links.size(); ++i) {
+      const bool apart = i > 1 && i + 1 == page_.links.size();
+      row.push_back(
+          apart ? piece::fill()
+                : piece::space(upright_ || page_.links.size() > 3 ? Gap::kSmall : Gap::kLarge));
+      row.push_back(link(page_.links[i]));
+    }
     column.flow(row, Gap::kNone);
   }
 

@@ -1,0 +1,29 @@
+// Copies the file of a scene beside a playlist, together with the pictures and databases it needs.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "raft/result.h"
+
+namespace presenting {
+
+// Returns the name as a playlist's line has it, in quotes if it needs them. Returns "" if no line
+// can hold this name.
+std::string written_file_name(const std::string& name);
+
+struct SceneFile {
+  std::string path;
+  std::string name;  // relative to the folder of the scene's own file
+};
+// Lists the file itself, and then the existing files that it names.
+std::vector<SceneFile> files_of_scene(const std::string& path);
+
+// Returns the name by which a playlist in `folder` finds the file. No file is ever overwritten: an
+// equal one is used again, and a different one makes the copy take another name. A file stays where
+// it is if it is missing, lies in the folder already, or needs files above its own folder.
+// If `name` is given, the copy gets that name.
+Result<std::string> copy_scene_into(const std::string& folder, const std::string& path,
+                                    const std::string& name = "");
+
+}  // namespace presenting

@@ -1,0 +1,114 @@
+#include "app/presenting/own_lecture/scene_preview.h"
+
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "app/simulation/session/line.h"
+#include "app/simulation/session/scenario_run.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/library.h"
+
+namespace presenting {
+namespace {
+
+// A run within these limits plays in a fraction of a second.
+constexpr std::uint64_t kMostPreviewEvents = 10'000, kMostPreviewBytes = 2U << 20U;
+
+Result<scenario::Script> script_to_preview(const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, kMostPreviewBytes));
+  if (!files::names_lesson(path)) return scenario::parse_script(text, path);
+  const lesson::Parsed parsed = lesson::parse_lesson(text, path);
+  if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
+  scenario::Script script;
+  script.config = parsed.lesson->config;
+  script.nodes_given = parsed.lesson->nodes_given;
+  script.disk_images = parsed.lesson->disk_images;
+  for (const lesson::Commands* block : lesson::parts_of<lesson::Commands>(parsed.lesson->steps))
+    script.statements.insert(script.statements.end(), block->statements.begin(),
+                             block->statements.end());
+  return script;
+}
+
+// Returns nullopt if the run is short, or if it fails early.
+std::optional<session::Session> beginning_of_long_run(const std::string& path) {
+  if (files::ending_of(path) == ".jsonl") return std::nullopt;
+  if (files::ending_of(path) == ".raftrec") {
+    const Result<session::LoadedRecording> read = session::read_recording(path);
+    if (!read ||
+        session::Line(read->recording, read->recording.active).end().events <= kMostPreviewEvents)
+      return std::nullopt;
+    auto begun = session::Session::replay(read->recording, session::AtEvent{kMostPreviewEvents});
+    return begun ? std::optional(*std::move(begun)) : std::nullopt;
+  }
+  Result<scenario::Script> script = script_to_preview(path);
+  if (!script) return std::nullopt;
+  session::ScenarioRun run(*std::move(script), path, {});
+  if (run.is_refused()) return std::nullopt;
+  run.boot();
+  std::optional<session::Session>& played = run.outcome().session;
+  const auto is_short = [&] { return !played || played->position().events <= kMostPreviewEvents; };
+  while (played && run.next() && is_short()) run.run_next(is_short);
+  return is_short() ? std::nullopt : std::move(played);
+}
+
+bool previews_its_title(const SceneFacts& facts) {
+  return facts.kind == SceneFacts::Kind::kTitle || facts.kind == SceneFacts::Kind::kPicture;
+}
+
+}  // namespace
+
+ScenePreview::ScenePreview(const DraftScene& one)
+    : facts_(one.facts), title_(one.title()), at_(one.scene.at), problem_(facts_->problem) {
+  if (!problem_.empty()) return;
+  if (facts_->kind == SceneFacts::Kind::kRun || facts_->kind == SceneFacts::Kind::kStory) {
+    if (facts_->stamp.size > kMostPreviewBytes) return;
+    if (std::optional<session::Session> begun = beginning_of_long_run(facts_->path)) {
+      Stage stage;
+      stage.show(*begun);
+      presses_.push_back({session::AtPosition{begun->position()}, LiveSight().show(stage, {})});
+      return;
+    }
+  }
+  lesson::Scene whole;
+  whole.file = facts_->path;
+  whole.at = at_;
+  whole.title = title_;
+  Result<OpenedScene> opened = open_scene({"", title_, {whole}}, 0);
+  if (opened) {
+    presses_ = std::move(opened->script.presses);
+    std::erase_if(presses_, [](const Press& press) { return press.is_card; });
+  } else {
+    problem_ = opened.error().message;
+  }
+}
+
+bool ScenePreview::is_of(const DraftScene& one) const {
+  return one.facts->path == facts_->path && one.facts->stamp == facts_->stamp &&
+         one.facts->problem == facts_->problem && one.scene.at == at_ &&
+         (!previews_its_title(*facts_) || one.title() == title_);
+}
+
+const Sight* ScenePreview::thumbnail(const lesson::Scene& scene) const {
+  if (presses_.empty()) return nullptr;
+  std::vector<const Sight*> kept;
+  for (const Press& press : presses_) {
+    const story::Scene* part = press.in_outline();
+    if (part != nullptr && part->kind == story::SceneKind::kStep && shows_step(scene, part->step))
+      kept.push_back(&press.sight);
+  }
+  return kept.empty() ? &presses_.back().sight : kept[kept.size() / 2];
+}
+
+const Sight* ScenePreview::of_step(const lesson::Scene& scene, std::size_t step) const {
+  const Sight* found = nullptr;
+  for (const Press& press : presses_) {
+    if (press.in_outline() == nullptr || press.in_outline()->step != step) continue;
+    if (press.kind() == story::SceneKind::kQuestion && asks_in_step(scene, step))
+      return &press.sight;
+    if (press.kind() == story::SceneKind::kStep) found = &press.sight;
+  }
+  return found == nullptr ? thumbnail(scene) : found;
+}
+
+}  // namespace presenting

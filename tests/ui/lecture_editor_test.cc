@@ -1,0 +1,281 @@
+// The lecture editor, with real clicks and keys.
+#include "app/front_ends/window/actions/lecture_editor.h"
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/window/state/settings.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/library.h"
+#include "tests/ui/lecture_editing.h"
+#include "tests/ui/restartable.h"
+
+namespace ui {
+namespace {
+
+class OwnLecture : public testing::Test {
+ protected:
+  using Titles = std::vector<std::string>;
+  void TearDown() override { words::use_language(words::Language::kEnglish); }
+
+  Harness& h() { return w_.h(); }
+  LectureEditor& editor() { return w_.app().lecture_editor(); }
+  std::string path(const std::string& name) const { return w_.folder() + name; }
+  void click(const std::string& name) {
+    ASSERT_TRUE(h().click(name)) << name;
+    h().frame(2);
+  }
+  void fill(const std::string& field, const std::string& text) {
+    click(field);
+    enter(text);
+  }
+  void enter(const std::string& text) {
+    h().frame(3);
+    h().replace(text);
+    h().key(key::kEnter);
+  }
+  void write(const std::string& name, const std::string& bytes) const {
+    std::filesystem::create_directories(std::filesystem::path(path(name)).parent_path());
+    ASSERT_TRUE(files::write_file(path(name), bytes));
+  }
+  std::string read(const std::string& name) const {
+    const Result<std::string> bytes = files::read_file(path(name), 1U << 20U);
+    return bytes ? *bytes : bytes.error().message;
+  }
+  void begin(const std::string& choice = "welcome.new_lecture") {
+    w_.app().welcome().open();
+    h().frame(2);
+    click("welcome.teach");
+    click(choice);
+  }
+  void drop(const std::string& name) {
+    w_.app().open_by_hand(path(name));
+    h().frame(3);
+  }
+  void edit(const std::string& text) {
+    write("a.playlist", text);
+    begin();
+    drop("a.playlist");
+  }
+  Titles titles() {
+    Titles all;
+    for (const auto& one : editor().draft().scenes()) all.push_back(one.title());
+    return all;
+  }
+  // A PNG file of one pixel.
+  static std::string picture() {
+    return *own::from_base64(
+        "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg"
+        "==");
+  }
+  // A story of four steps and eight minutes.
+  static std::string story(const std::string& more = "") {
+    return "---\ntitle: Outage\ngoal: G\nminutes: 8\n---\n\n## A\n\nOne.\n\n" + more +
+           "\n\n## B\n\nTwo.\n\n## C\n\nThree.\n\n## D\n\nFour.\n";
+  }
+
+  Restartable w_{std::string("own-lecture-") +
+                 testing::UnitTest::GetInstance()->current_test_info()->name()};
+};
+
+TEST_F(OwnLecture, IsMadeSavedAndTaughtWithoutATextEditor) {
+  write("photos/our sites.png", picture());
+  w_.app().commands().run({"tick 30"});
+  w_.app().files().forgive();
+  begin();
+  fill("editor.title", "Week 6");
+  fill("editor.add_title", "Why replicate?");
+  fill("editor.add_current", "Our outage");
+  click("editor.scene:1");
+  fill("editor.add_picture", path("photos/our sites.png"));
+  click("editor.search");
+  h().type("FIRST elec");
+  EXPECT_FALSE(h().has("editor.lesson:03-one-write"));
+  click("editor.lesson:01-first-election");
+  click("editor.optional");
+  fill("editor.minutes:3", "14");
+  fill("editor.planned", "20");
+  EXPECT_TRUE(h().draws("3 min over") && h().draws("9 without the optional scene"));
+  fill("editor.save", path("week.playlist"));
+  EXPECT_EQ(read("week.playlist"),
+            "title: Week 6\nminutes: 20\n2  Why replicate?\n2  \"our sites.png\"\n"
+            "14? 01-first-election.md\n5  run.raftrec  Our outage\n");
+  EXPECT_EQ(read("our sites.png"), picture());
+  EXPECT_EQ(session::Session::open(path("run.raftrec"))->position(), h().session().position());
+
+  click("editor.remove");
+  click("editor.teach");
+  ASSERT_NE(w_.app().lecture().playlist(), nullptr) << w_.state().notice;
+  EXPECT_EQ(w_.app().lecture().playlist()->scenes.size(), 3U);
+  click("notes.end");
+  click("editor.undo");
+  EXPECT_TRUE(h().draws("week.playlist · saved"));
+  click("editor.back");
+  click("welcome.own:1");
+  EXPECT_EQ(w_.app().lecture().playlist()->scenes.size(), 4U);
+  std::vector<std::string> remarks;
+  EXPECT_EQ(parse_settings(print_settings(w_.app().look().settings()), {}, remarks).lectures,
+            Titles{path("week.playlist")});
+}
+
+TEST_F(OwnLecture, ScenesMoveWithTheirCommentsByMouseAndKeys) {
+  const std::string text = "# Monday\nTitle:  T\n1 A\n# about B\n2    B\nroom: 12\n3 C\n# end\n";
+  edit(text);
+  const auto grip = [&](const char* name) {
+    const ImVec2 corner = w_.app().gui().widgets.find(name)->min;
+    return ImVec2{corner.x + 20, corner.y + 20};
+  };
+  h().drag(grip("editor.scene:1"), grip("editor.scene:3"));
+  EXPECT_EQ(titles(), (Titles{"B", "C", "A"}));
+  press_with_alt(h(), key::kUp);
+  h().key('S', true);
+  EXPECT_EQ(read("a.playlist"),
+            "# Monday\nTitle:  T\n# about B\n2    B\n1 A\nroom: 12\n3 C\n# end\n");
+  fill("editor.name", "Several letters");
+  for (int i = 0; i < 3; ++i) h().key('Z', true);
+  EXPECT_EQ(editor().file().text(), text);
+  click("editor.comment");
+  h().key('S', true);
+  EXPECT_TRUE(lesson::load_playlist(path("a.playlist")));
+}
+
+TEST_F(OwnLecture, MinutesFollowTheStepsUntilOneIsTyped) {
+  write("s.md", story());
+  edit("6 s.md step 2\n");
+  click("editor.show:3");
+  EXPECT_EQ(editor().file().text(), "minutes: 6\n4  s.md omit 1,3\n");
+  fill("editor.minutes:1", "6");
+  click("editor.show:4");
+  click("editor.show:2");  // the last step stays
+  EXPECT_EQ(editor().file().text(), "6  s.md omit 1,3,4\n");
+  EXPECT_TRUE(h().draws("Your story · s.md · 3 steps left out"));
+}
+
+TEST_F(OwnLecture, AnyTitleSurvivesSaving) {
+  write("r.scenario", "tick 2\n");
+  write("s.md", story());
+  const auto first = presenting::LectureDraft::read(
+      "1 T\n1 s.md\n1 r.scenario\n1 r.scenario at tick:1\n", path("a.playlist"));
+  for (const std::string title :
+       {"fig.png", "README.md is wrong", "01-first-election", "step by step", "omit 3", "at last",
+        "# 1", "heading: x", "\"a b.md\"", "title: 共识？", "notes.pdf", "\\ ' \""}) {
+    presenting::LectureDraft draft = *first;
+    for (std::size_t i = 0; i < 4; ++i) draft.rename(i, title);
+    write("a.playlist", draft.text());
+    const auto back = lesson::load_playlist(path("a.playlist"));
+    ASSERT_TRUE(back && back->warnings.empty()) << draft.text();
+    for (std::size_t i = 0; i < 4; ++i) {
+      EXPECT_EQ(back->scenes[i].title, title);
+      EXPECT_EQ(back->scenes[i].file + back->scenes[i].at,
+                first->scenes()[i].scene.file + first->scenes()[i].scene.at);
+    }
+  }
+}
+
+TEST_F(OwnLecture, SaveCopiesAStorysPicturesAndOverwritesNothing) {
+  write("in/s.md", story("![sites](art/p.png)"));
+  write("in/art/p.png", picture());
+  write("in/9\u202FAM.png", picture());
+  write("out/art/p.png", "another");
+  write("out/9 AM.png", "another");
+  begin();
+  drop("in/s.md");
+  drop("in/9\u202FAM.png");
+  click("editor.optional");
+  fill("editor.save", path("out/a.playlist"));
+  click("editor.undo");
+  click("editor.save");
+  EXPECT_EQ(read("out/a.playlist"), "minutes: 50\n8  s-2/s.md\n2  \"9 AM-2.png\"  9 AM\n");
+  EXPECT_EQ(read("out/s-2/art/p.png"), picture());
+  EXPECT_EQ(read("out/art/p.png") + read("out/9 AM.png"), "anotheranother");
+}
+
+TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
+  edit("1 A\n");
+  fill("editor.add_current", "Mine");
+  click("editor.origin");
+  click("editor.origin:empty");
+  EXPECT_EQ(w_.state().dialog.open, Dialog::kUnsaved);
+  h().key(key::kEscape);
+  h().key(key::kEscape);
+  click("welcome.draft");
+  w_.app().perform(Action::kQuit);
+  EXPECT_EQ(w_.state().dialog.unsaved_question, "Save the lecture “a”?");
+
+  w_.restart();
+  w_.app().perform(Action::kRecover);
+  h().frame(3);
+  click("recover.open:1");
+  ASSERT_EQ(titles(), (Titles{"A", "Mine"}));
+  EXPECT_EQ(editor().problem_of(editor().draft().scenes()[1]), "");
+  write("a.playlist", "1 Changed outside\n");
+  click("editor.save");
+  EXPECT_EQ(w_.state().dialog.open, Dialog::kOverwrite);
+  EXPECT_EQ(read("a.playlist"), "1 Changed outside\n");
+}
+
+TEST_F(OwnLecture, AMissingFileIsNamedAndCanBeSupplied) {
+  edit("1 A\n7 s.md omit 2\n");
+  EXPECT_TRUE(h().draws("s.md is missing"));
+  click("editor.teach");
+  EXPECT_EQ(w_.state().notice, "there is no file " + path("s.md"));
+  write("no.png", "text");
+  drop("no.png");
+  EXPECT_NE(w_.state().notice.find("no.png"), std::string::npos);
+  write("moved/s.md", story());
+  drop("moved/s.md");
+  click("editor.save");
+  EXPECT_EQ(read("a.playlist"), "1 A\n7 s.md omit 2\n");
+  EXPECT_EQ(read("s.md"), story());
+}
+
+TEST_F(OwnLecture, AFrameMakesOnePreviewAndALongRunIsNotPlayedToItsEnd) {
+  write("long.scenario", "tick 900000\n");
+  write("a.playlist", "1 A\n1 long.scenario\n");
+  begin();
+  w_.app().open_by_hand(path("a.playlist"));
+  const presenting::DraftScene& run = editor().draft().scenes().at(1);
+  h().frame();
+  EXPECT_TRUE(editor().preview_of(run) == nullptr && w_.app().moving());
+  h().frame();
+  EXPECT_NE(editor().preview_of(run)->thumbnail(run.scene), nullptr);
+}
+
+TEST_F(OwnLecture, ShippedLessonsFollowTheLanguageAndWarningsComeAtTheStart) {
+  write("a.playlist", "1 gone.png\n6 01-first-election\n");
+  ASSERT_TRUE(w_.app().open_file(path("a.playlist")));
+  EXPECT_NE(w_.state().notice.find(path("gone.png")), std::string::npos);
+  w_.app().perform(Action::kChinese);
+  h().frame(2);
+  EXPECT_TRUE(lesson::is_translation(w_.app().lecture().playlist()->scenes[1].shipped));
+}
+
+TEST(LectureEditorScreen, HasNoWordsOverWordsInSmallWindowsOrInChinese) {
+  for (const ImVec2 size : {ImVec2{1024, 768}, ImVec2{390, 760}}) {
+    Harness h(started(), size.x, size.y);
+    for (const Action language : {Action::kChinese, Action::kEnglish}) {
+      h.app().perform(language);
+      h.frame();
+      h.app().welcome().open_lectures();
+      h.frame(2);
+      ASSERT_TRUE(h.click("welcome.lecture:lecture:edit"));
+      ASSERT_TRUE(h.frames_until(50, [&] { return !h.app().lecture_editor().busy(); }));
+      EXPECT_EQ(h.app().lecture_editor().draft().minutes(), 50U);
+      ASSERT_TRUE(h.click("editor.scene:2"));
+      for (const std::string tab : {"Add", "Scenes", "This scene"}) {
+        h.click("editor.tab:" + tab);
+        for (const std::string pane :
+             {"top", "adding", "lessons", "scenes_head", "chosen", "steps", "time"})
+          EXPECT_EQ(h.words_over_words("###editor." + pane), std::vector<std::string>{}) << size.x;
+      }
+      EXPECT_TRUE(h.has("editor.save") && h.has("editor.undo") && h.has("editor.show:1"));
+    }
+  }
+}
+
+}  // namespace
+}  // namespace ui
