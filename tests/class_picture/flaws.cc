@@ -1,6 +1,7 @@
 #include "tests/class_picture/flaws.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "app/export/font_files.h"
 #include "app/pictures/class_picture/brush.h"
@@ -16,6 +17,7 @@ struct Text {
   std::string text;
   Mark mark;
   float size;
+  const scene::Shape* shape;
 };
 
 std::vector<Text> texts_of(const Drawn& picture) {
@@ -26,7 +28,7 @@ std::vector<Text> texts_of(const Drawn& picture) {
     const float size = shape.style.size;
     const scene::Box box{shape.box.x + 0.5F, shape.box.y - 0.73F * size, shape.box.w - 1,
                          0.85F * size};
-    texts.push_back({std::string(picture.list.text_of(shape)), {.box = box}, size});
+    texts.push_back({std::string(picture.list.text_of(shape)), {.box = box}, size, &shape});
   }
   return texts;
 }
@@ -58,6 +60,21 @@ std::string of_text(const Text& text, const Drawn& picture) {
       std::none_of(picture.marks.begin(), picture.marks.end(), touches))
     return "";
   return "sticks out of its mark, or into one: " + text.text + "\n";
+}
+
+bool crosses(const Drawn& picture, const scene::Shape& path, const scene::Box& box) {
+  const scene::Point* points = picture.list.points(path);
+  for (std::size_t i = 1; i < path.count; ++i) {
+    const scene::Point from = points[i - 1], to = points[i];
+    if (std::max(from.y, to.y) < box.y || std::min(from.y, to.y) > box.bottom()) continue;
+    const int steps = 1 + static_cast<int>(std::hypot(to.x - from.x, to.y - from.y) / 6);
+    for (int step = 0; step <= steps; ++step) {
+      if (box.contains(class_picture::between(
+              from, to, class_picture::real(step) / class_picture::real(steps))))
+        return true;
+    }
+  }
+  return false;
 }
 
 std::string without_blanks(std::string text) {
@@ -191,6 +208,29 @@ std::string of_layout(const Drawn& picture) {
     for (std::size_t k = 0; k < i; ++k) {
       if (overlap(marks[i], marks[k]) && !belong_together(marks[i], marks[k]))
         found += "overlap: " + place_of(marks[i]) + " | " + place_of(marks[k]) + "\n";
+    }
+  }
+  return found;
+}
+
+std::string of_covering(const Drawn& picture) {
+  const scene::Color red = class_picture::palette_for(scene::light_theme()).danger;
+  const std::vector<Text> texts = texts_of(picture);
+  std::string found;
+  for (const scene::Shape& shape : picture.list.shapes()) {
+    const bool is_disc = shape.kind == scene::ShapeKind::kCircle;
+    if (!is_disc && (shape.kind != scene::ShapeKind::kPath || shape.paint.stroke != red)) continue;
+    const scene::Box disc =
+        class_picture::box_around({shape.box.x, shape.box.y}, 2 * shape.box.w, 2 * shape.box.w);
+    for (const Text& text : texts) {
+      // A line may pass under a filled shape.
+      const auto shields = [&](const Mark& mark) {
+        return mark.kind <= MarkKind::kMessage && overlap(mark, text.mark);
+      };
+      if (is_disc ? &shape > text.shape && overlap({.box = disc, .round = true}, text.mark)
+                  : crosses(picture, shape, text.mark.box) &&
+                        std::none_of(picture.marks.begin(), picture.marks.end(), shields))
+        found += "covered: " + text.text + "\n";
     }
   }
   return found;

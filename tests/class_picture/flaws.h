@@ -29,6 +29,8 @@ std::vector<class_picture::Frame> slide_frames();
 
 // Texts that are cut, and things that overlap or leave the frame.
 std::string of_layout(const Drawn& picture);
+// Texts that a cut's red line crosses, or that a later circle covers.
+std::string of_covering(const Drawn& picture);
 // Texts below the smallest size.
 std::string of_sizes(const Drawn& picture);
 // Words that the picture lacks.

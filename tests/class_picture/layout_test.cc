@@ -28,7 +28,8 @@ std::string flaws_of(const Content& content, const Words& words, Form form) {
     const flaws::Drawn picture = flaws::drawn(frame, [&](const auto& pen, const Frame& in) {
       return draw(pen, in, {content, needs_of(content, form), words});
     });
-    found += flaws::of_layout(picture) + flaws::of_words(picture, words);
+    found +=
+        flaws::of_layout(picture) + flaws::of_covering(picture) + flaws::of_words(picture, words);
     if (picture.all(MarkKind::kNode).size() != content.nodes.size()) found += "a node is missing\n";
   }
   return found;

@@ -100,8 +100,9 @@ bool is_pointed(const Subject& subject, raft::NodeId from, raft::NodeId to) {
 void set_place(const sim::MessageView& flying, analysis::Course course, sim::Instant now,
                const Subject& subject, Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
-  out.share = flying.due ? scene::message_share(flying, now) : kWhereHeld;
-  if (flying.due && !subject.is_free_play() && subject.ticks_per_second <= 0)
+  const bool moves = flying.due && course != analysis::Course::kHeld;
+  out.share = moves ? scene::message_share(flying, now) : kWhereHeld;
+  if (moves && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
   if (course == analysis::Course::kLostOnWay) out.share = std::min(out.share, 0.5F);
   if (course == analysis::Course::kHeld && (subject.is_free_play() || subject.held))

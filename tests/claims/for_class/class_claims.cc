@@ -104,6 +104,15 @@ void add_counts(Book<M>& book) {
              [](const Said&, M& m) { return m.count->outgoing && counts_votes(m, m.now); });
   book.claim("votes, new list",
              [](const Said&, M& m) { return !m.count->outgoing && counts_votes(m, m.now); });
+  book.claim("voters up, {1} needed", [](const Said& s, M& m) {
+    const auto runs = [&m](NodeId id) {
+      return lists(m.record->nodes(m.now), id) && m.record->node(id, m.now).runs();
+    };
+    return 2 * s.number(1) > m.count->of && 2 * (s.number(1) - 1) <= m.count->of &&
+           for_the_members(m, [&](const raft::ConfState& members) {
+             return members.outgoing.empty() && seats_are_right(m, members, runs);
+           });
+  });
   book.claim("votes elected {1}", [](const Said& s, M& m) {
     const auto won =
         m.record->since(s.node(1), m.now, [](const NodeState& node) { return node.leads(); });

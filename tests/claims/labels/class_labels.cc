@@ -46,6 +46,7 @@ bool token_is_lost(const Glance& g) {
 
 void add_token_labels(LabelBook& book) {
   book.claim("token", "message is lost", [](const Said&, Glance& g) { return token_is_lost(g); });
+  book.claim("token", "lost", [](const Said&, Glance& g) { return token_is_lost(g); });
   book.claim("token", "answer is lost", [](const Said&, Glance& g) {
     return token_is_lost(g) &&
            token_says(g, [](const raft::Message& m) { return raft::is_reply(m.type); });
@@ -84,12 +85,14 @@ void add_token_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(1)); });
   book.claim("token", "entries #–#",
              [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(2)); });
-  book.claim("token", "snapshot 1–#", [](const Said& s, Glance& g) {
-    return token_is(g,
-                    [](const Fact& fact) {
-                      return fact.chunks > 0 || fact.message_type == "snapshot";
-                    }) &&
-           s.number(1) <= g.highest_commit();
+  book.claim("token", "#–#",
+             [](const Said& s, Glance& g) { return token_carries(g, s.number(1), s.number(2)); });
+  book.claim("token", "snapshot", [](const Said&, Glance& g) {
+    return token_is(
+        g, [](const Fact& fact) { return fact.chunks > 0 || fact.message_type == "snapshot"; });
+  });
+  book.claim("token", "snapshot 1–#", [&book](const Said& s, Glance& g) {
+    return book.check("token", "snapshot", g) && s.number(1) <= g.highest_commit();
   });
 }
 
@@ -129,6 +132,11 @@ void add_spoken_nodes(LabelBook& book) {
   book.claim("spoken", "Commit index #, applied #.", [](const Said& s, Glance& g) {
     return g.own().commit == s.number(1) && g.own().applied == s.number(2);
   });
+  book.claim("spoken", "Its store: *, *.", [&book](const Said& s, Glance& g) {
+    return book.check("wall store", s.text(1), g) && book.check("wall store", s.text(2), g);
+  });
+  book.claim("spoken", "Its store: *.",
+             [&book](const Said& s, Glance& g) { return book.check("wall store", s.text(1), g); });
   book.claim("spoken", "Its log is empty.",
              [](const Said&, Glance& g) { return g.own().last == 0; });
   book.claim("spoken", "A snapshot stands for the entries 1 to #.",
@@ -158,8 +166,61 @@ void add_spoken_nodes(LabelBook& book) {
 bool link_is_cut(const Glance& g, NodeId one, NodeId other) {
   const std::vector<sim::LinkView> links = g.cluster.view().links;
   return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
-    return link.cut && std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
+    return link.cut && link.from.node == one && link.to.node == other;
   });
+}
+
+bool is_cut_both_ways(const Said& s, Glance& g) {
+  return link_is_cut(g, s.node(1), s.node(2)) && link_is_cut(g, s.node(2), s.node(1));
+}
+
+bool is_cut_one_way(const Said& s, Glance& g) {
+  return link_is_cut(g, s.node(1), s.node(2)) && !link_is_cut(g, s.node(2), s.node(1));
+}
+
+// The stores have the claims of the window's stores.
+void add_wall_labels(LabelBook& book) {
+  book.claim("wall", "@–@ cut", is_cut_both_ways);
+  book.claim("wall", "@→@ cut", is_cut_one_way);
+  book.claim("wall store", "no *", [&book](const Said& s, Glance& g) {
+    return book.check("store", s.text(1) + " shows –", g);
+  });
+  book.claim("wall store", "*=*", [&book](const Said& s, Glance& g) {
+    return book.check("store", s.text(1) + " shows " + s.text(1) + "=" + s.text(2), g);
+  });
+  for (const char* pattern : {"# key", "# keys"}) {
+    book.claim("wall store", pattern, [&book](const Said& s, Glance& g) {
+      return book.check("store", s.text(1) + " keys +0", g);
+    });
+  }
+  book.states_nothing("wall store", {"?"});
+  book.claim("wall client", "waits for @", [](const Said& s, Glance& g) {
+    const sim::RequestView request = g.cluster.view().requests[g.about.request - 1];
+    return request.outcome == sim::Outcome::kPending && request.asked == s.node(1);
+  });
+  book.claim("wall client", "read at @", [](const Said& s, Glance& g) {
+    const sim::RequestView request = g.cluster.view().requests[g.about.request - 1];
+    return request.outcome == sim::Outcome::kOk && request.answered == s.node(1);
+  });
+}
+
+void read_wall(LabelBook& book, Glance& g, const scene::DisplayList& list,
+               const class_picture::Marks& marks) {
+  using class_picture::MarkKind;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind != scene::ShapeKind::kText) continue;
+    const std::string text(list.text_of(shape));
+    const scene::Point middle{shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3};
+    if (const class_picture::Mark* store = mark_at(marks, MarkKind::kStore, middle)) {
+      g.about = {.node = store->node};
+      book.check("wall store", text, g);
+    } else if (const class_picture::Mark* client = mark_at(marks, MarkKind::kClient, middle)) {
+      g.about = {.request = client->number};
+      if (book.knows("wall client", text)) book.check("wall client", text, g);
+    } else if (book.knows("wall", text)) {
+      book.check("wall", text, g);
+    }
+  }
 }
 
 bool nothing_leaves_part(const Said& s, Glance& g) {
@@ -186,8 +247,8 @@ void add_spoken_network(LabelBook& book) {
   });
   book.claim("spoken", "It has no majority.",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
-  book.claim("spoken", "A link between @ and @ is cut.",
-             [](const Said& s, Glance& g) { return link_is_cut(g, s.node(1), s.node(2)); });
+  book.claim("spoken", "A link between @ and @ is cut.", is_cut_both_ways);
+  book.claim("spoken", "The link from @ to @ is cut, but not the way back.", is_cut_one_way);
   book.claim("spoken", "From @ to @: *.", [&book](const Said& s, Glance& g) {
     return has_spoken_ends(g, s.node(1), s.node(2)) && book.check("token", s.text(3), g);
   });
@@ -241,6 +302,7 @@ void add_class_labels(LabelBook& book) {
   add_token_labels(book);
   add_spoken_nodes(book);
   add_spoken_network(book);
+  add_wall_labels(book);
 }
 
 void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stage) {
@@ -250,7 +312,9 @@ void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stag
   const scene::Box box{0, 0, 1920, 1080};
   presenting::FreePlay play;
   play.show(stage, {});
-  read_tokens(book, g, list, play.draw(pen, class_picture::slide_frame(box)));
+  const class_picture::Marks marks = play.draw(pen, class_picture::slide_frame(box));
+  read_tokens(book, g, list, marks);
+  read_wall(book, g, list, marks);
   read_spoken(book, g, play.content());
   for (const class_picture::Island& island : play.content().islands) {
     g.about = {.island = island.nodes};
