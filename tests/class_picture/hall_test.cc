@@ -161,7 +161,7 @@ TEST(Hall, NothingIsCoveredWithNineNodesAndManyCuts) {
     std::string text = "nodes 9\nuntil converged\n";
     for (int line = 0; line < 20; ++line) {
       const std::uint64_t first = random() % 9, second = (first + 1 + random() % 8) % 9;
-      const std::string a = raft::node_name({first + 1}), b = raft::node_name({second + 1});
+      const std::string a = "n" + std::to_string(first + 1), b = "n" + std::to_string(second + 1);
       const std::vector<std::string> commands = {"cut " + a + "->" + b,
                                                  "cut " + a + " " + b,
                                                  "partition {" + a + " " + b + "}",

@@ -97,8 +97,8 @@ TEST_F(LongLogs, ASlideSplitsIfItNamesTooManyEntries) {
 
 TEST_F(LongLogs, TheRestOfASceneNeverChangesTheColumnsOfASlide) {
   const auto cells_of = [](const flaws::Drawn& slide) {
-    std::vector<Stretch> cells;
-    for (const Mark& mark : slide.all(MarkKind::kEntries)) cells.push_back(mark.entries);
+    std::map<NodeId, std::vector<Stretch>> cells;
+    for (const Mark& mark : slide.all(MarkKind::kEntries)) cells[mark.node].push_back(mark.entries);
     return cells;
   };
   for (const std::uint64_t seed : claims::seeds_to_play(12)) {

@@ -16,7 +16,7 @@ constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsua
 // Long logs get at least this much before anything that the words do not speak of.
 constexpr float kFairLogs = 560;
 // In free play, the logs begin this far from the stage's edge, and further with two nodes in front.
-constexpr float kBeforeLogs = 317, kSecondInFreePlay = 170, kFreePlayRadius = 31, kNumberWidth = 98;
+constexpr float kBeforeLogs = 317, kSecondInFreePlay = 184, kFreePlayRadius = 31, kNumberWidth = 98;
 
 // The widths that do not depend on the logs.
 struct Widths {
@@ -62,7 +62,9 @@ class Gridder {
   }
 
   Grid grid() && {
-    lay_down(false);
+    // The columns must not depend on the rows and gaps that are kept for later moments.
+    set_pitch((box_.h - kIndexes) / real(stage_.content.nodes.size()));
+    if (is_free_play()) lay_down(stage_.narrow);
     const ColumnChoice choice(stage_.brush, stage_.content, {grid_.text_size, is_free_play()});
     if (stage_.narrow) {
       choose_for_phone(choice);
@@ -71,9 +73,10 @@ class Gridder {
     } else {
       choose_for_slide(choice);
     }
-    const bool has_clients =
-        stage_.narrow ? !stage_.needs.client_command.empty() : stage_.needs.speaks_of_clients;
-    if (widths_.lane == 0 || (has_clients && widths_.aside == 0)) lay_down(true);
+    const std::vector<Client>& clients = stage_.content.clients;
+    const bool has_clients = stage_.narrow ? !stage_.needs.client_command.empty()
+                                           : stage_.needs.speaks_of_clients && !clients.empty();
+    if (!is_free_play()) lay_down(widths_.lane == 0 || (has_clients && widths_.aside == 0));
     lay_across(choice);
     choose_fronts();
     for (Row& row : grid_.rows) place(row);
@@ -166,10 +169,25 @@ class Gridder {
     }
   }
 
+  void set_pitch(float most) {
+    const float pitch = std::min(stage_.narrow ? 82.0F : 124.0F, std::floor(most));
+    const bool small = pitch < kSmallPitch;
+    const bool tall = small || stage_.narrow || stage_.needs.shows_only_terms();
+    grid_.pitch = pitch;
+    grid_.cell_height = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
+    grid_.text_size = small ? kSmallestText + 2 : command_size();
+    float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
+    if (has_short_lane()) {
+      largest = kFreePlayRadius;
+      grid_.cell_height = std::min(grid_.cell_height, pitch < 100 ? 56.0F : 64.0F);
+    }
+    grid_.r =
+        std::min(stage_.narrow ? 32.0F : largest, std::round(pitch * (small ? 0.46F : 0.435F)));
+  }
+
   void lay_down(bool captioned) {
     const bool apart = groups_.size() > 1;
     float gap = stage_.narrow ? 34 : 46, shore = apart ? 8 : 0;
-    grid_ = {};
     grid_.caption = captioned ? 38 : 0;
     const float groups = real(groups_.size());
     const auto room = [&] {
@@ -184,19 +202,8 @@ class Gridder {
       shore = 0;
     }
     if (room() < kRoomyPitch * count_) grid_.caption = 0;
-    const float pitch = std::min(stage_.narrow ? 82.0F : 124.0F, std::floor(room() / count_));
-    const bool small = pitch < kSmallPitch;
-    const bool tall = small || stage_.narrow || stage_.needs.shows_only_terms();
-    grid_.pitch = pitch;
-    grid_.cell_height = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
-    grid_.text_size = small ? kSmallestText + 2 : command_size();
-    float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
-    if (has_short_lane()) {
-      largest = kFreePlayRadius;
-      grid_.cell_height = std::min(grid_.cell_height, pitch < 100 ? 56.0F : 64.0F);
-    }
-    grid_.r =
-        std::min(stage_.narrow ? 32.0F : largest, std::round(pitch * (small ? 0.46F : 0.435F)));
+    set_pitch(room() / count_);
+    const float pitch = grid_.pitch;
     float y = box_.y + std::floor((room() - pitch * count_) / 2) + kIndexes + shore;
     const float spare = apart || captioned ? 0 : (pitch - grid_.cell_height) / 2 - 12;
     grid_.index_y = y - shore - kIndexes / 2 - 1 + std::max(0.0F, spare);
@@ -227,9 +234,10 @@ class Gridder {
     float before_heads =
         has_badges_left() || stage_.needs.highest_term.value > 9 ? std::max(22.0F, badge) : 0;
     if (has_lane) before_heads = 2 * front_radius();
+    const float chosen_room = room_beside(widths_);
     widths_.nodes = before_heads + heads;
     const float room = room_beside(widths_);
-    grid_.columns = choice.fit(room);
+    grid_.columns = choice.fit(has_lane ? std::min(room, chosen_room) : room);
     grid_.aside = widths_.aside;
     grid_.lane = widths_.lane;
     grid_.short_lane = has_short_lane();
@@ -355,11 +363,16 @@ class Gridder {
     };
     if (row.in_front() && look.at.x < grid_.head - reach) {
       look.badge_left = false;
-      if (std::none_of(grid_.rows.begin(), grid_.rows.end(), is_near)) {
+      const bool has_room = !has_short_lane() || row.node->role == Role::kLeader ||
+                            row.y + front_radius() + 7 <= box_.bottom();
+      if (has_room && std::none_of(grid_.rows.begin(), grid_.rows.end(), is_near)) {
         look.r = front_radius();
         look.within = 0;
       }
     }
+    // While it glides, its badge must not run into the node above.
+    const float ahead = &row == grid_.rows.data() ? 0 : (&row - 1)->look.at.x - look.at.x;
+    if (ahead > 0.5F && ahead < reach) look.badge_left = true;
     // A node that is only just stepping back has no room for a badge at its left.
     if (grid_.lane > 0 && look.at.x < box_.x + look.r + 50)
       look.badge_left = look.term_badge = false;

@@ -71,7 +71,7 @@ struct Wrapped {
       headline = live_headline_of(ruler, words, room, top);
       top = std::clamp(kLiveHead - headline.height(), top,
                        std::max(top, kLiveMiddle - headline.height() / 2));
-      text = text_of(ruler, words, {width, kLiveFoot}, false);
+      text = text_of(ruler, words, {width, kLiveFoot - kAboveFoot}, false);
     } else {
       headline = headline_of(ruler, words, width, frame.narrow);
       top = std::max(kTab, 60 - headline.height() / 2);

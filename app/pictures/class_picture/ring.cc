@@ -235,16 +235,26 @@ class Ring {
     return between(from, to, std::min(0.5F, (r_ + gap) / std::max(1.0F, distance(from, to))));
   }
 
-  // The direction from `a` to `b` is cut. If the other one is open, that keeps the link's own line,
-  // and the red arrow runs beside it.
+  // Returns 1 if the ring's outside is to the right of this line, or else -1.
+  float outer_side(Point from, Point to) const {
+    const Point middle = between(from, to, 0.5F);
+    return distance(beside(middle, from, to, 1), centre_) > distance(middle, centre_) ? 1 : -1;
+  }
+
+  // If the way back is open, that keeps the link's own line, and the cut direction runs beside it.
+  std::pair<Point, Point> cut_line(NodeId a, NodeId b) const {
+    const Point from = rim(a, b), to = rim(b, a);
+    const float aside = stage_.content.is_cut(b, a) ? 0 : 26 * outer_side(from, to);
+    return {beside(from, from, to, aside), beside(to, from, to, aside)};
+  }
+
+  // The direction from `a` to `b` is cut.
   void draw_cut(NodeId a, NodeId b, bool named, Lines& lines) const {
     const Edge red{brush_.colours().danger, 4};
     const bool both = stage_.content.is_cut(b, a);
     const Point start = rim(a, b), end = rim(b, a), middle = between(start, end, 0.5F);
-    const float out =
-        distance(beside(middle, start, end, 1), centre_) > distance(middle, centre_) ? 1 : -1;
-    const float aside = both ? 0 : 26 * out;
-    const Point from = beside(start, start, end, aside), to = beside(end, start, end, aside);
+    const float out = outer_side(start, end);
+    const auto [from, to] = cut_line(a, b);
     const float gap = 11 / std::max(22.0F, distance(from, to));
     // Other links cross at the centre of the ring.
     const float wanted = places_.size() > 2 && distance(middle, centre_) < 20 ? 0.7F : 0.5F;
@@ -270,7 +280,11 @@ class Ring {
     const Type type{.color = brush_.colours().danger, .anchor = Anchor::kMiddle};
     const float away =
         22 + (std::abs(way.x) * brush_.width(text, type) + std::abs(way.y) * type.size) / 2;
-    brush_.try_label({zigzag.x + away * way.x, zigzag.y + away * way.y}, text, type, room_);
+    // On the inner side, it keeps clear of the open direction's line.
+    for (const float by : {away, -away - 16}) {
+      if (brush_.try_label({zigzag.x + by * way.x, zigzag.y + by * way.y}, text, type, room_))
+        return;
+    }
   }
 
   // Returns a free place on the line, as near to the message's true place as possible.
@@ -301,7 +315,9 @@ class Ring {
     const bool is_cut =
         std::count(cuts.begin(), cuts.end(), std::pair(message.from, message.to)) > 0;
     if (!is_news && (is_cut || used_.contains(link))) return;
-    const Point from = rim(message.from, message.to), to = rim(message.to, message.from);
+    const auto [from, to] =
+        is_cut ? cut_line(message.from, message.to)
+               : std::pair(rim(message.from, message.to), rim(message.to, message.from));
     Token token(brush_, message, ry_ < 170 ? 42 : 48);
     std::optional<Point> at = place_for(token, message.share, from, to);
     while (!at && !token.is_dot()) {

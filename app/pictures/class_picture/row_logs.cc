@@ -33,12 +33,16 @@ void draw_indexes(const Stage& stage, const Grid& grid) {
   const Brush& brush = stage.brush;
   const Palette& c = brush.colours();
   const std::vector<Column>& all = grid.columns.all;
-  const auto has_room = [&](const Column& one) {
-    return !one.wide ||
-           one.w + grid.columns.gap >= brush.width(tr("entry {1}", one.last), kSmallestText) + 4;
+  const auto spare = [&](const Column& one) {
+    return one.w - brush.width(one.wide ? tr("entry {1}", one.last) : one.heading(), kSmallestText,
+                               Font::kPlain);
+  };
+  const auto crowd = [&](const Column& a, const Column& b) {
+    return std::min(spare(a), spare(b)) < -4 || spare(a) + spare(b) < 8;
   };
   const bool named =
-      stage.needs.form == Form::kRows && std::all_of(all.begin(), all.end(), has_room) &&
+      stage.needs.form == Form::kRows &&
+      std::adjacent_find(all.begin(), all.end(), crowd) == all.end() &&
       std::any_of(all.begin(), all.end(), [](const Column& one) { return one.wide; });
   std::uint64_t last = 0;
   for (const Node& node : stage.content.nodes) last = std::max(last, node.log ? node.log->last : 0);
@@ -53,7 +57,7 @@ void draw_indexes(const Stage& stage, const Grid& grid) {
                     named && (column.wide || (!column.is_fold() && column.w > 100))
                         ? tr("entry {1}", column.first)
                         : column.heading(),
-                    type, stage.box);
+                    type, stage.box.inset(-8));
   }
   if (named || last == 0) return;
   brush.try_label({grid.logs - 10, grid.index_y}, tr("entry"),

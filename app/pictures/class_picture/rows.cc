@@ -83,9 +83,10 @@ void mark_areas(const Stage& stage, const Grid& grid) {
 void draw_tray(const Stage& stage, const Grid& grid, const Row& row) {
   const Palette& c = stage.brush.colours();
   const float high = std::min(grid.cell_height + (grid.store > 0 ? 22.0F : 14.0F), grid.pitch - 2);
-  const std::uint64_t last = row.node->log ? row.node->log->last : stage.needs.last;
+  const std::uint64_t last = row.node->log ? row.node->log->last : 0;
   float end = last == 0 ? grid.logs - 18 : grid.columns.span(last, last).second;
-  if (stage.content.numbers && grid.number > 0)
+  if (!row.node->log) end = std::max(grid.logs + 48, grid.columns.width());
+  if (stage.content.numbers && grid.number > 0 && !is_parted(stage))
     end = stage.box.right() - (grid.store > 0 ? 7.0F : 0);
   const Point at = row.look.at;
   stage.brush.box({at.x, at.y - high / 2, end + (high - grid.cell_height) / 2 - at.x, high},
@@ -98,9 +99,8 @@ std::string term_after_role(const Node& node) {
   return node.role == Role::kCandidate ? tr("for term {1}", term) : tr("in term {1}", term);
 }
 
-// Writes "leader of term 2" in the largest form that fits.
-void write_role(const Brush& brush, const Node& node, const std::string& role, Point at,
-                float end) {
+// Writes "leader of term 2" in the largest form that fits. Returns its place.
+Box write_role(const Brush& brush, const Node& node, const std::string& role, Point at, float end) {
   const std::string term = node.term ? tr("term {1}", node.term->value) : "";
   for (const auto& [size, rest] : {std::pair{28.0F, term_after_role(node)},
                                    {kSmallestText, term_after_role(node)},
@@ -113,8 +113,10 @@ void write_role(const Brush& brush, const Node& node, const std::string& role, P
     if (box.right() > end || !brush.is_free(box)) continue;
     brush.text(at, role, strong);
     brush.text({at.x + first, at.y}, rest, plain);
-    return brush.take({.box = box});
+    brush.take({.box = box});
+    return box;
   }
+  return {};
 }
 
 std::string size_of(const Island& island) {
@@ -231,13 +233,14 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
   }
 }
 
-void draw_labels(const Stage& stage, const Grid& grid, const Row& row) {
+void draw_labels(const Stage& stage, const Grid& grid, const Row& row, Lines& lines) {
   const Node& node = *row.node;
   const NodeLook& look = row.look;
   if (row.in_front()) {
     float x = look.at.x + look.r + (node.role == Role::kLeader ? 18.0F : 26.0F);
     if (has_badge(node, look)) x += 12;
-    return write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8);
+    return lines.avoid(
+        write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8));
   }
   if (grid.lane == 0 || node.word.empty()) return;
   for (const float gap : {12.0F, 46.0F, 64.0F}) {
@@ -261,7 +264,7 @@ void draw_rows(const Stage& stage) {
   const std::size_t ground = stage.brush.list().shapes().size();
   Lines lines(stage.brush);
   for (const Row& row : grid.rows) {
-    if (row.in_front()) draw_tray(stage, grid, row);
+    if (row.in_front() && stage.content.planned.empty()) draw_tray(stage, grid, row);
   }
   draw_highlights(stage, grid);
   for (const NodeId id : stage.content.highlighted_nodes) {
@@ -274,7 +277,7 @@ void draw_rows(const Stage& stage) {
   for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
   draw_side(stage, grid);
   draw_logs(stage, grid);
-  for (const Row& row : grid.rows) draw_labels(stage, grid, row);
+  for (const Row& row : grid.rows) draw_labels(stage, grid, row, lines);
   if (grid.aside > 0) {
     if (!stage.clients_in_head) draw_clients(stage, grid, lines);
     draw_island_sizes(stage, grid);

@@ -202,14 +202,33 @@ void Lines::add_arrow(std::vector<Point> points, Edge edge) {
   busy_.push_back({std::move(points), edge});
 }
 
+void Lines::draw_around_texts(std::span<const Point> points, const Edge& edge) const {
+  for (const Box& text : texts_) {
+    for (std::size_t i = 1; i < points.size(); ++i) {
+      const Point from = points[i - 1], to = points[i];
+      if (std::abs(from.x - to.x) > 0.1F || from.x < text.x || from.x > text.right()) continue;
+      const Point leaves{from.x, std::clamp(from.y, text.y, text.bottom())};
+      const Point returns{to.x, std::clamp(to.y, text.y, text.bottom())};
+      if (leaves.y == returns.y) continue;
+      const auto split = points.begin() + static_cast<std::ptrdiff_t>(i);
+      std::vector<Point> before(points.begin(), split), after(split, points.end());
+      before.push_back(leaves);
+      after.insert(after.begin(), returns);
+      draw_around_texts(before, edge);
+      return draw_around_texts(after, edge);
+    }
+  }
+  brush_.line(points, edge);
+}
+
 void Lines::draw() {
   const std::size_t first = brush_.list().shapes().size();
-  for (const Line& line : idle_) brush_.line(line.points, line.edge);
+  for (const Line& line : idle_) draw_around_texts(line.points, line.edge);
   for (const Line& line : busy_) {
     if (line.filled) {
       brush_.shape(line.points, line.edge.color, line.edge);
     } else {
-      brush_.line(line.points, line.edge);
+      draw_around_texts(line.points, line.edge);
     }
   }
   brush_.list().send_back(first, below_);

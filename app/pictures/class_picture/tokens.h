@@ -52,6 +52,8 @@ class Lines {
   // The way done is solid. The rest is dotted, and ends in an arrow. `done` runs from the sender to
   // the token, and `rest` from there to the receiver.
   void add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest);
+  // The upright parts of all lines leave a gap for this text.
+  void avoid(const Box& text) { texts_.push_back(text.inset(-5)); }
   void draw();
 
  private:
@@ -60,7 +62,10 @@ class Lines {
     Edge edge;
     bool filled = false;
   };
+  void draw_around_texts(std::span<const Point> points, const Edge& edge) const;
+
   const Brush& brush_;
+  std::vector<Box> texts_;
   std::size_t below_;
   std::vector<Line> idle_, busy_;
 };

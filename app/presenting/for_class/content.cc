@@ -305,7 +305,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
     add_messages(stage, subject, content);
   }
   if (subject.hides_counts) content.counts.clear();
-  const bool has_clients = subject.is_free_play() ? subject.clients : !subject.only_terms;
+  const bool has_clients = !subject.only_terms && (subject.clients || !subject.is_free_play());
   if (has_clients) add_clients(stage, subject, content);
   if (subject.only_terms) keep_to_logs(content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
