@@ -133,9 +133,16 @@ class RowCuts {
       if (other.y < lower->y && upper->y < other.bottom()) x = std::min(x, other.x - 24);
     }
     const float down = link.from == upper ? 1 : -1, aside = std::min(12.0F, grid_.pitch / 8);
-    const float y = link.to->y - down * grid_.pitch * (link.both_ways ? 0.5F : 0.42F);
+    float y = link.to->y - down * grid_.pitch * (link.both_ways ? 0.5F : 0.42F);
+    // The arrow before the zigzag keeps clear of the label of a node in front.
+    const auto is_clear = [&] {
+      return link.both_ways || brush_.is_free(box_around({x, y - down * 15}, 16, 16));
+    };
+    if (!is_clear()) y = link.from->y + down * grid_.pitch / 2;
     const float outer = link.both_ways ? x : x - 24;
-    if (outer < grid_.front + grid_.r + 14 || !take(link, box_around({x, y}, 32, 12))) return false;
+    if (outer < grid_.front + grid_.r + 14 || !is_clear() ||
+        !take(link, box_around({x, y}, 32, 12)))
+      return false;
     draw_zigzag(brush_, {x - 15, y}, {x + 15, y}, 6);
     add_halves(link, half_arc(*link.from, {x, y - down * 8}, aside),
                half_arc(*link.to, {x, y + down * 8}, aside));

@@ -82,6 +82,7 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
       stage.brush, box, {column.first, column.first, stretch->term, stretch->state},
       {row.node->id, shown ? &command->second : nullptr, grid.text_size, false, column.opening});
   stage.brush.list().pop_alpha();
+  if (column.opening) stage.brush.take({MarkKind::kEntries, box, false, row.node->id, entry});
 }
 
 // Where unlike entries share a column, each stretch is a stripe of its true length.
