@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
 #include <vector>
 
 #include "app/export/page_data.h"
@@ -10,6 +11,7 @@
 #include "app/export/shots.h"
 #include "app/export/slides.h"
 #include "app/pictures/class_picture/description.h"
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/presenting/for_class/deck.h"
 #include "app/support/words/tr.h"
 
@@ -23,10 +25,24 @@ constexpr std::uint64_t kSampleMillis = 125;
 constexpr float kMostOff = 12;
 
 // One for wide windows, and one for phones. The words stand beside the picture, as HTML.
-std::vector<class_picture::Frame> page_frames(std::size_t nodes) {
+std::vector<class_picture::Frame> page_frames(const presenting::ClassScene& moments) {
+  std::size_t nodes = 0;
+  for (std::size_t press = 0; press < moments.size(); ++press)
+    nodes = std::max(nodes, moments.needs(press).nodes.size());
   const auto rows = static_cast<float>(nodes);
-  return {{{0, 0, 1060, std::clamp(60 + 48 * rows, 370.0F, 480.0F)}, 0.8F, false, 18},
-          class_picture::inset_frame({0, 0, 374, std::clamp(90 + 42 * rows, 280.0F, 380.0F)})};
+  std::vector<class_picture::Frame> frames = {
+      {{0, 0, 1060, std::clamp(60 + 48 * rows, 370.0F, 480.0F)}, 0.8F, false, 18},
+      class_picture::inset_frame({0, 0, 374, std::clamp(90 + 42 * rows, 280.0F, 380.0F)})};
+  constexpr float kAroundExhibit = 16, kHighest = 480;
+  for (std::size_t press = 0; press < moments.size(); ++press) {
+    if (!moments.content(press).exhibit) continue;
+    for (class_picture::Frame& frame : frames) {
+      const float least = class_picture::least_exhibit_height(moments.content(press), frame.narrow);
+      frame.box.h =
+          std::clamp(std::ceil((least + kAroundExhibit) * frame.scale), frame.box.h, kHighest);
+    }
+  }
+  return frames;
 }
 
 // True if the pictures differ only in where their shapes are, and how large.
@@ -176,15 +192,13 @@ Result<std::vector<Content>> contents_to(session::Session& session, const presen
 
 }  // namespace
 
-Result<std::string> class_page_data(session::Session& session, const Options& options,
+Result<std::string> class_page_data(session::Session& session, Options options,
                                     const scene::TextMeasure& measure,
                                     const session::Progress& progress) {
   RAFT_TRY_ASSIGN(const presenting::Deck deck, presenting::Deck::of(options.story, session));
+  options.story = std::make_shared<const story::Outline>(deck.outline());
   const presenting::ClassScene& moments = deck.scene();
-  std::size_t nodes = 0;
-  for (std::size_t press = 0; press < deck.size(); ++press)
-    nodes = std::max(nodes, moments.needs(press).nodes.size());
-  const std::vector<class_picture::Frame> frames = page_frames(nodes);
+  const std::vector<class_picture::Frame> frames = page_frames(moments);
   std::vector<class_picture::Glide> glides(frames.size());
   ShapeBook book(measure, page_themes(options.theme));
   json::List reels, described, sizes;

@@ -10,7 +10,7 @@
 namespace exporter {
 
 // REQUIRES: options.story. Errors: those of approach(); kUnavailable if `progress` returns false.
-Result<std::string> class_page_data(session::Session& session, const Options& options,
+Result<std::string> class_page_data(session::Session& session, Options options,
                                     const scene::TextMeasure& measure,
                                     const session::Progress& progress);
 

@@ -51,7 +51,7 @@ class Camera {
   scene::DisplayList seen_;
 };
 
-Status write_story_film(session::Session& session, const Options& options, FontSet& fonts,
+Status write_story_film(session::Session& session, Options options, FontSet& fonts,
                         const std::string& path, const session::Progress& progress) {
   const bool gif = options.format == Format::kGif;
   Encoder::Film film{options.width, options.height, options.fps, gif};
@@ -60,6 +60,7 @@ Status write_story_film(session::Session& session, const Options& options, FontS
   const float scale = std::min(pixels.x / kSlide.x, pixels.y / kSlide.y);
   RAFT_TRY_ASSIGN(StoryFilm story,
                   StoryFilm::of(session, options, {pixels.x / scale, pixels.y / scale}));
+  options.story = story.slides().outline();
   const std::vector<Shot>& shots = story.shots();
   film.frames = story.frames();
   film.skips_frames = true;

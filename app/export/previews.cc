@@ -1,6 +1,7 @@
 #include "app/export/previews.h"
 
 #include <algorithm>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -74,18 +75,18 @@ void draw_scene_words(const scene::Pen& pen, const story::Scene& scene, const sc
   pen.list.pop_clip();
 }
 
-Status draw_story_page(const scene::Pen& pen, session::Session& session, const Options& options,
+Status draw_story_page(const scene::Pen& pen, session::Session& session, Options options,
                        std::size_t number) {
   constexpr scene::Box kStage{kPreviewMargin, 56, kPreview.w - 2 * kPreviewMargin, 340};
   constexpr float kControls = kPreview.h - kPreviewButton - 12;
-  const story::Outline outline = outline_as_shown(options);
-  const story::Scene& scene = outline.scenes[number];
   if (options.view == View::kClass) {
     RAFT_TRY_ASSIGN(const presenting::Deck deck, presenting::Deck::of(options.story, session));
     class_picture::draw(
         pen, {kStage, 0.8F, false, 18},
         {deck.scene().content(number), deck.scene().needs(number), {}, {}, nullptr, false});
+    options.story = std::make_shared<const story::Outline>(deck.outline());
   } else {
+    const story::Scene& scene = options.story->scenes[number];
     RAFT_TRY(approach(session, scene.at));
     ViewPainter().draw(pen, session,
                        {.view = options.view == View::kLogs ? View::kLogs : View::kRingAndLogs,
@@ -94,7 +95,7 @@ Status draw_story_page(const scene::Pen& pen, session::Session& session, const O
                         .covers = scene.covers,
                         .pointed = presenting::pointed_by(&scene.focus)});
   }
-  draw_scene_words(pen, scene,
+  draw_scene_words(pen, outline_as_shown(options).scenes[number],
                    {kStage.x, kStage.bottom(), kStage.w, kControls - kStage.bottom() - 6});
   draw_page_button(pen, {kStage.x, kControls}, words::tr("Back"));
   draw_page_button(pen, {kStage.right() - 100, kControls}, words::tr("Next"), true);

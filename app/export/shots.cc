@@ -202,7 +202,8 @@ std::string chapters_text(const Options& options, const std::vector<Shot>& shots
     if (std::exchange(page, shot.page) == shot.page) continue;
     const story::Scene& scene = outline.scenes[page - 1];
     if (!begins) begins = shot.first;
-    if (scene.kind == story::SceneKind::kStep) chapters.emplace_back(*begins, scene.title);
+    if (scene.kind == story::SceneKind::kStep && !scene.added)
+      chapters.emplace_back(*begins, scene.title);
     if (scene.kind == story::SceneKind::kStep || scene.kind == story::SceneKind::kQuestion)
       begins.reset();
   }

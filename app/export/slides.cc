@@ -1,6 +1,8 @@
 #include "app/export/slides.h"
 
 #include <algorithm>
+#include <deque>
+#include <memory>
 
 #include "app/export/documents.h"
 #include "app/export/picture.h"
@@ -132,11 +134,7 @@ story::Scene lead_in_to(story::Scene scene) {
 }  // namespace
 
 Slides::Slides(const Options& options, scene::Point size)
-    : outline_(options.story),
-      view_(options.view),
-      theme_(theme_of(options)),
-      size_(size),
-      all_(pages()) {}
+    : outline_(options.story), view_(options.view), theme_(theme_of(options)), size_(size) {}
 
 void Slides::set_place(std::size_t before, std::size_t all) {
   before_ = before;
@@ -146,6 +144,7 @@ void Slides::set_place(std::size_t before, std::size_t all) {
 Status Slides::prepare(session::Session& session) {
   if (view_ != View::kClass || deck_) return ok();
   RAFT_TRY_ASSIGN(deck_, presenting::Deck::of(outline_, session));
+  outline_ = std::make_shared<const story::Outline>(deck_->outline());
   return ok();
 }
 
@@ -178,7 +177,12 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
                             const Motion& motion) {
   const class_picture::Frame frame = class_picture::slide_frame({0, 0, size_.x, size_.y});
   const float progress =
-      static_cast<float>(before_ + page) / static_cast<float>(std::max<std::size_t>(all_, 2) - 1);
+      static_cast<float>(before_ + page) /
+      static_cast<float>(std::max<std::size_t>(all_ == 0 ? pages() : all_, 2) - 1);
+  if (page == 0 && card_) {
+    class_picture::draw(pen, frame, {{.exhibit = card_}, {}, {.progress = progress}});
+    return;
+  }
   if (page == 0) return draw_class_title(pen, frame, *outline_, progress);
   const std::size_t press = page - 1;
   class_picture::Words shown =
@@ -247,6 +251,8 @@ std::vector<std::string> words_of_page(const story::Outline& outline, std::size_
   std::vector<std::string> words = {outline.scenes[page - 1].title};
   for (const Paragraph& one : paragraphs_of(outline.scenes[page - 1], scene::light_theme()))
     words.push_back(one.marker.empty() ? one.text : one.marker + ". " + one.text);
+  const std::optional<lesson::Block>& figure = outline.scenes[page - 1].figure;
+  if (figure && !figure->text.empty()) words.push_back(lesson::plain(figure->text));
   return words;
 }
 
@@ -259,15 +265,24 @@ Result<std::string> slides(session::Session& session, const Options& options,
 Result<std::string> slides(const std::string& title, const std::vector<SlidesPart>& parts,
                            const session::Progress& progress) {
   std::size_t pages = 0, done = 0;
-  for (const SlidesPart& part : parts) pages += Slides(part.options).pages();
+  std::deque<Slides> stories;
+  for (const SlidesPart& part : parts) {
+    if (progress && !progress(0)) return Error{Code::kUnavailable, "cancelled"};
+    Slides& story = stories.emplace_back(part.options);
+    story.set_card(part.card);
+    RAFT_TRY(story.prepare(*part.session));
+    pages += story.pages() - (part.titled ? 0 : 1);
+  }
   Status drawn = ok();
   Result<std::string> pdf =
       pdf_of(title, kSlide, [&](const scene::TextMeasure& measure, const TakePage& take) {
         scene::DisplayList list(measure);
-        for (const SlidesPart& part : parts) {
-          Slides story(part.options);
-          story.set_place(done, pages);
-          for (std::size_t page = 0; drawn && page < story.pages(); ++page) {
+        for (std::size_t i = 0; i < parts.size(); ++i) {
+          const SlidesPart& part = parts[i];
+          Slides& story = stories[i];
+          const std::size_t first = part.titled ? 0 : 1;
+          story.set_place(done - std::min(done, first), pages);
+          for (std::size_t page = first; drawn && page < story.pages(); ++page) {
             drawn = story.show(list, *part.session, page);
             take(list);
             ++done;

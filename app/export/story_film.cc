@@ -11,7 +11,9 @@ Result<StoryFilm> StoryFilm::of(session::Session& session, const Options& option
                                 scene::Point size) {
   Slides pages(options, size);
   RAFT_TRY(pages.prepare(session));
-  RAFT_TRY_ASSIGN(std::vector<Shot> plan, shots_of(session, options));
+  Options shown = options;
+  shown.story = pages.outline();
+  RAFT_TRY_ASSIGN(std::vector<Shot> plan, shots_of(session, shown));
   return StoryFilm(std::move(pages), std::move(plan), options.fps);
 }
 

@@ -21,6 +21,7 @@ raftarium_library(presenting
   for_class/node_inside.cc
   for_class/node_inside_words.cc
   for_class/snapshot_remark.cc
+  for_class/shown_values.cc
   for_class/step_picture.cc
   for_class/subject.cc
   for_class/verdict_words.cc
@@ -41,6 +42,7 @@ raftarium_library(presenting
   scene_script.cc
   sequence_reading.cc
   sight.cc
+  slide_check.cc
   stage.cc
   way_in.cc
   wrong_file.cc

@@ -1,11 +1,14 @@
 #include "app/presenting/scene_script.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 #include <memory>
 #include <utility>
 
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
@@ -13,6 +16,7 @@
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/verdict.h"
 #include "app/teaching/story/played.h"
+#include "os/paths.h"
 
 namespace presenting {
 namespace {
@@ -77,12 +81,12 @@ void use_class_names(lesson::Lesson& read) {
   }
 }
 
-Result<OpenedScene> open_spoken(const lesson::Scene& scene) {
+Result<OpenedScene> open_without_run(story::Outline outline) {
   OpenedScene opened;
   RAFT_TRY_ASSIGN(opened.run.session, session::Session::start({}));
   session::Session& fresh = *opened.run.session;
-  RAFT_TRY(
-      add_deck(opened.script, {.scenes = {{.at = fresh.position(), .title = scene.title}}}, fresh));
+  outline.scenes.front().at = fresh.position();
+  RAFT_TRY(add_deck(opened.script, std::move(outline), fresh));
   return opened;
 }
 
@@ -161,6 +165,35 @@ Result<OpenedScene> open_traced(const std::string& path, const session::Target& 
   return opened;
 }
 
+Result<OpenedScene> open_with_run(const std::string& path, const lesson::Scene& scene) {
+  if (files::names_lesson(path)) {
+    lesson::Loaded loaded = lesson::load_lesson(path);
+    if (loaded.error) return *loaded.error;
+    if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
+    return open_lesson(*std::move(loaded.parsed.lesson), scene);
+  }
+  session::Target start = session::AtTick{};
+  if (!scene.at.empty()) {
+    RAFT_TRY_ASSIGN(start, session::parse_target(scene.at));
+  }
+  return files::ending_of(path) == ".jsonl" ? open_traced(path, start) : open_recorded(path, start);
+}
+
+// Returns the first step from `step` on that the scene shows. Both count from 1.
+std::size_t next_kept_step(const lesson::Scene& scene, std::size_t step) {
+  step = std::max(step, scene.step);
+  while (std::count(scene.omitted.begin(), scene.omitted.end(), step) > 0) ++step;
+  return step;
+}
+
+// True if both scenes show one lesson, and the later begins with a step that the earlier has left
+// for it. Any other scene with the same file takes the run back, so it counts as a new run.
+bool continues_lesson(const lesson::Scene& scene, const lesson::Scene& earlier) {
+  const std::size_t first = next_kept_step(scene, 1);
+  return scene.file == earlier.file && first > next_kept_step(earlier, 1) &&
+         next_kept_step(earlier, first) != first;
+}
+
 }  // namespace
 
 const story::Scene* Press::in_outline() const {
@@ -168,7 +201,7 @@ const story::Scene* Press::in_outline() const {
 }
 
 story::SceneKind Press::kind() const {
-  return in_outline() == nullptr ? story::SceneKind::kStep : in_outline()->kind;
+  return is_card || in_outline() == nullptr ? story::SceneKind::kStep : in_outline()->kind;
 }
 
 ClassQuestion SceneScript::question_at(std::size_t press, bool revealed) const {
@@ -207,8 +240,8 @@ Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scen
     RAFT_TRY(played.session.seek(session::AtPosition{judged->second}));
     lesson::judge(played.lesson, *predict, played.session);
   }
-  story::Outline outline =
-      story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted);
+  story::Outline outline = story::outline_for_class(
+      played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted, scene.unasked);
   if (outline.scenes.empty())
     return Error{
         Code::kInvalidArgument,
@@ -220,21 +253,56 @@ Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scen
   return opened;
 }
 
+class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number) {
+  class_picture::NewRunCard card;
+  const lesson::Scene* before = nullptr;
+  for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
+    const lesson::Scene& scene = playlist.scenes[i];
+    if (scene.file.empty() || scene.is_picture()) continue;
+    const lesson::Scene* const last = std::exchange(before, &scene);
+    if (last != nullptr && continues_lesson(scene, *last)) continue;
+    if (i == number) card.now = card.scenes.size();
+    card.scenes.push_back(scene.title);
+  }
+  if (card.now == 0) return {};
+  return class_picture::SharedExhibit(class_picture::Exhibit{std::move(card)});
+}
+
+Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number) {
+  const lesson::Scene& scene = playlist.scenes[number];
+  const std::string path = lesson::path_of(playlist, scene);
+  RAFT_TRY(files::read_image(path));
+  lesson::Block picture;
+  picture.kind = lesson::BlockKind::kPicture;
+  picture.code = os::text_of(std::filesystem::path(path).filename());
+  picture.text = {{.text = scene.title}};
+  // A file's name is no headline.
+  const std::string headline = scene.title == lesson::name_of(path) ? "" : scene.title;
+  return story::Outline{
+      .title = scene.title, .scenes = {{.title = headline, .figure = picture}}, .file = path};
+}
+
 Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
-  if (scene.file.empty()) return open_spoken(scene);
+  if (scene.file.empty()) return open_without_run({.scenes = {{.title = scene.title}}});
   const std::string path = lesson::path_of(playlist, scene);
-  if (files::names_lesson(path)) {
-    lesson::Loaded loaded = lesson::load_lesson(path);
-    if (loaded.error) return *loaded.error;
-    if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
-    return open_lesson(*std::move(loaded.parsed.lesson), scene);
+  if (scene.is_picture()) {
+    // While this is kept, the file is not decoded again.
+    const auto image = files::read_image(path);
+    RAFT_TRY(image);
+    RAFT_TRY_ASSIGN(story::Outline outline, picture_outline(playlist, number));
+    return open_without_run(std::move(outline));
   }
-  session::Target start = session::AtTick{};
-  if (!scene.at.empty()) {
-    RAFT_TRY_ASSIGN(start, session::parse_target(scene.at));
+  RAFT_TRY_ASSIGN(OpenedScene opened, open_with_run(path, scene));
+  if (const class_picture::SharedExhibit card = card_before(playlist, number)) {
+    std::vector<Press>& presses = opened.script.presses;
+    Press first = presses.front();
+    first.is_card = true;
+    first.sight.content = {.exhibit = card};
+    first.sight.words = {};
+    presses.insert(presses.begin(), std::move(first));
   }
-  return files::ending_of(path) == ".jsonl" ? open_traced(path, start) : open_recorded(path, start);
+  return opened;
 }
 
 session::Landmark landmark_of(const session::Session& session) {

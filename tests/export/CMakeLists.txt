@@ -5,7 +5,8 @@ raftarium_test(export_tests
   story_film_test.cc
   text_test.cc
   vector_clocks_test.cc
-  LIBS exporter story class_flaws)
+  wall_figures_test.cc
+  LIBS exporter story class_flaws host raftarium::stb)
 
 add_test(NAME export.files
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/files_test.py

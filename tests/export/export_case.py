@@ -50,6 +50,20 @@ def logs_lesson(folder):
     return path
 
 
+def picture_lesson(folder):
+    """A lesson whose only slide is a picture, red on the left and clear on the right."""
+    def chunk(kind, data):
+        return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
+    rows = (b"\0" + b"\xff\0\0\xff" * 16 + b"\0" * 64) * 16
+    with open(os.path.join(folder, "sites.png"), "wb") as file:
+        file.write(b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", struct.pack(">IIBBBBB", 32, 16, 8, 6, 0, 0, 0)) +
+                   chunk(b"IDAT", zlib.compress(rows)) + chunk(b"IEND", b""))
+    path = os.path.join(folder, "picture.md")
+    with open(path, "w", encoding="utf-8") as file:
+        file.write("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## Sites\n```raft wall\n![Three sites](sites.png)\n```\n")
+    return path
+
+
 def state(recording, position):
     return json.loads(call("replay", recording, "--at", position, "--state").stdout)
 

@@ -436,6 +436,18 @@ cat >/dev/null; echo "$@" >"${{word#file:}}"
             assert len(re.findall(rb"/MediaBox", with_objects_unpacked(file.read()))) == 1 + 5 + 5
         assert b"only become slides" in case.call("export", self.path("monday.playlist"), "--png", self.path("no.png"), expect=1).stderr
 
+    def test_slides_show_the_pictures_of_a_playlist_and_of_a_wall(self):
+        case.picture_lesson(self.folder.name)
+        with open(self.path("pictures.playlist"), "w", encoding="utf-8") as file:
+            file.write("1 sites.png\n1 picture.md\n")
+        case.call("export", file.name, "--slides", self.path("pictures.pdf"))
+        with open(self.path("pictures.pdf"), "rb") as file:
+            pdf = with_objects_unpacked(file.read())
+        assert len(re.findall(rb"/MediaBox", pdf)) == 1 + 2
+        images = re.finditer(rb"/Subtype /Image.*?stream\r?\n", pdf, re.DOTALL)
+        red_and_white = (b"\xff\0\0" * 16 + b"\xff" * 48) * 16
+        assert [zlib.decompressobj().decompress(pdf[one.end():]) for one in images] == [red_and_white] * 2
+
     def test_a_built_in_playlist_is_found_by_its_name(self):
         assert b"only become slides" in case.call("export", "zh/lecture", "--png", self.path("no.png"), expect=1).stderr
         assert b"cannot be opened" in case.call("export", "lectures", "--png", self.path("no.png"), expect=2).stderr

@@ -190,6 +190,12 @@ class PageTest(unittest.TestCase):
         assert all(box["top"] >= 0 and box["bottom"] <= 664 and box["left"] >= 0 and box["right"] <= 390 for box in boxes), boxes
         self.assertGreater(boxes[0]["height"], 250)
 
+    def test_a_lesson_shows_the_picture_of_its_wall(self):
+        self.open(self.export(case.picture_lesson(self.folder.name), "picture.html"))
+        colours = self.run_script("""const canvas = document.getElementById('picture');
+            return [0.4, 0.6].map((x) => [...canvas.getContext('2d').getImageData(x * canvas.width, canvas.height / 2, 1, 1).data]);""")
+        self.assertEqual(colours, [[255, 0, 0, 255], [255, 255, 255, 255]])
+
     def test_plays_and_pauses(self):
         self.open(self.page, "#t=1")
         before = self.pixels("ring")

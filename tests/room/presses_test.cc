@@ -106,9 +106,10 @@ TEST_F(Presses, OfARunAreItsLandmarksAndOfALessonOnlyTheChosenSteps) {
   begin(folder + "/a.playlist");
   std::vector<std::string> headlines = there_and_back();
   ASSERT_GT(headlines.size(), 6U);
-  headlines.resize(5);
-  EXPECT_EQ(headlines, (std::vector<std::string>{"two", "three", "What happens first?",
-                                                 "What happens first?", "n3 leads"}));
+  headlines.resize(6);
+  EXPECT_EQ(headlines,
+            (std::vector<std::string>{"two", "three", /*the card*/ "", "What happens first?",
+                                      "What happens first?", "n3 leads"}));
   fs::remove(folder + "/a.md");
   EXPECT_FALSE(lecture->go_to({1, 0}));
   EXPECT_EQ(lecture->show({}).words.headline, "two");

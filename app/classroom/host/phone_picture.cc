@@ -1,11 +1,14 @@
 #include "app/classroom/host/phone_picture.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "app/classroom/room/limits.h"
 #include "app/export/svg.h"
 #include "app/pictures/class_picture/description.h"
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/support/files/image.h"
 
 namespace host {
 namespace {
@@ -30,6 +33,18 @@ void keep_nodes_in_place(class_picture::Content& content) {
   for (class_picture::Node& node : content.nodes) node.note = {};
 }
 
+// A picture from a file must fit into a room's limit, although base64 makes it larger by a third.
+void shrink_illustration(class_picture::Content& content) {
+  const auto* found = class_picture::exhibit_in<class_picture::Illustration>(content);
+  if (found == nullptr) return;
+  // The host asks twice a second, so the last result is kept.
+  static scene::SharedImage original, coarse;
+  if (std::exchange(original, found->image) != found->image)
+    coarse = files::image_within(original, room::kMostPictureBytes * 2 / 3);
+  content.exhibit = class_picture::SharedExhibit(class_picture::Exhibit{
+      class_picture::Illustration{coarse, found->aspect, found->description}});
+}
+
 }  // namespace
 
 room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide) {
@@ -38,13 +53,21 @@ room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& s
   class_picture::Needs needs = sight.needs();
   // Pictures come too seldom to follow a message in flight.
   if (sight.fleeting || slide.game) content.messages.clear();
+  // The players tap on nodes.
+  if (slide.game && !content.nodes.empty()) content.exhibit = {};
+  shrink_illustration(content);
   if (slide.game && content.nodes.size() <= class_picture::kMostOnRing) {
     keep_nodes_in_place(content);
     needs = {.form = Form::kRing};
   }
   const float row = slide.question ? 36 : 48, ring = slide.question ? kLowRing : kRingHeight;
   const float rows = kAboveRows + row * static_cast<float>(content.nodes.size());
-  const scene::Box box{0, 0, kWidth, needs.form == Form::kRing ? ring : std::min(rows, kMostRows)};
+  scene::Box box{0, 0, kWidth, needs.form == Form::kRing ? ring : std::min(rows, kMostRows)};
+  if (content.exhibit) {
+    constexpr float kAroundExhibit = 48, kLowest = 140;
+    const float least = class_picture::least_exhibit_height(content, true) + kAroundExhibit;
+    box.h = std::max(kLowest, std::ceil(least * class_picture::inset_frame(box).scale));
+  }
   room::Picture picture{.width = static_cast<std::uint64_t>(box.w),
                         .height = static_cast<std::uint64_t>(box.h)};
   for (const std::string& sentence : class_picture::description_of(content, needs.form))

@@ -11,6 +11,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/pages/page.h"
+#include "app/presenting/scene_script.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
@@ -20,6 +21,7 @@
 #include "app/teaching/story/draft.h"
 #include "app/teaching/story/outline.h"
 #include "app/teaching/story/played.h"
+#include "app/teaching/story/wall_check.h"
 
 namespace cli {
 namespace {
@@ -102,7 +104,7 @@ Result<Exit> export_article(const Arguments& arguments) {
       return usage_error(option + " and --article were both given: export to one file at a time");
   }
   for (const std::string option : {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps",
-                                   "--speed", "--pace", "--short"}) {
+                                   "--speed", "--pace", "--short", "--lang"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }
@@ -133,11 +135,13 @@ Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
   Result<story::Played> played = story::play(*std::move(parsed.lesson), images);
   if (!played) return refuse({played.error().message}, Exit::kFile);
   if (!played->checked.errors.empty()) return refuse(played->checked.errors, Exit::kFailed);
+  for (const std::string& problem : story::picture_problems(played->lesson))
+    message("note: " + problem);
   options.story = std::make_shared<story::Outline>(
       in_lecture == nullptr
           ? story::outline_of(*played)
           : story::outline_for_class(*played, std::max<std::size_t>(in_lecture->step, 1) - 1,
-                                     in_lecture->omitted));
+                                     in_lecture->omitted, in_lecture->unasked));
   return {std::move(played->session), Exit::kOk};
 }
 
@@ -185,38 +189,52 @@ std::optional<std::string> lesson_named(const std::string& file) {
   return path ? std::optional(*path) : std::nullopt;
 }
 
-// A scene that is neither a lesson nor a recording gets a page with its title.
-Opened open_scene(const lesson::Playlist& playlist, const lesson::Scene& scene,
+// A spoken scene, a trace and a scenario that gives no draft get a page with their title.
+Opened open_scene(const lesson::Playlist& playlist, std::size_t number,
                   exporter::Options& options) {
+  const lesson::Scene& scene = playlist.scenes[number];
   const std::string path = scene.file.empty() ? "" : lesson::path_of(playlist, scene);
   if (files::names_lesson(path)) return open_for_export(path, path, options, &scene);
   if (files::ending_of(path) == ".raftrec") return open_for_export(path, std::nullopt, options);
-  options.story = std::make_shared<story::Outline>(story::Outline{.title = scene.title});
+  if (names_scenario(path)) {
+    Opened drafted = open_for_export(path, std::nullopt, options);
+    if (drafted.session) return drafted;
+  }
+  const Result<story::Outline> outline = scene.is_picture()
+                                             ? presenting::picture_outline(playlist, number)
+                                             : story::Outline{.title = scene.title};
+  if (!outline) return {std::nullopt, fail(Exit::kFile, outline.error())};
+  options.story = std::make_shared<story::Outline>(*outline);
+  if (scene.is_picture()) options.view = exporter::View::kClass;
   Result<session::Session> fresh = session::Session::start({});
   if (!fresh) return {std::nullopt, fail(Exit::kFailed, fresh.error())};
   return {*std::move(fresh), Exit::kOk};
 }
 
-Result<Exit> export_playlist(const std::string& file, exporter::Options options,
-                             const std::string& out) {
+Result<Exit> export_playlist(const Arguments& arguments, const std::string& file,
+                             const exporter::Options& options, const std::string& out) {
   if (options.format != exporter::Format::kSlides)
     return usage_error(file + ": a playlist can only become slides; give --slides OUT.pdf");
+  RAFT_TRY_ASSIGN(const std::string name,
+                  arguments.language(lesson::is_translation(file) ? "zh" : "en"));
+  const words::LanguageScope language(*words::find_language(name));
   const Result<lesson::Playlist> playlist = lesson::load_playlist(file);
   if (!playlist)
     return fail(playlist.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile,
                 playlist.error());
-  const words::LanguageScope language(lesson::is_translation(file) ? words::Language::kChinese
-                                                                   : words::Language::kEnglish);
   const Interrupt interrupt(/*hang_up=*/true);
   StatusLine progress;
   const session::Progress show = progress.percent("exporting");
   std::deque<session::Session> sessions;
   std::vector<exporter::SlidesPart> parts;
-  for (const lesson::Scene& scene : playlist->scenes) {
+  for (const std::string& warning : playlist->warnings) message("note: " + warning);
+  for (std::size_t i = 0; i < playlist->scenes.size(); ++i) {
     if (!show(0) || interrupt.came()) return fail(Exit::kFile, "cancelled");
-    Opened opened = open_scene(*playlist, scene, options);
+    exporter::Options own = options;
+    Opened opened = open_scene(*playlist, i, own);
     if (!opened.session) return opened.exit;
-    parts.push_back({&sessions.emplace_back(*std::move(opened.session)), options});
+    parts.push_back({&sessions.emplace_back(*std::move(opened.session)), own,
+                     presenting::card_before(*playlist, i), !playlist->scenes[i].is_picture()});
   }
   const Result<std::string> pdf =
       exporter::slides(playlist->title, parts,
@@ -235,12 +253,16 @@ Result<Exit> export_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(auto options, options_of(arguments, out));
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY(check_writable(out));
-  if (files::ending_of(file) == ".playlist") return export_playlist(file, options, out);
+  if (files::ending_of(file) == ".playlist") return export_playlist(arguments, file, options, out);
   // A download has its playlists inside, so they need a name: "lecture" or "zh/lecture".
-  const std::string built_in = lesson::lessons_folder() + "/" + file + ".playlist";
+  const bool translates = arguments.value("--lang") == "zh" && !lesson::is_translation(file);
+  const std::string built_in =
+      lesson::lessons_folder() + (translates ? "/zh/" : "/") + file + ".playlist";
   if (std::error_code ignored;
       !std::filesystem::exists(file, ignored) && std::filesystem::exists(built_in, ignored))
-    return export_playlist(built_in, options, out);
+    return export_playlist(arguments, built_in, options, out);
+  if (arguments.has("--lang"))
+    return usage_error("--lang needs a playlist; a lesson has the language of its file");
   const std::optional<std::string> lesson_path = lesson_named(file);
   const bool chinese = lesson_path && lesson::is_translation(*lesson_path);
   const words::LanguageScope language(chinese ? words::Language::kChinese

@@ -7,6 +7,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/presenting/slide_check.h"
 #include "app/presenting/way_in.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/line_breaks.h"
@@ -71,7 +72,10 @@ struct Verdict {
 // Checks the playlist file, but not the lessons that it lists.
 void examine_playlist(Verdict& out) {
   const auto playlist = lesson::load_playlist(out.path);
-  if (playlist) return;
+  if (playlist) {
+    out.notes = playlist->warnings;
+    return;
+  }
   out.exit = playlist.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
   out.errors.push_back(playlist.error().message);
 }
@@ -276,6 +280,8 @@ Result<Exit> lesson_check_command(const Arguments& arguments) {
     if (verdict.read) {
       look_for_needs(path, verdict);
       look_for_pictures(path, verdict);
+      const std::vector<std::string> problems = presenting::slide_problems(*verdict.read);
+      verdict.errors.insert(verdict.errors.end(), problems.begin(), problems.end());
     }
     if (verdict.read || (verdict.puzzle && verdict.errors.empty())) compare(verdict, among);
     print_verdict(verdict, json);

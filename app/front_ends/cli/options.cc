@@ -330,6 +330,7 @@ constexpr std::array kExportOptions = {
                "dark (default; light for --pdf, --slides and --view class), light or projector"},
     OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
     OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1 for a run)"},
+    OptionSpec{"--lang", "L", "for a playlist: the language of shipped lessons, en or zh"},
     OptionSpec{"--pace", "X",
                "let a lesson's film or page move X times as fast as it usually does"},
 };

@@ -13,6 +13,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/wall_figures.h"
 
 namespace pages {
 namespace {
@@ -124,6 +125,17 @@ std::string question_html(const lesson::Predict& question) {
                   element("details", "", text_in("summary", "", tr("The answer")) + key)));
 }
 
+// They stand at the end of their step, and are folded, because one may show an answer.
+std::string wall_figures_html(const Outline& outline, std::size_t number) {
+  if (number + 1 < outline.sections.size() && !outline.sections[number + 1].begins_step) return "";
+  const auto figures =
+      lesson::figures_for_readers(outline.lesson.steps[outline.sections[number].step]);
+  if (figures.empty()) return "";
+  return element(
+      "details", "",
+      text_in("summary", "", tr("From the slides")) + prose_html(figures, outline.lesson.file));
+}
+
 // `canvas` shows the section at its rest. `described` says that in words, or is empty.
 Result<std::string> parts_html(const Outline& outline, std::size_t number,
                                const LessonCanvas& canvas, std::string described) {
@@ -154,7 +166,7 @@ Result<std::string> parts_html(const Outline& outline, std::size_t number,
     if (&piece == lesson::last_of_goal(outline.lesson.steps[section.step]))
       html += std::exchange(described, "") + task;
   }
-  html += described + outcome;
+  html += described + outcome + wall_figures_html(outline, number);
   if (section.questions.empty()) return html;
   return html + element("div", attribute("id", "skip-" + id) + attribute("class", "skip"), "");
 }

@@ -67,9 +67,12 @@ std::string LessonCanvas::still_html(const Room& room) const {
 }
 
 std::string LessonCanvas::card_html(const Room& room, class_picture::Form form) const {
-  const class_picture::Needs needs = class_picture::needs_of(content_, form);
+  // A card is too small for a close-up.
+  class_picture::Content cluster = content_;
+  cluster.exhibit = {};
+  const class_picture::Needs needs = class_picture::needs_of(cluster, form);
   return in_both_themes(
-      room, [&](const Room& themed) { return class_svg(measure_, themed, content_, needs); });
+      room, [&](const Room& themed) { return class_svg(measure_, themed, cluster, needs); });
 }
 
 void LessonCanvas::arrive() {
@@ -78,7 +81,8 @@ void LessonCanvas::arrive() {
 }
 
 bool LessonCanvas::shows_stores() const {
-  return std::none_of(content_.nodes.begin(), content_.nodes.end(),
+  return !content_.exhibit &&
+         std::none_of(content_.nodes.begin(), content_.nodes.end(),
                       [](const class_picture::Node& node) { return node.value.empty(); });
 }
 

@@ -171,6 +171,7 @@ void add_cues(Section& section, bool hides_mistakes, std::vector<presenting::Cue
   for (const Stretch& stretch : section.stretches) {
     const bool last = &stretch == &section.stretches.back();
     add(stretch.end, section.covers_after, last ? section.pointed_after : section.pointed);
+    cues.back().answers = !section.questions.empty();
   }
   if (section.stretches.empty() && section.pointed_after != section.pointed)
     add(section.rest, section.covers_after, section.pointed_after);

@@ -7,6 +7,7 @@ raftarium_library(class_picture
   description.cc
   entry_signs.cc
   exhibit.cc
+  figures.cc
   glide.cc
   grid.cc
   head.cc
@@ -15,6 +16,7 @@ raftarium_library(class_picture
   mark.cc
   message_close_up.cc
   needs.cc
+  new_run_card.cc
   node_close_up.cc
   node_sign.cc
   option_cards.cc

@@ -6,7 +6,9 @@
 #include <variant>
 #include <vector>
 
+#include "app/pictures/class_picture/figures.h"
 #include "app/pictures/class_picture/message_close_up.h"
+#include "app/pictures/class_picture/new_run_card.h"
 #include "app/pictures/class_picture/node_close_up.h"
 
 namespace class_picture {
@@ -14,7 +16,7 @@ namespace class_picture {
 struct Stage;
 
 struct Exhibit {
-  std::variant<NodeCloseUp, MessageCloseUp> shown;
+  std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, NewRunCard> shown;
   bool operator==(const Exhibit&) const = default;
 };
 

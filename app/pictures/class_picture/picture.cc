@@ -138,6 +138,9 @@ class Composer {
       draw_head_signs(brush_, {inner_.right(), kLiveMiddle + 1}, picture_.content,
                       *picture_.words.clock);
     if (!picture_.content.nodes.empty()) draw_stage();
+    if (exhibit_in<NewRunCard>(picture_.content) != nullptr)
+      draw_exhibit(
+          {brush_, picture_.content, {}, needs_, all, frame_.narrow, false, picture_.glide});
     draw_foot();
     if (const auto progress = picture_.words.progress) {
       brush_.box({0, all.h - 5, all.w, 5}, 0, c.plate);

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "app/pictures/class_picture/kept_entries.h"
+#include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_class/shown_values.h"
 
 namespace presenting {
 namespace {
@@ -76,12 +79,50 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     scene.moments_.push_back({std::move(cue), subject});
     Stage stage;
     Moment& moment = scene.moments_.back();
-    moment.content = scene.on_the_way(scene.size() - 1, session, stage);
+    moment.content = scene.cluster_at(scene.size() - 1, session, stage, moment.cue.covers);
     (ring ? scene.ring_ : scene.rows_).add(moment.content);
+    scene.choose_close_up(session.view());
+    moment.own_text = scene.add_exhibit(scene.size() - 1, session, stage, moment.content);
     before = std::move(subject);
     before.counts_winner = before.counts_winner || (ring && !moment.content.counts.empty());
   }
   return scene;
+}
+
+// Decides what the newest moment opens.
+void ClassScene::choose_close_up(const sim::ClusterView& view) {
+  Moment& moment = moments_.back();
+  const lesson::Focus& focus = moment.cue.focus;
+  const auto& links = moment.subject.pointed.links;
+  if (links.empty() && names_panel(focus, "disk") && !is_about_logs(focus)) {
+    // A node stays selected, as in the window.
+    const auto named = std::find_if(moments_.rbegin(), moments_.rend(), [](const Moment& one) {
+      return !one.subject.pointed.nodes.empty();
+    });
+    moment.opened_node = named == moments_.rend() ? view.leader : named->subject.pointed.selected();
+  }
+  if (links.empty() || !shows_value(focus, "message")) return;
+  moment.opened_message = oldest_message_on(view, links.back().first, links.back().second);
+  // The message that the class has seen on this link stays open, and shows its result.
+  for (auto seen = moments_.rbegin() + 1; seen != moments_.rend(); ++seen) {
+    if (seen->opened_message == 0 || seen->subject.pointed.links.back() != links.back()) continue;
+    const bool follows = seen == moments_.rbegin() + 1;
+    const bool goes_on = follows || seen->cue.focus.line == focus.line;
+    if (moment.opened_message == 0 ? goes_on : follows && moment.cue.answers)
+      moment.opened_message = seen->opened_message;
+    return;
+  }
+}
+
+// Returns what a close-up says by itself.
+std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
+    std::size_t number, const session::Session& session, const Stage& stage,
+    class_picture::Content& content) const {
+  const Moment& moment = moments_[number];
+  const CloseUpOf opened{.node = moment.opened_node, .message = moment.opened_message};
+  content.exhibit = moment.cue.figure;
+  if (content.exhibit || !opened) return {};
+  return CloseUps().show(stage, &session, opened, content).value_or(class_picture::Words()).text;
 }
 
 const class_picture::Needs& ClassScene::needs(std::size_t number) const {
@@ -95,6 +136,24 @@ class_picture::Content ClassScene::on_the_way(std::size_t number, session::Sessi
 
 class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
                                               Stage& stage, const lesson::Covers& covers) const {
+  const Moment &goal = moments_[number], &before = moments_[std::max<std::size_t>(number, 1) - 1];
+  class_picture::Content content = cluster_at(number, session, stage, covers);
+  const bool arrived = session.position() == goal.cue.at;
+  const bool stays_open = number > 0 && before.opened_node == goal.opened_node &&
+                          before.opened_message == goal.opened_message;
+  if (arrived && covers == goal.cue.covers) {
+    content.exhibit = goal.content.exhibit;
+  } else if (!arrived && goal.cue.answers && goal.cue.figure) {
+    // The run gives the answer before its figure does.
+    content.exhibit = before.cue.figure;
+  } else if (arrived || stays_open || goal.cue.figure) {
+    add_exhibit(number, session, stage, content);
+  }
+  return content;
+}
+
+class_picture::Content ClassScene::cluster_at(std::size_t number, session::Session& session,
+                                              Stage& stage, const lesson::Covers& covers) const {
   const Moment& goal = moments_[number];
   check_answers(session);
   stage.show(session, covers, goal.subject.pointed);
@@ -102,6 +161,10 @@ class_picture::Content ClassScene::on_the_way(std::size_t number, session::Sessi
   Subject subject = goal.subject;
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
   class_picture::Content content = content_of(stage, subject);
+  add_shown_values(stage.view(), subject, content);
+  if (subject.form != Form::kRing && !subject.only_terms)
+    name_entries(stage.view(), goal.cue.text, content);
+  if (goal.cue.slides > 1) class_picture::keep_for_slide(content, goal.cue.slide);
   // What the scene has kept no room for would shift the layout while it passes.
   if (goal.content.nodes.empty()) return content;
   if (needs(number).counts < content.counts.size()) content.counts.clear();

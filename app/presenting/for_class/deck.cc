@@ -1,10 +1,94 @@
 #include "app/presenting/for_class/deck.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/pictures/class_picture/kept_entries.h"
+#include "app/support/files/image.h"
+#include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/wall_figures.h"
 
 namespace presenting {
+namespace {
+
+using class_picture::Exhibit;
+using class_picture::SharedExhibit;
+using story::SceneKind;
+
+// A figure that cannot be shown leaves the stage to the cluster. `lesson check` reports it.
+SharedExhibit exhibit_of_figure(const lesson::Block& figure, const story::Outline& outline) {
+  if (figure.kind == lesson::BlockKind::kPicture) {
+    const auto path = lesson::picture_path(outline.file, figure.code);
+    const auto image = path ? files::read_image(*path) : path.error();
+    if (!image) return {};
+    const files::Pixels& size = (*image)->pixels;
+    return SharedExhibit(Exhibit{class_picture::Illustration{
+        *image, static_cast<float>(size.width) / static_cast<float>(size.height),
+        figure.text.empty() ? figure.code : lesson::plain(figure.text)}});
+  }
+  // Nobody could read more than this.
+  constexpr std::size_t kMostLines = 3 * lesson::kMostCodeLines, kMostBytes = 4096;
+  const std::vector<std::string> lines = lesson::code_lines(figure);
+  if (lines.size() > kMostLines || figure.code.size() > kMostBytes) return {};
+  const auto marked = lesson::marked_lines(figure);
+  class_picture::Listing listing;
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    listing.lines.push_back(
+        {lesson::with_names(lines[i], outline.names), marked && marked->contains(i + 1)});
+  return SharedExhibit(Exhibit{std::move(listing)});
+}
+
+Cue cue_of_scene(const story::Scene& scene, const story::Outline& outline) {
+  return {.at = scene.at,
+          .covers = scene.covers,
+          .focus = scene.focus,
+          .hides_mistakes = scene.hides_mistakes,
+          .text = all_text_of(words_of(scene, outline.names)),
+          .figure = scene.figure ? exhibit_of_figure(*scene.figure, outline) : SharedExhibit(),
+          .answers = scene.kind == SceneKind::kAnswer};
+}
+
+// A question is asked on its last slide, and an answer is given on its first.
+story::Scene slide_of_scene(story::Scene scene, std::size_t slide, std::size_t slides) {
+  scene.slide = slide;
+  scene.slides = slides;
+  scene.added = slide != (scene.kind == SceneKind::kQuestion ? slides - 1 : 0);
+  if (!scene.added) return scene;
+  if (scene.kind == SceneKind::kAnswer) return story::result_of(std::move(scene));
+  scene.kind = SceneKind::kStep;
+  scene.options.clear();
+  return scene;
+}
+
+// Repeats each scene whose entries do not fit on one slide. Returns the cues of the new scenes.
+std::vector<Cue> split_slides(const ClassScene& whole, std::vector<story::Scene>& scenes) {
+  const std::vector<story::Scene> unsplit = std::exchange(scenes, {});
+  std::vector<Cue> cues;
+  for (std::size_t i = 0; i < unsplit.size(); ++i) {
+    const bool has_logs =
+        whole.needs(i).form != class_picture::Form::kRing && !whole.content(i).exhibit;
+    Cue cue = whole.cue(i);
+    cue.slides = has_logs ? class_picture::slides_needed(whole.content(i)) : 1;
+    for (; cue.slide < cue.slides; ++cue.slide) {
+      scenes.push_back(slide_of_scene(unsplit[i], cue.slide, cue.slides));
+      cues.push_back(cue);
+    }
+  }
+  return cues;
+}
+
+void add_own_text(story::Scene& scene, const std::vector<class_picture::Paragraph>& text) {
+  if (scene.kind != SceneKind::kStep || !scene.text.empty()) return;
+  for (const class_picture::Paragraph& paragraph : text) {
+    lesson::Text& spans = scene.text.emplace_back();
+    for (const class_picture::Run& run : paragraph)
+      spans.push_back({.text = run.text, .strong = run.strong});
+  }
+}
+
+}  // namespace
 
 class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
   const auto renamed = [&names](const std::string& text) {
@@ -25,15 +109,24 @@ class_picture::Words words_of(const story::Scene& scene, const std::vector<std::
 
 Result<Deck> Deck::of(std::shared_ptr<const story::Outline> outline, session::Session& session) {
   Deck deck;
+  story::Outline shown = *std::exchange(outline, nullptr);
+  // The outline may come from another deck.
+  std::erase_if(shown.scenes, [](const story::Scene& scene) { return scene.added; });
   std::vector<Cue> cues;
-  for (const story::Scene& scene : outline->scenes) {
-    cues.push_back({scene.at, scene.covers, scene.focus, scene.hides_mistakes});
-    deck.words_.push_back(words_of(scene, outline->names));
-    deck.words_.back().progress =
-        static_cast<float>(cues.size()) / static_cast<float>(outline->scenes.size());
+  cues.reserve(shown.scenes.size());
+  for (const story::Scene& scene : shown.scenes) cues.push_back(cue_of_scene(scene, shown));
+  RAFT_TRY_ASSIGN(deck.scene_, ClassScene::of(session, std::move(cues), shown.names));
+  cues = split_slides(deck.scene_, shown.scenes);
+  if (cues.size() > deck.scene_.size()) {
+    RAFT_TRY_ASSIGN(deck.scene_, ClassScene::of(session, std::move(cues), shown.names));
   }
-  RAFT_TRY_ASSIGN(deck.scene_, ClassScene::of(session, std::move(cues), outline->names));
-  deck.outline_ = std::move(outline);
+  for (story::Scene& scene : shown.scenes) {
+    add_own_text(scene, deck.scene_.own_text(deck.size()));
+    deck.words_.push_back(words_of(scene, shown.names));
+    deck.words_.back().progress =
+        static_cast<float>(deck.size()) / static_cast<float>(shown.scenes.size());
+  }
+  deck.outline_ = std::make_shared<const story::Outline>(std::move(shown));
   return deck;
 }
 

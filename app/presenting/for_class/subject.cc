@@ -23,10 +23,12 @@ bool is_about_logs(const lesson::Focus& focus) {
   return names_panel(focus, "logs") || has_item(focus, lesson::FocusKind::kLog, "");
 }
 
+bool shows_value(const lesson::Focus& focus, std::string_view value) {
+  return has_item(focus, lesson::FocusKind::kShow, value);
+}
+
 Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
-  const auto shows = [&focus](std::string_view value) {
-    return has_item(focus, lesson::FocusKind::kShow, value);
-  };
+  const auto shows = [&focus](std::string_view value) { return shows_value(focus, value); };
   const bool only = shows("only"), terms = shows("terms");
   constexpr std::string_view kKey = "key ";
   std::vector<std::string> keys;

@@ -26,6 +26,7 @@ raftarium_library(lesson COLD
   trims.cc
   typed.cc
   verdict.cc walkthrough.cc
+  wall_figures.cc
   terminal_text.cc
 )
 target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)

@@ -29,6 +29,7 @@ raftarium_library(story COLD
   passage.cc
   picking.cc
   played.cc
+  premise.cc
   proof_draft.cc
   questions.cc
   request_words.cc
@@ -42,6 +43,7 @@ raftarium_library(story COLD
   text_editor.cc
   theme.cc
   violation_words.cc
+  wall_check.cc
   way_in.cc
   wording.cc
   write_words.cc)

@@ -138,7 +138,7 @@ std::vector<Change> Document::headline_for_join(std::size_t step) const {
   const StepForm first(source_, step), second(source_, step + 1);
   if (!second.has_wall() || second.fields.front().heading) return {};
   if (!first.has_wall() && !first.asks()) return {};
-  const std::size_t line = second.fields.front().paragraphs.front().piece.line;
+  const std::size_t line = second.fields.front().first_line();
   return {{line, line, {"# " + as_markdown(title_of(step + 1))}}};
 }
 

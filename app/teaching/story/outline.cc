@@ -7,12 +7,14 @@
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/played.h"
+#include "app/teaching/story/premise.h"
 
 namespace story {
 namespace {
 
-// An audience has no mouse, and a scene has no room for code and pictures.
+// An audience has no mouse, and a scene's text has no room for code and pictures.
 void add_prose(std::vector<lesson::Text>& text, std::span<const lesson::Block> blocks) {
   using lesson::BlockKind;
   for (const lesson::Block& block : blocks) {
@@ -59,6 +61,10 @@ class Outliner {
     const bool has_hidden = std::any_of(commands.begin(), commands.end(), [](const auto* block) {
       return block->doing == lesson::Doing::kHidden;
     });
+    // A press between a question and its commands must not go back before the premise.
+    for (std::size_t i = 1; i < scenes_.size(); ++i) {
+      if (is_before(scenes_[i].at, scenes_[i - 1].at)) scenes_[i].at = scenes_[i - 1].at;
+    }
     for (Scene& scene : scenes_)
       scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
     // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
@@ -69,7 +75,8 @@ class Outliner {
       if (asks_later && lesson.steps[scene->step].wall.empty())
         scene->covers.add({lesson::Coverable::kForecast, {}});
     }
-    return {lesson.title, lesson.goal, std::move(scenes_), played_.trimmed, lesson.names};
+    return {lesson.title,    lesson.goal,  std::move(scenes_),
+            played_.trimmed, lesson.names, lesson.file};
   }
 
  private:
@@ -149,10 +156,12 @@ class Outliner {
     auto heading = std::find_if(wall.begin(), wall.end(), is_heading);
     std::vector<lesson::Text> unheaded;
     add_prose(unheaded, blocks(wall.begin(), heading));
+    std::optional<lesson::Block> first_figure = lesson::figure_of(step(), 0);
     const auto add_headed = [&](std::size_t part, std::size_t before_line) {
       while (heading != wall.end() && heading->line < before_line) {
         const auto next = std::find_if(heading + 1, wall.end(), is_heading);
         Scene scene{.step = step_, .title = lesson::plain(heading->text), .focus = focus_at(part)};
+        scene.figure = lesson::figure_of(step(), heading->line);
         add_prose(scene.text, blocks(heading + 1, next));
         add_scene(std::move(scene), part);
         heading = next;
@@ -166,6 +175,9 @@ class Outliner {
         focus_ = focus_at(part);
         ask(*question, part);
         scenes_.back().text = std::exchange(unheaded, {});
+        scenes_.back().figure = std::exchange(first_figure, std::nullopt);
+        answers_.back().figure = lesson::figure_of(step(), question->line);
+        if (!answers_.back().figure) answers_.back().figure = scenes_.back().figure;
       } else if (line_of_turn(parts[part]) != 0 && !begins_task(parts[part])) {
         // A task ends with its goal.
         for (Scene& answer : answers_) answer.focus = focus_at(part + 1);
@@ -173,10 +185,13 @@ class Outliner {
       }
     }
     add_headed(parts.size(), SIZE_MAX);
-    if (unheaded.empty()) return;
-    add_scene(
-        {.step = step_, .title = step().title, .text = unheaded, .focus = focus_at(parts.size())},
-        parts.size());
+    if (unheaded.empty() && !first_figure) return;
+    add_scene({.step = step_,
+               .title = step().title,
+               .text = unheaded,
+               .focus = focus_at(parts.size()),
+               .figure = first_figure},
+              parts.size());
   }
 
   // The paragraph before a deed asks for it, so a class sees that paragraph beside the wall's text.
@@ -214,6 +229,7 @@ class Outliner {
       scene.options.push_back(
           {lesson::plain(choice.text), lesson::plain(choice.comment), choice.right});
     place(scene, part);
+    scene.at = end_of_premise(played_, question, premise_in(focus_)).value_or(scene.at);
     scenes_.push_back(scene);
     scene.kind = SceneKind::kAnswer;
     scene.covers = {};
@@ -238,19 +254,69 @@ class Outliner {
   std::vector<Scene> answers_;  // to the questions that are still open
 };
 
+bool lists_step(const std::vector<std::size_t>& numbers, std::size_t step) {
+  return std::count(numbers.begin(), numbers.end(), step + 1) > 0;
+}
+
+// Values need not be hidden for a question that nobody is asked. A forecast stays hidden, because
+// it may answer a later question.
+void uncover_unasked(std::vector<Scene>& scenes, const std::vector<std::size_t>& unasked) {
+  bool uncovers = false;
+  for (auto scene = scenes.rbegin(); scene != scenes.rend(); ++scene) {
+    if (scene->kind == SceneKind::kQuestion) uncovers = lists_step(unasked, scene->step);
+    if (uncovers && std::exchange(scene->covers, {}).hides(lesson::Coverable::kForecast))
+      scene->covers.add({lesson::Coverable::kForecast, {}});
+  }
+}
+
+// The class still sees the run decide a question that an earlier step has asked.
+void trim_omitted(Outline& outline, Span step) {
+  for (const Scene& scene : outline.scenes) {
+    if (scene.kind == SceneKind::kAnswer && is_before(step.from, scene.at) &&
+        !is_before(step.to, scene.at))
+      step.from = scene.at;
+  }
+  if (step.from == step.to) return;
+  const auto later =
+      std::find_if(outline.trimmed.begin(), outline.trimmed.end(),
+                   [&](const Span& trim) { return is_before(step.from, trim.from); });
+  outline.trimmed.insert(later, step);
+}
+
 }  // namespace
 
 Outline outline_of(const Played& played) { return Outliner(played).outline(); }
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
-                          const std::vector<std::size_t>& /*unasked*/) {
+                          const std::vector<std::size_t>& unasked) {
   Outline outline = outline_of(played);
+  uncover_unasked(outline.scenes, unasked);
   std::erase_if(outline.scenes, [&](const Scene& scene) {
-    return scene.step < first_step ||
-           std::count(omitted.begin(), omitted.end(), scene.step + 1) > 0;
+    return scene.step < first_step || lists_step(omitted, scene.step) ||
+           (scene.kind == SceneKind::kQuestion && lists_step(unasked, scene.step));
   });
+  for (std::size_t step = 0; step < played.parts.size(); ++step) {
+    if (lists_step(omitted, step)) trim_omitted(outline, played.span_of(step));
+  }
+  for (Scene& scene : outline.scenes) {
+    if (scene.kind == SceneKind::kAnswer && lists_step(unasked, scene.step))
+      scene = result_of(scene);
+  }
   return outline;
+}
+
+Scene result_of(Scene answer) {
+  std::vector<lesson::Text> results;
+  for (const Option& option : answer.options) {
+    if (!option.right) continue;
+    results.push_back({{.text = option.text, .strong = true}});
+    if (!option.comment.empty()) results.push_back({{.text = option.comment}});
+  }
+  answer.text.insert(answer.text.begin(), results.begin(), results.end());
+  answer.options.clear();
+  answer.kind = SceneKind::kStep;
+  return answer;
 }
 
 std::uint64_t reading_millis(const Scene& scene) {
@@ -264,6 +330,13 @@ std::uint64_t reading_millis(const Scene& scene) {
     if (scene.kind == SceneKind::kQuestion) columns += characters::columns_of(option.text);
     if (scene.kind == SceneKind::kAnswer && option.right)
       columns += characters::columns_of(option.text + option.comment);
+  }
+  if (scene.figure && scene.kind != SceneKind::kAnswer) {
+    // A picture takes as long as one line of text.
+    const bool is_code = scene.figure->kind == lesson::BlockKind::kCode;
+    columns += is_code ? std::min(characters::columns_of(scene.figure->code),
+                                  lesson::kMostCodeLines * lesson::kMostCodeColumns)
+                       : lesson::kMostCodeColumns;
   }
   return columns * kPerColumn + (scene.kind == SceneKind::kQuestion ? kToThink : kToLook);
 }

@@ -5,6 +5,7 @@
 
 #include "app/simulation/session/link.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/way_in.h"
 
 namespace story {
@@ -31,7 +32,33 @@ std::string without_empty_blocks(const Source& source, std::size_t step) {
   return source.with(std::move(changes));
 }
 
+// Returns the lines of each block of code and each picture in a `raft wall` block.
+std::vector<Piece> figures_in(const Source& source, const Piece& wall) {
+  std::vector<Piece> figures;
+  const auto blocks = lesson::parse_markdown(wall.text, "", wall.line + 1);
+  for (std::size_t i = 0; blocks && i < blocks->size(); ++i) {
+    const lesson::Block& block = (*blocks)[i];
+    if (!lesson::is_figure(block)) continue;
+    Piece figure{block.line,
+                 block.line + lesson::lines_of(block.code).size() + (block.fenced ? 2 : 0)};
+    // A picture's description may take several lines.
+    const std::size_t next = i + 1 < blocks->size() ? (*blocks)[i + 1].line : wall.end - 1;
+    while (block.kind == lesson::BlockKind::kPicture && figure.end < next &&
+           source.lines(figure.end - 1, figure.end).front().find(']') == std::string::npos)
+      ++figure.end;
+    figure.end = std::min(figure.end, wall.end - 1);
+    figures.push_back(std::move(figure));
+  }
+  return figures;
+}
+
 }  // namespace
+
+std::size_t TextField::first_line() const {
+  if (heading) return heading->piece.line;
+  return std::min(paragraphs.empty() ? SIZE_MAX : paragraphs.front().piece.line,
+                  figures.empty() ? SIZE_MAX : figures.front().line);
+}
 
 StepForm::StepForm(Source source, std::size_t step) : source_(std::move(source)), step_(step) {
   title = source_.title();
@@ -39,6 +66,7 @@ StepForm::StepForm(Source source, std::size_t step) : source_(std::move(source))
   if (step < source_.steps().size()) {
     step_title = source_.steps()[step].heading.text;
     add_walls();
+    add_figures();
     add_prose();
     fields.push_back({.kind = FieldKind::kNotes, .paragraphs = paragraphs_in("raft notes")});
     for (TextField& field : fields) field.editor = TextEditor(styled_of(field.paragraphs));
@@ -71,6 +99,25 @@ void StepForm::add_walls() {
       fields.back().heading = std::move(paragraph);
     } else {
       fields.back().paragraphs.push_back(std::move(paragraph));
+    }
+  }
+}
+
+void StepForm::add_figures() {
+  std::size_t question = 0;
+  for (const Piece& piece : source_.steps()[step_].pieces) {
+    if (piece.info == "predict") question = piece.line;
+    if (piece.info != "raft wall") continue;
+    for (const Piece& figure : figures_in(source_, piece)) {
+      auto owner = std::find_if(fields.rbegin(), fields.rend(), [&](const TextField& field) {
+        return !field.heading || field.first_line() < figure.line;
+      });
+      if (owner == fields.rend()) {
+        fields.insert(fields.begin(), {.kind = FieldKind::kWall, .figures = {figure}});
+      } else if (question < owner->first_line()) {
+        // Otherwise it belongs to the answer.
+        owner->figures.push_back(figure);
+      }
     }
   }
 }
@@ -134,11 +181,16 @@ std::vector<Change> StepForm::changes_of(const TextField& field) const {
           {heading.line, heading.end, {field.heading->lead + as_markdown(field.headline)}});
     }
   }
+  for (const Piece& figure : field.figures) {
+    if (field.removed) changes.push_back({figure.line, figure.end});
+  }
   if (!field.paragraphs.empty() || typed.empty()) return changes;
   Lines lines = new_lines_of(typed);
   std::size_t line = source_.steps()[step_].end_of_prose();
-  if (field.heading) {
-    line = field.heading->piece.end;
+  if (field.kind == FieldKind::kWall) {
+    line = field.heading ? field.heading->piece.end : field.first_line();
+    // A picture must stay a paragraph of its own.
+    if (!field.figures.empty() && field.figures.front().line == line) lines.emplace_back();
   } else if (field.kind == FieldKind::kNotes) {
     line = source_.end_of_words(step_);
     lines.insert(lines.begin(), {"", "```raft notes"});
@@ -179,7 +231,8 @@ std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& 
   const auto nth = [&](SceneKind kind, std::size_t skipped) {
     std::optional<std::size_t> found;
     for (std::size_t press = 0; press < outline.scenes.size(); ++press) {
-      if (outline.scenes[press].step != step_ || outline.scenes[press].kind != kind) continue;
+      const Scene& scene = outline.scenes[press];
+      if (scene.step != step_ || scene.kind != kind || scene.added) continue;
       found = press;
       if (skipped-- == 0) break;
     }
@@ -188,7 +241,7 @@ std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& 
   if (own.heading) {
     const auto presses =
         std::count_if(outline.scenes.begin(), outline.scenes.end(), [this](const Scene& scene) {
-          return scene.step == step_ && scene.kind == SceneKind::kStep;
+          return scene.step == step_ && scene.kind == SceneKind::kStep && !scene.added;
         });
     const auto own_presses =
         std::count_if(fields.begin(), fields.end(), [this](const TextField& one) {
@@ -205,7 +258,7 @@ std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& 
 
 Scene StepForm::as_typed(std::size_t press, const Outline& outline) const {
   Scene scene = outline.scenes[press];
-  if (!is_changed() || scene.step != step_) return scene;
+  if (!is_changed() || scene.step != step_ || scene.added) return scene;
   if (scene.kind == SceneKind::kStep && replaces(step_title, "")) scene.title = step_title;
   bool first = true;
   for (std::size_t field = 0; field < fields.size(); ++field) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "app/pictures/scene/entry_label.h"
@@ -177,6 +178,32 @@ void add_notes(Book<M>& book) {
   book.claim("ends in {1}, so newer", refused(false));
 }
 
+// Reads "n1–n3 n5".
+bool names_exactly(const std::string& ranges, const std::vector<NodeId>& voters) {
+  std::set<NodeId> named;
+  std::istringstream words(ranges);
+  for (std::string word; words >> word;) {
+    const std::uint64_t last = std::stoull(word.substr(word.rfind('n') + 1));
+    for (std::uint64_t id = std::stoull(word.substr(1)); id <= last; ++id) named.insert(NodeId{id});
+  }
+  return named == std::set(voters.begin(), voters.end());
+}
+
+void add_shown_values(Book<M>& book) {
+  book.claim("voters {1}", [](const Said& s, M& m) {
+    return own(m).members.outgoing.empty() && names_exactly(s.text(1), own(m).members.voters);
+  });
+  book.claim("old {1}, new {2}", [](const Said& s, M& m) {
+    return names_exactly(s.text(1), own(m).members.outgoing) &&
+           names_exactly(s.text(2), own(m).members.voters);
+  });
+  book.claim("term {1}", [](const Said& s, M& m) { return own(m).term == s.number(1); });
+  // The record has no timers. tests/export/wall_figures_test.cc waits for the timeout.
+  book.claim("timeout {1}", [](const Said&, M& m) {
+    return own(m).runs() && !own(m).leads() && votes_in(own(m).members, m.node);
+  });
+}
+
 void add_words(Book<M>& book) {
   book.claim("halted", [](const Said&, M& m) { return own(m).state == sim::NodeState::kHalted; });
   book.claim("paused", [](const Said&, M& m) { return own(m).state == sim::NodeState::kPaused; });
@@ -231,6 +258,7 @@ void add_words(Book<M>& book) {
 void add_class_claims(Book<ClassMoment>& book) {
   add_counts(book);
   add_notes(book);
+  add_shown_values(book);
   add_words(book);
   // These copy a value that the record does not have. tests/class_picture compares them with the
   // view.

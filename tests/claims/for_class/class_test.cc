@@ -83,6 +83,9 @@ void expect_true_pictures(Book<ClassMoment>& book, const Run& run, std::uint64_t
     play.show(stage, {});
     found += false_claims(book, play.content(), {&record, now});
     cues.push_back({.at = session.position(), .focus = focus_for(seed, session.view())});
+    for (const char* value : {"members", "term", "timeout"})
+      cues.push_back({.at = session.position(),
+                      .focus = {1, "", {{lesson::FocusKind::kShow, {}, {}, 0, value}}}});
   }
   const presenting::ClassScene scene = *presenting::ClassScene::of(session, cues);
   for (std::size_t cue = 0; cue < scene.size(); ++cue)

@@ -62,6 +62,7 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof) {
   const bool sound = story() != nullptr && story()->played() != nullptr && !story()->has_errors();
   outline_ =
       sound ? std::make_shared<story::Outline>(story::outline_of(*story()->played())) : nullptr;
+  presses_.reset();
   has_ffmpeg_ = exporter::can_make_films();
   can_copy_ = can_copy_pictures();
   state.copied = false;
@@ -122,7 +123,13 @@ std::size_t Exporting::preview_pages() {
   if (state.lesson) return story() == nullptr ? 0 : exporter::text_pages(story()->text());
   if (follows_story()) {
     const std::size_t title_pages = state.format == exporter::Format::kHtml ? 0 : 1;
-    return outline_ == nullptr ? 0 : outline_->scenes.size() + title_pages;
+    if (outline_ == nullptr) return 0;
+    if (view() != exporter::View::kClass) return outline_->scenes.size() + title_pages;
+    if (!presses_ && story() != nullptr && story()->played() != nullptr) {
+      const auto deck = presenting::Deck::of(outline_, story()->played()->session);
+      presses_ = deck ? deck->size() : outline_->scenes.size();
+    }
+    return presses_.value_or(outline_->scenes.size()) + title_pages;
   }
   // A run that is too long for a story would take too long to play for a preview.
   const bool has_run = story() != nullptr && story()->played() != nullptr;

@@ -62,8 +62,7 @@ std::size_t Storytelling::line_of_focus() {
   const story::StepForm filed(document_->source(), step_);
   for (std::size_t field = 0; filed.has_wall() && field < filed.fields.size(); ++field) {
     const story::TextField& wall = filed.fields[field];
-    if (filed.press_of(field, outline) == shown)
-      return (wall.heading ? *wall.heading : wall.paragraphs.front()).piece.line;
+    if (filed.press_of(field, outline) == shown) return wall.first_line();
   }
   return 0;
 }

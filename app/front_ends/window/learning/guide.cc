@@ -8,6 +8,9 @@
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/for_class/close_ups.h"
+#include "app/presenting/for_class/subject.h"
+#include "app/presenting/stage.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/deed.h"
@@ -67,7 +70,7 @@ void Guide::begin(std::unique_ptr<LessonRun> run) {
 bool Guide::needs_pane() {
   const auto points_at_page = [](const lesson::Focus* focus) {
     return std::any_of(focus->items.begin(), focus->items.end(), [](const lesson::FocusItem& item) {
-      return item.kind == lesson::FocusKind::kPanel;
+      return item.kind == lesson::FocusKind::kPanel || item.panel == "message";
     });
   };
   const auto all = lesson::parts_of<lesson::Focus>(lesson()->walk().lesson().steps);
@@ -230,6 +233,13 @@ void Guide::turn_to_focus() {
     turn_to_panel(state_, item.panel);
     if (item.panel == "ring" || item.panel == "clients") state_.stage_view = StageView::kRing;
     if (item.panel == "sequence") state_.stage_view = StageView::kSequence;
+  }
+  const auto links = presenting::pointed_by(focus).links;
+  if (links.empty() || !presenting::shows_value(*focus, "message")) return;
+  const auto [from, to] = links.back();
+  if (const std::uint64_t id = presenting::oldest_message_on(session_.view(), from, to); id != 0) {
+    state_.selected = scene::Target::of_message(id);
+    turn_to_panel(state_, "node");
   }
 }
 

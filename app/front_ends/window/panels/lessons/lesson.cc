@@ -17,6 +17,7 @@
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/walkthrough.h"
+#include "app/teaching/lesson/wall_figures.h"
 
 namespace ui {
 namespace {
@@ -77,6 +78,8 @@ class LessonPane {
       add_summary();
     }
     run_.spare = column_.surface().h() - column_.used().bottom() - length(Gap::kMedium);
+    // The step is complete without them, so they may lie below the edge of the pane.
+    if (hints && run_.parts_in_sight() == parts.size()) add_wall_figures();
     scroll(newest_top);
   }
 
@@ -139,6 +142,17 @@ class LessonPane {
                                        }
                                      });
     if (touch.clicked) run_.lines_shown = !run_.lines_shown;
+  }
+
+  void add_wall_figures() {
+    const std::vector<lesson::Block> figures = lesson::figures_for_readers(walk_.shown_step());
+    if (figures.empty()) return;
+    const Tip tip{tr("The code or picture that a class sees at this step")};
+    const Touch touch = column_.item("lesson.figures", {.tip = tip}, [&](Column& item) {
+      item.caption(tr("From the slides"), type_.small, run_.figures_shown ? "" : "…", type_.small);
+    });
+    if (touch.clicked) run_.figures_shown = !run_.figures_shown;
+    if (run_.figures_shown) add_prose(column_, figures, guide_.prose, run_.path());
   }
 
   void add_goal(const lesson::Goal& goal) {

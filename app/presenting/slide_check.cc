@@ -1,0 +1,62 @@
+#include "app/presenting/slide_check.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+
+#include "app/presenting/for_class/deck.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/played.h"
+#include "app/teaching/story/wall_check.h"
+#include "raft/node_name.h"
+
+namespace presenting {
+namespace {
+
+std::string missing_message_words(const story::Scene& scene) {
+  const Pointed pointed = pointed_by(&scene.focus);
+  if (pointed.links.empty()) return "show message needs a link in its focus, such as link n2->n1";
+  const std::string link = raft::node_name(pointed.links.back().first) + "->" +
+                           raft::node_name(pointed.links.back().second);
+  return "no message is on its way on " + link + " at tick " +
+         sim::short_text({scene.at.at.millis}) + ", where the class sees '" + scene.title +
+         "'; keep it there with hold " + link;
+}
+
+void add_missing_messages(story::Played& played, std::vector<std::string>& problems) {
+  const auto deck =
+      Deck::of(std::make_shared<story::Outline>(story::outline_of(played)), played.session);
+  if (!deck) return problems.push_back(deck.error().message);
+  std::set<std::size_t> reported;
+  for (std::size_t press = 0; press < deck->size(); ++press) {
+    const story::Scene& scene = deck->outline().scenes[press];
+    // An answer may borrow the focus of the next press, whose message is sent later.
+    const bool borrows = scene.kind == story::SceneKind::kAnswer && press + 1 < deck->size() &&
+                         deck->outline().scenes[press + 1].focus.line == scene.focus.line;
+    if (!shows_value(scene.focus, "message") || deck->scene().content(press).exhibit || borrows)
+      continue;
+    if (reported.insert(scene.focus.line).second)
+      problems.push_back(
+          lesson::at_line(played.lesson.file, scene.focus.line, missing_message_words(scene)));
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> slide_problems(const lesson::Lesson& lesson) {
+  std::vector<std::string> problems = story::figure_problems(lesson);
+  const auto all = lesson::parts_of<lesson::Focus>(lesson.steps);
+  const bool needs_run = std::any_of(all.begin(), all.end(), [](const lesson::Focus* focus) {
+    return shows_value(*focus, "message") || shows_value(*focus, "premise");
+  });
+  if (!needs_run) return problems;
+  // The check of the run reports why a lesson cannot be played.
+  Result<story::Played> played = story::play(lesson);
+  if (!played || !played->is_whole()) return problems;
+  const std::vector<std::string> premises = story::premise_problems(*played);
+  problems.insert(problems.end(), premises.begin(), premises.end());
+  add_missing_messages(*played, problems);
+  return problems;
+}
+
+}  // namespace presenting

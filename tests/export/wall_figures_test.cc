@@ -1,0 +1,276 @@
+// Close-ups, code, pictures and cards, from a lesson's text to slides, lectures, phones and Story.
+#include <gmock/gmock.h>
+#include <stb/stb_image_write.h>
+
+#include <filesystem>
+#include <random>
+#include <set>
+
+#include "app/classroom/host/phone_picture.h"
+#include "app/export/story_film.h"
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/presenting/lecture.h"
+#include "app/presenting/slide_check.h"
+#include "app/support/files/image.h"
+#include "app/support/files/scratch_folder.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/wall_figures.h"
+#include "app/teaching/story/document.h"
+#include "app/teaching/story/step_form.h"
+#include "app/teaching/story/wall_check.h"
+#include "tests/class_picture/flaws.h"
+#include "tests/source_tree.h"
+
+namespace presenting {
+namespace {
+
+using class_picture::exhibit_in;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+class WallFigures : public testing::Test {
+ protected:
+  // The presses of figures.md.
+  enum : std::uint8_t { kCode, kPicture, kDisk, kMessage, kDelivered, kBefore, kAsked, kAnswered };
+
+  // The picture is red on the left, and clear on the right.
+  WallFigures() {
+    std::vector<std::uint8_t> rgba;
+    for (int i = 0; i < 32 * 16; ++i) {
+      const std::uint8_t part = i % 32 < 16 ? 255 : 0;
+      rgba.insert(rgba.end(), {part, 0, 0, part});
+    }
+    stbi_write_png(path("sites.png").c_str(), 32, 16, 4, rgba.data(), 0);
+    stbi_write_jpg(path("sites.jpg").c_str(), 32, 16, 4, rgba.data(), 95);
+  }
+
+  std::string path(const std::string& name) const { return folder.path() + "/" + name; }
+  void replace(const std::string& old, const std::string& now) {
+    text.replace(text.find(old), old.size(), now);
+  }
+  lesson::Lesson read() const { return lesson::parse_lesson(text, path("a.md")).lesson.value(); }
+  std::vector<Press> presses() const { return open_lesson(read())->script.presses; }
+  Lecture lecture_of(const std::string& lines) {
+    EXPECT_TRUE(files::write_file(path("a.md"), text) &&
+                files::write_file(path("a.playlist"), lines));
+    return *Lecture::begin(*lesson::load_playlist(path("a.playlist")), venue);
+  }
+  static flaws::Drawn drawn(const Sight& sight,
+                            const class_picture::Frame& frame = flaws::slide_frames().front()) {
+    return flaws::drawn(frame,
+                        [&](const auto& pen, const auto& in) { return sight.draw(pen, in); });
+  }
+  static void expect_no_flaw(const Sight& sight) {
+    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+      const flaws::Drawn picture = drawn(sight, frame);
+      EXPECT_EQ(flaws::of_layout(picture) + flaws::of_sizes(picture), "")
+          << sight.words.headline << " at " << frame.box.w;
+    }
+  }
+
+  files::ScratchFolder folder = *files::ScratchFolder::make("figures-");
+  std::string text =
+      *files::read_file(in_source_tree("tests/export/figures.md"), lesson::kMaxLessonBytes);
+  OwnVenue venue;
+};
+
+TEST_F(WallFigures, TheLargestCodeFitsBesideNineNodes) {
+  replace("nodes 3", "nodes 9");
+  const Sight code = presses()[kCode].sight;
+  expect_no_flaw(code);
+  EXPECT_EQ(drawn(code).all(class_picture::MarkKind::kNode).size(), 9U);
+  const auto& lines = exhibit_in<class_picture::Listing>(code.content)->lines;
+  ASSERT_EQ(lines.size(), 12U);
+  EXPECT_EQ(lines[0].text.size(), 60U);
+  EXPECT_THAT(drawn(code).text(), HasSubstr(lines[0].text));
+  EXPECT_EQ(lines[5].text, "        rf.votedFor = args.CandidateId");
+  for (std::size_t i = 0; i < lines.size(); ++i) EXPECT_EQ(lines[i].marked, i == 5 || i == 6);
+}
+
+TEST_F(WallFigures, AFocusOpensACloseUpUnlessItNamesALogOrALink) {
+  const std::vector<Press> all = presses();
+  EXPECT_TRUE(exhibit_in<class_picture::NodeCloseUp>(all[kDisk].sight.content));
+  EXPECT_THAT(all[kDisk].sight.words.text, Not(IsEmpty()));
+  EXPECT_THAT(drawn(all[kDisk].sight).text(), HasSubstr("x=1"));
+  // A second message waits on the link, but the answer shows the one that the question was about.
+  const auto message = [&](std::size_t press) {
+    return exhibit_in<class_picture::MessageCloseUp>(all[press].sight.content);
+  };
+  ASSERT_TRUE(message(kMessage) && message(kDelivered));
+  EXPECT_EQ(message(kMessage)->id, message(kDelivered)->id);
+  EXPECT_THAT(message(kMessage)->checks, IsEmpty());
+  EXPECT_THAT(message(kDelivered)->checks, Not(IsEmpty()));
+  replace("panel disk\n```", "panel disk\n```\n```cover\nlog n3, store n3\n```");
+  EXPECT_THAT(drawn(presses()[kDisk].sight).text(), Not(HasSubstr("x=1")));
+  replace("panel disk", "panel disk, log 2");
+  EXPECT_FALSE(presses()[kDisk].sight.content.exhibit);
+  replace("log 2", "link n1->n3");
+  EXPECT_FALSE(presses()[kDisk].sight.content.exhibit);
+}
+
+TEST_F(WallFigures, APremiseComesBeforeItsQuestionAndAnAnswersCodeAfterTheRun) {
+  Lecture lecture = lecture_of("1 a.md");
+  EXPECT_EQ(lecture.script().presses[kBefore].sight.content.nodes[1].health,
+            class_picture::Health::kUp);
+  ASSERT_TRUE(lecture.go_to({0, kAsked}));
+  const class_picture::Content asked = lecture.show({}).content;
+  EXPECT_EQ(asked.nodes[1].health, class_picture::Health::kDown);
+  EXPECT_EQ(asked.nodes[0].note.text.text(), "store: x=1, y=2");
+  EXPECT_EQ(asked.nodes[2].note.text.text(), "store: ?");
+  ASSERT_TRUE(lecture.next(true) && lecture.moving());
+  EXPECT_FALSE(lecture.show({}).content.exhibit);
+  lecture.arrive();
+  EXPECT_THAT(drawn(lecture.show({})).text(), HasSubstr("2 of 3"));
+}
+
+TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
+  Lecture lecture = lecture_of("1 a.md omit 3,4?");
+  ASSERT_TRUE(lecture.go_to({0, kDisk}) && lecture.next(true));
+  EXPECT_FALSE(lecture.moving());
+  EXPECT_EQ(lecture.show({}).content.nodes[1].log->last, 3U);
+  EXPECT_THAT(lecture.show({}).content.nodes[2].note.text.text(), HasSubstr("x=1"));
+  ASSERT_TRUE(lecture.next(false));
+  EXPECT_EQ(lecture.upcoming().sight, nullptr);
+  EXPECT_EQ(lecture.board().question.predict, nullptr);
+  const std::string shown = drawn(lecture.show({})).text();
+  EXPECT_THAT(shown, testing::AllOf(HasSubstr("Still n1"), HasSubstr("Two are a majority."),
+                                    Not(HasSubstr("Nobody"))));
+}
+
+TEST_F(WallFigures, OnlyASceneWithAnotherRunBeginsWithTheCard) {
+  std::string lines =
+      "1 Hello\n1 a.md omit 3,4\n1 sites.png Sites\n1 a.md step 3\n1 a.md step 3 Again\n";
+  for (int i = 0; i < 30; ++i) lines += "1 a.md A scene with a title that takes several lines\n";
+  Lecture lecture = lecture_of(lines);
+  for (const std::size_t scene : {0U, 1U, 2U, 3U, 20U, 34U, 4U}) {
+    ASSERT_TRUE(lecture.go_to({scene, 0}));
+    const Sight sight = lecture.show({});
+    EXPECT_EQ(drawn(sight).text().find("A new run") != std::string::npos, scene >= 4) << scene;
+    EXPECT_EQ(drawn(sight).list.has_images(), scene == 2);
+    if (scene != 3) expect_no_flaw(sight);
+  }
+  EXPECT_FALSE(lecture.board().question.open) << "the scene's first question waits for its press";
+  ASSERT_TRUE(lecture.next(true));
+  EXPECT_TRUE(lecture.board().question.open);
+}
+
+TEST_F(WallFigures, ASlideSplitsUntilEachNamedEntryHasItsCommand) {
+  std::string writes, focus;
+  for (int i = 2; i <= 30; ++i) {
+    writes += "put key" + std::to_string(i) + " 7\ntick 6\n";
+    if (i % 2 == 0) focus += "log " + std::to_string(i) + "\n";
+  }
+  replace("put x 1\n", writes);
+  replace("show premise, show key x, show key y\n", focus);
+  Lecture lecture = lecture_of("1 a.md step 4");
+  std::string before, asked;
+  std::size_t questions = 0;
+  for (const Press& press : lecture.script().presses) {
+    (press.sight.words.headline == "Who leads?" ? asked : before) += drawn(press.sight).text();
+    questions += press.kind() == story::SceneKind::kQuestion ? 1 : 0;
+  }
+  EXPECT_EQ(questions, 1U);
+  for (int i = 2; i <= 30; i += 2) {
+    for (const std::string& shown : {before, asked})
+      EXPECT_THAT(shown, HasSubstr("key" + std::to_string(i) + "=7"));
+  }
+  story::Played played = *story::play(read());
+  exporter::Options options;
+  options.view = exporter::View::kClass;
+  options.story = std::make_shared<story::Outline>(story::outline_for_class(played, 3));
+  EXPECT_EQ(exporter::StoryFilm::of(played.session, options)->shots().back().page,
+            lecture.script().presses.size());
+}
+
+TEST_F(WallFigures, TheFirstElectionComesAfterTheShortestTimeoutThatIsShown) {
+  session::Session run = *session::Session::start({});
+  const ClassScene scene = *ClassScene::of(
+      run, {{.focus = {1, "", {{lesson::FocusKind::kShow, {}, {}, 0, "timeout"}}}}});
+  std::set<std::uint64_t> timeouts;
+  for (const class_picture::Node& node : scene.content(0).nodes)
+    timeouts.insert(std::stoull(node.note.text.arguments().at(0).text()));
+  while (run.view().term.value == 0) ASSERT_TRUE(run.step_event());
+  EXPECT_EQ((run.position().at.millis + 999) / 1000, *timeouts.begin());
+}
+
+TEST_F(WallFigures, TheCheckNamesWhatAClassWouldMissAndTheLessonStillPlays) {
+  EXPECT_THAT(slide_problems(read()), IsEmpty());
+  EXPECT_THAT(story::picture_problems(read()), IsEmpty());
+  replace("*Answer) {", "*Answers) {\n");
+  replace("mark 6-7", "mark 6-70");
+  replace("](sites.png)", "](gone.png)\n\n    more code");
+  replace("link n1->n2", "link n3->n2");
+  replace("show premise", "show premise 3");
+  EXPECT_THAT(
+      slide_problems(read()),
+      ElementsAre(HasSubstr("a.md:22: this code has 13 lines"), HasSubstr("a.md:22: mark expects"),
+                  HasSubstr("a.md:23: this line of code is 61"),
+                  HasSubstr("a.md:40: a slide shows one"), HasSubstr("show premise 3 needs"),
+                  HasSubstr("no message is on its way on n3->n2")));
+  EXPECT_THAT(story::picture_problems(read()),
+              ElementsAre(HasSubstr("a.md:38: there is no picture")));
+  EXPECT_EQ(presses().size(), kAnswered + 1U);
+  EXPECT_THAT(story::play(read())->checked.errors, IsEmpty());
+}
+
+TEST_F(WallFigures, APhotoIsTurnedUprightAndADamagedFileIsNamed) {
+  using namespace std::string_literals;
+  std::string photo = *files::read_file(path("sites.jpg"), files::kMostImageBytes);
+  // Orientation 6: the left edge of the stored picture is its top.
+  photo.insert(2,
+               "\xFF\xE1\0\x1E"
+               "Exif\0\0MM\0*\0\0\0\x08\0\1\x01\x12\0\3\0\0\0\1\0\6\0\0"s);
+  ASSERT_TRUE(files::write_file(path("photo.jpg"), photo));
+  const files::Pixels turned = *files::read_pixels(path("photo.jpg"));
+  EXPECT_EQ(std::pair(turned.width, turned.height), std::pair(16, 32));
+  EXPECT_GT(turned.rgba.front(), 200);
+  std::filesystem::resize_file(path("sites.png"), 50);
+  EXPECT_THAT(files::read_image(path("sites.png")).error().message, HasSubstr("sites.png: "));
+}
+
+TEST_F(WallFigures, APhoneGetsEvenALargePicture) {
+  std::mt19937 random(1);
+  std::vector<std::uint8_t> noise(std::size_t{3} * 400 * 400);
+  for (std::uint8_t& part : noise) part = static_cast<std::uint8_t>(random());
+  stbi_write_png(path("sites.png").c_str(), 400, 400, 3, noise.data(), 0);
+  const std::vector<Press> all = presses();
+  const room::Picture picture = host::phone_picture(all[kPicture].sight, {});
+  EXPECT_NE(picture.dark.find("data:image/jpeg;base64,/9j/"), std::string::npos);
+  EXPECT_THAT(picture.sentence, HasSubstr("Three sites"));
+  EXPECT_THAT(host::phone_picture(all[kCode].sight, {}).light, HasSubstr("rf.persist()"));
+}
+
+TEST_F(WallFigures, StorysEditsKeepThemWhole) {
+  const std::vector<Press> before = presses();
+  story::StepForm form(story::Source(text), 0);
+  form.fields[0].editor = story::TextEditor(story::unstyled("````"));
+  form.fields[1].editor = story::TextEditor(story::unstyled("We have three."));
+  text = form.text();
+  const std::vector<Press> after = presses();
+  for (const std::size_t press : {kCode, kPicture}) {
+    EXPECT_TRUE(after[press].sight.content == before[press].sight.content) << text;
+    EXPECT_FALSE(after[press].sight.words == before[press].sight.words);
+  }
+  form.fields[0].removed = true;
+  EXPECT_THAT(form.text(),
+              HasSubstr("````raft wall\n# Our sites\nWe have three.\n\n![Three sites]"));
+  story::StepForm last(story::Source(text), 3);
+  last.fields[0].removed = true;
+  EXPECT_THAT(last.text(), HasSubstr("2 of 3")) << "that code belongs to the answer";
+  replace("# Inside n3", "![Alone](sites.png)");
+  story::Document document(text, path("a.md"));
+  ASSERT_TRUE(document.join_with_next(0));
+  text = document.text();
+  EXPECT_TRUE(exhibit_in<class_picture::Illustration>(presses()[kDisk].sight.content)) << text;
+}
+
+TEST_F(WallFigures, ReadersGetThemUnlessTheProseHasItsOwn) {
+  EXPECT_EQ(lesson::figures_for_readers(read().steps[0]).size(), 4U);
+  replace("## Code\n", "## Code\n```\npersist()\n```\n");
+  EXPECT_THAT(lesson::figures_for_readers(read().steps[0]), IsEmpty());
+}
+
+}  // namespace
+}  // namespace presenting
