@@ -11,7 +11,7 @@
 namespace class_picture {
 namespace {
 
-constexpr float kStripGap = 12, kAfterTerm = 14;
+constexpr float kStripGap = 12, kAfterTerm = 14, kRoomyStrip = 500;
 
 std::string span_figures(std::uint64_t first, std::uint64_t last) {
   return std::to_string(first) + (first == last ? "" : "–" + std::to_string(last));
@@ -81,7 +81,8 @@ float LogStrip::width_of(std::uint64_t first, std::uint64_t last) const {
     if (first < last || entry == nullptr) continue;
     const float term = brush_.width(cell_term(entry->term), kSmallestText);
     const float command = brush_.width(cell_command(*log, last), kSmallestText, Font::kCode);
-    width = std::max({width, term, command + (wish_.with_terms ? term + kAfterTerm : 0)});
+    if (command == 0 || wish_.width > kRoomyStrip) width = std::max(width, term);
+    width = std::max(width, command + (wish_.with_terms ? term + kAfterTerm : 0));
   }
   return std::max(width, 28.0F) + 18;
 }
@@ -93,6 +94,12 @@ Box LogStrip::place(std::uint64_t first, std::uint64_t last, const Box& row) con
     if (span.first <= last) box.w = span.x + span.width - box.x;
   }
   return box;
+}
+
+float LogStrip::middle(std::uint64_t index) const {
+  const Box box = place(index, index, {});
+  const bool ends_range = index > 1 && place(index - 1, index - 1, {}) == box;
+  return box.x + box.w * (ends_range ? 0.82F : 0.5F);
 }
 
 void LogStrip::draw_indexes(float y, std::uint64_t last, std::uint64_t strong) const {
@@ -125,10 +132,13 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
                 command);
       continue;
     }
-    // A fold is three thin cells: its first entry, one in the middle, and its last.
-    Box thin{box.x, box.y, (box.w - 6) / 3, box.h};
-    for (const Stretch* look : {oldest, log.stretch_at((span.first + span.last) / 2), newest}) {
-      if (look != nullptr) draw_entries(brush_, thin, *look, {.blank = true});
+    // A fold is up to three thin cells: its first entry, one in the middle, and its last.
+    const Stretch* inner =
+        span.last - span.first > 1 ? log.stretch_at((span.first + span.last) / 2) : nullptr;
+    Box thin{box.x, box.y, (box.w + 3) / (inner != nullptr ? 3.0F : 2.0F) - 3, box.h};
+    for (const Stretch* look : {oldest, inner, newest}) {
+      if (look == nullptr) continue;
+      draw_entries(brush_, thin, *look, {.blank = true});
       thin.x += thin.w + 3;
     }
   }

@@ -26,7 +26,8 @@ class LogStrip {
 
   // Returns the part of the row that the columns of these entries take.
   Box place(std::uint64_t first, std::uint64_t last, const Box& row) const;
-  float middle(std::uint64_t index) const { return centre_of(place(index, index, {})).x; }
+  // Where an arrow points at a named entry. In a fold or a snapshot, that is near the end.
+  float middle(std::uint64_t index) const;
   std::uint64_t last() const { return spans_.empty() ? 0 : spans_.back().last; }
 
   // Writes the indexes of the columns up to `last`.

@@ -23,7 +23,7 @@ constexpr float kBetweenFields = 18, kEndCircle = 36, kAnswerLine = 46;
 
 float verdict_height(const MessageCloseUp& message, bool narrow) {
   if (message.checks.empty() && message.answer.heading.empty()) return 0;
-  return narrow ? 104 + kAnswerLine : 84;
+  return narrow ? 72 + kAnswerLine : 84;
 }
 
 // One field below its name, or two that point at an entry, each beside its name.

@@ -56,7 +56,7 @@ InsidePanels inside_panels(const Stage& stage, const NodeCloseUp& inside) {
   out.memory = {x, out.plate.y + gap, w, least.memory + 0.2F * spare};
   out.disk = {x, out.memory.bottom() + gap, w, least.disk + 0.4F * spare};
   out.machine = {x, out.disk.bottom() + gap, w, least.machine + 0.24F * spare};
-  out.log_x = x + (stage.narrow ? 228.0F : 284.0F);
+  out.log_x = x + (stage.narrow ? 216.0F : 284.0F);
   return out;
 }
 
@@ -115,10 +115,12 @@ class InsidePainter {
   }
 
   void draw_cluster() const {
-    const Box column{stage_.box.x - 16, stage_.box.y, kSmallClusterWidth, stage_.box.h};
+    const float height = std::max(at_.plate.h - 36, 40 * real(stage_.content.nodes.size()));
+    const Box column{stage_.box.x - 16, centre_of(stage_.box).y - height / 2, kSmallClusterWidth,
+                     height};
     const Box row = small_cluster_row(stage_.content, column, inside_.node);
     const float from = row.right() + 6, to = at_.plate.x + 4;
-    brush_.box({row.x - 4, row.y, row.w + 70, row.h}, row.h / 2, c_.plate);
+    brush_.box({row.x - 10, row.y, row.w + 70, row.h}, row.h / 2, c_.plate);
     brush_.shape(std::array{Point{from, row.y}, Point{to, at_.plate.y + 12},
                             Point{to, at_.plate.bottom() - 12}, Point{from, row.bottom()}},
                  c_.plate);
@@ -231,7 +233,8 @@ class InsidePainter {
     const Point remark = draw_title(panel, memory_.lost ? tr("Memory is lost") : tr("Memory"),
                                     memory_.lost ? c_.danger : c_.ink);
     const bool tall = panel.h >= 150;
-    const float line = tall ? remark.y + 32 : centre_of(memory_row_).y;
+    const float line = tall ? remark.y + (panel.h >= 170 && !stage_.narrow ? 40.0F : 32.0F)
+                            : centre_of(memory_row_).y;
     if (!memory_.role.empty()) draw_role({panel.x, line});
     if (memory_.term_and_vote) draw_unstored_vote();
     if (!memory_.followers.empty()) draw_followers(remark.x);
@@ -264,7 +267,7 @@ class InsidePainter {
     draw_term_and_vote({at_.memory.x, chip.y + 19}, 28, *memory_.term_and_vote, memory_.lost);
     if (!unfinished || memory_.lost) return;
     const float x = chip.x + 190;
-    draw_pointer(brush_, {{x, chip.bottom() + 3}, {x, at_.disk.y + (roomy() ? 20.0F : 14.0F)}},
+    draw_pointer(brush_, {{x, chip.bottom() + 3}, {x, at_.disk.y + (roomy() ? 16.0F : 11.0F)}},
                  dotted(accent_, 4, 8));
   }
 
@@ -361,8 +364,13 @@ class InsidePainter {
     const Box& panel = at_.machine;
     draw_title(panel, tr("State machine"), c_.ink);
     const std::uint64_t applied = machine.applied.value_or(0);
-    const bool points = applied > 0 && (is_stored(applied) || (memory_.lost && inside_.disk.log &&
-                                                               applied <= inside_.disk.log->last));
+    bool points = applied > 0 && (is_stored(applied) || (memory_.lost && inside_.disk.log &&
+                                                         applied <= inside_.disk.log->last));
+    // A wide store may leave no room below the entry.
+    const Box beside_entry = store_place(strip_.middle(applied));
+    if (!stage_.narrow && beside_entry.x > at_.log_x &&
+        beside_entry.x < strip_.middle(applied) + 70)
+      points = false;
     const float x = points ? strip_.middle(applied) : panel.right() - 50;
     const Box store = store_place(x);
     draw_store(store);
@@ -404,7 +412,9 @@ class InsidePainter {
     const Box& panel = at_.machine;
     if (stage_.narrow) return {panel.right() - width, panel.y + 58, width, panel.h - 66};
     const bool at_start = applied_x - 106 > at_.log_x + width;
-    return {at_start ? at_.log_x : panel.right() - width, panel.y + 12, width, panel.h - 24};
+    const float after = std::min(applied_x + (inside_.machine.waiting > 0 ? 320.0F : 130.0F),
+                                 panel.right() - width);
+    return {at_start ? at_.log_x : after, panel.y + 12, width, panel.h - 24};
   }
 
   void draw_store(const Box& box) const {

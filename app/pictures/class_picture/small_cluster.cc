@@ -47,10 +47,10 @@ void draw_small_cluster(const Brush& brush, const Content& content, const Box& b
     const float y = centre_of(row).y, within = std::min(33.0F, row.h / 2 - 0.5F);
     node.timer = 0;
     draw_node(brush, node,
-              {.at = {row.x + 32, y},
+              {.at = {row.x + 26, y},
                .r = std::min(26.0F, within),
                .within = within,
-               .badge_left = true});
+               .badge_left = row.h < 66});
     const Point left{row.right() - kSmallPlace * kSmallPlaces + 2, y};
     if (node.log) {
       draw_small_log(brush, *node.log, last + 1 - kSmallPlaces, left);

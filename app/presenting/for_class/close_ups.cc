@@ -151,7 +151,10 @@ std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
                                              const sim::NodeView& node,
                                              std::vector<std::uint64_t> entries) {
   constexpr std::uint64_t kAround = 8;
-  std::optional<class_picture::Log> log = log_of(view, node, {});
+  // A close-up shows what the node itself knows, and hatches only what a crash has taken.
+  sim::NodeView unaware = node;
+  unaware.foretells = false;
+  std::optional<class_picture::Log> log = log_of(view, unaware, {});
   if (!log) return log;
   entries.push_back(log->last);
   for (const std::uint64_t entry : entries) {

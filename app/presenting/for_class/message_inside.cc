@@ -177,7 +177,8 @@ class MessageReader {
   void add_field(const step::Field& field, const raft::Message& content) {
     const std::string& name = field.name;
     const bool has_no_term = name == "term" && whole_.message != nullptr && whole_.term.value == 0;
-    if (name == "context" || has_no_term) return;
+    if (name == "context") return;
+    if (has_no_term) return out_.fields.push_back({name, tr("none")});
     class_picture::MessageField& out = out_.fields.emplace_back();
     out = {name == "entries" ? "entries[]" : name, "?"};
     out.points = name.starts_with("prevLog") || name.starts_with("last") || name == "matchIndex";

@@ -73,7 +73,8 @@ std::vector<Phrase> crashed_clauses(const NodeSources& from, const NodeCloseUp& 
   const sim::NodeView* before = from.before_crash;
   const class_picture::Log& lost = inside.memory.log;
   if (!from.node.foretells || inside.disk.faulty || !inside.disk.log) return clauses;
-  if (clauses.empty() && inside.disk.commit && from.node.mistakes.list().empty())
+  if (clauses.empty() && before != nullptr && !from.stage.covers().any() &&
+      from.node.mistakes.list().empty())
     return {phrase("a restart finds its term, its vote, its log and its store")};
   const sim::ClusterView& view = from.stage.view();
   if (clauses.size() != 1 || lost.stretches.empty() || view.config.program != nullptr)
@@ -107,7 +108,7 @@ class_picture::Words inside_words(const NodeSources& from, const NodeCloseUp& in
   if (from.node.state == sim::NodeState::kHalted) {
     headline = phrase("{1} has halted, and keeps only what is on its disk", name);
     if (!from.stage.covers().any() && !from.node.reason.empty())
-      clauses = {words::trouble(from.node)};
+      clauses = {phrase("its last error was “{1}”", words::trouble(from.node))};
   } else if (inside.memory.lost) {
     headline = crash_headline(from, inside, name);
     clauses = crashed_clauses(from, inside);

@@ -45,6 +45,8 @@ constexpr ReceiverDeed
     kHearsFollower{tr_later("{1} will hear that {2} still follows"), tr_later("{1} hears that {2} still follows")},
     kTurnsToSnapshot{tr_later("{1} will have to send a snapshot"), tr_later("{1} has to send a snapshot")},
     kKeepsChunk{tr_later("{1} will store this chunk of the snapshot"), tr_later("{1} stores this chunk of the snapshot")},
+    kAwaitsRoom{tr_later("{1} will have to wait for its disk"), tr_later("{1} has to wait for its disk")},
+    kReportsGap{tr_later("{1} will report that it has lost entries"), tr_later("{1} reports that it has lost entries")},
     kSkipsSnapshot{tr_later("{1} will skip the snapshot"), tr_later("{1} skips the snapshot")},
     kInstallsIt{tr_later("{1} will install the snapshot"), tr_later("{1} installs the snapshot")};
 // clang-format on
@@ -127,7 +129,7 @@ class VerdictWriter {
     }
     if (rule_.info->listing == step::RuleListing::kIfYes && !rule_.answer) return;
     if (const auto* rule = std::get_if<raft::Rule>(&rule_.info->rule)) return of_term(*rule);
-    of_chunk(std::get<kv::Rule>(rule_.info->rule));
+    of_server(std::get<kv::Rule>(rule_.info->rule));
   }
 
   void term_is_current() {
@@ -295,6 +297,10 @@ class VerdictWriter {
         return (void)decide(kCommitsEntries, rule_.number);
       case kAcknowledges:
         return (void)decide(kAddsNothing);
+      case kCommitBeyondLog:
+        fail(tr("leaderCommit is {1}. {2}'s log ends at {3}.", message_.message->commit.value, to_,
+                rule_.last.value));
+        return (void)decide(kReportsGap);
       case kAnswersHeartbeat:
         return (void)decide(kResetsTimer);
       case kSnapshotOld:
@@ -352,12 +358,14 @@ class VerdictWriter {
     }
   }
 
-  void of_chunk(kv::Rule rule) {
+  void of_server(kv::Rule rule) {
     if (rule == kv::Rule::kChunkStale)
       return rule_.answer ? term_is_old(kRefusesIt) : term_is_current();
     if (rule == kv::Rule::kSnapshotNotNeeded) return snapshot_is_old();
     if (rule == kv::Rule::kStoresChunk) return (void)decide(kKeepsChunk);
-    in_steps_words();
+    if (rule != kv::Rule::kDiskFull) return in_steps_words();
+    fail(tr("{1}'s disk is full, so it cannot store anything new.", to_));
+    decide(kAwaitsRoom);
   }
 
   // A rare rule keeps the words of Step.

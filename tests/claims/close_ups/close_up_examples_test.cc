@@ -6,7 +6,6 @@
 #include "app/simulation/scenario/parser.h"
 #include "tests/claims/close_ups/opened.h"
 #include "tests/claims/traces.h"
-#include "tests/claims/untidy.h"
 
 namespace close_up_claims {
 namespace {
@@ -154,8 +153,9 @@ TEST(CloseUps, ALyingDiskIsNotBelieved) {
 }
 
 TEST(CloseUps, NineNodesWithLongLogsAndOtherNamesFitAboveAQuestion) {
-  session::Session session = played_to_end(
-      "nodes 9\n" + kLed + "hold n1->n2\ncrash n3\nclients 12\nuntil last n1 > 110 within 200\n");
+  session::Session session = played_to_end("nodes 9\n" + kLed + "hold n1->n2\ncrash n3\n");
+  for (int key = 0; key < 110; ++key) give(session, "put key" + std::to_string(key) + " 1 via n1");
+  give(session, "tick 2");
   presenting::Stage stage;
   stage.show(session);
   for (const presenting::CloseUpOf& what :

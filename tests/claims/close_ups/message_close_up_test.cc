@@ -9,7 +9,6 @@
 #include "app/simulation/cluster/watchers.h"
 #include "app/support/words/tr.h"
 #include "tests/claims/close_ups/opened.h"
-#include "tests/claims/untidy.h"
 
 namespace close_up_claims {
 namespace {
@@ -177,6 +176,10 @@ class RealArrival final : public sim::FactSink {
          [this](Numbers) { return of_sender(is()).match < is().snapshot_index; }},
         {"n# will store this chunk of the snapshot|n# stores this chunk of the snapshot",
          [this](Numbers) { return later().staged_chunks > 0; }},
+        {"n# will have to wait for its disk|n# has to wait for its disk",
+         [this](Numbers) { return is().waits_for_room; }},
+        {"n# will report that it has lost entries|n# reports that it has lost entries",
+         [this](Numbers) { return was().damage && reply_; }},
         {"n# will skip the snapshot|n# skips the snapshot",
          [this](Numbers) { return later().last == was().last; }},
         {"n# will install the snapshot|n# installs the snapshot", [this](Numbers) {
@@ -297,6 +300,10 @@ class RealArrival final : public sim::FactSink {
          [this](Numbers n) { return term_of(was(), n[0]) == was().term.value; }},
         {"n# has refused, so its nextIndex becomes #.",
          [this](Numbers n) { return sent_.reject && n[1] <= of_sender(was()).next.value; }},
+        {"n#'s disk is full, so it cannot store anything new.",
+         [this](Numbers) { return is().waits_for_room; }},
+        {"leaderCommit is #. n#'s log ends at #.",
+         [this](Numbers n) { return n[0] == sent_.commit.value && n[2] == was().last.value; }},
         {"n# may lack entries.",
          [this](Numbers) {
            return of_sender(was()).match < was().last ||
@@ -322,6 +329,7 @@ class RealArrival final : public sim::FactSink {
     return {
         {"term #", equals(flight_.term.value)},
         {"leaderId n#|candidateId n#", equals(flight_.from.node.value)},
+        {"term none", [this](Numbers) { return flight_.term.value == 0; }},
         {"target n#", equals(sent_.from.value)},
         {"prevLogIndex #|lastLogIndex #|matchIndex #|lastIncludedIndex #|readIndex #",
          equals(sent_.index.value)},
@@ -391,8 +399,8 @@ std::string sort_of(const sim::MessageView& message, const sim::NodeView& to) {
 TEST(MessageCloseUp, EachVerdictEqualsTheRealArrivalInUntidyRuns) {
   std::map<std::string, std::size_t> sorts;
   std::size_t tried = 0, runs = 0;
-  for (const std::uint64_t seed : claims::seeds_to_play(24)) {
-    const claims::UntidyRun run = claims::untidy_run(seed);
+  for (const std::uint64_t seed : claims::seeds_to_play(40)) {
+    const claims::Run run = varied_run(seed);
     claims::keep_scenario(run, seed);
     session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
     for (++runs; session.position().events < session.tip().events;) {

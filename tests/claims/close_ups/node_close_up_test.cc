@@ -7,7 +7,6 @@
 
 #include "app/support/words/tr.h"
 #include "tests/claims/close_ups/opened.h"
-#include "tests/claims/untidy.h"
 
 namespace close_up_claims {
 namespace {
@@ -178,9 +177,8 @@ std::string sort_of(const sim::NodeView& node) {
 TEST(NodeCloseUp, ShowsWhatARealRestartFindsInUntidyRuns) {
   std::map<std::string, std::size_t> sorts;
   std::size_t tried = 0, runs = 0;
-  for (const std::uint64_t seed : claims::seeds_to_play(24)) {
-    const claims::UntidyRun run =
-        claims::untidy_run(seed, seed % 2 == 0 ? "" : "set apply-latency 0.5\n");
+  for (const std::uint64_t seed : claims::seeds_to_play(40)) {
+    const claims::Run run = varied_run(seed);
     claims::keep_scenario(run, seed);
     session::Session session = *session::Session::replay(run.recording, session::AtEvent{0});
     std::vector<std::pair<sim::Position, raft::NodeId>> chosen;

@@ -4,6 +4,7 @@
 
 #include "app/pictures/class_picture/description.h"
 #include "app/presenting/for_class/content.h"
+#include "tests/claims/untidy.h"
 #include "tests/class_picture/flaws.h"
 
 namespace close_up_claims {
@@ -96,6 +97,11 @@ void expect_claim(const std::vector<Claim>& claims, const std::string& text) {
     return;
   }
   ADD_FAILURE() << "no claim: " << text;
+}
+
+claims::Run varied_run(std::uint64_t seed) {
+  if (seed % 2 == 0) return claims::run_of_seed(seed / 2);
+  return claims::untidy_run(seed / 2, seed % 3 == 0 ? "set apply-latency 0.5\n" : "");
 }
 
 std::uint64_t term_of(const sim::NodeView& node, std::uint64_t index) {

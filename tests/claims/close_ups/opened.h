@@ -9,6 +9,7 @@
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/stage.h"
+#include "tests/claims/runs.h"
 
 namespace close_up_claims {
 
@@ -38,6 +39,9 @@ struct Claim {
 };
 // Fails the test if the text has no claim, or a false one.
 void expect_claim(const std::vector<Claim>& claims, const std::string& text);
+
+// An untidy run, one with slow state machines, or one with commands of every kind.
+claims::Run varied_run(std::uint64_t seed);
 
 // Returns 0 if the node's log has no such entry.
 std::uint64_t term_of(const sim::NodeView& node, std::uint64_t index);
