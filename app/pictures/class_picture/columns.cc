@@ -116,6 +116,8 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
   if (spacing.pad < kRoomyPad && texts.command > 3.3F * look_.text_size)
     texts.command *= kSmallestText / look_.text_size;
   column.wide = texts.command > 0 || texts.term > 0;
+  // A second digit needs more room in the heading.
+  if (column.wide && spacing.least > 0 && column.first > 9) column.w = std::max(column.w, 100.0F);
   if (column.wide || only_terms_ || spacing.pad == kRoomyPad)
     column.w = std::max({column.w, spacing.least, std::ceil(texts.command) + spacing.pad,
                          std::floor(texts.term) + 12});
@@ -209,7 +211,7 @@ void ColumnChoice::widen_mixed_folds(Plan& plan, float spare) const {
 
 Columns ColumnChoice::fit(float room) const {
   if (last_ == 0) return {};
-  // In a cell of this width, "entry 18" fits above it.
+  // In a cell of this width, "entry 8" fits above it.
   const Spacing headed{92, 16, 8}, tight;
   if (real(last_) * kNarrow <= room) {
     Spacing roomy{kRoomyCell, kRoomyPad, kRoomyGap};

@@ -73,13 +73,14 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
     return;
   }
   const auto command = log.commands.find(column.first);
+  const Stretch entry{column.first, column.first, stretch->term, stretch->state};
   const bool shown = column.wide && command != log.commands.end();
   const float landed =
       stage.glide == nullptr ? 1 : stage.glide->drop(row.node->id, column.first, stretch->term);
   box.y -= (1 - landed) * (grid.pitch - box.h) / 2;
   stage.brush.list().push_alpha(0.3F + 0.7F * landed);
   draw_entries(
-      stage.brush, box, {column.first, column.first, stretch->term, stretch->state},
+      stage.brush, box, entry,
       {row.node->id, shown ? &command->second : nullptr, grid.text_size, false, column.opening});
   stage.brush.list().pop_alpha();
   if (column.opening) stage.brush.take({MarkKind::kEntries, box, false, row.node->id, entry});

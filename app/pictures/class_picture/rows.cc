@@ -40,7 +40,7 @@ std::vector<Shore> shores_of(const Stage& stage, const Grid& grid) {
 
 void draw_islands(const Stage& stage, const Grid& grid) {
   const float rim = grid.aside > 0 ? 0 : 14;
-  const float left = stage.box.x - rim, width = stage.box.w + 2 * rim;
+  const float left = stage.box.x - rim, width = stage.box.w + rim + 14;
   for (const auto& [island, plate] : shores_of(stage, grid))
     stage.brush.box({left, plate.top, width, plate.bottom - plate.top}, grid.short_lane ? 20 : 30,
                     stage.brush.colours().plate);
