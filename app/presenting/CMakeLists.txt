@@ -2,11 +2,11 @@ raftarium_library(presenting
   PRECOMPILED app/simulation/session/session.h
   branches.cc
   caption.cc
+  controls.cc
   drawn_board.cc
   drawn_logs.cc
   drawn_ring.cc
   file_kind.cc
-  for_class/class_headline.cc
   for_class/class_scene.cc
   for_class/client_content.cc
   for_class/close_ups.cc
@@ -20,7 +20,6 @@ raftarium_library(presenting
   for_class/message_inside.cc
   for_class/node_inside.cc
   for_class/node_inside_words.cc
-  for_class/snapshot_remark.cc
   for_class/shown_values.cc
   for_class/step_picture.cc
   for_class/subject.cc
@@ -29,6 +28,13 @@ raftarium_library(presenting
   headliner.cc
   idle_skip.cc
   lecture.cc
+  live/class_headline.cc
+  live/class_offers.cc
+  live/fresh_start.cc
+  live/next_headline.cc
+  live/snapshot_remark.cc
+  live/stale_read.cc
+  live/wall_names.cc
   movement.cc
   nearby_commands.cc
   offers.cc

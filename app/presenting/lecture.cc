@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/presenting/branches.h"
+#include "app/presenting/live/fresh_start.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -25,15 +26,6 @@ void set_progress(const lesson::Playlist& playlist, std::size_t scene, SceneScri
         static_cast<float>(before * presses + playlist.scenes[scene].minutes * (i + 1)) /
         static_cast<float>(std::max<std::uint64_t>(1, playlist.minutes()) * presses);
   }
-}
-
-// A script holds messages back for its next press, and the class sees them as on their way.
-Status release_links(session::Session& session) {
-  const std::vector<sim::LinkView> links = session.view().links;
-  for (const sim::LinkView& link : links) {
-    if (link.held) RAFT_TRY(session.act(sim::Release{link.from, link.to}));
-  }
-  return ok();
 }
 
 bool speaks_of_holding(const lesson::Focus& focus) {
@@ -96,6 +88,8 @@ lesson::Moment Lecture::here() const {
 
 bool Lecture::improvises() const { return venue_->runs() != run_ || here() != left_at_; }
 
+bool Lecture::owns_run() const { return venue_->runs() == run_ || venue_->runs() == healthy_run_; }
+
 Result<OpenedScene> Lecture::read(std::size_t scene) const {
   RAFT_TRY_ASSIGN(OpenedScene opened, open_scene(playlist_, scene));
   set_progress(playlist_, scene, opened.script);
@@ -108,6 +102,7 @@ Status Lecture::open(Place place) {
   if (!*opened) return opened->error();
   RAFT_TRY(venue_->take(std::move((*opened)->run)));
   script_ = std::move((*opened)->script);
+  ++jumps_;
   place_ = {place.scene, 0};
   run_ = venue_->runs();
   branch_ = here().branch;
@@ -197,7 +192,7 @@ Status Lecture::back() {
     return place_.scene > 0 ? open({place_.scene - 1, SIZE_MAX}) : ok();
   }
   while (!before_actions_.empty() && before_actions_.back() == here()) before_actions_.pop_back();
-  if (before_actions_.size() < 2 || venue_->runs() != run_) return stand_at(place_.press);
+  if (before_actions_.size() < 2 || !owns_run()) return stand_at(place_.press);
   const lesson::Moment before = std::move(before_actions_.back());
   before_actions_.pop_back();
   return move_run(before.branch, session::AtPosition{before.at});
@@ -232,17 +227,46 @@ Status Lecture::retell(lesson::Playlist playlist) {
 Status Lecture::before_action() {
   arrive();
   session::Session* const session = venue_->session();
-  if (session == nullptr || venue_->runs() != run_) return ok();
+  if (session == nullptr || !owns_run()) return ok();
   if (!improvises()) note_arrival();
   // The first entry stands for the script, also if arrow keys have moved the run since.
   if (before_actions_.empty() && improvises()) before_actions_.push_back(left_at_);
   before_actions_.push_back(here());
   // A recording may play on. A command in its past starts a branch by itself.
   const story::Scene* scene = press().in_outline();
-  const bool leaves = here().branch == branch_;
+  const bool leaves = venue_->runs() == run_ && here().branch == branch_;
   if (leaves ? scene == nullptr : !session->in_past()) return ok();
   RAFT_TRY(fork_as(*session, "free-play"));
-  return leaves && !speaks_of_holding(scene->focus) ? release_links(*session) : ok();
+  if (!leaves) return ok();
+  RAFT_TRY(let_clients_outwait_elections(*session));
+  return speaks_of_holding(scene->focus) ? ok() : release_held_links(*session);
+}
+
+Status Lecture::as_one_action(const std::function<Status()>& action) {
+  RAFT_TRY(before_action());
+  const std::size_t actions = before_actions_.size();
+  Status done = action();
+  before_actions_.resize(std::min(actions, before_actions_.size()));
+  return done;
+}
+
+Status Lecture::start_healthy() {
+  ++jumps_;
+  if (borrows_run_) {
+    RAFT_TRY(as_one_action([this] { return branch_off_healthy(*venue_->session()); }));
+  } else {
+    arrive();
+    SceneRun run;
+    RAFT_TRY_ASSIGN(run.session, session::Session::start({}));
+    RAFT_TRY(make_healthy(*run.session));
+    RAFT_TRY(venue_->take(std::move(run)));
+    healthy_run_ = venue_->runs();
+    before_actions_.clear();
+  }
+  stage_.arrive();
+  live_.reset();
+  headlines_.clear();
+  return ok();
 }
 
 void Lecture::show_stage(const lesson::Covers& covers) {
@@ -258,21 +282,26 @@ Sight Lecture::show_live(const Pacing& pacing) {
   const story::Scene* scene = venue_->runs() == run_ ? press().in_outline() : nullptr;
   FreePlay::Setting setting{.seconds = pacing.seconds, .ticks_per_second = pacing.ticks_per_second};
   if (!pacing.game) setting.names = names();
+  session::Session* const session = setting.session = venue_->session();
+  const auto script = session != nullptr && venue_->runs() == run_
+                          ? branch_called(*session, branch_)
+                          : std::nullopt;
   if (scene == nullptr) {
-    add_marks(stage_, venue_->session(), setting);
+    // A bookmark names what the recording does, and not what the lecturer does instead.
+    if (!script || *script == session->active_branch()) add_marks(stage_, session, setting);
   } else {
-    setting.hides_mistakes = scene->hides_mistakes;
     setting.untold_until = scene->at.events;
+    if (script)
+      setting.untold_until = std::min(setting.untold_until, session->shared_with(*script).events);
+    setting.hides_mistakes = scene->hides_mistakes && setting.untold_until > 0;
   }
   if (!live_) live_.emplace();
   Sight sight = live_->show(stage_, setting);
   const std::uint64_t event = live_->play().event();
-  std::erase_if(headlines_, [event](const auto& one) { return one.first >= event; });
-  // A violation keeps the headline for several events.
-  const bool is_listed = sight.words.alarmed && !headlines_.empty() &&
-                         headlines_.back().second == sight.words.headline;
-  if (event > left_at_.at.events && setting.title.empty() && !is_listed)
-    headlines_.emplace_back(event, sight.words.headline);
+  std::erase_if(headlines_, [&](const auto& one) {
+    return one.first == event || one.first > stage_.view().position.events;
+  });
+  if (event > 0 && setting.title.empty()) headlines_.emplace_back(event, sight.words.headline);
   if (headlines_.size() > kMostHeadlines) headlines_.erase(headlines_.begin());
   return sight;
 }

@@ -193,10 +193,11 @@ TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
   run.show();
   const std::string crash = run.play.words().headline;
   EXPECT_THAT(crash, HasSubstr("n1 crashes"));
-  ASSERT_TRUE(run.session.seek(session::AtEnd{}));
-  run.show({.seconds = 1.4, .ticks_per_second = 10});
+  run.session.tick({1400});
+  run.show({.seconds = 1.4, .ticks_per_second = 1});
   EXPECT_EQ(run.play.words().headline, crash);
-  run.show({.seconds = 0.2, .ticks_per_second = 10});
+  run.session.tick({200});
+  run.show({.seconds = 0.2, .ticks_per_second = 1});
   EXPECT_NE(run.play.words().headline, crash);
 }
 

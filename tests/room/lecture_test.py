@@ -76,7 +76,7 @@ class Lecture(unittest.TestCase):
         self.on_wall("It has a majority.")
         script = self.room.desk()["wall"]
         self.assertIn("The end", self.room.desk()["notes"].partition("The next press shows")[2].partition("</svg>")[0])
-        for order in ("do partition", "node 2", "do crash-node"):
+        for order in ("do partition", "node 2", "do crash"):
             self.room.order(order)
         self.on_wall("n2 crashes")
         self.assertRegex(self.room.desk()["notes"], "Return to the script.*>Heal<")
@@ -91,6 +91,17 @@ class Lecture(unittest.TestCase):
         for order in ("black", "end"):
             self.room.order(order)
         until(lambda: self.room.wall().startswith("A test"))
+
+    def test_the_desk_has_the_buttons_of_the_picture_and_takes_typed_commands(self):
+        for order in ("scene 1", "do healthy", "type crash leader", "do next"):
+            self.room.order(order)
+        self.on_wall("election")
+        self.room.order("type tick 1000000")
+        until(lambda: "The buttons let time pass" in self.room.desk()["notes"])
+        for order in ("node 1", "do close-up"):
+            self.room.order(order)
+        until(lambda: ">Restart n1<" in self.room.desk()["notes"])
+        self.on_wall("currentTerm")
 
     def test_a_vote_outlives_a_lost_connection_and_a_reload(self):
         [ann] = self.first_question(1)

@@ -75,8 +75,8 @@ class Presses : public testing::Test {
     return headlines;
   }
   session::Session& run() { return *venue.session(); }
-  void act(std::size_t offer) {
-    const sim::Command command = *lecture_offers(run().view(), {})[offer].command;
+  void act(QuickOffer BarOffers::*offer) {
+    const sim::Command command = *(bar_offers(run().view(), run().view().leader).*offer).command;
     ASSERT_TRUE(lecture->before_action());
     ASSERT_TRUE(run().act(command));
   }
@@ -153,9 +153,11 @@ TEST_F(Presses, AViolationInFreePlayIsListedOnce) {
   while (run().violations().empty() && run().position().events < 5000)
     ASSERT_TRUE(run().step_event());
   ASSERT_TRUE(lecture->show({}).words.alarmed);
-  act(0);
+  run().tick(sim::ticks(1));
   ASSERT_TRUE(lecture->show({}).words.alarmed);
   EXPECT_EQ(lecture->since_leaving(), std::vector<std::string>{"Leader completeness is violated"});
+  act(&BarOffers::write);
+  EXPECT_FALSE(lecture->show({}).words.alarmed) << "the next action takes the headline";
 }
 
 TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {
@@ -165,9 +167,9 @@ TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {
   ASSERT_TRUE(lecture->before_action());
   run().tick(sim::ticks(3));
   EXPECT_EQ(run().view().leader, raft::NodeId{3}) << "the held votes must arrive";
-  act(2);
+  act(&BarOffers::partition);
   EXPECT_EQ(lecture->show({}).content.islands.size(), 2U);
-  act(1);
+  act(&BarOffers::crash);
   EXPECT_EQ(lecture->show({}).words.headline, "n3 crashes");
   EXPECT_EQ(lecture->since_leaving().size(), 2U);
   ASSERT_TRUE(lecture->back());
@@ -181,7 +183,7 @@ TEST_F(Presses, ReturnFromFreePlayWhichStaysAsABranch) {
   EXPECT_TRUE(lecture->show({}) == left);
   EXPECT_EQ(run().tip(), script_end);
   EXPECT_TRUE(run().recording().find_branch("free-play"));
-  act(0);
+  act(&BarOffers::write);
   ASSERT_TRUE(lecture->back());
   EXPECT_TRUE(lecture->show({}) == left);
 }

@@ -3,7 +3,6 @@
 
 #include "app/front_ends/desk/talk.h"
 #include "app/front_ends/pages/html.h"
-#include "app/presenting/quick_offers.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -72,31 +71,51 @@ std::string head_html(Talk& talk) {
                                           switch_button("black", tr("Black"), state.black)));
 }
 
+std::string buttons_html(const std::vector<presenting::Button>& buttons) {
+  std::string html;
+  for (const presenting::Button& one : buttons)
+    html += order_button("do " + one.name, one.label, one.enabled);
+  return html;
+}
+
+// Each message that stands still on the wall has a button for its close-up.
+std::string messages_html(Talk& talk) {
+  constexpr std::size_t kMostMessages = 12;
+  if (talk.sight().fleeting) return "";
+  const std::vector<class_picture::Message>& shown = talk.sight().content.messages;
+  const std::vector<std::string>& names = talk.lecture().names();
+  std::string html;
+  for (std::size_t i = 0; i < std::min(shown.size(), kMostMessages); ++i) {
+    html += order_button("message " + std::to_string(shown[i].id),
+                         tr("Message {1}→{2}", lesson::name_of_node(shown[i].from, names),
+                            lesson::name_of_node(shown[i].to, names)));
+  }
+  return html;
+}
+
 std::string controls_html(Talk& talk, const host::Host& host) {
-  presenting::Lecture& lecture = talk.lecture();
+  const presenting::Controls& controls = talk.controls();
+  const std::vector<std::string>& names = talk.lecture().names();
   const std::string main = talk.upcoming(host).button;
-  std::string buttons =
+  const std::string turns =
       order_button("back", tr("Back")) +
-      order_button("next", main.empty() ? tr("Next step") : main, !main.empty(), "primary") +
-      order_button("play", tr(talk.state().playing ? "Pause" : "Play"));
-  const auto offered = [](const presenting::QuickOffer& offer) {
-    return order_button(std::string("do ") + offer.name, offer.label, offer.command.has_value());
-  };
-  const sim::ClusterView& view = talk.session().view();
-  for (const presenting::QuickOffer& offer : presenting::lecture_offers(view, lecture.names()))
-    buttons += offered(offer);
+      order_button("next", main.empty() ? tr("Next step") : main, !main.empty(), "primary");
   std::string nodes;
-  for (const sim::NodeView& node : view.nodes) {
-    nodes +=
-        switch_button("node " + std::to_string(node.id.value),
-                      lesson::name_of_node(node.id, lecture.names()), node.id == talk.state().node);
+  for (const sim::NodeView& node : talk.session().view().nodes) {
+    nodes += switch_button("node " + std::to_string(node.id.value),
+                           lesson::name_of_node(node.id, names), node.id == controls.chosen());
   }
-  if (const sim::NodeView* node = view.node(talk.state().node)) {
-    for (const presenting::QuickOffer& offer :
-         presenting::node_offers(view, *node, lecture.names()))
-      nodes += offered(offer);
-  }
-  return orders_html(buttons) + orders_html(nodes);
+  const std::string command = element(
+      "button",
+      R"( class="plain" data-order="type")" +
+          attribute(
+              "data-prompt",
+              lesson::with_names(tr("A command, such as cut n1->n2 or partition n1 n2"), names)),
+      pages::escaped(tr("Type a command…")));
+  return orders_html(turns + buttons_html(controls.bar(talk.context()))) +
+         orders_html(buttons_html(controls.more(talk.context())) + command) +
+         orders_html(nodes + buttons_html(controls.node_buttons(talk.context())) +
+                     messages_html(talk));
 }
 
 std::string script_html(Talk& talk, const host::Host& host, const std::string& next) {

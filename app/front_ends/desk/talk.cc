@@ -1,14 +1,16 @@
 #include "app/front_ends/desk/talk.h"
 
 #include <algorithm>
+#include <chrono>
 #include <optional>
 #include <string_view>
 
 #include "app/classroom/wall/wall.h"
 #include "app/export/svg.h"
 #include "app/pictures/class_picture/description.h"
-#include "app/presenting/quick_offers.h"
+#include "app/presenting/live/wall_names.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
@@ -46,7 +48,6 @@ Result<Talk> Talk::begin(lesson::Playlist playlist, std::string program) {
 
 Status Talk::turn(const std::string& order, host::Host& host) {
   state_.playing = false;
-  state_.node = {};
   const bool covered = host.put_away(session()) || state_.ended;
   state_.ended = order == "end";
   if (const auto scene = number_after("scene ", order))
@@ -59,26 +60,32 @@ Status Talk::turn(const std::string& order, host::Host& host) {
   return lecture_.next(true);
 }
 
-// The page can only choose among what it was offered.
+// Only commands are taken: a line such as `until` could keep the room busy for minutes.
+Status Talk::run_line(const std::string& line) {
+  lecture_.arrive();
+  const scenario::ParsedWords parsed = scenario::parse_words(
+      presenting::without_wall_names(line, lecture_.names()), &session().view());
+  if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+  std::vector<sim::Command> commands;
+  for (const scenario::Statement& statement : parsed.statements) {
+    const auto* command = std::get_if<sim::Command>(&statement.what);
+    if (command == nullptr)
+      return Error{Code::kInvalidArgument,
+                   words::tr("Type a command, such as crash n1. The buttons let time pass")};
+    commands.push_back(*command);
+  }
+  return controls_.act(context(), commands);
+}
+
 Status Talk::improvise(const std::string& order, host::Host& host) {
   host.put_away(session());
   state_.ended = false;
-  if (order == "play") {
-    state_.playing = !state_.playing;
-    return state_.playing ? lecture_.before_action() : ok();
+  if (const auto message = number_after("message ", order)) {
+    controls_.open_message(context(), *message);
+    return ok();
   }
-  const sim::ClusterView& view = session().view();
-  std::vector<presenting::QuickOffer> offers;
-  if (const sim::NodeView* node = view.node(std::exchange(state_.node, {})))
-    offers = presenting::node_offers(view, *node, {});
-  for (presenting::QuickOffer& offer : presenting::lecture_offers(view, {}))
-    offers.push_back(std::move(offer));
-  for (const presenting::QuickOffer& offer : offers) {
-    if (!offer.command || order != std::string("do ") + offer.name) continue;
-    RAFT_TRY(lecture_.before_action());
-    return session().act(*offer.command);
-  }
-  return no_such_order(order);
+  const std::string rest = order == "play" ? order : order.substr(order.find(' ') + 1);
+  return order.starts_with("type ") ? run_line(rest) : controls_.press(context(), rest);
 }
 
 Status Talk::order_room(const std::string& order, host::Host& host) {
@@ -86,7 +93,9 @@ Status Talk::order_room(const std::string& order, host::Host& host) {
     lecture_.arrive();
     return host.give_home(session(), *minutes, program_);
   }
+  // Esc sends this order.
   if (order == "cancel-home") {
+    controls_.close();
     host.cancel_home();
     return ok();
   }
@@ -96,6 +105,7 @@ Status Talk::order_room(const std::string& order, host::Host& host) {
   if (order == "again") return host.vote_again(session());
   if (order == "gremlins" || order == "hand-over") {
     lecture_.arrive();
+    controls_ = {};
     state_.playing = state_.ended = false;
     pass(host, 0);  // the run may have arrived at a question
     return host.switch_game(
@@ -111,9 +121,12 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
   if (order == "next" || order == "back" || order == "end" || number_after("scene ", order) ||
       number_after("press ", order))
     return turn(order, host);
-  if (order == "play" || order.starts_with("do ")) return improvise(order, host);
+  if (order == "play" || order.starts_with("do ") || order.starts_with("type ") ||
+      number_after("message ", order))
+    return improvise(order, host);
   if (const auto node = number_after("node ", order)) {
-    state_.node = {state_.node.value == *node ? 0 : *node};
+    controls_.choose({controls_.chosen().value == *node ? 0 : *node});
+    if (controls_.has_close_up()) controls_.open_node(context(), {*node});
   } else if (order == "freeze") {
     state_.frozen = !state_.frozen;
   } else if (order == "black") {
@@ -134,11 +147,20 @@ bool Talk::pass(host::Host& host, double seconds) {
   const std::uint64_t before = state_.minutes();
   if (begun_ && !state_.ended) state_.seconds += seconds;
   undrawn_ += seconds;
-  const bool moves = lecture_.moving() || state_.playing;
+  const bool moves = lecture_.moving() || state_.playing || controls_.moving();
   lecture_.pass(seconds);
-  double speed = 0;
+  // The phones must get their answers during a long skip, too.
+  const auto has_time = [end = std::chrono::steady_clock::now() + std::chrono::milliseconds(50)] {
+    return std::chrono::steady_clock::now() < end;
+  };
+  const auto advance = [&](sim::Duration by) {
+    session().tick(by);
+    return has_time();
+  };
+  controls_.pass(context(), seconds, has_time);
+  double speed = controls_.ticks_per_second();
   if (state_.playing) {
-    if (host.game() != nullptr || !skip_.pass(session(), seconds, kFreeTicksPerSecond))
+    if (host.game() != nullptr || !skip_.pass(session(), seconds, kFreeTicksPerSecond, advance))
       session().tick(flow_.due(seconds, kFreeTicksPerSecond));
     speed = std::max(kFreeTicksPerSecond, skip_.ticks_per_second());
   }
@@ -146,6 +168,7 @@ bool Talk::pass(host::Host& host, double seconds) {
   if (played && host.game() != nullptr) speed = host.game()->ticks_per_second();
   sight_ = lecture_.show({seconds, speed, host.game() != nullptr});
   if (lecture_.meets_violation()) state_.playing = false;
+  controls_.show(context(), lecture_.stage(), sight_);
   presenting::Board board = lecture_.board();
   if (state_.ended) {
     board = {lecture_.playlist().title};

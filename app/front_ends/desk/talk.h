@@ -10,6 +10,7 @@
 #include "app/classroom/host/host.h"
 #include "app/classroom/room/wire.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/presenting/controls.h"
 #include "app/presenting/idle_skip.h"
 #include "app/presenting/lecture.h"
 
@@ -31,11 +32,13 @@ class Talk {
   presenting::Lecture& lecture() { return lecture_; }
   presenting::Lecture::Upcoming upcoming(const host::Host& host);
   session::Session& session() { return *venue_->session(); }
+  const presenting::Controls& controls() const { return controls_; }
+  presenting::Controls::Context context() { return {*venue_, &lecture_, state_.playing}; }
+  const presenting::Sight& sight() const { return sight_; }
 
   // What the lecturer has switched on, apart from the lecture's place.
   struct State {
     bool playing = false, frozen = false, black = false, ended = false;
-    raft::NodeId node{};  // its actions are offered
     std::string notice{};
     double seconds = 0;  // since the first press
     std::uint64_t minutes() const { return static_cast<std::uint64_t>(seconds) / 60; }
@@ -55,6 +58,7 @@ class Talk {
   Status carry_out(const std::string& order, host::Host& host);
   Status turn(const std::string& order, host::Host& host);
   Status improvise(const std::string& order, host::Host& host);
+  Status run_line(const std::string& line);
   Status order_room(const std::string& order, host::Host& host);
   void draw(Wall& shape, const host::Host& host, const scene::TextMeasure& measure);
 
@@ -63,6 +67,7 @@ class Talk {
   std::string program_;
   State state_;
   bool begun_ = false;
+  presenting::Controls controls_;
   presenting::Flow flow_;
   presenting::IdleSkip skip_;
   presenting::Sight sight_;

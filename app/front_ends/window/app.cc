@@ -121,6 +121,11 @@ App::App(session::Session& session)
   stepping_.read_lines_from(*scripting_);
   commands_.perform_with([this](Action action) { perform(action); });
   commands_.watch([this] { lecture_.before_action(); });
+  commands_.take_names_from([this] {
+    const presenting::Lecture* lecture = lecture_.now();
+    return lecture != nullptr && setting_up_.proof_title() == nullptr ? lecture->names()
+                                                                      : setting_up_.class_names();
+  });
   commands_.write_into(*scripting_);
   diagnosing_ = std::make_unique<Diagnosing>(
       session, state_, *scripting_, [this](const Waiting& waiting) { return wait(waiting); });

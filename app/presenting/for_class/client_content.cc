@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/live/stale_read.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -26,6 +27,8 @@ class_picture::Client client_of(const sim::RequestView& request) {
     if (!client.command.empty()) client.hearing = Hearing::kReads;
   } else if (asked.operation == sim::Operation::kPut) {
     client.command = if_short(asked.key + "=" + asked.value);
+  } else if (asked.operation == sim::Operation::kAppend && request.output) {
+    client.command = if_short(asked.key + "=" + *request.output);
   } else {
     client.command = if_short(sim::describe(asked));
   }
@@ -34,15 +37,35 @@ class_picture::Client client_of(const sim::RequestView& request) {
   return client;
 }
 
+constexpr std::size_t kMostRequestsLookedAt = 16;
+
+// Free play shows the newest client. Beside a stale read stands the write that it has missed.
+void add_newest_client(const Stage& stage, class_picture::Content& content) {
+  if (const auto stale = newest_stale_read(stage)) {
+    content.clients = {client_of(*stale->write), client_of(*stale->read)};
+    for (class_picture::Client& client : content.clients) client.spoken_of = true;
+    return;
+  }
+  const sim::Requests& requests = stage.view().requests;
+  for (std::size_t back = 1;
+       back <= std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt); ++back) {
+    const sim::RequestView& request = requests[requests.size() - back];
+    if (request.asked == raft::kNoNode || request.client >= sim::kFirstWorkloadClient) continue;
+    content.clients = {client_of(request)};
+    return;
+  }
+}
+
 }  // namespace
 
 // Those that have just asked or heard an answer, and those that wait for a leader. Clients that
 // only make load are left out.
 void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content) {
-  constexpr std::size_t kMostClients = 2, kMostLookedAt = 16;
+  if (subject.is_free_play()) return add_newest_client(stage, content);
+  constexpr std::size_t kMostClients = 2;
   const sim::Requests& requests = stage.view().requests;
-  for (std::size_t back = 1; back <= std::min<std::uint64_t>(requests.size(), kMostLookedAt);
-       ++back) {
+  for (std::size_t back = 1;
+       back <= std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt); ++back) {
     const sim::RequestView& request = requests[requests.size() - back];
     const sim::NodeView* asked = stage.view().node(request.asked);
     if (asked == nullptr || request.client >= sim::kFirstWorkloadClient) continue;

@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/rule_behind.h"
-#include "app/presenting/for_class/class_headline.h"
 #include "app/presenting/for_class/content_parts.h"
-#include "app/presenting/for_class/snapshot_remark.h"
+#include "app/presenting/live/class_headline.h"
+#include "app/presenting/live/snapshot_remark.h"
+#include "app/presenting/live/stale_read.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -15,17 +15,6 @@ namespace {
 
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
-
-explain::Headline violation_headline(const Stage& stage) {
-  const check::Violation& violation = *stage.alarm();
-  explain::Headline out{violation_title(violation), {explain::rule_behind(violation)}};
-  if (violation.property == check::Property::kLinearizability && stage.marks().history != nullptr) {
-    const check::Violation told =
-        explain::told_by_values(violation, stage.view().requests, *stage.marks().history, {});
-    if (told.text != violation.text) out.next = {told.text};
-  }
-  return out;
-}
 
 }  // namespace
 
@@ -77,7 +66,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
                   .ticks_per_second = setting.ticks_per_second};
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
-  subject.clients = broken && stage.alarm()->property == check::Property::kLinearizability;
+  subject.clients = !setting.proves_drawing;
   content_ = content_of(stage, subject);
   keep_room(drawn);
   const class_picture::Highlight& cell = headline_->cell();
@@ -85,16 +74,23 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
 
-  explain::Headline said = broken ? violation_headline(stage) : headline_->headline();
-  if (words::Phrase remark = snapshot_remark(content_); !remark.empty() && !broken)
+  explain::Headline said = headline_->headline();
+  if (broken) said = {violation_title(*stage.alarm()), {explain::rule_behind(*stage.alarm())}};
+  if (const auto stale = newest_stale_read(stage);
+      stale && stale->read->return_event == event_ && !stale->sentence().empty())
+    said.next = {stale->sentence()};
+  if (words::Phrase remark = snapshot_remark(content_);
+      !remark.empty() && said.topic >= explain::HeadlineTopic::kOldLeader)
     said.next = {std::move(remark)};
   const bool has_title = !setting.title.empty() && !broken;
   if (has_title) said.next = {said.first};
-  words_ = words_for_class(said, setting.names);
+  words_ = words_for_class(said, setting.names, content_);
   words_.alarmed = broken;
+  if (!setting.proves_drawing) words_.clock = clock_of(stage.view(), setting.ticks_per_second > 0);
   if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);
   if (!setting.caption.empty())
     words_.text = {{{lesson::with_names(setting.caption, setting.names)}}};
+  if (!drawn) name_entries(stage.view(), all_text_of(words_), content_);
 }
 
 class_picture::Marks FreePlay::draw(const scene::Pen& pen, const class_picture::Frame& frame,

@@ -6,7 +6,8 @@ namespace analysis {
 
 Course course_of(const ClusterView& view, const sim::MessageView& message) {
   if (message.unwritten) return Course::kUnsent;
-  if (!message.due) return Course::kHeld;
+  if (!message.due || (*message.due >= message.sent + kUntilDelivered && !message.at_receiver))
+    return Course::kHeld;
   const sim::LinkView* link = link_of(view, message.from, message.to);
   if (!message.at_receiver && link != nullptr && link->cut) return Course::kLostAtCut;
   if (message.fate == sim::Fate::kLostOnWay) return Course::kLostOnWay;

@@ -189,6 +189,32 @@ bool timer_helps_client(const ClusterView& view, const sim::RequestView& request
   return request.passage != sim::Passage::kSent && request.passage != sim::Passage::kArrived;
 }
 
+// True if a heartbeat surely resets the node's timer in time, again and again.
+bool is_kept_from_campaigning(const ClusterView& view, const NodeView& node) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(), [&](const NodeView& leader) {
+    return is_sent_heartbeats(node, leader) && node.clock == leader.clock &&
+           node.clock.numerator <= node.clock.denominator &&
+           on_link(view, leader.id, node.id).flow() == Flow::kFree &&
+           sim::ticks(leader.options.heartbeat_tick + 1).millis + sim::kHealthyDelay.millis <
+               sim::ticks(node.options.election_tick).millis &&
+           next_heartbeat(leader) + sim::kHealthyDelay <
+               when_count_reaches(node, node.timer->elapsed, node.timer->limit);
+  });
+}
+
+bool may_act_by_itself(const ClusterView& view, const NodeView& node) {
+  if (!is_up(node)) return false;
+  if (!node.timer || node.making_snapshot || !node.transfers.empty() ||
+      at_disk(view, node).flow() == Flow::kUncertain)
+    return true;
+  AwaitedTimer timer;
+  add_timers_of(view, node, false, timer);
+  if (timer.kind != AwaitedTimer::Kind::kNone) return true;
+  if (leads(node))
+    return node.options.check_quorum && outlook_of_commit(view, node).flow != Flow::kFree;
+  return has_living_leader(view, node) && !is_kept_from_campaigning(view, node);
+}
+
 }  // namespace
 
 std::optional<std::uint64_t> ticks_left(const NodeView& node) {
@@ -250,6 +276,18 @@ AwaitedTimer awaited_timer(const ClusterView& view, bool was_idle) {
   const bool waits = first.kind != AwaitedTimer::Kind::kNone &&
                      std::none_of(view.messages.begin(), view.messages.end(), matters);
   return waits ? first : AwaitedTimer{};
+}
+
+bool is_at_rest(const ClusterView& view) {
+  const auto may_act = [&](const NodeView& node) { return may_act_by_itself(view, node); };
+  const auto matters = [&](const auto& message) { return message_matters(view, message, false); };
+  const auto may_go_on = [&](std::uint64_t id) {
+    return timer_helps_client(view, view.requests[id - 1]);
+  };
+  return view.config.program == nullptr &&
+         std::none_of(view.nodes.begin(), view.nodes.end(), may_act) &&
+         std::none_of(view.messages.begin(), view.messages.end(), matters) &&
+         std::none_of(view.open_requests.begin(), view.open_requests.end(), may_go_on);
 }
 
 }  // namespace analysis

@@ -1,5 +1,6 @@
+raftarium_test_library(class_claims class_claims.cc LIBS claims presenting)
+
 raftarium_test(class_claims_tests
-  class_claims.cc
   class_test.cc
   headline_test.cc
-  LIBS claims presenting)
+  LIBS claims class_claims presenting)

@@ -16,5 +16,8 @@ struct ClassMoment {
 };
 
 void add_class_claims(Book<ClassMoment>& book);
+// Returns a line for each false claim of the content.
+std::string false_claims(Book<ClassMoment>& book, const class_picture::Content& content,
+                         ClassMoment moment);
 
 }  // namespace claims

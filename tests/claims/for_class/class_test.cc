@@ -16,29 +16,6 @@ Book<ClassMoment> class_book() {
   return book;
 }
 
-std::string false_claims(Book<ClassMoment>& book, const class_picture::Content& content,
-                         ClassMoment moment) {
-  if (!content.highlights.empty()) moment.highlighted = content.highlights.front().first;
-  book.check(content.warning, moment);
-  for (const class_picture::Count& count : content.counts) {
-    moment.count = &count;
-    book.check(count.what, moment);
-  }
-  for (const class_picture::Message& message : content.messages) {
-    moment.message = &message;
-    book.check(message.reason, moment);
-  }
-  for (const class_picture::Node& node : content.nodes) {
-    moment.node = node.id;
-    book.check(node.word, moment);
-    book.check(node.note.text, moment);
-  }
-  std::string found;
-  for (const std::string& claim : book.take_false_claims())
-    found += "event " + std::to_string(moment.now) + ": " + claim + "\n";
-  return found;
-}
-
 // Counts change at votes and at syncs, so the moments lie there, and at the first violation.
 std::set<Event> moments_of(const Record& record) {
   constexpr std::size_t kOfEachKind = 5;

@@ -1,4 +1,5 @@
+raftarium_test_library(situation_claims situation_claims.cc LIBS claims presenting)
+
 raftarium_test(headline_claims_tests
-  situation_claims.cc
   situation_test.cc
-  LIBS claims explain presenting)
+  LIBS claims situation_claims explain presenting)

@@ -42,6 +42,9 @@ const give = (order) => {
   } else if (order === 'tallies') {
     const file = URL.createObjectURL(new Blob([desk?.tallies ?? ''], { type: 'text/csv' }));
     make('a', { href: file, download: 'tallies.csv' }).click();
+  } else if (order === 'type') {
+    const line = prompt(document.querySelector('[data-prompt]')?.getAttribute('data-prompt') ?? '');
+    if (line) askRoom('order', lecturersKey, { order: 'type ' + line });
   } else {
     askRoom('order', lecturersKey, { order });
   }
@@ -52,7 +55,10 @@ const startDesk = async () => {
   sessionStorage.setItem('raftarium.key', lecturersKey);
   history.replaceState(null, '', location.pathname);
   /** @type {Record<string, string>} */
-  const orders = { PageDown: 'next', PageUp: 'back', j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home' };
+  const orders = {
+    PageDown: 'next', ArrowRight: 'next', ArrowDown: 'next', PageUp: 'back', ArrowLeft: 'back', ArrowUp: 'back', '.': 'black', b: 'black',
+    j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home',
+  };
   addEventListener('keydown', (event) => {
     if (!orders[event.key] || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();

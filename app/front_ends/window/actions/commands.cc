@@ -7,6 +7,7 @@
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/live/wall_names.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
@@ -131,7 +132,8 @@ void Commands::run_line(const std::string& line) {
   if (line.find_first_not_of(" \t") == std::string::npos) return;
   if (console.history.empty() || console.history.back() != line) console.history.push_back(line);
   console.recalled = console.history.size();
-  if (!run_console_words(line)) run_statements(line);
+  const std::string plain = names_ ? presenting::without_wall_names(line, names_()) : line;
+  if (!run_console_words(plain)) run_statements(plain);
   if (console.error.empty()) console.text.clear();
 }
 

@@ -42,8 +42,13 @@ class ClassHeadline {
   bool ran_ = false;                     // time was running then
 };
 
-// Returns the headline with as many of its sentences as a class can read at a glance.
+inline class_picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
+  return {view.position.at.millis / 1000, runs};
+}
+
+// Returns the headline with as many of its sentences as fit beside the content's counts.
 class_picture::Words words_for_class(const explain::Headline& headline,
-                                     const std::vector<std::string>& names);
+                                     const std::vector<std::string>& names,
+                                     const class_picture::Content& content);
 
 }  // namespace presenting

@@ -1,4 +1,4 @@
-#include "app/presenting/for_class/class_headline.h"
+#include "app/presenting/live/class_headline.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,6 +11,8 @@
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/situation.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
@@ -52,6 +54,37 @@ Change weight_as_news(const sim::Fact& fact) {
       (fact.kind == FactKind::kConfig && fact.role == raft::Role::kLeader) ||
       std::holds_alternative<sim::Ending>(fact.detail);
   return outweighs_commit ? Change::kCompaction : analysis::change_of(fact);
+}
+
+// The picture does not show how fast the nodes apply, so a change of that needs words.
+words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
+  const Result<sim::Command> command = scenario::parse_command(action.line);
+  const auto* set = command ? std::get_if<sim::SetOption>(&*command) : nullptr;
+  if (set == nullptr || set->key != "apply-latency" || set->node != raft::kNoNode ||
+      view.config.program != nullptr)
+    return {};
+  return view.nodes.front().options.apply_latency.millis > 0
+             ? phrase("the nodes now apply entries after a delay")
+             : phrase("the nodes now apply entries at once");
+}
+
+// Returns an empty phrase if the words of Watch suit a class, too.
+words::Phrase class_words_for(const sim::Fact& fact, const sim::NodeView& node) {
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot)
+    return phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node, note->peer);
+  if (fact.role != raft::Role::kLeader || node.unknown.disk) return {};
+  if (fact.kind == FactKind::kCommit)
+    return phrase("{1} commits entry {2}", fact.node, fact.commit);
+  if (fact.kind == FactKind::kAppend && !fact.entries.empty() &&
+      fact.entries.back()->type != raft::EntryType::kNormal)
+    return phrase("{1} proposes a change of members", fact.node);
+  if (fact.kind != FactKind::kConfig || !fact.config.outgoing.empty() ||
+      fact.config.voters.size() < 2)
+    return {};
+  const analysis::Count all =
+      analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
+  return phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
 }
 
 // A text with a long key or value in it is left out.
@@ -98,19 +131,18 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
   const sim::NodeView* node = stage.view().node(fact.node);
   news.rule_first = change < Change::kDiskFault;
   if (change == Change::kRefusal) news.told.why = told.reason;
-  if (const auto* note = std::get_if<kv::Note>(&fact.detail);
-      note != nullptr && change == Change::kSnapshotSent)
-    news.told.what =
-        phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node, note->peer);
-  if (fact.kind == FactKind::kCommit && node != nullptr && node->applying)
-    news.told.why = phrase("it changes its store when it applies the entry");
-  if (fact.kind == FactKind::kConfig && fact.config.outgoing.empty() &&
-      fact.config.voters.size() > 1) {
-    const analysis::Count all =
-        analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
-    news.told.what =
-        phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
+  if (node != nullptr) {
+    if (words::Phrase own = class_words_for(fact, *node); !own.empty())
+      news.told.what = std::move(own);
+    if (fact.kind == FactKind::kCommit && node->applying)
+      news.told.why = phrase("it changes its store when it applies the entry");
+    // Headliner says what this entry is for.
+    if (fact.kind == FactKind::kAppend && fact.node == stage.view().leader &&
+        analysis::proposed_compaction(*node))
+      return {};
   }
+  if (change == Change::kElection && news.told.why.empty())
+    news.told.why = phrase("a candidate needs the votes of a majority");
   // Only the caption knows whether a read was stale.
   if (fact.kind == FactKind::kRequest && setting.session != nullptr) {
     scene::Told caption = caption_of(*setting.session, setting.secrets);
@@ -148,24 +180,32 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
     if ((only_events || has_stepped) && !runs && best != nullptr && fact.event != best->event)
       return true;
     const bool takes_any = only_events || (has_stepped && fact.event == now.events);
-    if (is_news(fact) && (takes_any || is_turning_point(fact, view)) &&
+    // While time runs, an append or a vote would only hold up the commit or the leader that
+    // follows.
+    const bool is_prelude =
+        runs && !has_acted && (fact.kind == FactKind::kAppend || fact.kind == FactKind::kVote);
+    if (is_news(fact) && (takes_any || (!is_prelude && is_turning_point(fact, view))) &&
         (best == nullptr || weight_as_news(fact) > weight_as_news(*best)))
       best = &fact;
     return false;
   });
-  const bool takes_network = only_events || setting.session == nullptr ||
-                             (action != nullptr && now.at <= action->at.at + recent);
+  const bool may_tell_action = only_events || setting.session == nullptr ||
+                               (action != nullptr && now.at <= action->at.at + recent);
   const auto network = explain::network_told(stage.milestones(), now,
                                              best == nullptr || runs ? after + 1 : best->event);
   looked_to_ = now.events;
   if (only_events && runs && best == nullptr && !network) return;
   age_ = 0;
   news_ = {};
-  if (network && takes_network && !in_hidden_block(network->event, setting.secrets) &&
+  if (network && may_tell_action && !in_hidden_block(network->event, setting.secrets) &&
       (only_events || setting.session != nullptr || network->event == now.events)) {
     news_ = {{network->event, network->what, {}}, now.at};
   } else if (best != nullptr) {
     news_ = news_of(*best, stage, setting);
+  } else if (has_acted && !only_events && may_tell_action &&
+             action->at.events >= setting.untold_until) {
+    if (words::Phrase what = applying_words(*action, view); !what.empty())
+      news_ = {{action->at.events + 1, std::move(what), {}}, now.at};
   }
 }
 
@@ -192,8 +232,9 @@ void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting)
 }
 
 class_picture::Words words_for_class(const explain::Headline& headline,
-                                     const std::vector<std::string>& names) {
-  constexpr std::size_t kMostColumns = 116;
+                                     const std::vector<std::string>& names,
+                                     const class_picture::Content& content) {
+  const std::size_t most_columns = content.counts.empty() ? 116 : 80;
   class_picture::Words out{.headline = lesson::with_names(if_readable(headline.first), names)};
   std::string text;
   for (const words::Phrase& one : headline.next) {
@@ -201,7 +242,7 @@ class_picture::Words words_for_class(const explain::Headline& headline,
     if (sentence.empty()) continue;
     if (!sentence.ends_with('.') && !sentence.ends_with("。"))
       sentence = words::tr("{1}.", sentence);
-    if (!text.empty() && characters::columns_of(text + sentence) > kMostColumns) break;
+    if (!text.empty() && characters::columns_of(text + sentence) > most_columns) break;
     text += (text.ends_with('.') ? " " : "") + sentence;
   }
   if (!text.empty()) out.text = {{{lesson::with_names(text, names)}}};

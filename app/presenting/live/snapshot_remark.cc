@@ -1,4 +1,4 @@
-#include "app/presenting/for_class/snapshot_remark.h"
+#include "app/presenting/live/snapshot_remark.h"
 
 namespace presenting {
 

@@ -1,0 +1,167 @@
+#include "app/presenting/live/class_offers.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "app/pictures/scene/ring.h"
+#include "app/presenting/offers.h"
+#include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/reach.h"
+#include "app/support/words/tr.h"
+
+namespace presenting {
+namespace {
+
+using words::tr;
+
+constexpr std::uint64_t kSlowApplyTicks = 5;
+
+const sim::NodeView* if_at_work(const sim::NodeView* node) {
+  return node != nullptr && analysis::is_up(*node) ? node : nullptr;
+}
+
+// A client that knows the leader is preferred, because it tries another node if the leader fails.
+void aim_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request& request) {
+  const sim::NodeView* node = if_at_work(view.node(chosen));
+  request.via = node != nullptr ? chosen : view.leader;
+  if (node != nullptr || view.leader == raft::kNoNode) return;
+  if (view.requests.empty() && view.leader == view.nodes.front().id) request.via = {};
+  for (const std::uint64_t id : view.last_requests) {
+    const sim::RequestView& last = view.requests[id - 1];
+    if (last.client >= sim::kFirstWorkloadClient || last.outcome != sim::Outcome::kOk ||
+        last.answered != view.leader || last.request.read == sim::ReadMode::kLocal ||
+        last.request.operation == sim::Operation::kReadIndex)
+      continue;
+    request.via = {};
+    request.client = last.client;
+    return;
+  }
+}
+
+QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, QuickOffer offer) {
+  auto& request = std::get<sim::Request>(*offer.command);
+  aim_request(view, chosen, request);
+  const raft::NodeId node = request.via != raft::kNoNode ? request.via : view.leader;
+  if (node == raft::kNoNode) return offer;
+  offer.what = sim::is_read(request.operation)
+                   ? tr("A client reads a key at {1}", scene::node_label(node))
+                   : tr("A client writes a key at {1}", scene::node_label(node));
+  return offer;
+}
+
+QuickOffer add_node_offer(const sim::ClusterView& view) {
+  QuickOffer offer{"add-node", tr("Add a node"), tr("Only a running leader can add a node")};
+  const sim::NodeView* leader = if_at_work(view.node(view.leader));
+  if (leader == nullptr) return offer;
+  raft::NodeId node{1};
+  while (raft::is_voter(leader->config, node)) ++node.value;
+  if (node.value > sim::kMaxNodes) {
+    offer.what = tr("A cluster has at most {1} nodes", sim::kMaxNodes);
+    return offer;
+  }
+  sim::Change add{{}, true};
+  add.change.changes = {{raft::ConfChangeType::kAddNode, node}};
+  offer.command = add;
+  offer.what = tr("{1} proposes to make {2} a voter", scene::node_label(leader->id),
+                  scene::node_label(node));
+  return offer;
+}
+
+// Without a chosen node, it asks the one that has applied the least.
+QuickOffer local_read_offer(const sim::ClusterView& view, raft::NodeId chosen) {
+  const sim::NodeView* asked = nullptr;
+  for (const sim::NodeView& node : view.nodes) {
+    if (analysis::is_up(node) && (asked == nullptr || node.applied < asked->applied)) asked = &node;
+  }
+  if (const sim::NodeView* node = if_at_work(view.node(chosen))) asked = node;
+  if (asked == nullptr) return {"read-locally", tr("Read locally"), tr("No node is running")};
+  sim::Request get = next_read(view);
+  get.via = asked->id;
+  get.read = sim::ReadMode::kLocal;
+  return {"read-locally", tr("Read locally"),
+          tr("{1} answers from its own store, and asks no other node", scene::node_label(get.via)),
+          get};
+}
+
+QuickOffer slow_apply_offer(const sim::ClusterView& view) {
+  if (view.config.program != nullptr)
+    return {"apply-slowly", tr("Apply slowly"), tr("Your own core applies entries at once")};
+  const bool is_slow = std::all_of(view.nodes.begin(), view.nodes.end(), [](const auto& node) {
+    return node.options.apply_latency >= sim::ticks(kSlowApplyTicks);
+  });
+  if (is_slow)
+    return {"apply-slowly", tr("Apply at once"),
+            tr("Each node applies an entry as soon as it is committed"),
+            sim::SetOption{{}, "apply-latency", "0"}};
+  return {"apply-slowly", tr("Apply slowly"),
+          tr("A committed entry waits {1} ticks before it is applied", kSlowApplyTicks),
+          sim::SetOption{{}, "apply-latency", std::to_string(kSlowApplyTicks)}};
+}
+
+}  // namespace
+
+std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
+  // A node that has crashed stays chosen only for its restart.
+  const sim::NodeView* node = view.node(chosen);
+  BarOffers bar = bar_offers(view, node != nullptr && is_stopped(*node) ? raft::kNoNode : chosen);
+  if (!bar.heal.command) bar.heal = {"heal", tr("Heal"), tr("No link is cut")};
+  // With the last applied entry, a follower that has missed only one write needs a snapshot, too.
+  if (bar.compact.command)
+    bar.compact.command = sim::Compact{view.leader, view.node(view.leader)->applied.value};
+  return {aimed_offer(view, chosen, bar.write), aimed_offer(view, chosen, bar.read), bar.partition,
+          bar.heal, bar.compact};
+}
+
+std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen) {
+  return {add_node_offer(view), local_read_offer(view, chosen), slow_apply_offer(view)};
+}
+
+QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& node) {
+  const BarOffers bar = bar_offers(view, node.id);
+  QuickOffer offer = is_stopped(node) ? bar.restart : bar.crash;
+  if (is_paused(node)) offer = bar.resume;
+  offer.name = "crash";
+  return offer;
+}
+
+std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node) {
+  const Offers offers(node, view);
+  const std::string name = scene::node_label(node.id);
+  QuickOffer crash = close_up_offer(view, node);
+  crash.label = (is_paused(node) ? offers.pause_or_resume() : offers.crash_or_restart()).label;
+  const Offer campaign = offers.campaign();
+  QuickOffer time_out{"time-out", tr("Time out"), campaign.why_not};
+  if (campaign.possible()) {
+    time_out.what = tr("{1} acts as if its election timer had run out", name);
+    time_out.command = campaign.command;
+  }
+  QuickOffer cut = bar_offers(view, node.id).partition;
+  cut.name = "cut-off";
+  cut.label = tr("Cut off");
+  if (!cut.command && view.nodes.size() > 1)
+    cut = {"cut-off", tr("Connect"), tr("Restore all links of {1}", name),
+           sim::Mend{{node.id}, {}, true}};
+  return {crash, time_out, cut};
+}
+
+std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id) {
+  sim::MessageSelector which;
+  which.id = id;
+  std::vector<QuickOffer> all = {
+      {"deliver", tr("Deliver"), tr("The message arrives now"), sim::Deliver{which}},
+      {"drop", tr("Drop"), tr("The network loses the message"), sim::Drop{which}},
+      {"delay", tr("Delay"), tr("The message waits until you deliver it"),
+       sim::DelayBy{which, analysis::kUntilDelivered}}};
+  const auto message = std::find_if(view.messages.begin(), view.messages.end(),
+                                    [id](const sim::MessageView& one) { return one.id == id; });
+  if (message == view.messages.end() || message->at_receiver) {
+    for (QuickOffer& offer : all)
+      offer = {offer.name, offer.label, tr("The message is no longer on its way")};
+  } else if (message->due && analysis::course_of(view, *message) == analysis::Course::kHeld) {
+    all.back().command.reset();
+  }
+  return all;
+}
+
+}  // namespace presenting

@@ -1,0 +1,23 @@
+// The commands behind the buttons of the class picture. They are those of Watch's bar, but aim at
+// the leader if no node is chosen.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "app/presenting/quick_offers.h"
+
+namespace presenting {
+
+// Write, Read, Partition, Heal and Compact.
+std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen);
+// Add a node, Read locally and Apply slowly.
+std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen);
+// Crash, Time out and Cut off, or what takes them back.
+std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node);
+// Crash, Restart or Resume, with the node's name.
+QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& node);
+// Deliver, Drop and Delay.
+std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id);
+
+}  // namespace presenting

@@ -1,0 +1,44 @@
+// "What happens next": plays a run up to its next headline. That takes at most two seconds, however
+// long the timers are. The first tick passes slowly enough to see its messages.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "app/explaining/explain/situation.h"
+#include "app/presenting/idle_skip.h"
+#include "app/presenting/venue.h"
+
+namespace presenting {
+
+inline const sim::ClusterView& view_in(Venue& venue) {
+  return venue.session() != nullptr ? venue.session()->view() : venue.trace()->view();
+}
+
+class NextHeadline {
+ public:
+  explicit NextHeadline(Venue& venue);
+  // Returns early if `has_time` returns false. A later call makes up for that.
+  void pass(Venue& venue, double seconds, const std::function<bool()>& has_time);
+  bool over() const { return over_; }
+  // Not empty if it has ended without a new headline.
+  const words::Phrase& why_none() const { return why_none_; }
+
+ private:
+  void play_slice(Venue& venue, const std::function<bool()>& has_time);
+  void play_instants(Venue& venue, sim::Instant to);
+  bool has_news(Venue& venue);
+  void end_if_hopeless(Venue& venue);
+
+  IdleSkip skip_;
+  explain::Headline situation_;
+  sim::Instant begun_;
+  sim::Duration watched_, patience_;  // skipped time does not count
+  std::uint64_t fact_ = 0;            // the newest one that was looked at
+  std::size_t violations_ = 0;
+  double seconds_ = 0, slices_ = 0;
+  bool over_ = false, has_workload_ = false;
+  words::Phrase why_none_;
+};
+
+}  // namespace presenting

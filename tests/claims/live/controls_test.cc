@@ -1,0 +1,124 @@
+// What the buttons of the class picture do.
+#include <gmock/gmock.h>
+
+#include <iostream>
+
+#include "app/presenting/live/wall_names.h"
+#include "tests/claims/live/lecturer.h"
+#include "tests/claims/runs.h"
+#include "tests/source_tree.h"
+
+namespace claims {
+namespace {
+
+using testing::HasSubstr;
+
+class ClassControls : public testing::Test, protected Lecturer {
+ protected:
+  void open_slow(const std::string& rest) {
+    open_run(run_of_text("set election-tick 1000\nset heartbeat-tick 900\nnetwork perfect\n"
+                         "campaign n1\nuntil converged\ntick 2\n" +
+                         rest)
+                 .recording);
+  }
+  void TearDown() override {
+    if (HasFailure()) std::cout << transcript;
+  }
+};
+
+TEST_F(ClassControls, WhatHappensNextGoesThroughAnElectionWhateverTheTimersAre) {
+  open_slow("crash n1\n");
+  ASSERT_TRUE(what_happens_next());
+  EXPECT_THAT(words(), HasSubstr("election"));
+  EXPECT_GT(run().position().at.millis, sim::ticks(900).millis);
+  while (clicks < 8 && words().find("Waiting will not") == std::string::npos)
+    ASSERT_TRUE(what_happens_next());
+  EXPECT_THAT(words(), HasSubstr("leads, and n1 is down. Waiting will not change this."));
+}
+
+TEST_F(ClassControls, WhatHappensNextSaysWhyNothingWill) {
+  open_slow("crash n3\ncrash n4\ncrash n5\n");
+  const sim::Position before = run().position();
+  ASSERT_TRUE(what_happens_next());
+  EXPECT_EQ(run().position(), before);
+  EXPECT_EQ(words(),
+            "Nothing can commit: 3 of 5 are down. Waiting will not change this. A majority is 3, "
+            "so bring 1 back.");
+  click({3});
+  ASSERT_TRUE(press("crash"));
+  EXPECT_THAT(words(), testing::Not(HasSubstr("Waiting")));
+}
+
+TEST_F(ClassControls, ARestartedFollowerCatchesUpWithinSeconds) {
+  open_slow("crash n3\nput x 1\ntick 5\nrestart n3\n");
+  ASSERT_TRUE(press("play"));
+  EXPECT_TRUE(wait(6, [this] { return node(3).last == node(1).last; }));
+}
+
+TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {
+  open_slow("put x 1\nuntil in-flight append n1->* = 4\n");
+  const std::uint64_t id = run().view().messages.front().id;
+  controls.open_message(context(), id);
+  ASSERT_TRUE(press("delay"));
+  EXPECT_FALSE(press("delay"));
+  ASSERT_TRUE(press("all-nodes") && press("play"));
+  EXPECT_TRUE(reads_within(12, "all five stores agree"));
+  controls.open_message(context(), id);
+  EXPECT_FALSE(playing);
+  EXPECT_TRUE(press("deliver") && controls.has_close_up());
+  EXPECT_FALSE(press("drop"));
+  EXPECT_TRUE(session::Session::replay(run().recording()));
+}
+
+TEST_F(ClassControls, AHealthyClusterIsABranchOfAPlainRun) {
+  open_slow("mistake vote-twice on\ncrash n1\npause n2\n");
+  ASSERT_TRUE(press("healthy"));
+  EXPECT_EQ(sight.words.headline, "n1 leads, and all five stores agree");
+  ASSERT_TRUE(run().open_branch(0));
+  EXPECT_EQ(node(2).state, sim::NodeState::kPaused);
+}
+
+TEST_F(ClassControls, LookingKeepsTheScriptAndBackUndoesAWholeAction) {
+  open_playlist("lecture");
+  click({2});
+  ASSERT_TRUE(press("close-up"));
+  EXPECT_FALSE(lecture->improvises());
+  ASSERT_TRUE(turn());
+  EXPECT_FALSE(controls.has_close_up());
+  ASSERT_TRUE(press("healthy"));
+  const sim::Digest healthy = run().cluster().digest();
+  ASSERT_TRUE(controls.act(context(), {sim::Crash{{1}}, sim::Crash{{2}}}) && lecture->back());
+  EXPECT_EQ(run().cluster().digest(), healthy);
+  ASSERT_TRUE(lecture->back());
+  EXPECT_FALSE(lecture->improvises());
+}
+
+TEST_F(ClassControls, ATraceHasOnlyTheButtonsForTime) {
+  ASSERT_TRUE(venue.take({{}, *explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"))}));
+  venue.trace()->seek(0);
+  EXPECT_EQ(controls.bar(context()).size() + controls.more(context()).size(), 3U);
+  int stops = 0;
+  for (; stops < 500 && !venue.trace()->at_end(); ++stops) {
+    ASSERT_TRUE(controls.press(context(), "next"));
+    for (int i = 0; i < 8; ++i) controls.pass(context(), 0.25);
+    ASSERT_FALSE(controls.moving());
+  }
+  EXPECT_TRUE(stops > 3 && venue.trace()->at_end()) << stops;
+}
+
+TEST(WallNames, WorkWhereANodeBelongsAndLeaveKeysAlone) {
+  for (const auto& [typed, meant] : {std::pair("crash S2", "crash n2"),
+                                     {"cut s1->S2", "cut n1->n2"},
+                                     {"partition {S1 (a)} {L}", "partition {n1 n3} {n4}"},
+                                     {"put S1 S2 via S1", "put S1 S2 via n1"},
+                                     {"put l 1", "put l 1"},
+                                     {"set L sync-latency 2", "set n4 sync-latency 2"},
+                                     {"until leader S2", "until leader n2"},
+                                     {"why S2", "why n2"},
+                                     {"say \"S1 leads\"", "say \"S1 leads\""},
+                                     {"crash S22", "crash S22"}})
+    EXPECT_EQ(presenting::without_wall_names(typed, {"S1", "S2", "(a)", "L"}), meant);
+}
+
+}  // namespace
+}  // namespace claims

@@ -1,0 +1,152 @@
+// Leaves the script at every press of the four playlists: by a crash and a restart, by a partition,
+// and by a write.
+#include <gtest/gtest.h>
+
+#include <regex>
+#include <set>
+
+#include "app/explaining/explain/situation.h"
+#include "app/teaching/lesson/contents.h"
+#include "tests/claims/for_class/class_claims.h"
+#include "tests/claims/headlines/situation_claims.h"
+#include "tests/claims/live/lecturer.h"
+
+namespace claims {
+namespace {
+
+using Consequence = std::function<bool(const Fact&)>;
+
+// A playlist, and the button that lets time pass.
+using Way = std::pair<std::string, std::string>;
+std::vector<Way> all_ways() {
+  std::vector<Way> ways = {{"lecture", "play"}};
+  for (const std::string name : lesson::kPlaylists) ways.emplace_back(name, "next");
+  return ways;
+}
+
+class EveryPress : public testing::TestWithParam<Way>,
+                   protected Lecturer,
+                   private session::Listener {
+ protected:
+  EveryPress() {
+    add_class_claims(pictures_);
+    add_situation_claims(headlines_);
+  }
+
+  // Presses the button, and lets time pass. Within five seconds the consequence has to come, or the
+  // wall has to name what is in its way.
+  void expect(const std::string& button, const Consequence& consequence) {
+    const std::string before = words();
+    if (!press(button)) {
+      EXPECT_TRUE(button == "partition" && sight.content.islands.size() > 1) << transcript;
+      return;
+    }
+    EXPECT_NE(words(), before) << transcript;
+    // Two presses of one moment have the same future.
+    if (!tried_.insert(run().cluster().digest()).second) return;
+    keep_moment();
+    awaited_ = consequence;
+    run().set_listener(this);
+    const auto names_obstacle = [&] {
+      static const std::regex kObstacle(
+          "Nothing can commit: |o node reaches a majority|have to wait: |are down\\. .*bring");
+      static const std::regex kOfWrite(
+          "cannot commit|waits: .*(is slow|is stalled|is cut|is down)");
+      return std::regex_search(words(), kObstacle) ||
+             (button == "write" && std::regex_search(words(), kOfWrite));
+    };
+    const bool is_shown = wait(5, [&] {
+      if (!awaited_ || names_obstacle()) return true;
+      if (!playing && !controls.moving()) press(GetParam().second);
+      return false;
+    });
+    EXPECT_TRUE(is_shown) << transcript;
+    run().set_listener(nullptr);
+    playing = false;
+    keep_moment();
+  }
+
+  void return_to(const presenting::Sight& left) {
+    check_claims();
+    if (lecture->improvises()) turn();
+    EXPECT_TRUE(sight == left);
+  }
+
+ private:
+  struct Kept {
+    sim::Cluster cluster;
+    class_picture::Content content;
+  };
+  void keep_moment() { kept_.push_back({run().cluster().clone(), sight.content}); }
+
+  void check_claims() {
+    if (kept_.empty()) return;
+    const Record record(run().recording());
+    for (const Kept& kept : std::exchange(kept_, {})) {
+      const sim::ClusterView view = kept.cluster.view();
+      const Event now = view.position.events;
+      // The claims read the names n1, n2 and so on.
+      if (lecture->names().empty()) {
+        EXPECT_EQ(false_claims(pictures_, kept.content, {&record, now}), "") << transcript;
+      }
+      explain::Headline said = explain::situation_of(view);
+      const auto* request =
+          kept.cluster.request(said.request > 0 ? said.request : view.requests.size());
+      said.next.push_back(said.first);
+      for (const words::Phrase& one : said.next)
+        headlines_.check(one, {record, kept.cluster, view, request, now});
+      EXPECT_EQ(headlines_.take_false_claims(), std::vector<std::string>{}) << transcript;
+    }
+  }
+
+  void on_fact(const Fact& fact) override {
+    if (awaited_ && awaited_(fact)) awaited_ = nullptr;
+  }
+  void on_begin(const scenario::Statement&, const sim::Position&) override {}
+  void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
+
+  Consequence awaited_;
+  std::set<sim::Digest> tried_;
+  std::vector<Kept> kept_;
+  Book<ClassMoment> pictures_;
+  Book<HeadlineScene> headlines_;
+};
+
+TEST_P(EveryPress, ShowsTheConsequenceOfAnActionAndReturnsExactly) {
+  const Consequence election = [](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.role != raft::Role::kFollower;
+  };
+  open_playlist(GetParam().first);
+  do {
+    SCOPED_TRACE(words());
+    const presenting::Sight left = sight;
+    // Without a leader, the first node that runs is crashed.
+    NodeId victim = run().view().leader;
+    for (const sim::NodeView& one : run().view().nodes) {
+      if (victim == raft::kNoNode && one.state == sim::NodeState::kUp) victim = one.id;
+    }
+    click(victim);
+    expect("crash", election);
+    expect("crash", [&](const Fact& fact) {
+      return election(fact) || (fact.kind == FactKind::kReceive && fact.node == victim);
+    });
+    return_to(left);
+    press("all-nodes");
+    expect("partition", election);
+    return_to(left);
+    press("all-nodes");
+    const std::uint64_t request = run().view().requests.size() + 1;
+    const bool has_leader = run().view().leader != raft::kNoNode;
+    expect("write", [&](const Fact& fact) {
+      return (fact.kind == FactKind::kRequest && fact.message == request) ||
+             (!has_leader && election(fact));
+    });
+    return_to(left);
+  } while (turn());
+  EXPECT_EQ(lecture->place().scene + 1, lecture->playlist().scenes.size());
+}
+
+INSTANTIATE_TEST_SUITE_P(OfThePlaylists, EveryPress, testing::ValuesIn(all_ways()));
+
+}  // namespace
+}  // namespace claims

@@ -1,0 +1,161 @@
+// Checks the sentences of app/presenting/live on untidy runs.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "app/presenting/live/class_headline.h"
+#include "app/presenting/live/next_headline.h"
+#include "app/presenting/live/snapshot_remark.h"
+#include "app/presenting/live/stale_read.h"
+#include "tests/claims/book.h"
+#include "tests/claims/trial.h"
+#include "tests/claims/untidy.h"
+
+namespace claims {
+namespace {
+
+struct LiveMoment {
+  const Record& record;
+  const sim::Cluster& cluster;
+  Event told = 0;         // the event of the headline
+  sim::Position since{};  // where "What happens next" was pressed
+};
+
+bool is_progress(const Fact& fact) {
+  return fact.kind == FactKind::kCommit || fact.kind == FactKind::kApply ||
+         fact.kind == FactKind::kRestart || fact.kind == FactKind::kHalt ||
+         (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader);
+}
+
+Book<LiveMoment> live_book() {
+  using M = LiveMoment;
+  Book<M> book;
+  book.claim("{1} sends a snapshot: it has compacted what {2} lacks", [](const Said& s, M& m) {
+    const NodeState& leader = m.record.node(s.node(1), m.told);
+    return !m.record.holds(s.node(2), {leader.first - 1, leader.snapshot_term}, m.told);
+  });
+  book.claim(
+      "A snapshot copies the store, and {1} had applied entries 1–{2}", [](const Said& s, M& m) {
+        return nullptr != m.record.last(0, m.cluster.position().events, [&](const Fact& fact) {
+          return fact.node == s.node(1) && fact.applied.value == s.number(2);
+        });
+      });
+  book.claim("{1} counts {2} voters, so a majority is {3}", [](const Said& s, M& m) {
+    const raft::ConfState& members = m.record.node(s.node(1), m.told).members;
+    return members.outgoing.empty() && members.voters.size() == s.number(2) &&
+           s.number(3) == s.number(2) / 2 + 1;
+  });
+  book.claim("the write {1} was done before this read began, but {2} answered without it",
+             [](const Said& s, M& m) {
+               const auto& all = m.record.requests();
+               const sim::RequestView& read = all.at(m.cluster.request_count() - 1);
+               return read.answered == s.node(2) &&
+                      std::any_of(all.begin(), all.end(), [&](const auto& one) {
+                        return one.outcome == sim::Outcome::kOk &&
+                               one.return_event < read.call_event &&
+                               one.request.key == read.request.key &&
+                               read.output != one.request.value &&
+                               one.request.key + "=" + one.request.value == s.text(1);
+                      });
+             });
+  book.claim("waiting will not change this",
+             [](const Said&, M& m) { return !Trial(m.cluster).play_until(is_progress); });
+  book.claim("this has not changed in {1} ticks", [](const Said& s, M& m) {
+    return (m.cluster.position().at - m.since.at).millis / 1000 == s.number(1) &&
+           m.record.leader(m.since.events) == m.record.leader(m.record.end());
+  });
+  book.claim("{1} commits entry {2}", [](const Said& s, M& m) {
+    return m.record.node(s.node(1), m.told - 1).commit < s.number(2) &&
+           m.record.node(s.node(1), m.told).commit >= s.number(2);
+  });
+  book.claim("{1} proposes a change of members", [](const Said& s, M& m) {
+    const NodeState& node = m.record.node(s.node(1), m.told);
+    return node.leads() && node.entry(node.last)->type != raft::EntryType::kNormal;
+  });
+  for (const bool slow : {false, true}) {
+    book.claim(
+        slow ? "the nodes now apply entries after a delay" : "the nodes now apply entries at once",
+        [slow](const Said&, M& m) {
+          const auto& all = m.cluster.config().options;
+          return std::all_of(all.begin(), all.end(), [slow](const auto& one) {
+            return (one.apply_latency.millis > 0) == slow;
+          });
+        });
+  }
+  book.states_nothing({"a candidate needs the votes of a majority",
+                       "it changes its store when it applies the entry", "the trace ends here"});
+  return book;
+}
+
+void read_live_words(Book<LiveMoment>& book, const Run& run) {
+  static const std::set<std::string> kOwn = templates_in({"app/presenting/live"});
+  const Record record(run.recording);
+  session::Session played = *session::Session::replay(run.recording, session::AtEvent{0});
+  presenting::Stage stage;
+  std::set<Event> events;
+  for (const auto& command : record.commands()) events.insert(command.at.events + 1);
+  for (const Fact& fact : record.facts()) {
+    if (presenting::is_turning_point(fact, {})) events.insert(fact.event);
+  }
+  for (const Event event : events) {
+    while (played.position().events < event) played.step_event();
+    presenting::check_answers(played);
+    stage.show(played);
+    presenting::ClassHeadline line;
+    line.follow(stage, {.session = &played});
+    const LiveMoment moment{record, played.cluster(), line.event()};
+    if (kOwn.contains(std::string(line.headline().first.key())))
+      book.check(line.headline().first, moment);
+    book.check(presenting::snapshot_remark(presenting::content_of(stage, {})), moment);
+    if (const auto stale = presenting::newest_stale_read(stage))
+      book.check(stale->sentence(), moment);
+  }
+}
+
+// Leaves the run after a command, and presses "What happens next" until nothing does.
+void go_on_to_rest(Book<LiveMoment>& book, const Run& run, Event after) {
+  presenting::OwnVenue venue;
+  ASSERT_TRUE(venue.take({*session::Session::replay(run.recording, session::AtEvent{after})}));
+  session::Session& played = *venue.session();
+  ASSERT_TRUE(played.fork());
+  for (int press = 0; press < 20; ++press) {
+    const sim::Position since = played.position();
+    presenting::NextHeadline next(venue);
+    next.pass(venue, 2, {});
+    ASSERT_TRUE(next.over());
+    if (!next.why_none().empty())
+      return book.check(next.why_none(), {Record(played.recording()), played.cluster(), 0, since});
+    ASSERT_GT(played.position().events, since.events);
+  }
+}
+
+TEST(LiveClaims, EachTemplateHasAClaim) {
+  const std::set<std::string> templates = templates_in({"app/presenting/live"});
+  EXPECT_EQ(live_book().unclaimed(templates) + live_book().outdated(templates), "");
+}
+
+TEST(LiveClaims, HoldInUntidyRuns) {
+  Book<LiveMoment> book = live_book();
+  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
+    const claims::Run run = untidy_run(seed);
+    read_live_words(book, run);
+    const auto commands = session::Session::replay(run.recording)->commands();
+    for (std::size_t i = seed % 4; i < commands.size(); i += 4) {
+      go_on_to_rest(book, run, commands[i].at.events + 1);
+      EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{})
+          << "seed " << seed << ", after " << commands[i].line << "\n"
+          << run.scenario;
+    }
+  }
+  read_live_words(
+      book,
+      run_of_text(
+          "nodes 3\ncampaign n1\nuntil converged\npartition {n3}\nput x 1\ntick 4\n"
+          "get x via n3 read=local\ntick 2\ncrash n3\nadd n4\ntick 6\ncompact "
+          "n1\ntick 4\nheal\nrestart n3\ntick 30\nset apply-latency 2\nset apply-latency 0\n"));
+  EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
+  EXPECT_GE(book.print_reach(), 60U);
+}
+
+}  // namespace
+}  // namespace claims
