@@ -33,6 +33,8 @@ raftarium_test(ui_test
   lecture_test.cc
   lecturing_test.cc
   wall_test.cc
+  remote_test.cc
+  seating_test.cc
   lesson_fit_test.cc
   lesson_slider_test.cc
   lessons_fit_test.cc

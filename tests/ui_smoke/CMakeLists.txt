@@ -6,7 +6,7 @@ endif()
 # The system's Python has the system's packages, such as GLib's bindings.
 find_program(SYSTEM_PYTHON python3 HINTS /usr/bin)
 
-foreach(test smoke clicks keyboards input_method portal wayland minimised covered folder scenario)
+foreach(test smoke clicks keyboards input_method portal wayland minimised covered projector folder scenario)
   set(name smoke.${test})
   if(test STREQUAL smoke)
     set(name smoke.window)

@@ -25,17 +25,20 @@ class Display:
     def __init__(self, width=WIDTH, height=HEIGHT):
         self.size = f"{width}x{height}"
 
+    def command(self):
+        return ["Xvfb", "-screen", "0", f"{self.size}x24"]
+
     def __enter__(self):
         read, write = os.pipe()
         self.process = subprocess.Popen(
-            ["Xvfb", "-displayfd", str(write), "-screen", "0", f"{self.size}x24", "-nolisten", "tcp", "-noreset"],
+            [*self.command(), "-displayfd", str(write), "-nolisten", "tcp", "-noreset"],
             pass_fds=[write], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(write)
         with os.fdopen(read) as pipe:
             number = pipe.readline().strip()
         if not number:
             self.process.wait()
-            raise Failure("Xvfb did not start")
+            raise Failure(f"{self.command()[0]} did not start")
         self.name = f":{number}"
         return self
 

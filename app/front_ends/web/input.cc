@@ -132,7 +132,7 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
   return {.down = down, .code = code, .scancode = scancode_of(place), .action = down, .mods = mods};
 }
 
-bool is_ours(const ui::Keyboard::Event& event, bool typing) {
+bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture) {
   // On a Mac, Option moves and erases by words.
   const bool by_words = event.code == key::kLeft || event.code == key::kRight ||
                         event.code == key::kBackspace || event.code == key::kDelete;
@@ -145,10 +145,11 @@ bool is_ours(const ui::Keyboard::Event& event, bool typing) {
   if (control && event.code == 'V') return false;
   if (event.code == key::kInsert && !control) return false;
   if (typing && is_for_field(event.code, control)) return true;
-  const ui::KeyScopes anywhere{.message = true, .inbox = true, .compare = true};
+  const ui::KeyScopes anywhere{.message = true, .inbox = true, .compare = true, .remote = lecture};
   if (const auto action = ui::action_of_key(event.code, control, anywhere))
     return !is_browsers(*action);
   if (control) return false;
+  if (lecture && event.code == key::kPeriod) return true;
   // Digits choose a node, Tab moves the focus, and Enter presses the focused widget.
   return (event.code >= key::k1 && event.code <= key::k9) || event.code == key::kTab ||
          event.code == key::kEnter || event.code == key::kUp || event.code == key::kBackspace;

@@ -25,6 +25,7 @@
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/hall_actions.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/gl_renderer.h"
 #include "app/front_ends/window/state/puzzle_run.h"
@@ -302,11 +303,16 @@ EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool do
   if (const std::string_view name = prints; down && (name == "Meta" || name == "Control"))
     ui::use_mac_keys(name == "Meta");
   const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
+  const bool lecture = ui::in_lecture(window->app);
   if (down && window->waiting) {
     window->gave_up |= std::string_view(prints) == "Escape";
-    return web::is_ours(event, false);
+    return web::is_ours(event, false, lecture);
   }
-  if (down && !web::is_ours(event, window->typing)) return false;
+  if (down && !web::is_ours(event, window->typing, lecture)) return false;
+  // After Esc, the next key fills the screen again. A browser allows that only during input.
+  if (down && lecture && window->demo && event.code != ui::key::kEscape &&
+      event.code != ui::key::kF11)
+    fill_screen(true);
   window->keyboard.add(event);
   window->frame.heard();
   return true;
@@ -331,10 +337,16 @@ EMSCRIPTEN_KEEPALIVE void web_wheel(float x, float y) {
   window->frame.heard();
 }
 
-// The browser has left full screen.
+// The browser has left full screen, as it does at Esc without passing on the key. In a lecture, the
+// picture stays, because the class must not see the notes.
 EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
-  window->app.state().shown.close(ui::Show::kDemo);
-  window->demo = false;
+  if (window->demo && ui::in_lecture(window->app)) {
+    for (const bool down : {true, false})
+      window->keyboard.add(web::key_event("Escape", "Escape", down, 0));
+  } else {
+    window->app.state().shown.close(ui::Show::kDemo);
+    window->demo = false;
+  }
   window->frame.heard();
 }
 

@@ -93,6 +93,7 @@ raftarium_library(ui
   platform/input.cc
   platform/keyboard.cc
   platform/png.cc
+  platform/seating.cc
   platform/settling.cc
   platform/ui_dump.cc
   state/changes.cc
@@ -190,7 +191,7 @@ if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
   endif()
   raftarium_library(ui_window COLD
     platform/bench_window.cc platform/gl_renderer.cc platform/glfw_platform.cc platform/glfw_window.cc platform/screen.cc
-    platform/second_window.cc ${x_keyboard})
+    platform/hall_windows.cc ${x_keyboard})
   # Xlib's macros would clash with names in other files.
   set_source_files_properties(platform/x_keyboard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(ui_window PUBLIC ui PRIVATE os os_window ${xlib} ${CMAKE_DL_LIBS})

@@ -98,8 +98,9 @@ const page = {
   },
   /** @param {boolean} whole */
   fillScreen(whole) {
+    if (whole === Boolean(document.fullscreenElement)) return;
     if (whole) document.documentElement.requestFullscreen?.().catch(() => {});
-    else if (document.fullscreenElement) document.exitFullscreen();
+    else document.exitFullscreen();
   },
   /**
    * @param {boolean} typing

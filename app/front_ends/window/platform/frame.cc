@@ -26,6 +26,10 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
     return kProgress;
   if (app_.files().keeping().busy()) return kProgress;
   if (app_.scenario_file().busy() || app_.core_loop().busy()) return files::kSettlesWithin;
+  // The pointer's mark and the hint about F11 hide after some seconds.
+  constexpr double kCountdown = 0.2;
+  const UiState::Presenter& presenter = app_.state().presenter;
+  if (presenter.pointing.seconds > 0 || presenter.hint > 0) return kCountdown;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().shown.has(Show::kNotes)) return kClock;

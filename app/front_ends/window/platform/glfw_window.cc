@@ -16,10 +16,10 @@
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/frame_clock.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
+#include "app/front_ends/window/platform/hall_windows.h"
 #include "app/front_ends/window/platform/input.h"
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/platform/screen.h"
-#include "app/front_ends/window/platform/second_window.h"
 #include "app/front_ends/window/platform/x_keyboard.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
@@ -56,6 +56,7 @@ struct Glfw {
 struct Listener {
   App& app;
   GLFWwindow* window;  // the main one, which has the text fields
+  GLFWwindow* under_mouse = nullptr;
   Keyboard keyboard{};
   Pointer pointer{};
   Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
@@ -82,7 +83,6 @@ void set_typing_in(GLFWwindow* window, bool typing) {
   os::allow_input_method(window, typing);
 }
 
-// Installs the keyboard callbacks. Both the main window and the second window use them.
 void listen_for_keys(GLFWwindow* window) {
   os::allow_input_method(window, false);
   glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
@@ -122,14 +122,70 @@ void on_drop(GLFWwindow* window, int count, const char** paths) {
       [&app = listener.app, path = os::text_of(paths[0])] { app.open_by_hand(path); });
 }
 
+// A frame has the second window's content to the right of the main window's, and one mouse for
+// both.
+void on_mouse_move(GLFWwindow* window, double x, double y) {
+  Listener& listener = listener_of(window);
+  ++listener.heard;
+  ImVec2 at = in_pixels(window, x, y);
+  if (window != listener.window) at.x = std::max(at.x, 0.0F) + listener.app.gui().display.x;
+  listener.pointer.move(at);
+  listener.under_mouse = window;
+}
+
+void on_mouse_button(GLFWwindow* window, int button, int action, int /*mods*/) {
+  Listener& listener = listener_of(window);
+  ++listener.heard;
+  // A frozen window does not show what the click would hit.
+  const bool frozen = window != listener.window && listener.app.state().presenter.frozen;
+  if ((listener.waiting || frozen) && action == GLFW_PRESS) return;
+  listener.pointer.press(button, action == GLFW_PRESS, listener.keyboard);
+}
+
+// Installs the callbacks, on the main window or the second one.
+void listen(GLFWwindow* window) {
+  listen_for_keys(window);
+  glfwSetDropCallback(window, on_drop);
+  glfwSetMouseButtonCallback(window, on_mouse_button);
+  glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
+    ++listener_of(at).heard;
+    listener_of(at).pointer.scroll({static_cast<float>(x), static_cast<float>(y)});
+  });
+  glfwSetCursorPosCallback(window, on_mouse_move);
+  glfwSetCursorEnterCallback(window, [](GLFWwindow* at, int entered) {
+    Listener& listener = listener_of(at);
+    ++listener.heard;
+    if (entered == GLFW_FALSE && listener.under_mouse == at) listener.pointer.leave();
+  });
+  glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int) { ++listener_of(at).heard; });
+  glfwSetFramebufferSizeCallback(window, [](GLFWwindow* at, int, int) { ++listener_of(at).heard; });
+  glfwSetWindowContentScaleCallback(window,
+                                    [](GLFWwindow* at, float, float) { ++listener_of(at).heard; });
+}
+
+// A closed window reports no releases, so its keys and buttons would stay down.
+void release_input_of(GLFWwindow* window) {
+  Listener& listener = listener_of(window);
+  listener.keyboard.release_all();
+  if (listener.under_mouse != window) return;
+  listener.under_mouse = nullptr;
+  for (int button = 0; button <= GLFW_MOUSE_BUTTON_MIDDLE; ++button)
+    listener.pointer.press(button, false, listener.keyboard);
+  listener.pointer.leave();
+}
+
 // Saves the settings on exit, and whenever they have changed and nothing is being dragged.
 class SettingsKeeper {
  public:
   explicit SettingsKeeper(const Settings& kept) : kept_(kept) {}
-  void note(App& app, int width, int height) {
+  void note_size(int width, int height) {
+    width_ = width;
+    height_ = height;
+  }
+  void note(App& app) {
     Settings now = app.look().settings();
-    now.width = width;
-    now.height = height;
+    now.width = width_;
+    now.height = height_;
     // Do not write in every frame while the user resizes the window or drags a border.
     const bool calm = now == last_ && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
     last_ = now;
@@ -144,6 +200,7 @@ class SettingsKeeper {
 
  private:
   Settings kept_, last_ = kept_;
+  int width_ = kept_.width, height_ = kept_.height;
 };
 
 // Keeps the window responsive while the user's program is slow. Returns whether to keep waiting.
@@ -233,7 +290,7 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
   ImVec2 pixels = pixels_of(window);
   FramePace pace(screen);
   pace.follow(app.state().presenter);
-  SecondWindow second(screen, app, listen_for_keys);
+  HallWindows hall(screen, app, {.opened = listen, .closing = release_input_of});
   app.set_display(
       [&](const Waiting& waiting) { return show_waiting(screen, listener, frame, waiting); });
   x_keyboard::on_given_back([&listener](int scancode, std::uint64_t time) {
@@ -263,13 +320,15 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
       // The user may be editing in another program. Draw only if a file has changed.
       glfwWaitEventsTimeout(files::kLookEvery);
       if (app.look_at_files()) ++listener.heard;
-      if (listener.heard == before_wait && !app.state().presenter.wall) continue;
+      if (listener.heard == before_wait && !hall.needs_look()) continue;
     } else {
       glfwWaitEvents();
-      // Windows also ends the wait for its own timers. Nothing reports that the wall was closed.
-      if (listener.heard == before_wait && !app.state().presenter.wall) continue;
+      // Windows also ends the wait for its own timers.
+      if (listener.heard == before_wait && !hall.needs_look()) continue;
     }
     if (listener.heard != before_wait) frame.heard();
+    if (hall.follow()) frame.heard();
+    pace.follow(app.state().presenter);
     int width = 0, height = 0;
     glfwGetWindowSize(window, &width, &height);
     const bool seen =
@@ -281,7 +340,6 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
       glfwWaitEventsTimeout(0.2);
       continue;
     }
-    second.follow();
     const double now = glfwGetTime();
     // The keyboard layout may change at any time, and GLFW does not report that.
     constexpr double kLayoutStays = 0.5;
@@ -302,8 +360,9 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     before = now;
     pace.follow(app.state().presenter);
     if (seen) screen.show();
-    second.draw(frame);
-    if (seen) keeper.note(app, width, height);
+    hall.draw(frame);
+    if (seen && !hall.fills()) keeper.note_size(width, height);
+    keeper.note(app);
   }
   app.set_display({});
   keeper.write(app);
@@ -350,33 +409,6 @@ Size fit_to_screen(const Settings& kept) {
   }
   constexpr float kTitleBar = 40;
   return {width, height, h > 0 && height + static_cast<int>(kTitleBar * scale) > h};
-}
-
-void listen(GLFWwindow* window) {
-  listen_for_keys(window);
-  glfwSetDropCallback(window, on_drop);
-  glfwSetMouseButtonCallback(window, [](GLFWwindow* at, int button, int action, int) {
-    Listener& listener = listener_of(at);
-    ++listener.heard;
-    if (listener.waiting && action == GLFW_PRESS) return;
-    listener.pointer.press(button, action == GLFW_PRESS, listener.keyboard);
-  });
-  glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
-    ++listener_of(at).heard;
-    listener_of(at).pointer.scroll({static_cast<float>(x), static_cast<float>(y)});
-  });
-  glfwSetCursorPosCallback(window, [](GLFWwindow* at, double x, double y) {
-    ++listener_of(at).heard;
-    listener_of(at).pointer.move(in_pixels(at, x, y));
-  });
-  glfwSetCursorEnterCallback(window, [](GLFWwindow* at, int entered) {
-    ++listener_of(at).heard;
-    if (entered == GLFW_FALSE) listener_of(at).pointer.leave();
-  });
-  glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int) { ++listener_of(at).heard; });
-  glfwSetFramebufferSizeCallback(window, [](GLFWwindow* at, int, int) { ++listener_of(at).heard; });
-  glfwSetWindowContentScaleCallback(window,
-                                    [](GLFWwindow* at, float, float) { ++listener_of(at).heard; });
 }
 
 // Opens the window on `app`, and returns the exit code when it is closed.

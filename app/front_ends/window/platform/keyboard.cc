@@ -77,6 +77,10 @@ void Keyboard::add(Event event) {
   events_.push_back(event);
 }
 
+void Keyboard::release_all() {
+  while (!held_.empty()) add({.scancode = held_.begin()->first});
+}
+
 void Keyboard::after_input(std::function<void()> next) {
   if (events_.empty()) return next();
   events_.push_back({.call = true});

@@ -44,6 +44,7 @@ class Keyboard {
     bool repeated() const { return action == 2; }  // GLFW_REPEAT
   };
   void add(Event event);
+  void release_all();
   // Corrects the code of the last pressed key from the character that it produced (a German `/` is
   // Shift+7). This is for window systems that report the character only after the key.
   void name_last(unsigned int sign);
