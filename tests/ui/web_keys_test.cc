@@ -32,7 +32,8 @@ TEST(WebKeys, StandWhereAUsKeyboardHasThemIfNoKeyPrintsLatin) {
   EXPECT_EQ(code("Enter", "Enter"), ui::key::kEnter);
   EXPECT_EQ(code(".", "Slash"), ui::key::kSlash) << "Russian";
   EXPECT_EQ(code("h", "KeyH"), 'H');
-  EXPECT_EQ(code(".", "Slash"), 0) << "Latin again";
+  EXPECT_EQ(code(".", "Slash"), '.') << "Latin again";
+  EXPECT_EQ(code(":", "Period"), '.') << "a remote, with a French layout";
 }
 
 TEST(WebKeys, LeaveToTheBrowserWhatIsItsOwn) {
@@ -45,6 +46,9 @@ TEST(WebKeys, LeaveToTheBrowserWhatIsItsOwn) {
   EXPECT_TRUE(ours("c", "KeyC", kControl, true));
   EXPECT_TRUE(ours("ArrowLeft", "ArrowLeft", kControl, true)) << "to the word before";
   EXPECT_FALSE(ours("F5", "F5", kControl, true));
+  EXPECT_FALSE(ours("F5", "F5", 0, false));
+  EXPECT_TRUE(is_ours(key_event("F5", "F5", true, kShift), false, true)) << "a remote, in a lecture";
+  EXPECT_TRUE(is_ours(key_event(".", "Period", true, 0), false, true));
   EXPECT_FALSE(ours("r", "KeyR", kControl, false)) << "loads the page anew";
   EXPECT_TRUE(ours("r", "KeyR", 0, false));
   key_event("a", "KeyA", true, 0);  // Latin again, for the other tests

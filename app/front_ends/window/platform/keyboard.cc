@@ -22,7 +22,7 @@ int key_of_sign(char sign) {
   if (sign >= 'a' && sign <= 'z') return sign - 'a' + 'A';
   if (sign == '+') return key::kEqual;
   const bool known = is_letter(sign) || is_figure(sign) ||
-                     std::string_view(" /-=,.").find(sign) != std::string_view::npos;
+                     std::string_view(" /-=,").find(sign) != std::string_view::npos;
   return known ? static_cast<int>(sign) : 0;
 }
 
@@ -53,6 +53,8 @@ int meant_key(int place, const KeyGives& gives) {
   if (!gives.latin && is_letter(place)) return place;
   if (const int known = key_of_sign(gives.sign); known != 0) return known;
   if (place > kLastPrinting || !gives.latin || is_figure(place)) return place;
+  // A remote sends the place of the US full stop, whatever the layout prints there.
+  if (gives.sign == '.' || place == key::kPeriod) return key::kPeriod;
   // The key prints a different character than it does on a US keyboard, so it must not act as the
   // US key.
   return is_shifted_there(place, gives.sign) ? place : 0;
