@@ -170,7 +170,8 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
   connect("127.0.0.1:0");
   h.key(key::kPageDown);
   presenting::Lecture& lecture = *h.app().lecture().now();
-  const std::array<int, 4> ends = {'Z', key::kPageDown, key::kPageUp, key::kLeft};
+  const std::array<Action, 4> ends = {Action::kGremlins, Action::kNextBookmark,
+                                      Action::kPreviousBookmark, Action::kEventBack};
   for (std::size_t point = 0; lecture.upcoming().sight != nullptr; ++point) {
     const lesson::Moment before = lesson::moment_of(h.session());
     h.key('Z');
@@ -178,7 +179,8 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
     if (host().game() != nullptr) {
       ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
       for (int i = 0; i < 20; ++i) h.app().frame(0.1);
-      h.key(ends[point % ends.size()]);
+      h.app().perform(ends[point % ends.size()]);
+      h.frame(2);
       ASSERT_TRUE(until([&] { return host().game() == nullptr; }));
     }
     ASSERT_EQ(lesson::moment_of(h.session()), before) << point;

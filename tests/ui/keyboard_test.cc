@@ -449,7 +449,8 @@ void see_all_keys(float width, float height, int pages) {
     h.key(key::kPageDown);
   }
   for (const ActionInfo& row : action_table()) {
-    if (row.keys.empty()) continue;
+    // Only a lecture lists the keys of a remote; remote_test.cc looks for them.
+    if (row.keys.empty() || row.scope == KeyScope::kRemote) continue;
     EXPECT_TRUE(std::any_of(seen.begin(), seen.end(),
                             [&row](const auto& line) {
                               return line.first == key_of(row) &&

@@ -103,6 +103,16 @@ TEST_F(RemoteInLecture, EscClosesTheConsoleAndThenOnlyHints) {
   EXPECT_TRUE(h.has("notes.end") && !h.draws("F11 ends full screen"));
 }
 
+TEST_F(RemoteInLecture, TheListOfKeysHasTheirPresentMeaning) {
+  h.app().perform(Action::kKeys);
+  h.frame(2);
+  for (const ActionInfo& row : action_table()) {
+    if (row.scope != KeyScope::kRemote) continue;
+    EXPECT_TRUE(h.draws(key_of(row)) && h.draws(std::string(row.label))) << row.label;
+  }
+  EXPECT_TRUE(h.draws("Right, Down") && h.draws("One tick") && !h.draws("One event"));
+}
+
 TEST_F(RemoteInLecture, AfterItTheKeysHaveTheirUsualMeaning) {
   h.app().perform(Action::kEndLecture);
   h.key('B');

@@ -42,6 +42,7 @@ class Hall(Window):
 
     def plug(self, *place):
         self.call("xrandr", "--output", PROJECTOR, "--mode", "800x600", *place)
+        self.call("xrandr")  # the driver calls an output connected only after such a probe
 
     def shows(self, screen, what, holds):
         self.wait_for(f"{screen} shows {what}", lambda _: holds(self.pixels(screen)))
@@ -53,11 +54,20 @@ class Hall(Window):
     def corner(self):
         return self.main_area()[2:]
 
+    def settle(self):
+        """Waits for frames that have the windows' present sizes."""
+        frame = self.dump()["frame"]
+        self.wait_for("further frames", lambda dump: dump["frame"] > frame + 2)
+
+    def click(self, name, button=1):
+        self.settle()
+        super().click(name, button)
+
     def has(self, widget):
         self.wait_for(f"the widget {widget}", lambda dump: widget in dump["widgets"])
 
     def shows_the_slide(self):
-        self.shows(PROJECTOR, "the same slide as before", lambda pixels: pixels == self.slide)
+        self.shows(PROJECTOR, "the same slide as before", lambda pixels: look_alike(pixels, self.slide))
 
     def point_at(self, screen, x, y):
         width, height, left, top = self.area(screen)
@@ -69,9 +79,14 @@ def share(pixels, low, high):
     return 1 - len(greens.translate(None, bytes(range(low, high)))) / len(greens)
 
 
+def look_alike(one, other):
+    """The edges of shapes are rounded differently when the main window has another width."""
+    return one == other or sum(abs(a - b) > 64 for a, b in zip(one[1::3], other[1::3], strict=True)) < 100
+
+
 def is_slide(pixels):
-    """The class's picture is light up to its corners, and has some ink."""
-    return share(pixels, 200, 256) > 0.75 and share(pixels, 0, 100) > 0.002 and min(pixels[:3] + pixels[-3:]) > 200
+    """The class's picture is light from its corner on, has some ink, and hides the black desktop."""
+    return share(pixels, 200, 256) > 0.75 and share(pixels, 0, 100) > 0.002 and min(pixels[:3]) > 200 and share(pixels, 0, 1) < 0.005
 
 
 def is_notes(pixels):
@@ -88,8 +103,7 @@ def one_screen(hall):
     hall.has("notes.open_wall")
     [hall.main] = until(lambda: windows(hall))
     hall.xdotool("windowactivate", "--sync", hall.main)
-    hall.xdotool("windowsize", hall.main, 1000, 700, "windowmove", hall.main, 10, 10, "mousemove", 0, 0)
-    hall.wait_for("the smaller window", lambda _: hall.main_area()[:3] == [1000, 700, 11])
+    hall.xdotool("mousemove", 0, 0)
     before = hall.main_area()
     hall.tap("F11")
     hall.wait_for("full screen", lambda _: hall.main_area() == hall.area(LAPTOP))
@@ -108,8 +122,7 @@ def plugged_in_late(hall):
     hall.plug("--right-of", LAPTOP)
     hall.has("notes.swap")
     hall.shows(PROJECTOR, "a slide", is_slide)
-    frame = hall.dump()["frame"]
-    hall.wait_for("frames in the final size", lambda dump: dump["frame"] > frame + 2)
+    hall.settle()
     hall.slide = hall.pixels(PROJECTOR)
     hall.shows(LAPTOP, "the notes", is_notes)
 
@@ -118,7 +131,7 @@ def a_remote_in_the_window_of_the_class(hall):
     [wall] = set(windows(hall)) - {hall.main}
     hall.xdotool("windowactivate", "--sync", wall)
     hall.tap("Right")
-    hall.shows(PROJECTOR, "the next slide", lambda pixels: is_slide(pixels) and pixels != hall.slide)
+    hall.shows(PROJECTOR, "the next slide", lambda pixels: is_slide(pixels) and not look_alike(pixels, hall.slide))
     hall.xdotool("key", "F5", "Escape", "Left", "b")
     hall.shows(PROJECTOR, "black", lambda pixels: not any(pixels))
     hall.tap("period")

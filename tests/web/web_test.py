@@ -502,6 +502,29 @@ class Manners(unittest.TestCase):
         user.click("button.proof.back")
         user.wait("raftarium.state().digest === arguments[0]", digest)
 
+    def test_a_remote_neither_reloads_a_lecture_nor_shows_its_notes(self) -> None:
+        user = self.user
+
+        def is_taken(key: str) -> bool:
+            left = user.get(f"['keydown', 'keyup'].map((type) => document.dispatchEvent(new KeyboardEvent(type, "
+                            f"{{key: '{key}', code: '{key}', cancelable: true}})))[0]")
+            user.rest()
+            return not left
+        user.open(SERVER + "/index.html?lesson=1")
+        assert not is_taken("F5")
+        assert is_taken("F9")
+        user.wait("'notes.end' in raftarium.places()")
+        assert is_taken("F5")
+        user.press("ArrowRight")
+        user.wait("document.fullscreenElement !== null")
+        user.get("(document.exitFullscreen(), true)")  # as Esc does
+        user.wait("document.fullscreenElement === null")
+        user.press("ArrowRight")
+        user.wait("document.fullscreenElement !== null")
+        assert user.get("!('notes.end' in raftarium.places())")
+        assert is_taken("F11")
+        user.wait("'notes.end' in raftarium.places() && document.fullscreenElement === null")
+
     def test_story_adds_a_question_and_plays_as_a_lesson(self) -> None:
         user = self.open_link_to("assets/demo.scenario")
         user.click("mode:Story")

@@ -539,7 +539,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
      OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
-    {Action::kStartShowing, Menu::kNone, "lecture.show", "Show the picture to the class", "F5", key::kF5, false, "On the projector if there is one, or else on this screen", "",
+    {Action::kStartShowing, Menu::kNone, "lecture.show", "Show it to the class", "F5", key::kF5, false, "On the projector if there is one, or else on this screen", "",
      OnWindow{.act = start_showing, .why_off = [](App& app) { return in_lecture(app) ? "" : tr("No lecture is open"); }}, false, KeyScope::kRemote},
     {Action::kBlack, Menu::kNone, "lecture.black", "Black screen", "B", 'B', false, "Hide the picture from the class, or bring it back", "",
      OnWindow{.act = toggle_black, .why_off = why_no_black, .on = [](const UiState& state) { return state.presenter.black; }}, false, KeyScope::kRemote},

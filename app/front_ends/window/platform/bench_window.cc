@@ -19,11 +19,11 @@ namespace {
 
 constexpr int kBenchWidth = 1600, kBenchHeight = 900, kWindowRounds = 7;
 
-using Show = std::function<void()>;
+using ShowFrame = std::function<void()>;
 
 // Opens a window, and returns the seconds until its first frame appears. `content` builds that
 // frame, and calls its argument to show it.
-Result<double> first_picture(Status (*content)(const Show& show)) {
+Result<double> first_picture(Status (*content)(const ShowFrame& show)) {
   const auto start = std::chrono::steady_clock::now();
   if (glfwInit() == GLFW_FALSE)
     return Error{Code::kUnavailable, "cannot open a window, because there is no display"};
@@ -49,7 +49,7 @@ Result<double> first_picture(Status (*content)(const Show& show)) {
   return seconds;
 }
 
-Status empty_window(const Show& show) {
+Status empty_window(const ShowFrame& show) {
   ImGui_ImplOpenGL3_NewFrame();
   ImGui::NewFrame();
   ImGui::Render();
@@ -58,7 +58,7 @@ Status empty_window(const Show& show) {
 }
 
 // Does the same work as a real start: creates a session, loads the fonts and shows the first frame.
-Status whole_window(const Show& show) {
+Status whole_window(const ShowFrame& show) {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   App app(session);
   app.begin_first_start();

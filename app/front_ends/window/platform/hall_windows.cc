@@ -95,10 +95,13 @@ void HallWindows::place_main(const Seating::Plan& plan) {
   const DesktopArea area =
       os::is_wayland() ? windowed_ : brought_onto(windowed_, plan.lecturer.area);
   if (filled_) put_window(window, area);
+  const bool shrinks = area.w < windowed_.w || area.h < windowed_.h;
   if (std::exchange(windowed_, area) != area) {
     // Window managers do not move a maximised window.
     if (maximised_) glfwRestoreWindow(window);
     put_window(window, area);
+    // A maximised window grows again when it returns to the larger screen.
+    maximised_ = maximised_ || shrinks;
     if (maximised_) glfwMaximizeWindow(window);
   }
   if (wanted) fill_monitor(window, *wanted);

@@ -15,11 +15,11 @@ struct Line {
 using Group = std::vector<Line>;
 
 enum Place : std::uint8_t {
+  kRemote,
   kFile,
   kSession,
   kNode,
   kMessage,
-  kRemote,
   kClass,
   kComparing,
   kLesson,
@@ -39,13 +39,23 @@ Place place_of(const ActionInfo& row) {
   return row.menu == Menu::kLesson || row.menu == Menu::kThisLesson ? kLesson : kView;
 }
 
-std::vector<Group> groups() {
-  const std::array<std::string, kPlaces> headings = {
-      tr("File"),          tr("Session"),
-      tr("A chosen node"), tr("A chosen message, and the inbox"),
-      tr("In a lecture"),  tr("With lecturer's notes, or a room"),
-      tr("Comparing"),     tr("Lesson"),
-      tr("View and help")};
+bool yields_to_remote(const ActionInfo& row) {
+  const bool arrow = row.code >= key::kRight && row.code <= key::kUp;
+  return !row.control && row.scope != KeyScope::kRemote &&
+         (arrow || row.code == info(Action::kBlack).code);
+}
+
+// In a lecture, the keys of a remote come first, and replace their usual meanings.
+std::vector<Group> groups(bool lecture) {
+  const std::array<std::string, kPlaces> headings = {tr("In a lecture"),
+                                                     tr("File"),
+                                                     tr("Session"),
+                                                     tr("A chosen node"),
+                                                     tr("A chosen message, and the inbox"),
+                                                     tr("With lecturer's notes, or a room"),
+                                                     tr("Comparing"),
+                                                     tr("Lesson"),
+                                                     tr("View and help")};
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});
@@ -53,9 +63,11 @@ std::vector<Group> groups() {
   out[kRemote].push_back({"Space, Enter", tr("Go on, except in free play")});
   out[kRemote].push_back({"Left, Up", tr("Back")});
   for (const ActionInfo& row : action_table()) {
-    const std::string second_key = row.action == Action::kBlack ? ", ." : "";
-    if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row) + second_key, tr(row.label)});
+    if (lecture && yields_to_remote(row)) continue;
+    if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row), tr(row.label)});
   }
+  out[kRemote].push_back({".", tr(info(Action::kBlack).label)});
+  if (!lecture) out.erase(out.begin() + kRemote);
   return out;
 }
 
@@ -95,7 +107,7 @@ std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, 
 void draw_keys(PanelContext& c, DialogBox& box) {
   constexpr std::size_t kMostColumns = 3;
   const std::size_t count = box.cells_in_row(kMostColumns, Cell::kText);
-  const std::vector<Group> all = groups();
+  const std::vector<Group> all = groups(c.why_off(Action::kStartShowing).empty());
   std::vector<std::size_t> columns;
   box.grid(count, count, Cell::kText, [&](Column& column, std::size_t number) {
     if (columns.empty()) {
