@@ -227,5 +227,27 @@ TEST(GuideFits, AHintShowsItsPictureInFrontOfItsBackground) {
   EXPECT_NEAR(count, 40 * 20, 60);
 }
 
+TEST(GuideFits, AWallsPictureFillsTheStageAndALearnerCanUnfoldIt) {
+  Image green{80, 40, {}};
+  for (int i = 0; i < 80 * 40; ++i) green.rgba.insert(green.rgba.end(), {10, 250, 20, 255});
+  ASSERT_TRUE(write_png(green, testing::TempDir() + "/on-wall.png"));
+  Harness h(started(), 1024, 768);
+  const auto green_pixels = [&h] {
+    // From the third frame on, an unchanged drawing would come from the cache.
+    h.frame(4);
+    const Image drawn = h.picture();
+    int count = 0;
+    for (std::size_t i = 0; i < drawn.rgba.size(); i += 4)
+      count += drawn.rgba[i] == 10 && drawn.rgba[i + 1] == 250 ? 1 : 0;
+    return count;
+  };
+  open_lesson_with(h, "Text.\n\n```raft wall\n![](on-wall.png)\n```\n");
+  EXPECT_EQ(green_pixels(), 0);
+  ASSERT_TRUE(h.click("lesson.figures"));
+  EXPECT_NEAR(green_pixels(), 40 * 20, 60);
+  h.app().perform(Action::kDemo);
+  EXPECT_GT(green_pixels(), 800 * 400);
+}
+
 }  // namespace
 }  // namespace ui
