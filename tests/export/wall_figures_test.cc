@@ -110,6 +110,14 @@ TEST_F(WallFigures, AFocusOpensACloseUpUnlessItNamesALogOrALink) {
   EXPECT_FALSE(presses()[kDisk].sight.content.exhibit);
 }
 
+TEST_F(WallFigures, APressShowsTheDiskJustBeforeAQuestionUnlessItIsCovered) {
+  replace("show premise, show key x, show key y", "node n1, panel disk");
+  EXPECT_THAT(drawn(presses()[kBefore].sight).text(), Not(HasSubstr("\n?\n")));
+  EXPECT_THAT(drawn(presses()[kAsked].sight).text(), HasSubstr("\n?\n"));
+  replace("store n3", "forecast");
+  EXPECT_THAT(drawn(presses()[kBefore].sight).text(), HasSubstr("\n?\n"));
+}
+
 TEST_F(WallFigures, APremiseComesBeforeItsQuestionAndAnAnswersCodeAfterTheRun) {
   Lecture lecture = lecture_of("1 a.md");
   EXPECT_EQ(lecture.script().presses[kBefore].sight.content.nodes[1].health,

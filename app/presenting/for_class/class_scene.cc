@@ -6,6 +6,7 @@
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/shown_values.h"
+#include "app/teaching/lesson/close_up_focus.h"
 
 namespace presenting {
 namespace {
@@ -38,6 +39,24 @@ bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
   const lesson::Focus& first = cues.front().focus;
   if (names_panel(first, "store") && names_panel(first, "ring")) return false;
   return has_writes(end) && (any(is_about_logs) || !any(is_about_nodes));
+}
+
+bool is_in_flight(const sim::ClusterView& view, std::uint64_t message) {
+  return std::any_of(view.messages.begin(), view.messages.end(),
+                     [message](const sim::MessageView& one) { return one.id == message; });
+}
+
+lesson::Covers without_forecast(const lesson::Covers& covers, const sim::ClusterView& view) {
+  using lesson::Coverable;
+  lesson::Covers rest;
+  for (std::size_t i = 0; i < lesson::kCoverables; ++i) {
+    const auto what = static_cast<Coverable>(i);
+    for (const sim::NodeView& node : view.nodes) {
+      const sim::NodeId whose = what < Coverable::kClients ? node.id : raft::kNoNode;
+      if (what != Coverable::kForecast && covers.hides(what, whose)) rest.add({what, whose});
+    }
+  }
+  return rest;
 }
 
 }  // namespace
@@ -82,10 +101,21 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     moment.content = scene.cluster_at(scene.size() - 1, session, stage, moment.cue.covers);
     (ring ? scene.ring_ : scene.rows_).add(moment.content);
     scene.choose_close_up(session.view());
-    moment.own_text = scene.add_exhibit(scene.size() - 1, session, stage, moment.content);
+    moment.content.exhibit = moment.cue.figure;
     before = std::move(subject);
     before.counts_winner = before.counts_winner || (ring && !moment.content.counts.empty());
   }
+  // A close-up depends on the next cue, too.
+  for (std::size_t number = 0; number < scene.size(); ++number) {
+    Moment& moment = scene.moments_[number];
+    if (moment.opened_node == raft::kNoNode && moment.opened_message == 0) continue;
+    RAFT_TRY(session.seek(session::AtPosition{moment.cue.at}));
+    Stage stage;
+    moment.content = scene.cluster_at(number, session, stage, moment.cue.covers);
+    moment.own_text = scene.add_exhibit(number, session, stage, moment.content);
+  }
+  const sim::Position last = scene.moments_.back().cue.at;
+  if (session.position() != last) RAFT_TRY(session.seek(session::AtPosition{last}));
   return scene;
 }
 
@@ -94,7 +124,7 @@ void ClassScene::choose_close_up(const sim::ClusterView& view) {
   Moment& moment = moments_.back();
   const lesson::Focus& focus = moment.cue.focus;
   const auto& links = moment.subject.pointed.links;
-  if (links.empty() && names_panel(focus, "disk") && !is_about_logs(focus)) {
+  if (lesson::opens_node(focus)) {
     // A node stays selected, as in the window.
     const auto named = std::find_if(moments_.rbegin(), moments_.rend(), [](const Moment& one) {
       return !one.subject.pointed.nodes.empty();
@@ -165,6 +195,12 @@ class_picture::Content ClassScene::cluster_at(std::size_t number, session::Sessi
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
   if (goal.cue.slides > 1) class_picture::keep_for_slide(content, goal.cue.slide);
+  // What an arrived message has done is no forecast, so only the question itself hides that.
+  const bool asks = number + 1 < size() && cue(number + 1).answers && !goal.cue.answers;
+  if (goal.opened_message != 0 && !asks && !is_in_flight(session.view(), goal.opened_message))
+    stage.show(session, without_forecast(covers, session.view()), goal.subject.pointed);
+  // A red frame around code would say that the code is the mistake.
+  if (goal.cue.figure) content.warning = {};
   // What the scene has kept no room for would shift the layout while it passes.
   if (goal.content.nodes.empty()) return content;
   if (needs(number).counts < content.counts.size()) content.counts.clear();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace lesson {
@@ -221,15 +222,21 @@ std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, 
   return out;
 }
 
-Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part) {
+Covers covers_of_opened_node(const Lesson& lesson, std::size_t step, std::size_t part) {
   Coming next = coming(lesson, step, part);
   if (!next.question) return {};
-  if (next.now || asks_about_a_loss(lesson, *next.question))
-    next.covers.add({Coverable::kForecast, {}});
+  if (asks_about_a_loss(lesson, *next.question)) next.covers.add({Coverable::kForecast, {}});
   for (const Cover* cover : covers_before(lesson, step, part)) {
     for (const CoverItem& item : cover->items) next.covers.add(item);
   }
   return next.covers;
+}
+
+Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part) {
+  Covers covers = covers_of_opened_node(lesson, step, part);
+  if (const Coming next = coming(lesson, step, part); next.question && next.now)
+    covers.add({Coverable::kForecast, {}});
+  return covers;
 }
 
 Covers covers_of(const Walkthrough& walk) {

@@ -6,6 +6,7 @@
 
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/played.h"
@@ -68,11 +69,12 @@ class Outliner {
     for (Scene& scene : scenes_)
       scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
     // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
-    // a wall text has chosen its picture.
+    // a wall text or of a close-up has chosen its picture.
     bool asks_later = false;
     for (auto scene = scenes_.rbegin(); scene != scenes_.rend(); ++scene) {
       asks_later = asks_later || scene->kind == SceneKind::kQuestion;
-      if (asks_later && lesson.steps[scene->step].wall.empty())
+      if (asks_later && lesson.steps[scene->step].wall.empty() &&
+          !lesson::opens_message(scene->focus) && !lesson::opens_node(scene->focus))
         scene->covers.add({lesson::Coverable::kForecast, {}});
     }
     return {lesson.title,    lesson.goal,  std::move(scenes_),
@@ -84,7 +86,10 @@ class Outliner {
 
   void place(Scene& scene, std::size_t part) const {
     scene.at = played_.parts[step_][part];
-    scene.covers = lesson::covers_at(played_.lesson, step_, part);
+    const bool shows_disk = scene.kind != SceneKind::kQuestion && !step().wall.empty() &&
+                            lesson::opens_node(scene.focus);
+    scene.covers = (shows_disk ? lesson::covers_of_opened_node : lesson::covers_at)(played_.lesson,
+                                                                                    step_, part);
   }
 
   static bool begins_task(const lesson::Part& part) {

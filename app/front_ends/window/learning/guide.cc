@@ -234,9 +234,12 @@ void Guide::turn_to_focus() {
     if (item.panel == "ring" || item.panel == "clients") state_.stage_view = StageView::kRing;
     if (item.panel == "sequence") state_.stage_view = StageView::kSequence;
   }
-  const auto links = presenting::pointed_by(focus).links;
-  if (links.empty() || !presenting::shows_value(*focus, "message")) return;
-  const auto [from, to] = links.back();
+  // A named node stays selected, because the keys act on it.
+  const presenting::Pointed pointed = presenting::pointed_by(focus);
+  if (pointed.links.empty() || !pointed.nodes.empty() ||
+      !presenting::shows_value(*focus, "message"))
+    return;
+  const auto [from, to] = pointed.links.back();
   if (const std::uint64_t id = presenting::oldest_message_on(session_.view(), from, to); id != 0) {
     state_.selected = scene::Target::of_message(id);
     turn_to_panel(state_, "node");

@@ -1,0 +1,31 @@
+// Which focus opens a close-up for a class, and what a node's close-up hides.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+
+#include "app/teaching/lesson/cover.h"
+
+namespace lesson {
+
+// True for `panel disk`, unless the focus also names a log or a link.
+inline bool opens_node(const Focus& focus) {
+  bool disk = false;
+  for (const FocusItem& item : focus.items) {
+    if (item.kind == FocusKind::kLink || item.kind == FocusKind::kLog || item.panel == "logs")
+      return false;
+    disk = disk || item.panel == "disk";
+  }
+  return disk;
+}
+
+inline bool opens_message(const Focus& focus) {
+  return std::any_of(focus.items.begin(), focus.items.end(),
+                     [](const FocusItem& item) { return item.panel == "message"; });
+}
+
+// Like covers_at(), but a question that follows at once is no reason to hide the forecasts. They
+// include what a crash would keep, which is the subject of a node's close-up.
+Covers covers_of_opened_node(const Lesson& lesson, std::size_t step, std::size_t part);
+
+}  // namespace lesson
