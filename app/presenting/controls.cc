@@ -95,16 +95,19 @@ ControlList Controls::State::bar(const Context& context) const {
       can_act && follows_script(context) && context.lecture->press().sight.content.exhibit;
   if (close_up || has_exhibit)
     all.push_back({{"all-nodes", tr("All nodes"), tr("Show the whole cluster")}, kAllNodes});
+  const QuickOffer tick{"tick", tr("Tick"), tr("Let one tick pass")};
   if (close_up.message != 0 && can_act) {
     for (QuickOffer& offer : class_message_offers(view, close_up.message))
       all.push_back({std::move(offer), kCommand, 1});
+    // The receiver may need time for its disk.
+    if (!all[1].enabled()) all.push_back({tick, kTick, 2});
     return all;
   }
   all.push_back({{"play", context.playing ? tr("Pause") : tr("Play"),
                   tr("Start or stop time. Long waits are skipped")},
                  kPlay,
                  1});
-  all.push_back({{"tick", tr("Tick"), tr("Let one tick pass")}, kTick, 1});
+  all.push_back({tick, kTick, 1});
   all.push_back({{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
   if (!can_act) return all;
   if (const sim::NodeView* node = view.node(close_up.node)) {

@@ -5,7 +5,9 @@
 
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/kept_entries.h"
+#include "app/presenting/live/snapshot_remark.h"
 #include "app/support/files/image.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/wall_figures.h"
@@ -88,6 +90,17 @@ void add_own_text(story::Scene& scene, const std::vector<class_picture::Paragrap
   }
 }
 
+// Returns true if the scene has the remark now. At a question, it could give the answer away.
+bool add_snapshot_remark(story::Scene& scene, const class_picture::Content& content) {
+  const words::Phrase remark = snapshot_remark(content);
+  if (remark.empty() || scene.kind == SceneKind::kQuestion || content.exhibit) return false;
+  const std::string sentence = words::tr("{1}.", remark.text());
+  const bool has_it = !scene.text.empty() && !scene.text.back().empty() &&
+                      scene.text.back().back().text == sentence;
+  if (!has_it) scene.text.emplace_back().push_back({.text = sentence});
+  return true;
+}
+
 }  // namespace
 
 class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
@@ -120,8 +133,10 @@ Result<Deck> Deck::of(std::shared_ptr<const story::Outline> outline, session::Se
   if (cues.size() > deck.scene_.size()) {
     RAFT_TRY_ASSIGN(deck.scene_, ClassScene::of(session, std::move(cues), shown.names));
   }
+  bool has_remark = false;
   for (story::Scene& scene : shown.scenes) {
     add_own_text(scene, deck.scene_.own_text(deck.size()));
+    has_remark = has_remark || add_snapshot_remark(scene, deck.scene_.content(deck.size()));
     deck.words_.push_back(words_of(scene, shown.names));
     deck.words_.back().progress =
         static_cast<float>(deck.size()) / static_cast<float>(shown.scenes.size());

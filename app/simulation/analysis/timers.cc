@@ -109,8 +109,11 @@ bool heartbeat_brings_news(const ClusterView& view, const NodeView& leader, cons
   const raft::Progress* known = progress_of(leader, node.id);
   const bool lags = node.last < leader.last || node.commit < leader.commit ||
                     (known != nullptr && known->match < leader.last);
+  // A slow disk that has nothing to write is not in the way.
+  const bool waits_for_disk = at_disk(view, node).flow() == Flow::kStalled &&
+                              (node.pending_epochs > 0 || has_full_disk(node));
   return (lags || confirms_a_read(view, leader)) && can_talk(view, leader.id, node.id) &&
-         at_disk(view, node).flow() != Flow::kStalled;
+         !waits_for_disk;
 }
 
 bool client_traffic_matters(const ClusterView& view, const sim::MessageView& message) {
@@ -205,7 +208,7 @@ bool is_kept_from_campaigning(const ClusterView& view, const NodeView& node) {
 bool may_act_by_itself(const ClusterView& view, const NodeView& node) {
   if (!is_up(node)) return false;
   if (!node.timer || node.making_snapshot || !node.transfers.empty() ||
-      at_disk(view, node).flow() == Flow::kUncertain)
+      at_disk(view, node).flow() == Flow::kUncertain || has_full_disk(node))
     return true;
   AwaitedTimer timer;
   add_timers_of(view, node, false, timer);

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <iostream>
+#include <set>
 
 #include "app/presenting/live/wall_names.h"
 #include "tests/claims/live/lecturer.h"
@@ -53,6 +54,29 @@ TEST_F(ClassControls, ARestartedFollowerCatchesUpWithinSeconds) {
   open_slow("crash n3\nput x 1\ntick 5\nrestart n3\n");
   ASSERT_TRUE(press("play"));
   EXPECT_TRUE(wait(6, [this] { return node(3).last == node(1).last; }));
+}
+
+TEST_F(ClassControls, AFollowerWithASlowDiskIsWorthWaitingFor) {
+  open_slow("set n3 sync-latency 5\ncrash n3\nput x 1\ntick 5\nrestart n3\ntick 20\n");
+  while (clicks < 8 && words().find("Waiting will not") == std::string::npos)
+    ASSERT_TRUE(what_happens_next());
+  EXPECT_EQ(node(3).applied, node(1).last);
+}
+
+TEST_F(ClassControls, ASlideSaysWhyASnapshotReachesBeyondTheCompactedEntries) {
+  open_playlist("running");
+  std::set<std::size_t> showing, saying;
+  do {
+    for (const class_picture::Message& one : sight.content.messages) {
+      if (one.kind == class_picture::MessageKind::kSnapshot && !sight.content.exhibit &&
+          one.last > sight.content.node(one.from)->log->compacted)
+        showing.insert(lecture->place().scene);
+    }
+    if (words().find("A snapshot copies the store") != std::string::npos)
+      saying.insert(lecture->place().scene);
+  } while (turn());
+  EXPECT_FALSE(showing.empty());
+  EXPECT_EQ(saying, showing);
 }
 
 TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {

@@ -57,6 +57,9 @@ class EveryPress : public testing::TestWithParam<Way>,
     };
     const bool is_shown = wait(5, [&] {
       if (!awaited_ || names_obstacle()) return true;
+      // After a violation, a second leader may go on without any election.
+      if (words().find("Waiting will not change this") != std::string::npos)
+        return !run().violations().empty() && !Trial(run().cluster()).play_until(consequence);
       if (!playing && !controls.moving()) press(GetParam().second);
       return false;
     });
