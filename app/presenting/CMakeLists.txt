@@ -1,5 +1,7 @@
 raftarium_library(presenting
   PRECOMPILED app/simulation/session/session.h
+  acting/overlay.cc
+  acting/rewiring.cc
   branches.cc
   caption.cc
   controls.cc

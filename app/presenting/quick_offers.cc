@@ -6,7 +6,6 @@
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/node_names.h"
 
 namespace presenting {
 namespace {
@@ -121,39 +120,6 @@ BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
           quick_crash(view, chosen),  quick_partition(view, chosen),
           quick_compact(view),        quick_restart(view, chosen),
           quick_resume(view, chosen), can_heal(view) ? quick_heal() : QuickOffer{}};
-}
-
-std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,
-                                         const std::vector<std::string>& names) {
-  const bool cut = std::any_of(view.links.begin(), view.links.end(),
-                               [](const sim::LinkView& link) { return link.cut; });
-  const QuickOffer restart = quick_restart(view, {});
-  std::array offers = {quick_write(view, view.leader),
-                       restart.command ? restart : quick_crash(view, {}),
-                       cut ? quick_heal() : quick_partition(view, {}), quick_compact(view)};
-  // A button keeps its name when it repairs.
-  offers[1].name = "crash";
-  offers[2].name = "partition";
-  for (QuickOffer& offer : offers) {
-    offer.label = lesson::with_names(offer.label, names);
-    offer.what = lesson::with_names(offer.what, names);
-  }
-  return offers;
-}
-
-std::vector<QuickOffer> node_offers(const sim::ClusterView& view, const sim::NodeView& node,
-                                    const std::vector<std::string>& names) {
-  const std::string name = lesson::name_of_node(node.id, names);
-  const Offers offers(node, view);
-  const Offer crash = offers.crash_or_restart();
-  std::vector<QuickOffer> all = {{"crash-node",
-                                  crash.repairs ? tr("Restart {1}", name) : tr("Crash {1}", name),
-                                  "", crash.command}};
-  if (view.nodes.size() > 1)
-    all.push_back({"cut-off-node", tr("Cut {1} off", name), "", cut_off(view, node.id)});
-  if (const Offer write = offers.write(); write.possible())
-    all.push_back({"write-at-node", tr("Write at {1}", name), "", write.command});
-  return all;
 }
 
 }  // namespace presenting

@@ -2,10 +2,8 @@
 // lecturer's screen and a room's desk have buttons for them.
 #pragma once
 
-#include <array>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/cluster/view.h"
@@ -28,12 +26,5 @@ struct BarOffers {
 };
 // REQUIRES: the view has a node.
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen);
-// A lecture has four buttons: Restart and Heal take the places of Crash and Partition. The class
-// sees only cut links, and may have `names` for the nodes.
-std::array<QuickOffer, 4> lecture_offers(const sim::ClusterView& view,
-                                         const std::vector<std::string>& names);
-// What a lecturer's click on a node offers.
-std::vector<QuickOffer> node_offers(const sim::ClusterView& view, const sim::NodeView& node,
-                                    const std::vector<std::string>& names);
 
 }  // namespace presenting

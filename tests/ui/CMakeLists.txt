@@ -3,6 +3,7 @@ raftarium_test_library(ui_harness harness.cc lecture_editing.cc unpainted_fonts.
 
 raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
+  acting_test.cc
   answers_test.cc
   app_test.cc
   asking_test.cc

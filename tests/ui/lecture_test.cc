@@ -61,13 +61,13 @@ TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
   ASSERT_TRUE(h.click("notes.scene:3") && h.click("lecture.press:2"));
   EXPECT_EQ(lecture.place(), (Place{2, 1}));
   const presenting::Sight left = h.app().audience().sight();
-  ASSERT_TRUE(h.click("quick.partition"));
+  ASSERT_TRUE(h.click("bar.partition"));
   EXPECT_EQ(h.app().audience().sight().content.islands.size(), 2U);
   EXPECT_TRUE(h.draws("Heal") && h.draws("Return to the script") &&
               h.draws("The script waits here"));
-  ASSERT_TRUE(h.click("node:n4") && h.click("class.crash-node"));
+  ASSERT_TRUE(h.click("node:n4") && h.click("class.crash"));
   EXPECT_EQ(h.view().node({4})->state, sim::NodeState::kDown);
-  ASSERT_TRUE(h.click("lecture.back") && h.click("lecture.play"));
+  ASSERT_TRUE(h.click("lecture.back") && h.click("bar.play"));
   const sim::Instant before = h.view().position.at;
   h.frame(30);
   EXPECT_GT(h.view().position.at, before);

@@ -9,6 +9,7 @@
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/server_names.h"
 #include "raft/rng.h"
@@ -135,6 +136,9 @@ class RandomUser {
       set_up();
     } else if (h_.state().shown.has(Show::kStory) && kind < 14) {
       tell();
+    } else if (kind > 11 && (h_.has("bar.show") || h_.has("bar.play") || h_.has("bar.less") ||
+                             h_.has("bar.all-nodes"))) {
+      act_on_picture();
     } else if (kind < 2) {
       const raft::NodeId node = one_of(app.view().nodes).id;
       done_ += "select n" + std::to_string(node.value) + ", ";
@@ -178,6 +182,29 @@ class RandomUser {
       done_ += "back to the lecture editor, ";
       h_.app().lecture_editor().carry_out({LectureEdit::kResume});
     }
+  }
+
+  // Clicks something on the class picture, or drags from a node or from beside it.
+  void act_on_picture() {
+    if (h_.hover("bar.show")) h_.frame();
+    std::vector<std::string> names;
+    std::vector<ImVec2> places;
+    for (const auto& [name, place] : h_.app().gui().widgets.all()) {
+      const bool is_node = name.starts_with("node:");
+      if (is_node || name.starts_with("bar.") || name.starts_with("class.")) names.push_back(name);
+      if (!is_node) continue;
+      places.emplace_back((place.min.x + place.max.x) / 2, (place.min.y + place.max.y) / 2);
+      places.emplace_back(place.max.x + 200, place.max.y);
+    }
+    if (!places.empty() && rng_.below(3) == 0) {
+      const std::uint64_t from = rng_.below(places.size()), to = rng_.below(places.size());
+      done_ += "drag " + std::to_string(from) + " to " + std::to_string(to) + ", ";
+      return h_.drag(places[from], places[to]);
+    }
+    const std::string name = one_of(names);
+    done_ += "click " + name + ", ";
+    h_.click(name);
+    while (h_.app().audience().acting().controls().moving()) h_.app().frame(0.25);
   }
 
   // Types a line, or sends one of the editor's requests.

@@ -8,6 +8,7 @@
 #include "app/front_ends/pages/inside.h"
 #include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -61,8 +62,14 @@ std::string step_html(ui::App& app) {
          (account == nullptr ? "" : pages::account_html(*account));
 }
 
-// Lessons and Step speak of single entries.
+// Lessons and Step speak of single entries. Before a class, these are the words for its picture.
 std::vector<std::string> logs_words(ui::App& app) {
+  if (app.audience().acting().is_on()) {
+    const presenting::Sight& sight = app.audience().sight();
+    std::vector<std::string> lines = description_of(sight.content, sight.needs().form);
+    lines.insert(lines.begin(), presenting::all_text_of(sight.words));
+    return lines;
+  }
   if (app.guide().lesson() == nullptr && !app.state().shown.has(ui::Show::kStep)) return {};
   presenting::Stage stage;
   app.playback().run().show_on(stage);
@@ -171,6 +178,9 @@ std::string description(ui::App& app) {
       headline.topic != explain::HeadlineTopic::kEvent && !app.state().shown.has(ui::Show::kStep) &&
       !ui::has_audience(app.state()) && !app.state().shown.has(ui::Show::kComparison))
     now += sentence(headline.first);
+  const auto& labels = app.audience().acting().labels;
+  if (const auto focused = labels.find(app.gui().focus); focused != labels.end())
+    now = focused->second + " · " + now;
   for (const std::string& text : {app.state().console.error, app.state().notice})
     if (!text.empty()) now += " " + text;
 

@@ -48,6 +48,7 @@ raftarium_library(ui
   actions/story_requests.cc
   actions/story_words.cc
   actions/storytelling.cc
+  learning/acting.cc
   learning/audience.cc
   learning/classroom.cc
   learning/guide.cc
@@ -58,6 +59,7 @@ raftarium_library(ui
   learning/puzzling.cc
   panels/answer_look.cc
   panels/bar.cc
+  panels/class_controls.cc
   panels/class_view.cc
   panels/hall.cc
   panels/step_bar.cc

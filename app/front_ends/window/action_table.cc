@@ -18,6 +18,7 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/dialog_actions.h"
 #include "app/front_ends/window/hall_actions.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -259,7 +260,8 @@ void escape(App& app) {
   } else if (state.welcome_open) {
     app.welcome().go_back();
   } else if (app.playback().cancel_seek() || app.stepping().cancel() || app.core_loop().cancel() ||
-             app.classroom().cancel_home() || app.setting_up().close_chooser()) {
+             app.classroom().cancel_home() || app.setting_up().close_chooser() ||
+             (!state.console.active && app.audience().acting().escape())) {
     return;
   } else if (state.console.active) {
     state.console.text.clear();

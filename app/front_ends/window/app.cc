@@ -13,6 +13,7 @@
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/hall_actions.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/front_ends/window/panels/lecture_editor/screen.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
@@ -156,8 +157,9 @@ bool App::moving() const {
   return plays || story_.plays() || story_.has_typed() || exporting_.plays() || unshown_ ||
          playback_.busy() || scripting_->busy() || stepping_.busy() || guide_.busy() ||
          classroom_.busy() || slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
-         audience_.moving() || console_fades || state_.alarm > 0 || state_.console.focus ||
-         state_.dialog.fresh || look_.waits() || diagnosing_->busy() || lecture_editor_->busy();
+         audience_.moving() || audience_.acting().moving() || console_fades || state_.alarm > 0 ||
+         state_.console.focus || state_.dialog.fresh || look_.waits() || diagnosing_->busy() ||
+         lecture_editor_->busy();
 }
 
 bool App::watches_files() {
@@ -298,9 +300,12 @@ void App::frame(double seconds) {
   show_console(seconds);
   setting_up_.follow();
   story_.follow(seconds);
-  lecture_.pass(seconds);
+  Acting& acting = audience_.acting();
+  lecture_.pass(acting.holds_time() ? 0 : seconds);
   pass_hall_time(*this, seconds);
-  if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
+  const bool time_waits = dialog_stops_time(state_.dialog) || acting.holds_time();
+  acting.pass(seconds, time_waits);
+  if (!time_waits) playback_.pass(seconds);
   playback_.follow();
   scripting_->follow(seconds);
   classroom_.play(seconds);

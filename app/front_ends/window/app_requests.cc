@@ -8,6 +8,7 @@
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/violations.h"
@@ -305,6 +306,15 @@ void App::carry_out() {
   std::swap(todo, out_);
   unshown_ = unshown_ || !todo.empty();
   for (const AnyRequest& request : todo) std::visit(Handler{*this}, request);
+  const bool acted = audience_.acting().carry_out([this](const sim::Command& command) -> Status {
+    if (std::string why = commands_.why_not(); !why.empty())
+      return Error{Code::kUnavailable, std::move(why)};
+    commands_.act(command);
+    // An error in the console would open the console on the wall.
+    std::string why = std::exchange(state_.console.error, "");
+    return why.empty() ? ok() : Error{Code::kInvalidArgument, std::move(why)};
+  });
+  unshown_ = unshown_ || acted;
 }
 
 }  // namespace ui

@@ -1,10 +1,12 @@
 raftarium_library(class_picture
   PRECOMPILED app/simulation/cluster/view.h
   brush.cc
+  buttons.cc
   close_up_description.cc
   columns.cc
   content.cc
   description.cc
+  drag.cc
   entry_signs.cc
   exhibit.cc
   figures.cc

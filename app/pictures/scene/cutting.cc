@@ -16,8 +16,8 @@ bool cross(Point a, Point b, Point p, Point q) {
   return side_of(a, b, p) * side_of(a, b, q) < 0 && side_of(p, q, a) * side_of(p, q, b) < 0;
 }
 
-// Returns true if no link inside any of the `islands` is cut. The caller checks this because the
-// `partition` command would restore such a link.
+}  // namespace
+
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
   return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
     return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {
@@ -25,8 +25,6 @@ bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::
            });
   });
 }
-
-}  // namespace
 
 std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Parting& parting) {
   if (parting.empty()) return {};

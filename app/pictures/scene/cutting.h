@@ -16,6 +16,8 @@ struct Parting {
 };
 
 Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to);
+// True if no link inside any of the islands is cut. `partition` would restore such a link.
+bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<NodeId>>& islands);
 // Returns the commands that make the cut.
 std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Parting& parting);
 

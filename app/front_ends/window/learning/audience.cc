@@ -22,14 +22,15 @@ Audience::Audience(UiState& state, Playback& playback, Look& look, Guide& guide,
       guide_(guide),
       lecture_(lecture),
       classroom_(classroom),
-      acting_(std::make_unique<Acting>()) {}
+      acting_(std::make_unique<Acting>(state, playback, lecture, classroom)) {}
 
 Audience::~Audience() = default;
 
 double Audience::ticks_per_second() const {
   if (classroom_.busy() && classroom_.plays()) return classroom_.host()->game()->ticks_per_second();
   if (playback_.busy() || playback_.moves()) return 1;
-  if (!state_.playing) return 0;
+  if (acting_->holds_time()) return 0;
+  if (!state_.playing) return acting_->controls().ticks_per_second();
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
   return std::max(chosen, playback_.readings().skip.ticks_per_second());
 }
@@ -58,6 +59,7 @@ void Audience::show_run(double seconds, const std::string* proof,
   }
   if (std::exchange(run_, playback_.runs()) != run_) live_ = {};
   sight_ = live_.show(stage, setting);
+  acting_->show(stage, sight_);
   if (live_.play().meets_violation() && !playback_.moves()) state_.playing = false;
 }
 
@@ -97,6 +99,7 @@ void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> draw
   }
   if (sees_lecture_) {
     sight_ = lecture->show({seconds, ticks_per_second(), classroom_.plays()});
+    acting_->show(lecture->stage(), sight_);
     board_ = lecture->board();
     jumps_ = lecture->jumps();
     if (lecture->meets_violation()) state_.playing = false;

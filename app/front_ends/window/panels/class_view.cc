@@ -1,14 +1,12 @@
 #include "app/front_ends/window/panels/class_view.h"
 
-#include <algorithm>
+#include <optional>
 #include <string>
-#include <vector>
 
 #include "app/front_ends/window/learning/audience.h"
 #include "app/front_ends/window/learning/classroom.h"
-#include "app/front_ends/window/learning/lecture.h"
+#include "app/front_ends/window/panels/class_controls.h"
 #include "app/front_ends/window/panels/hall.h"
-#include "app/presenting/quick_offers.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -17,31 +15,18 @@ namespace {
 using class_picture::Mark;
 using class_picture::MarkKind;
 
-// A strip of buttons beside the node. They take their clicks before what lies below them.
-void offer_node_actions(PanelContext& c, Surface& s, const Mark& mark) {
-  constexpr float kHeight = 34, kRim = 5;
-  const sim::NodeView* node = c.view.node(mark.node);
-  if (node == nullptr || !c.run.why_not(Needs::kActing).empty() || c.puzzle != nullptr) return;
-  const presenting::Lecture* lecture = c.audience->sees_lecture() ? c.lecture.now() : nullptr;
-  const std::vector<presenting::QuickOffer> offers = presenting::node_offers(
-      c.view, *node, lecture == nullptr ? std::vector<std::string>{} : lecture->names());
-  float wide = kRim;
-  for (const presenting::QuickOffer& offer : offers)
-    wide += button_width(s, offer.label, "") + kRim;
-  float x = mark.box.right() + 2 * kRim;
-  if (x + wide > s.w()) x = std::max(0.0F, mark.box.x - 2 * kRim - wide);
-  const float y = mark.box.y + (mark.box.h - kHeight) / 2;
-  s.list().rect({x, y - kRim, wide, kHeight + 2 * kRim}, 9,
-                {.fill = s.t().panel, .stroke = s.t().control});
-  for (const presenting::QuickOffer& offer : offers) {
-    const scene::Box box{x + kRim, y, button_width(s, offer.label, ""), kHeight};
-    if (button(s, std::string("class.") + offer.name, box, {.label = offer.label}) &&
-        offer.command) {
-      c.out.emplace_back(*offer.command);
-      c.state.selected = {};
-    }
-    x = box.right();
+void pick_class_option(PanelContext& c, std::size_t place) {
+  if (!c.audience->board().question.open) return;
+  if (c.audience->sees_lecture()) {
+    c.out.emplace_back(Action::kNextBookmark);
+  } else {
+    c.out.emplace_back(AnswerProblem{place});
   }
+}
+
+Acting::Screen screen_of(const PanelContext& c) {
+  if (c.gui.picture) return Acting::Screen::kSecondWindow;
+  return c.layout.notes ? Acting::Screen::kLecturerPicture : Acting::Screen::kDemo;
 }
 
 }  // namespace
@@ -50,25 +35,14 @@ void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& 
   UiState& state = c.state;
   const bool acts = !state.shown.hides_run();
   for (const Mark& mark : marks) {
-    // In demo mode the class would see the buttons, and in Step they would cover the message. The
-    // node's keys and its menu work there, too.
-    if (acts && mark.kind == MarkKind::kNode && mark.node == state.selected_node() &&
-        !state.shown.has(Show::kDemo) && !state.shown.has(Show::kStep))
-      offer_node_actions(c, s, mark);
-  }
-  for (const Mark& mark : marks) {
     if (mark.kind == MarkKind::kOption && c.audience->board().question.open &&
-        s.touch("question.answer:" + std::to_string(mark.number + 1), mark.box).clicked) {
-      if (c.audience->sees_lecture()) {
-        c.out.emplace_back(Action::kNextBookmark);
-      } else {
-        c.out.emplace_back(AnswerProblem{static_cast<std::size_t>(mark.number)});
-      }
-    }
+        s.touch("question.answer:" + std::to_string(mark.number + 1), mark.box).clicked)
+      pick_class_option(c, static_cast<std::size_t>(mark.number));
     if (mark.kind != MarkKind::kNode || !acts) continue;
     const scene::Target target = scene::Target::of_node(mark.node);
     const Touch touch = s.touch("node:" + raft::node_name(mark.node), mark.box, true, false);
-    if (touch.right_clicked || (touch.clicked && state.shown.has(Show::kDemo))) {
+    // In a puzzle or a game, a node has no buttons.
+    if (touch.right_clicked || (touch.clicked && (c.layout.class_picture || c.layout.notes))) {
       open_menu_on(state, target);
     } else if (touch.clicked) {
       state.selected = state.selected == target ? scene::Target{} : target;
@@ -84,13 +58,26 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
   const scene::Pen pen{s.list(), theme};
   if (wall::invites(c.classroom.host()))
     return wall::draw_invitation(pen, all, *c.classroom.host());
+  Acting& acting = c.audience->acting();
+  // A slide makes room for the bar only on the screen that shows the bar.
+  std::optional<presenting::Sight> raised;
+  if (acting.is_on() && acting.overlay(screen_of(c)).needs_room() &&
+      !c.audience->sight().words.above_bar)
+    raised.emplace(c.audience->sight()).words.above_bar = true;
+  const presenting::Sight& sight = raised ? *raised : c.audience->sight();
   const class_picture::Marks& marks = c.audience->draw(
       c.gui.picture ? Audience::Place::kSecondWindow : Audience::Place::kThisWindow, pen, all,
-      c.audience->sight());
+      sight);
   s.flush();
   // In a light theme, the picture has the colour of the lecturer's screen around it.
   if (c.layout.notes) s.list().rect(all, 0, {.stroke = s.t().divider, .width = 2});
-  if (!c.gui.picture) touch_class_marks(c, s, marks);
+  if (acting.is_on()) {
+    const auto option = draw_class_controls(c, s, theme, screen_of(c),
+                                            {class_picture::slide_frame(all), sight, marks});
+    if (option) pick_class_option(c, *option);
+  } else if (!c.gui.picture) {
+    touch_class_marks(c, s, marks);
+  }
   point_for_class(c, s);
 }
 

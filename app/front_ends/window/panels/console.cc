@@ -87,6 +87,27 @@ scene::Box box_above(const scene::Box& console, float height) {
   return {console.right() - w, console.y - height - 8, w, height};
 }
 
+// Below the class picture, help and errors stay inside the console's pane, and cover nothing.
+void draw_in_pane(Surface& s, const scene::Box& console, const std::string& text,
+                  const std::string& last_line, scene::Color color) {
+  constexpr float kLead = 20;
+  const scene::Style style{.size = 15, .color = color};
+  const float room = console.w - 24;
+  const std::size_t most = std::max<std::size_t>(2, static_cast<std::size_t>(console.y / kLead)) -
+                           (last_line.empty() ? 0 : 1);
+  std::vector<std::string> lines = wrapped(s.list().measure(), text, room, style);
+  if (lines.size() > most) {
+    lines.resize(most);
+    lines.back() += " …";
+  }
+  if (!last_line.empty()) lines.push_back(last_line);
+  float y = console.y - 8 - kLead * static_cast<float>(lines.size());
+  for (const std::string& line : lines) {
+    y += kLead;
+    s.list().text_within(console.x + 12, y, line, room, style);
+  }
+}
+
 // Shows the command's syntax above the line.
 void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const ConsoleState& console = c.state.console;
@@ -98,6 +119,11 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const scene::Pen pen{list, t};
   const scene::Style mono{.size = 13, .color = t.ink, .face = scene::Face::kMono};
   const bool words = help.candidates.size() > 1 || help.usage.empty() || help.start > 0;
+  std::string all;
+  for (const std::string& word : help.candidates) all += word + "   ";
+  if (c.layout.class_picture)
+    return draw_in_pane(s, box, std::string(help.usage),
+                        words && !all.empty() ? all : tr(help.what), t.ink2);
   const float h =
       (help.usage.empty() ? 0.0f : 42.0f) + (words && !help.candidates.empty() ? 22.0f : 0.0f) + 14;
   const scene::Box pane = box_above(box, h);
@@ -110,8 +136,6 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
     y += 43;
   }
   if (words) {
-    std::string all;
-    for (const std::string& word : help.candidates) all += word + "   ";
     scene::Style style = mono;
     style.color = t.ink2;
     const float w = keycap_width(s, "Tab");
@@ -140,6 +164,8 @@ void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::s
   constexpr std::size_t kMost = 4;
   const std::string& offer = c.state.console.offer;
   const scene::Theme& t = s.t();
+  if (c.layout.class_picture)
+    return draw_in_pane(s, box, words, offer.empty() ? "" : tr("Try:") + " " + offer, style.color);
   std::vector<std::string> lines = wrapped(*c.gui.fonts, words, box_above(box, 0).w - 40, style);
   if (lines.size() > kMost) {
     lines.resize(kMost);
@@ -224,7 +250,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
                 46;
   const float room = box.w - typed - 14;
   const bool fits = console.offer.empty() && s.list().width(note, style) <= room;
-  if (active && !fits && (wrong || console.text.empty())) return draw_above(c, s, box, note, style);
+  if ((active || c.layout.class_picture) && !fits && (wrong || console.text.empty()))
+    return draw_above(c, s, box, note, style);
   if (!console.offer.empty()) note = tr("Try:") + " " + console.offer + " · " + note;
   if (room < 40) return;
   const std::string shown = scene::shortened(s.list().measure(), note, room, style);

@@ -116,19 +116,20 @@ void draw_demo_corner(PanelContext& c) {
   }
 }
 
-// Draws the console over the picture. The second window shows what is typed in the first.
+// Draws the console below the picture. The second window shows what is typed in the first.
 void draw_typed(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   Pane s(c.gui, "###demo_console", c.layout.console, t.canvas, false, true);
-  const scene::Box line{2, 6, s.w() - 4, 32};
+  const scene::Box line{6, s.h() - 38, s.w() - 12, 32};
   if (!c.gui.picture) return draw_console(c, s, line);
   const ConsoleState& console = c.state.console;
-  s.list().rect(line, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
+  const scene::Box field = scene::Box{0, 0, s.w(), s.h()}.inset(6);
+  s.list().rect(field, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
   const std::string text = !console.text.empty()    ? console.text
                            : !console.error.empty() ? console.error
                                                     : console.echo;
-  s.list().text_within(line.x + 12, line.y + 21, "> " + text, line.w - 24,
-                       {.size = 15, .color = t.ink, .face = scene::Face::kMono});
+  s.list().text_within(field.x + 12, s.h() / 2 + 7, "> " + text, field.w - 24,
+                       with_face({.size = 20, .color = t.ink, .face = scene::Face::kMono}, text));
 }
 
 }  // namespace

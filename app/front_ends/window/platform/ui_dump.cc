@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/learning/acting.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
 #include "os/files.h"
@@ -18,7 +19,8 @@ UiDump::UiDump() {
 void UiDump::write(App& app) {
   if (path_.empty()) return;
   if (app.look().waits()) ++boxes_;
-  json::Object widgets, keys;
+  json::Object widgets, keys, labels;
+  for (const auto& [name, label] : app.audience().acting().labels) labels.add(name, label);
   for (const auto& [name, place] : app.gui().widgets.all()) {
     widgets.add_line(name, json::List{std::lround(place.min.x), std::lround(place.min.y),
                                       std::lround(place.max.x - place.min.x),
@@ -31,6 +33,7 @@ void UiDump::write(App& app) {
                     {"boxes", boxes_},
                     {"playing", app.state().playing},
                     {"widgets", widgets}};
+  dump.add_line("labels", labels);
   dump.add_line("typed", app.state().console.text);
   dump.add("line", app.state().console.echo).add("notice", app.state().notice).add("keys", keys);
   dump.add_line("state", json::raw(session::state_json(app.session(), {.log_tail = 20})));

@@ -35,17 +35,21 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
-// The console lies over the picture's foot.
 Layout class_layout(Layout l) {
   l.class_picture = true;
   l.stage = {0, 0, l.w, l.h};
-  l.caption = l.stage.inset(12);
   return l;
 }
 
-// The console takes its room from the words.
+// The console takes its room from the class picture, or else from the words.
 Layout with_console(Layout l) {
-  constexpr float kConsole = 44;
+  constexpr float kConsole = 44, kLineOfHelp = 20;
+  if (l.class_picture) {
+    const float high = std::min(l.h / 2, kConsole + (l.narrow ? 4.0F : 2.0F) * kLineOfHelp);
+    l.stage.h -= high;
+    l.console = {0, l.stage.h, l.w, high};
+    return l;
+  }
   l.console = {l.caption.x, l.caption.bottom() - kConsole, l.caption.w, kConsole};
   l.caption.h = std::max(1.0F, l.caption.h - kConsole - 8);
   return l;

@@ -195,8 +195,9 @@ void Playback::pass(double seconds) {
   const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
   const double passed = std::min(seconds, 0.25);
   presenting::IdleSkip& skip = readings_.skip;
-  // A user who has slowed time down wants to watch the timers.
-  if (state_.skips_idle && state_.speed >= kFirstSpeed && plays_freely()) {
+  // A user who has slowed time down wants to watch the timers. A class must never wait for one.
+  const bool skips = has_audience(state_) || (state_.skips_idle && state_.speed >= kFirstSpeed);
+  if (skips && plays_freely()) {
     const auto more = frame_share();
     const bool has_skipped = skip.pass(session_, passed, chosen,
                                        [&](sim::Duration by) { return advance(by) && more(); });

@@ -22,7 +22,7 @@ constexpr float kSlideShape = 9.0F / 16;
 
 struct LecturerLayout {
   float margin = 0;
-  scene::Box head, sees, picture, buttons, status, next, notes, scenes;  // `next` may be empty
+  scene::Box head, sees, picture, bar, buttons, status, next, notes, scenes;  // `next` may be empty
 };
 
 LecturerLayout lay_lecturer(const Layout& window, bool has_scenes) {
@@ -33,23 +33,28 @@ LecturerLayout lay_lecturer(const Layout& window, bool has_scenes) {
   l.head = cut_top(rest, small ? 48 : 64);
   if (has_scenes) l.scenes = cut_bottom(rest, small ? 68 : 116);
   rest = {l.margin, rest.y, rest.w - 2 * l.margin, rest.h};
-  const float sees = small ? 40 : 48, status = small ? 98 : 104, gap = small ? 8 : 16;
+  const float sees = small ? 40 : 48, status = small ? 98 : 104, gap = 8;
   // In an upright window, the notes stand below everything else.
   const bool upright = window.w < window.h;
   float wide = upright ? rest.w : 0.645F * rest.w;
-  const float buttons = wide < 620 ? 76 : 46;
+  // The bar has one row from this width on.
+  constexpr float kWholeBar = 690;
+  const float buttons = small ? 36 : 42, bar = wide < kWholeBar ? 60 : 28;
   const float high = std::max(
       1.0F,
-      std::round(std::min(kSlideShape * wide, rest.h - sees - gap - buttons - gap / 2 - status)));
-  if (!upright) wide = std::clamp(high / kSlideShape, buttons > 46 ? 0.5F * rest.w : 620.0F, wide);
+      std::round(std::min(kSlideShape * wide, rest.h - sees - bar - buttons - 3 * gap - status)));
+  if (!upright)
+    wide = std::clamp(high / kSlideShape, wide < kWholeBar ? 0.5F * rest.w : kWholeBar, wide);
   scene::Box left = upright ? rest : cut_left(rest, std::round(wide));
   l.sees = cut_top(left, sees);
   l.picture = cut_top(left, high);
   l.picture.x += (l.picture.w - high / kSlideShape) / 2;
   l.picture.w = high / kSlideShape;
   cut_top(left, gap);
+  l.bar = cut_top(left, bar);
+  cut_top(left, gap);
   l.buttons = cut_top(left, buttons);
-  cut_top(left, gap / 2);
+  cut_top(left, gap);
   l.status = upright ? cut_top(left, status) : left;
   if (upright) {
     l.notes = left;
@@ -68,10 +73,10 @@ std::string clock_text(std::uint64_t seconds) {
 
 // The actions that a lecturer needs seldom. All others are in the palette, and keep their keys.
 void draw_lecturer_menu(PanelContext& c, ImVec2 at) {
-  constexpr std::array kActions = {
-      Action::kSecondWindow, Action::kDemo,        Action::kRoom,    Action::kPropose,
-      Action::kSceneStart,   Action::kLessonStart, Action::kHealthy, Action::kRestartClock,
-      Action::kLessons,      Action::kPalette,     Action::kNotes};
+  constexpr std::array kActions = {Action::kSecondWindow, Action::kDemo,       Action::kRoom,
+                                   Action::kPropose,      Action::kSceneStart, Action::kLessonStart,
+                                   Action::kRestartClock, Action::kLessons,    Action::kPalette,
+                                   Action::kNotes};
   if (!ImGui::IsPopupOpen("lecturer")) return;
   std::vector<MenuItem> items;
   for (const Action action : kActions) {
@@ -201,6 +206,7 @@ void draw_lecturer_screen(PanelContext& c) {
     draw_centred(s, 0, [&c](Column& column) { add_wall_buttons(c, column); });
   }
   draw_class_view(c, shaped_like_wall(c.state, l.picture), scene::projector_theme());
+  draw_lecture_bar(c, l.bar);
   draw_lecture_buttons(c, l.buttons, lecture);
   draw_lecture_status(c, l.status, lecture);
   scene::Box notes = l.notes;

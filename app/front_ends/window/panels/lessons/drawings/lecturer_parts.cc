@@ -9,7 +9,7 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
-#include "app/presenting/quick_offers.h"
+#include "app/front_ends/window/panels/class_controls.h"
 
 namespace ui {
 namespace {
@@ -43,35 +43,6 @@ void draw_main_buttons(PanelContext& c, Surface& s, const scene::Box& box,
   if (!ends && button_width(s, options.label, key) <= main.w) options.key = key;
   if (button(s, "lecture.next", main, options))
     c.out.emplace_back(ends ? Action::kEndLecture : Action::kNextBookmark);
-}
-
-void draw_free_buttons(PanelContext& c, Surface& s, const scene::Box& box,
-                       const presenting::Lecture* lecture) {
-  static constexpr scene::Icon kPlay = scene::Icon::kPlay, kPause = scene::Icon::kPause;
-  const auto offers = presenting::lecture_offers(
-      c.view, lecture == nullptr ? std::vector<std::string>{} : lecture->names());
-  // The widths do not follow the labels, so the buttons stay put.
-  const std::array widths = {
-      button_width(s, tr("Pause"), "") + 22, button_width(s, tr("Write"), ""),
-      button_width(s, tr("Restart {1}", "n0"), ""), button_width(s, tr("Partition"), ""),
-      button_width(s, tr("Compact"), "")};
-  const float scale =
-      (box.w - 4 * kBetweenButtons) / (widths[0] + widths[1] + widths[2] + widths[3] + widths[4]);
-  scene::Box place{box.x, box.y, widths[0] * scale, box.h};
-  if (button(s, "lecture.play", place,
-             {.label = tr(c.state.playing ? "Pause" : "Play"),
-              .icon = c.state.playing ? &kPause : &kPlay}))
-    c.out.emplace_back(Action::kPlayPause);
-  const std::string why_not = c.run.why_not(Needs::kActing);
-  for (std::size_t i = 0; i < offers.size(); ++i) {
-    const presenting::QuickOffer& offer = offers[i];
-    place = {place.right() + kBetweenButtons, box.y, widths[i + 1] * scale, box.h};
-    const ButtonOptions options{.label = offer.label,
-                                .enabled = offer.command && why_not.empty(),
-                                .tip = {why_not.empty() ? offer.what : why_not}};
-    if (button(s, std::string("quick.") + offer.name, place, options) && offer.command)
-      c.out.emplace_back(*offer.command);
-  }
 }
 
 void add_speed(PanelContext& c, Column& column) {
@@ -186,17 +157,15 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
 
 void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Lecture* lecture) {
   Pane s(c.gui, "###notes_buttons", box.inset(-4), {});
-  constexpr float kHigh = 64;
-  scene::Box rest{4, 4, box.w, box.h};
-  if (box.h > kHigh) {
-    draw_main_buttons(c, s, cut_top(rest, box.h / 2), lecture);
-    cut_top(rest, kBetweenButtons);
-  } else {
-    draw_main_buttons(c, s, cut_left(rest, 0.44F * box.w), lecture);
-    cut_left(rest, 2 * kBetweenButtons);
-    rest = {rest.x, rest.y + 3, rest.w, rest.h - 6};
-  }
-  if (!c.view.nodes.empty()) draw_free_buttons(c, s, rest, lecture);
+  draw_main_buttons(c, s, {4, 4, box.w, box.h}, lecture);
+}
+
+void draw_lecture_bar(PanelContext& c, const scene::Box& box) {
+  constexpr float kScale = 14.0F / 24;  // gives the labels the size of the screen's other text
+  if (!c.audience->acting().is_on()) return;
+  Pane s(c.gui, "###notes_bar", box.inset(-4), {});
+  draw_class_controls(c, s, s.t(), Acting::Screen::kLecturerBar,
+                      {{{4, 4, box.w, box.h}, kScale}, c.audience->sight(), {}});
 }
 
 void draw_lecture_status(PanelContext& c, const scene::Box& box,

@@ -9,8 +9,11 @@ class Lecture;
 
 namespace ui {
 
+// The class picture's bar. Here it stands below the picture, and does not fade.
+void draw_lecture_bar(PanelContext& c, const scene::Box& box);
+
 // `lecture` is null if the class sees something without a script.
-// Back, the main button, and the buttons that leave the script.
+// Back and the main button.
 void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Lecture* lecture);
 // The console, the speed of free play, or the class's votes.
 void draw_lecture_status(PanelContext& c, const scene::Box& box,

@@ -1,0 +1,126 @@
+// The controls that lie on one class picture. An overlay places the buttons, lets them fade, and
+// turns the pointer's presses, moves and releases into intents. It changes no run itself.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "app/pictures/class_picture/buttons.h"
+#include "app/presenting/acting/rewiring.h"
+#include "app/presenting/controls.h"
+
+namespace presenting {
+
+namespace intent {
+struct PressButton {
+  std::string name;  // for Controls::press()
+};
+struct ExplainRefusal {
+  std::string why;
+};
+struct ChooseNode {
+  raft::NodeId node;  // no node: the choice ends
+};
+struct OpenMessage {
+  std::uint64_t id = 0;
+};
+struct PickOption {
+  std::size_t place = 0;
+};
+struct ReturnToScript {};
+}  // namespace intent
+
+// What the lecturer has asked for. A drag is one that was released.
+using Intent = std::variant<std::monostate, intent::PressButton, intent::ExplainRefusal,
+                            intent::ChooseNode, intent::OpenMessage, intent::PickOption,
+                            intent::ReturnToScript, Rewiring, class_picture::Drag>;
+
+// What can be done at this moment.
+struct Offered {
+  std::vector<Button> bar{}, more{}, node{};
+  raft::NodeId chosen{};
+  bool playing = false;
+  bool has_script = false, left_script = false;
+  bool rewires = false;  // links can be cut and restored
+};
+
+class Overlay {
+ public:
+  // The lecturer's screen has the bar below its picture. Nothing fades there.
+  enum class Kind : std::uint8_t { kForClass, kOnlyPicture, kOnlyBar };
+  explicit Overlay(Kind kind = Kind::kForClass) : kind_(kind) {}
+
+  // The picture under the overlay. For kOnlyBar, the frame is the bar's room.
+  struct Ground {
+    class_picture::Frame frame;
+    const Sight& sight;
+    const class_picture::Marks& marks;
+  };
+  struct Pointer {
+    std::optional<scene::Point> at{};  // none: it is elsewhere, or the finger is lifted
+    bool pressed = false;              // in this frame
+    bool down = false;
+  };
+
+  // --- Each frame, in this order
+  void pass(double seconds);
+  // True if the picture must leave room for the bar, even if it is a slide.
+  bool needs_room() const { return raised_; }
+  // If this is false, lay() needs no buttons.
+  bool is_visible() const { return opacity() > 0; }
+  void lay(const scene::TextMeasure& measure, const Ground& ground, const Offered& offered);
+  Intent point(const Ground& ground, const Pointer& pointer);
+  void draw(const scene::Pen& pen, const Ground& ground) const;
+
+  // The buttons in sight. Their names begin with "bar." or, for a node's buttons, with "class.".
+  std::vector<const class_picture::ButtonFace*> buttons() const;
+  // Presses a button without the pointer.
+  Intent press(const class_picture::ButtonFace& button);
+  // Keeps the buttons in sight for a few more seconds.
+  void wake() { rested_ = 0; }
+  // Gives the picture its room back, as for the next slide.
+  void lower();
+  // Cancels a drag, or closes More. Returns false if there was neither.
+  bool escape();
+
+  const class_picture::Drag& drag() const { return drag_; }
+  // True while a button of the mouse is held on the picture. Time should wait, so that the rows and
+  // messages stay under the pointer.
+  bool is_gripped() const { return grip_ && grip_->button.empty(); }
+  // True while the buttons are going to fade.
+  bool moving() const { return kind_ == Kind::kForClass && is_visible() && !attended_; }
+
+ private:
+  static constexpr double kStays = 3, kFades = 0.3;  // seconds
+  struct Grip {
+    scene::Point from{};
+    std::string button{};
+    Intent click{};  // what a release at the same place means
+    bool moved = false;
+  };
+  float opacity() const;
+  void lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
+                        const Offered& offered);
+  const class_picture::ButtonFace* button_at(scene::Point point) const;
+  void follow(const Ground& ground, const Pointer& pointer);
+  Intent click_at(const Ground& ground, scene::Point point) const;
+  Intent release(const Pointer& pointer);
+
+  Kind kind_;
+  class_picture::ButtonSet bar_, card_;
+  std::optional<class_picture::ButtonFace> handle_;
+  raft::NodeId chosen_;
+  scene::Box card_for_;  // where the chosen node was when the card got its place
+  bool rewires_ = false, raised_ = false, more_ = false;
+  double rested_ = kStays + kFades;
+  bool attended_ = false;  // the pointer is on the buttons
+  double unseen_ = 0;      // seconds until buttons that have just appeared take a press
+  std::optional<scene::Point> pointer_;
+  std::optional<Grip> grip_;
+  class_picture::Drag drag_;
+};
+
+}  // namespace presenting
