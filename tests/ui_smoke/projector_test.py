@@ -171,6 +171,19 @@ def swapped_and_back(hall):
         hall.shows(lecturer, "the notes", is_notes)
 
 
+def pulled_while_frozen(hall):
+    hall.click("notes.freeze")
+    hall.settle()
+    hall.settle()  # the release of the button waits for some frames
+    pulled(hall)
+    hall.plug("--right-of", LAPTOP)
+    hall.has("notes.swap")
+    hall.settle()
+    hall.shows(PROJECTOR, "black", lambda pixels: not any(pixels))
+    hall.tap("b")
+    hall.shows_the_slide()
+
+
 def mirrored_and_back(hall):
     hall.plug("--same-as", LAPTOP)
     hall.wait_for("demo mode", lambda dump: "notes.end" not in dump["widgets"])
@@ -182,7 +195,7 @@ def mirrored_and_back(hall):
 
 
 STEPS = (one_screen, plugged_in_late, a_remote_in_the_window_of_the_class, pulled, plugged_in_again_on_the_other_side,
-         the_class_sees_the_pointer, swapped_and_back, mirrored_and_back)
+         the_class_sees_the_pointer, swapped_and_back, mirrored_and_back, pulled_while_frozen)
 
 
 def main(program, failures):

@@ -312,7 +312,7 @@ EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool do
   // After Esc, the next key fills the screen again. A browser allows that only during input.
   if (down && lecture && window->demo && event.code != ui::key::kEscape &&
       event.code != ui::key::kF11)
-    fill_screen(true);
+    web::fill_screen(true);
   window->keyboard.add(event);
   window->frame.heard();
   return true;

@@ -59,9 +59,9 @@ std::vector<Group> groups(bool lecture) {
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});
-  out[kRemote].push_back({"Right, Down", tr("Go on")});
-  out[kRemote].push_back({"Space, Enter", tr("Go on, except in free play")});
-  out[kRemote].push_back({"Left, Up", tr("Back")});
+  out[kRemote].push_back({tr("Right, Down"), tr("Go on")});
+  out[kRemote].push_back({tr("Space, Enter"), tr("Go on, except in free play")});
+  out[kRemote].push_back({tr("Left, Up"), tr("Back")});
   for (const ActionInfo& row : action_table()) {
     if (lecture && yields_to_remote(row)) continue;
     if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row), tr(row.label)});
