@@ -119,6 +119,9 @@ TEST_F(PlaylistElsewhere, NamesAFileThatCannotBeShown) {
     EXPECT_NE(list.error().message.find("a.playlist:2: "), std::string::npos);
     EXPECT_NE(list.error().message.find(name), std::string::npos);
   }
+  write("cut.raftrec", "x");
+  write("odd.scenario", "tock 3\n");
+  EXPECT_EQ(load("1 cut.raftrec\n1 odd.scenario")->warnings.size(), 2U);
   write("s.md", "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## One\n\n![x](gone.png)\n");
   EXPECT_NE(load("1 s.md")->warnings.at(0).find("gone.png"), std::string::npos);
 }

@@ -73,7 +73,7 @@ class OwnLecture : public testing::Test {
         "==");
   }
   // A story of four steps and eight minutes.
-  static std::string story(const std::string& more = "") {
+  static std::string own_story(const std::string& more = "") {
     return "---\ntitle: Outage\ngoal: G\nminutes: 8\n---\n\n## A\n\nOne.\n\n" + more +
            "\n\n## B\n\nTwo.\n\n## C\n\nThree.\n\n## D\n\nFour.\n";
   }
@@ -144,7 +144,7 @@ TEST_F(OwnLecture, ScenesMoveWithTheirCommentsByMouseAndKeys) {
 }
 
 TEST_F(OwnLecture, MinutesFollowTheStepsUntilOneIsTyped) {
-  write("s.md", story());
+  write("s.md", own_story());
   edit("6 s.md step 2\n");
   click("editor.show:3");
   EXPECT_EQ(editor().file().text(), "minutes: 6\n4  s.md omit 1,3\n");
@@ -155,9 +155,24 @@ TEST_F(OwnLecture, MinutesFollowTheStepsUntilOneIsTyped) {
   EXPECT_TRUE(h().draws("Your story · s.md · 3 steps left out"));
 }
 
+TEST_F(OwnLecture, ThePreviewIsOfTheChosenStepAndAsksOnlyWhatIsKept) {
+  edit("5 06-leader-in-the-minority\n");
+  const auto previewed = [&] {
+    const presenting::Sight* sight = editor().preview_of(editor().draft().scenes()[0])->of_step(0);
+    return sight == nullptr ? story::Scene{.step = SIZE_MAX}
+                            : sight->deck->outline().scenes[sight->press];
+  };
+  EXPECT_EQ(previewed().kind, story::SceneKind::kQuestion);
+  click("editor.ask:1");
+  EXPECT_NE(previewed().kind, story::SceneKind::kQuestion);
+  EXPECT_EQ(previewed().step, 0U);
+  EXPECT_TRUE(editor().file().text().ends_with(" omit 1?\n"));
+  EXPECT_TRUE(h().draws("Lesson 6 · 1 question left out") && h().draws("not asked"));
+}
+
 TEST_F(OwnLecture, AnyTitleSurvivesSaving) {
   write("r.scenario", "tick 2\n");
-  write("s.md", story());
+  write("s.md", own_story());
   const auto first = presenting::LectureDraft::read(
       "1 T\n1 s.md\n1 r.scenario\n1 r.scenario at tick:1\n", path("a.playlist"));
   for (const std::string title :
@@ -177,7 +192,7 @@ TEST_F(OwnLecture, AnyTitleSurvivesSaving) {
 }
 
 TEST_F(OwnLecture, SaveCopiesAStorysPicturesAndOverwritesNothing) {
-  write("in/s.md", story("![sites](art/p.png)"));
+  write("in/s.md", own_story("![sites](art/p.png)"));
   write("in/art/p.png", picture());
   write("in/9\u202FAM.png", picture());
   write("out/art/p.png", "another");
@@ -226,11 +241,11 @@ TEST_F(OwnLecture, AMissingFileIsNamedAndCanBeSupplied) {
   write("no.png", "text");
   drop("no.png");
   EXPECT_NE(w_.state().notice.find("no.png"), std::string::npos);
-  write("moved/s.md", story());
+  write("moved/s.md", own_story());
   drop("moved/s.md");
   click("editor.save");
   EXPECT_EQ(read("a.playlist"), "1 A\n7 s.md omit 2\n");
-  EXPECT_EQ(read("s.md"), story());
+  EXPECT_EQ(read("s.md"), own_story());
 }
 
 TEST_F(OwnLecture, AFrameMakesOnePreviewAndALongRunIsNotPlayedToItsEnd) {
@@ -269,7 +284,7 @@ TEST(LectureEditorScreen, HasNoWordsOverWordsInSmallWindowsOrInChinese) {
       for (const std::string tab : {"Add", "Scenes", "This scene"}) {
         h.click("editor.tab:" + tab);
         for (const std::string pane :
-             {"top", "adding", "lessons", "scenes_head", "chosen", "steps", "time"})
+             {"top", "adding", "lessons", "scenes_head", "scenes", "chosen", "steps", "time"})
           EXPECT_EQ(h.words_over_words("###editor." + pane), std::vector<std::string>{}) << size.x;
       }
       EXPECT_TRUE(h.has("editor.save") && h.has("editor.undo") && h.has("editor.show:1"));

@@ -243,6 +243,8 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
     return Puzzling::takes(path) ? puzzling_.open(path) : guide_.open(path);
   if (ending == ".playlist") {
     note_own_lecture(state_, path);
+    // If it does not open, its card offers to edit it.
+    if (state_.welcome_open) welcome_.open_lectures();
     return lecture_.open(path);
   }
   RAFT_TRY(files_.open_recording(path, at));

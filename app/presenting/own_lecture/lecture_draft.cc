@@ -10,6 +10,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "os/paths.h"
@@ -75,11 +76,36 @@ void take_pace_of_lesson(DraftScene& one) {
   one.pace_weight = kept_parts({}, *one.facts).weight();
 }
 
+std::vector<lesson::Scene> scenes_of_shipped_lectures() {
+  std::vector<lesson::Scene> all;
+  for (const std::string name : lesson::kPlaylists) {
+    const Result<std::string> text =
+        files::read_text_file(lesson::shipped_file(name + ".playlist"), lesson::kMaxPlaylistBytes);
+    if (const auto list = lesson::parse_playlist(text ? *text : "", ""))
+      all.insert(all.end(), list->scenes.begin(), list->scenes.end());
+  }
+  return all;
+}
+
+// A playlist does not say which minutes were typed. They count as typed unless they fit the pace
+// that a shipped lecture has for this lesson, or the lesson's own pace.
+void recognise_pace(DraftScene& one, const std::vector<lesson::Scene>& shipped) {
+  for (const lesson::Scene& model : shipped) {
+    if (model.file != one.scene.file) continue;
+    one.pace_minutes = model.minutes;
+    one.pace_weight = kept_parts(model, *one.facts).weight();
+    if (paced_minutes(one) == one.scene.minutes) return;
+  }
+  take_pace_of_lesson(one);
+  if (paced_minutes(one) != one.scene.minutes) one.pace_weight = 0;
+}
+
 }  // namespace
 
 Result<LectureDraft> LectureDraft::read(std::string_view text, const std::string& file) {
   RAFT_TRY_ASSIGN(const std::vector<lesson::PlaylistLine> lines,
                   lesson::read_playlist_lines(text, file));
+  const std::vector<lesson::Scene> shipped = scenes_of_shipped_lectures();
   LectureDraft draft;
   draft.file_ = file.empty() ? "" : os::absolute(file);
   draft.planned_ = 0;
@@ -87,8 +113,7 @@ Result<LectureDraft> LectureDraft::read(std::string_view text, const std::string
     if (line.kind == PlaylistKind::kScene) {
       DraftScene one{.scene = line.scene, .above = std::exchange(draft.tail_, ""), .read = line};
       draft.find_file(one);
-      take_pace_of_lesson(one);
-      if (paced_minutes(one) != one.scene.minutes) one.pace_weight = 0;
+      recognise_pace(one, shipped);
       draft.scenes_.push_back(std::move(one));
     } else if (line.kind == PlaylistKind::kTitle || line.kind == PlaylistKind::kMinutes) {
       if (line.kind == PlaylistKind::kTitle) draft.title_ = line.scene.title;
@@ -115,8 +140,6 @@ Result<LectureDraft> LectureDraft::copy_of(const std::string& shipped) {
   for (DraftScene& one : draft.scenes_) {
     one.above.clear();
     if (!lesson::shipped_file(one.scene.file).empty()) one.own_file.clear();
-    one.pace_minutes = one.scene.minutes;
-    one.pace_weight = kept_parts(one.scene, *one.facts).weight();
   }
   draft.belong_to("");
   return draft;

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <optional>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/scenario_run.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/file_stamp.h"
 #include "app/support/files/named_file.h"
@@ -21,8 +21,9 @@ namespace {
 std::optional<std::string> databases_of_scenario(const std::string& path) {
   const Result<std::string> text = files::read_text_file(path, session::kMaxFileBytes);
   if (!text) return std::nullopt;
-  const Result<scenario::Script> script = scenario::parse_script(*text, path);
-  return script ? script->disk_images : std::nullopt;
+  session::ScenarioRun run(*text, path, {});
+  run.read([] { return true; });
+  return run.script().disk_images;
 }
 
 bool name_is_taken(const std::string& path) {

@@ -59,7 +59,11 @@ bool previews_its_title(const SceneFacts& facts) {
 }  // namespace
 
 ScenePreview::ScenePreview(const DraftScene& one)
-    : facts_(one.facts), title_(one.title()), at_(one.scene.at), problem_(facts_->problem) {
+    : facts_(one.facts),
+      title_(one.title()),
+      at_(one.scene.at),
+      problem_(facts_->problem),
+      unasked_(one.scene.unasked) {
   if (!problem_.empty()) return;
   if (facts_->kind == SceneFacts::Kind::kRun || facts_->kind == SceneFacts::Kind::kStory) {
     if (facts_->stamp.size > kMostPreviewBytes) return;
@@ -73,6 +77,7 @@ ScenePreview::ScenePreview(const DraftScene& one)
   lesson::Scene whole;
   whole.file = facts_->path;
   whole.at = at_;
+  whole.unasked = unasked_;
   whole.title = title_;
   Result<OpenedScene> opened = open_scene({"", title_, {whole}}, 0);
   if (opened) {
@@ -86,7 +91,7 @@ ScenePreview::ScenePreview(const DraftScene& one)
 bool ScenePreview::is_of(const DraftScene& one) const {
   return one.facts->path == facts_->path && one.facts->stamp == facts_->stamp &&
          one.facts->problem == facts_->problem && one.scene.at == at_ &&
-         (!previews_its_title(*facts_) || one.title() == title_);
+         one.scene.unasked == unasked_ && (!previews_its_title(*facts_) || one.title() == title_);
 }
 
 const Sight* ScenePreview::thumbnail(const lesson::Scene& scene) const {
@@ -100,15 +105,15 @@ const Sight* ScenePreview::thumbnail(const lesson::Scene& scene) const {
   return kept.empty() ? &presses_.back().sight : kept[kept.size() / 2];
 }
 
-const Sight* ScenePreview::of_step(const lesson::Scene& scene, std::size_t step) const {
+const Sight* ScenePreview::of_step(std::size_t step) const {
+  if (facts_->steps.empty()) return thumbnail({});
   const Sight* found = nullptr;
   for (const Press& press : presses_) {
     if (press.in_outline() == nullptr || press.in_outline()->step != step) continue;
-    if (press.kind() == story::SceneKind::kQuestion && asks_in_step(scene, step))
-      return &press.sight;
-    if (press.kind() == story::SceneKind::kStep) found = &press.sight;
+    found = &press.sight;
+    if (press.kind() == story::SceneKind::kQuestion) break;
   }
-  return found == nullptr ? thumbnail(scene) : found;
+  return found;
 }
 
 }  // namespace presenting

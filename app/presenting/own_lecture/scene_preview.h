@@ -23,11 +23,12 @@ class ScenePreview {
   const std::string& problem() const { return problem_; }
   // Both return null if there is no picture.
   const Sight* thumbnail(const lesson::Scene& scene) const;
-  const Sight* of_step(const lesson::Scene& scene, std::size_t step) const;
+  const Sight* of_step(std::size_t step) const;
 
  private:
   std::shared_ptr<const SceneFacts> facts_;
   std::string title_, at_, problem_;
+  std::vector<std::size_t> unasked_;
   std::vector<Press> presses_;
 };
 

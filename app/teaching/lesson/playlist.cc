@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/session/scenario_run.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/file_stamp.h"
 #include "app/support/files/text_file.h"
@@ -34,6 +35,20 @@ Result<Playlist> playlist_of(const std::vector<PlaylistLine>& lines, const std::
   return out;
 }
 
+// Reads a recording or a scenario without playing it. Returns why that fails, or "".
+std::string first_run_problem(const std::string& path) {
+  if (files::ending_of(path) == ".raftrec") {
+    const Result<session::LoadedRecording> read = session::read_recording(path);
+    return read ? "" : read.error().message;
+  }
+  if (files::ending_of(path) != ".scenario") return "";
+  const Result<std::string> text = files::read_text_file(path, session::kMaxFileBytes);
+  if (!text) return text.error().message;
+  session::ScenarioRun run(*text, path, {});
+  run.read([] { return true; });
+  return run.outcome().message;
+}
+
 // Finds and checks the scene's file, and gives the scene a title. Returns a warning, or "".
 Result<std::string> complete_scene(const std::string& playlist, const PlaylistLine& line,
                                    Scene& scene) {
@@ -59,7 +74,8 @@ Result<std::string> complete_scene(const std::string& playlist, const PlaylistLi
   const bool is_lesson = files::names_lesson(file);
   if (scene.title.empty() && is_lesson) scene.title = front_matter_of(file).title;
   if (scene.title.empty()) scene.title = name_of(file);
-  return is_lesson && !trusted ? first_lesson_problem(file) : "";
+  if (trusted) return std::string();
+  return is_lesson ? first_lesson_problem(file) : first_run_problem(file);
 }
 
 }  // namespace

@@ -89,15 +89,16 @@ void draw_scene_preview(LectureEditor& editor, Surface& s, const scene::Box& box
                         const DraftScene& one) {
   const presenting::ScenePreview* preview = editor.preview_of(one);
   const std::string problem = editor.problem_of(one);
-  const presenting::Sight* sight =
-      preview == nullptr || !problem.empty()
-          ? nullptr
-          : preview->of_step(one.scene, previewed_step(editor.view, one));
+  const presenting::Sight* sight = preview == nullptr || !problem.empty()
+                                       ? nullptr
+                                       : preview->of_step(previewed_step(editor.view, one));
   draw_small_sight(s, box, 8, sight);
   if (sight != nullptr || preview == nullptr) return;
   Column column(s, {box.x + 16, box.y + 16}, box.w - 32);
   s.list().push_clip(box);
-  column.text(problem.empty() ? tr("This run is too long for a preview.") : problem,
+  const std::string none = one.facts->steps.empty() ? tr("This run is too long for a preview.")
+                                                    : tr("This step has no preview.");
+  column.text(problem.empty() ? none : problem,
               colored(soft_text(s), problem.empty() ? s.t().ink2 : s.t().danger));
   s.list().pop_clip();
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/lecture_editor/screen.h"
+#include "app/front_ends/window/panels/pages/drawings/scaled_copy.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/meant.h"
 
@@ -41,8 +42,23 @@ void draw_small_sight(Surface& s, const scene::Box& box, float radius,
   if (sight == nullptr) return;
   // The slide's square corners must stay inside the round ones.
   const float height = box.h - radius, width = height * 16 / 9;
-  sight->draw({s.list(), wall}, class_picture::slide_frame({box.x + (box.w - width) / 2,
-                                                            box.y + radius / 2, width, height}));
+  const class_picture::Frame frame =
+      class_picture::slide_frame({box.x + (box.w - width) / 2, box.y + radius / 2, width, height});
+  constexpr float kLeastReadable = 80;
+  if (height >= kLeastReadable) {
+    sight->draw({s.list(), wall}, frame);
+    return;
+  }
+  // Letters of two pixels look like dirt, so a thumbnail has a faint bar for each text.
+  scene::DisplayList slide(s.list().measure());
+  sight->draw({slide, wall}, frame);
+  drawing::copy_scaled(slide, {}, 1, drawing::Texts::kLeftOut, s.list());
+  for (const scene::Shape& shape : slide.shapes()) {
+    if (shape.kind != scene::ShapeKind::kText) continue;
+    const float thick = 0.6F * shape.style.size;
+    s.list().rect({shape.box.x, shape.box.y - thick, shape.box.w, thick}, 0,
+                  {.fill = shape.style.color.faded(0.45F)});
+  }
 }
 
 std::optional<std::string> title_field(Surface& s, LectureView& view, const Field& field) {

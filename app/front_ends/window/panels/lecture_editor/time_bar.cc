@@ -45,7 +45,7 @@ void draw_time_block(PanelContext& c, LectureEditor& editor, Surface& s, const s
   s.list().rect(box, std::min(8.0F, box.w / 2), paint);
   const scene::Style style = colored(soft_text(s, scene::Anchor::kMiddle), s.t().ink);
   for (const std::string& label : {one.title(), presenting::kind_words(*one.facts)}) {
-    if (s.list().width(label, style) > box.w - 8) continue;
+    if (s.list().width(label, style) > box.w - 4) continue;
     put_line(s, box.x + box.w / 2, box.y + box.h / 2, label, box.w, style);
     break;
   }
