@@ -6,6 +6,8 @@
 
 #include <fstream>
 #include <set>
+#include <string>
+#include <vector>
 
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
@@ -88,6 +90,33 @@ TEST(Question, ThoseOfReleasedLessonsAreStillThere) {
     EXPECT_TRUE(all.contains(marks)) << name << " " << marks;
   }
   EXPECT_GT(count, 90U);
+}
+
+// Returns a line for each step: its lesson, its number, the ids of its questions, and its title.
+std::vector<std::string> step_lines_of(const std::string& path) {
+  const lesson::Lesson read = lesson::load_lesson(path).parsed.lesson.value();
+  const std::vector<QuestionPlace> questions = questions_of(read);
+  std::vector<std::string> lines;
+  for (std::size_t step = 1; step <= read.steps.size(); ++step) {
+    std::string line = lesson::name_of(path) + " " + std::to_string(step);
+    for (const QuestionPlace& one : questions) line += one.step == step ? " " + one.marks : "";
+    lines.push_back(line + ": " + read.steps[step - 1].title);
+  }
+  return lines;
+}
+
+// Progress, hand-ins, links to a page, and a playlist's `step` and `omit` all use a step's number.
+TEST(Question, ReleasedStepsKeepTheirNumbersAndQuestions) {
+  std::set<std::string> today;
+  const auto paths = lesson::lessons_in(in_source_tree("lessons"), false);
+  for (const std::string& path : *paths) {
+    for (const std::string& line : step_lines_of(path)) today.insert(line);
+  }
+  std::ifstream released(in_source_tree("tests/stored/steps.txt"));
+  std::size_t count = 0;
+  for (std::string line; std::getline(released, line); ++count)
+    EXPECT_TRUE(today.contains(line)) << line;
+  EXPECT_GT(count, 300U);
 }
 
 TEST(Question, EveryLessonHasTheSameOnesInBothLanguages) {
