@@ -219,8 +219,8 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
               phrase("Without a majority it waits, but it loses nothing that was committed.")};
     case Matter::kOutdatedCandidate:
       return {phrase("A node that lacks a committed entry cannot become leader"),
-              phrase("A majority has that entry, and a node refuses a candidate whose log is "
-                     "behind its own.")};
+              phrase("A log without that entry is older than the logs of a majority, and voters "
+                     "refuse an older log.")};
     case Matter::kSplitVote:
       return {phrase("Random timeouts break a tie"),
               phrase("Sooner or later, one node asks for votes well before the others, and wins.")};

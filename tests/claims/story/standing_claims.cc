@@ -254,7 +254,6 @@ void add_moral_claims(StoryBook& book) {
        "So two leaders do no harm to writes: the one that is cut off can confirm none.",
        "Without a majority it waits, but it loses nothing that was committed.",
        "Only then does the leader apply it, and answer the client.",
-       "A majority has that entry, and a node refuses a candidate whose log is behind its own.",
        "Sooner or later, one node asks for votes well before the others, and wins.",
        "Each node has one vote in a term, so a term has at most one leader."});
   book.states_nothing(
@@ -266,6 +265,9 @@ void add_moral_claims(StoryBook& book) {
   book.states_nothing(
       {"No timer has to run out. But the new leader still needs a new term, and the votes of a "
        "majority."});
+  book.states_nothing(
+      {"A log without that entry is older than the logs of a majority, and voters refuse an older "
+       "log."});
   book.states_nothing(
       {"A majority has each committed entry, and refuses a candidate that lacks it. So each new "
        "leader has it."});
