@@ -1,9 +1,10 @@
 // Each press of the built-in playlists has one short headline, one sentence and one row of options,
-// and uses only words that its lecture has taught.
+// uses only words that its lecture has taught, and draws what it speaks of.
 #include <gmock/gmock.h>
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <regex>
 #include <string>
@@ -67,11 +68,68 @@ std::string flaws_of_options(const flaws::Drawn& slide, const class_picture::Wor
   return found;
 }
 
+bool has_word(const std::string& text, const std::string& word) {
+  return std::regex_search(text, std::regex(word, std::regex::icase));
+}
+
+// A class should see what it is asked about. So no fault, request or election may be commanded
+// between a question and its answer, unless the question's sentence announces it as still to come.
+std::string flaws_of_premise(const class_picture::Words& question,
+                             const std::vector<session::RecordedCommand>& commands,
+                             std::size_t before_question) {
+  static const std::regex kVisible(
+      "^(crash|restart|partition|cut|heal|campaign|put|append|change|compact|mistake)\\b");
+  if (has_word(sentence_of(question, false), "\\b(will|suppose)\\b")) return "";
+  std::string found;
+  for (std::size_t i = before_question; i < commands.size(); ++i) {
+    if (std::regex_search(commands[i].line, kVisible))
+      found += "the question's picture lacks: " + commands[i].line + "\n";
+  }
+  return found;
+}
+
+// `stage` has the texts of the picture alone.
+std::string flaws_of_subject(const class_picture::Words& words, const std::string& stage) {
+  struct Need {
+    std::regex said, drawn;
+  };
+  const auto need = [](const char* said, const char* drawn) {
+    return Need{std::regex(said, std::regex::icase), std::regex(drawn, std::regex::icase)};
+  };
+  static const std::vector<Need> kNeeds = {
+      need("memory is gone|(vote is|entry|was) only in (its )?memory", "memory"),
+      need("vote.* disk|disk .*vote", R"(votedFor\s+(n\d|none)|has voted|disk\.Write)"),
+      need("JSON|print", R"("kind"|trace|view --check)"),
+      need("random timeout", "timeout"),
+      need("sessions? for|two sessions", "sessions"),
+      need("state machine|stores agree", "state machine|store"),
+      need("pre-vote", "pre-vote"),
+      need("own list,|count three members", "voters"),
+      need("asks for votes", "candidate")};
+  const std::string said = words.headline + " " + sentence_of(words, false);
+  std::string found;
+  for (const Need& one : kNeeds) {
+    std::smatch subject;
+    if (std::regex_search(said, subject, one.said) && !std::regex_search(stage, one.drawn))
+      found += "the picture does not show: " + subject.str() + "\n";
+  }
+  return found;
+}
+
+std::string text_of_stage(const Deck& deck, std::size_t number) {
+  const class_picture::Words none;
+  const auto draw = [&](const auto& pen, const auto& frame) {
+    return deck.draw(pen, frame, number, {.words = &none});
+  };
+  return flaws::drawn(flaws::slide_frames().front(), draw).text();
+}
+
 void add_presses(const std::string& path, const lesson::Scene& scene, std::vector<Press>& all) {
   story::Played played = *story::play(lesson::load_lesson(path).parsed.lesson.value());
   const auto outline = std::make_shared<story::Outline>(
       story::outline_for_class(played, std::max<std::size_t>(scene.step, 1) - 1, scene.omitted));
   const Deck deck = *Deck::of(outline, played.session);
+  std::size_t earlier_commands = 0;
   for (std::size_t number = 0; number < deck.size(); ++number) {
     // The bar of progress alone is no change.
     class_picture::Words words = deck.words(number);
@@ -87,9 +145,21 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
     ASSERT_TRUE(played.session.seek(session::AtPosition{deck.scene().cue(number).at}));
     for (const class_picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = draw(frame);
-      press.flaws += flaws::of_layout(picture) + flaws::of_sizes(picture) +
-                     flaws::of_words(picture, words) +
-                     flaws::of_state(picture, played.session.view());
+      press.flaws +=
+          flaws::of_layout(picture) + flaws::of_sizes(picture) + flaws::of_words(picture, words);
+      // tests/claims/close_ups compares close-ups with the run.
+      if (!deck.scene().content(number).exhibit)
+        press.flaws += flaws::of_state(picture, played.session.view());
+    }
+    // A translation has the same commands and the same focus as its original.
+    if (!lesson::is_translation(path)) {
+      const std::vector<session::RecordedCommand> commands = played.session.commands();
+      if (press.is_answer)
+        press.flaws += flaws_of_premise(all.back().words, commands, earlier_commands);
+      earlier_commands = commands.size();
+      const std::optional<lesson::Block>& figure = deck.outline().scenes[number].figure;
+      if (!figure || figure->kind != lesson::BlockKind::kPicture)
+        press.flaws += flaws_of_subject(words, text_of_stage(deck, number));
     }
     all.push_back(std::move(press));
   }
@@ -124,10 +194,6 @@ std::string name_of_course(const Course& course) {
 }
 void PrintTo(const Course& course, std::ostream* out) { *out << name_of_course(course); }
 
-bool has_word(const std::string& text, const std::string& word) {
-  return std::regex_search(text, std::regex(word, std::regex::icase));
-}
-
 // A press teaches a word by printing it in bold. The reason of an answer has no bold words.
 void expect_taught_in_order(const std::vector<Press>& presses, const Course& course) {
   auto before = presses.begin();
@@ -141,6 +207,20 @@ void expect_taught_in_order(const std::vector<Press>& presses, const Course& cou
     EXPECT_TRUE(before <= first) << word << " comes too early, at: " << first->words.headline;
     before = first;
   }
+}
+
+// English prints these in bold. Chinese adds them to its own words.
+std::vector<const char*> papers_names_in(const std::string& playlist) {
+  if (playlist == "lecture")
+    return {"RequestVote", "Election Safety", "AppendEntries",      "state machine",
+            "consensus",   "Log Matching",    "Leader Completeness"};
+  if (playlist == "running")
+    return {"InstallSnapshot", "Leader Completeness", "non-voting member", "configuration",
+            "joint consensus"};
+  if (playlist == "lab")
+    return {"nextIndex",    "matchIndex",  "AppendEntries",
+            "Log Matching", "RequestVote", "persistent state"};
+  return {"RequestVote", "Leader Completeness", "persistent state"};
 }
 
 class PlaylistPresses : public testing::TestWithParam<Course> {};
@@ -157,10 +237,14 @@ TEST_P(PlaylistPresses, AreShortAndFlawlessAndTeachEachWordFirst) {
     EXPECT_NE(std::exchange(before, press.shown), press.shown);
   }
   expect_taught_in_order(presses, course);
+  std::string bold;
+  for (const Press& press : presses) bold += sentence_of(press.words, !course.chinese) + "\n";
+  for (const char* name : papers_names_in(course.playlist))
+    EXPECT_NE(bold.find(name), std::string::npos) << name;
   if (course.playlist != "lecture") return;
   EXPECT_LE(presses.size(), 60U);
   for (const Press& press : presses)
-    EXPECT_FALSE(has_word(press.shown, "index|snapshot|quorum|append|索引|快照")) << press.shown;
+    EXPECT_FALSE(has_word(press.shown, "snapshot|quorum|快照")) << press.shown;
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -169,11 +253,12 @@ INSTANTIATE_TEST_SUITE_P(
         Course{"lecture",
                false,
                {"node", "leader", "term", "follower", "timer", "candidate", "majorit", "heartbeat",
-                "log", "entr", "commit", "appl", "store", "tick", "partition", "previous"}},
+                "log", "entr", "index", "append", "commit", "appl", "store", "tick", "partition",
+                "previous"}},
         Course{"lecture",
                true,
                {"节点", "领导者", "任期", "跟随者", "定时器", "候选者", "多数派", "心跳", "日志",
-                "条目", "提交", "应用", "存储", "节拍", "分区", "前一条"}},
+                "条目", "索引", "append", "提交", "应用", "存储", "节拍", "分区", "前一条"}},
         Course{"fault-tolerance",
                false,
                {"sync", "stale", "linearizab", "ReadIndex", "session", "pre-vote"}},

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What a program can check of the rules that the built-in lessons state. Arguments: the program, and the root of the source tree."""
+import json
 import re
 import subprocess
 import sys
@@ -102,6 +103,33 @@ class Rules(unittest.TestCase):
     def test_lesson_0_needs_the_voting_rule_for_a_new_leaders_writes(self):
         for language, claim in zip(LANGUAGES, (r"votes for nobody who is behind it, so each new leader has", r"不会投票给比自己落后.*所以每个新领导者")):
             self.assertRegex(text_of("lessons", 0, language), claim)
+
+    def test_no_slide_concludes_from_a_majority_alone_that_an_entry_survives(self):
+        # In figure 8, a majority has x, and a candidate without x wins.
+        claims = [line for path in ROOT.glob("lessons/[0-9]*.md")
+                  for _, wall in re.findall(r"(?ms)^(`{3,4})raft wall\n(.*?)^\1$", path.read_text(encoding="utf-8"))
+                  for line in wall.splitlines() if "majorit" in line and re.search(r"(candidate|log) without|has survived", line)]
+        self.assertGreater(len(claims), 1)
+        self.assertEqual([line for line in claims if "in its own term" not in line], [])
+
+    def test_the_slides_of_lesson_30_quote_what_the_program_prints(self):
+        printed = run("view", "--check", ROOT / "assets/own-raft.jsonl").stdout.splitlines()
+        for language in LANGUAGES:
+            quotes = re.findall(r"(?ms)^\$ raftarium view --check own-raft.jsonl\n(.*?)^```", text_of("lessons", 30, language))
+            self.assertEqual(len(quotes), 2)
+            for line in "".join(quotes).replace("\n  ", " ").splitlines():
+                self.assertIn(line, [*printed, "..."])
+
+    def test_the_trace_on_the_slides_of_lesson_30_is_clean_until_n2_votes_twice(self):
+        first, _, last = re.findall(r"(?ms)^```json[^\n]*\n(.*?)^```", text_of("lessons", 30, ""))
+        lines = [json.loads(line) for line in re.findall(r"(?s)\{.*?\}", first + last)]
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder) / "slides.jsonl"
+            for change, exit_code in (({}, 0), ({"granted": True}, 4)):
+                lines[-1].update(change)
+                path.write_text("".join(json.dumps(line) + "\n" for line in lines), encoding="utf-8")
+                done = run("view", "--check", path)
+                self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
 
     def test_by_figure_2_the_leader_of_lesson_17_steps_down_at_the_first_reply(self):
         lines = "set answer-old-terms {}\nheal\nuntil role n1 = follower and term n1 = 5 within 3"
