@@ -21,10 +21,7 @@ constexpr float kIndexBand = 32, kEndRow = 52, kArrowBand = 46, kFieldRow = 76, 
 constexpr float kAroundCard = kIndexBand + 2 * (kEndRow + kArrowBand);
 constexpr float kBetweenFields = 18, kEndCircle = 36, kAnswerLine = 46;
 
-float verdict_height(const MessageCloseUp& message, bool narrow) {
-  if (message.checks.empty() && message.answer.heading.empty()) return 0;
-  return narrow ? 72 + kAnswerLine : 84;
-}
+float verdict_height(bool narrow) { return narrow ? 72 + kAnswerLine : 84; }
 
 // One field below its name, or two that point at an entry, each beside its name.
 struct FieldGroup {
@@ -92,7 +89,8 @@ class MessagePainter {
     arrange_fields();
     const Box& box = stage.box;
     const float card = real(rows_.size()) * kFieldRow + 8 + (name_width_ > 0 ? 0 : kNameBand);
-    const float verdict = verdict_height(message, stage.narrow);
+    // A hidden verdict keeps its room, so that nothing moves when the answer comes.
+    const float verdict = verdict_height(stage.narrow);
     const float free = std::max(0.0F, box.h - kAroundCard - card - verdict),
                 spare = std::min(free, 170.0F);
     const float row = kEndRow + 0.09F * spare, band = kArrowBand + 0.14F * spare;
@@ -217,7 +215,8 @@ class MessagePainter {
     const MessageField& field = *group.first;
     const Point upper{centre_of(box).x, box.y + 0.27F * box.h},
         lower{upper.x, box.y + 0.73F * box.h};
-    if (field.points) draw_highlight(brush_, box, 14);
+    if (field.points && message_.sender.pointed + message_.receiver.pointed > 0)
+      draw_highlight(brush_, box, 14);
     if (group.second != nullptr) {
       for (const MessageField* one : {group.first, group.second}) {
         const float y = one == group.first ? upper.y : lower.y;
@@ -348,8 +347,9 @@ class MessagePainter {
 }  // namespace
 
 float least_height(const MessageCloseUp& message, bool narrow) {
+  const bool has_verdict = !message.checks.empty() || !message.answer.heading.empty();
   return kAroundCard + kFieldRow + 8 + (narrow ? kNameBand + kFieldRow : 0) +
-         verdict_height(message, narrow);
+         (has_verdict ? verdict_height(narrow) : 0);
 }
 
 void draw_on(const Stage& stage, const MessageCloseUp& message) {

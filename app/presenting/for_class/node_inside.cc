@@ -181,7 +181,10 @@ class InsideReader {
                    : scene::role_label(node);
     out.commit = figure_if_told(node.commit.value, node.unknown.commit);
     const bool leads = node.role == sim::RoleName::kLeader && !node.unknown.role;
-    if (node.timer && !leads && raft::is_voter(node.config, node.id))
+    // A lesson switches a timer off with a huge timeout, whose figure would only distract.
+    constexpr std::uint64_t kLongestShown = 1000;
+    if (node.timer && node.timer->limit < kLongestShown && !leads &&
+        raft::is_voter(node.config, node.id))
       out.timer = tr("{1} of {2}", node.timer->elapsed, node.timer->limit);
     const std::vector<raft::NodeId>& granted = node.votes.granted;
     if (!granted.empty() && !from_.stage.covers().hides(lesson::Coverable::kVote)) {
