@@ -29,8 +29,8 @@ OTHER_LANGUAGES = ("scenario", "raft", "go", "cpp", "html", "sql", "goal", "pred
 # What the menu of a node calls an action: "Crash it", and "Restart it" where it takes that back.
 ON_NODE = re.compile(r'\.(?:words|back) = \{tr_later\("([^"]+)"\)')
 # Keys that are no action of the table: Tab goes from button to button, a figure chooses a node.
-# F8 begins a new run in a browser.
-MORE_KEYS = {"Tab", "F8", *"123456789"}
+# F8 begins a new run in a browser. Alt+Up and Alt+Down move a scene in the lecture editor.
+MORE_KEYS = {"Tab", "F8", "Alt+Up", "Alt+Down", *"123456789"}
 
 
 @dataclass

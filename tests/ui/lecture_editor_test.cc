@@ -204,7 +204,7 @@ TEST_F(OwnLecture, SaveCopiesAStorysPicturesAndOverwritesNothing) {
   fill("editor.save", path("out/a.playlist"));
   click("editor.undo");
   click("editor.save");
-  EXPECT_EQ(read("out/a.playlist"), "minutes: 50\n8  s-2/s.md\n2  \"9 AM-2.png\"  9 AM\n");
+  EXPECT_EQ(read("out/a.playlist"), "minutes: 50\n8  s-2/s.md\n2  \"9 AM-2.png\"\n");
   EXPECT_EQ(read("out/s-2/art/p.png"), picture());
   EXPECT_EQ(read("out/art/p.png") + read("out/9 AM.png"), "anotheranother");
 }

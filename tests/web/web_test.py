@@ -541,6 +541,22 @@ class Manners(unittest.TestCase):
         user.click("button.view.story")
         user.wait("'story.remove_question:1' in raftarium.places()")
 
+    def test_a_lecture_keeps_its_own_files_through_reloads(self) -> None:
+        user = self.open_link_to("assets/examples/old-leader.scenario")
+        self.addCleanup(user.get, "(localStorage.clear(), true)")
+        for widget in ("menu:Help", "help.welcome", "welcome.teach", "welcome.new_lecture", "editor.lesson:01-first-election"):
+            user.click(widget)
+        user.choose_file(str(Path("assets/demo.scenario").resolve()))
+        user.click("editor.scene:2")
+        user.click("editor.add_current")
+        # Teach refuses a lecture that misses a file.
+        for widgets in (("editor.save", "dialog.yes"), ("editor.teach", "notes.end")):
+            user.browser.call("refresh", {})
+            user.ready()
+            for widget in ("editor.scene:3", *widgets, "editor.scene:2"):
+                user.click(widget)
+        user.picture(PICTURES / "lecture-editor.png")
+
     def test_a_reload_keeps_the_mode_the_drawing_and_typed_words(self) -> None:
         user = self.open_link_to("assets/examples/old-leader.scenario")
         self.addCleanup(user.get, "(['story', 'drawing'].forEach((name) => localStorage.removeItem('raftarium.' + name)), true)")

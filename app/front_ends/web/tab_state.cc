@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
 #include "app/simulation/own_core/base64.h"
@@ -80,6 +81,18 @@ void restore_scenario(ui::App& app, std::istream& in) {
   ui::show_error(app.state(), app.scenario_file().resume(text, name, origin, unsaved == "1"));
 }
 
+// This word and the playlist's path stand in the mode's place while the lecture editor is shown.
+constexpr std::string_view kEditsLecture = "lecture ";
+
+// kept_lectures.h has already brought back the files.
+void restore_lecture_editor(ui::App& app, const std::string& path) {
+  ui::LectureEditor& editor = app.lecture_editor();
+  const std::vector<ui::Spare> spares = editor.file().spares();
+  if (!path.empty()) return editor.take_file(path);
+  if (spares.empty()) return app.welcome().open_lectures();
+  ui::close_dialog_if(app.state(), editor.file().recover(spares.front().path));
+}
+
 }  // namespace
 
 std::string tab_state(ui::App& app) {
@@ -90,6 +103,8 @@ std::string tab_state(ui::App& app) {
   for (const KeptMode& mode : kKeptModes) {
     if (mode.show == mode_to_keep(app.state().shown)) state = mode.name;
   }
+  if (ui::LectureEditor& editor = app.lecture_editor(); editor.is_shown())
+    state = std::string(kEditsLecture) + (editor.file().is_unsaved() ? "" : editor.file().path());
   // The run brings back a draft that nobody has touched, and a run's `boot` lines their drawing.
   const bool drafted = !story.is_unsaved() && story.origin().source.empty();
   const bool blank = !drawing.is_unsaved() && drawing.origin().source.empty() &&
@@ -106,6 +121,8 @@ void restore_tab(ui::App& app, const std::string& state) {
   const bool drawn = restore_work(app.drawing(), in);
   const bool told = restore_work(app.story().file(), in);
   restore_scenario(app, in);
+  if (name.starts_with(kEditsLecture))
+    return restore_lecture_editor(app, name.substr(kEditsLecture.size()));
   for (const KeptMode& mode : kKeptModes) {
     if (mode.name != name || app.state().shown.has(mode.show) || !app.why_off(mode.action).empty())
       continue;

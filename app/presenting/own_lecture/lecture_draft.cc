@@ -346,8 +346,9 @@ Status LectureDraft::gather_beside(const std::string& file) {
                           os::normal(os::beside(playlist, one.scene.file)) == one.own_file;
     if (one.own_file.empty() || is_found) continue;
     RAFT_TRY_ASSIGN(one.scene.file, copy_scene_into(folder, one.own_file));
-    // The file's name stands for a missing title, and the copy may have another name.
-    if (one.facts->steps.empty() && lesson::name_of(one.scene.file) != one.facts->title)
+    // A run without a title goes by its file's name, and the copy may have another name.
+    if (one.facts->kind == SceneFacts::Kind::kRun &&
+        lesson::name_of(one.scene.file) != one.facts->title)
       one.scene.title = one.title();
   }
   file_ = playlist;

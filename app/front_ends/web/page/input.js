@@ -178,7 +178,7 @@ const listen = () => {
   }
   canvas.addEventListener('wheel', onWheel, { passive: false });
   canvas.addEventListener('contextmenu', (event) => event.preventDefault());
-  picker.addEventListener('change', () => openFiles(picker.files));
+  picker.addEventListener('change', () => { openFiles(picker.files); picker.value = ''; });
   document.addEventListener('dragover', (event) => event.preventDefault());
   document.addEventListener('drop', (event) => { event.preventDefault(); openFiles(event.dataTransfer?.files); });
   document.addEventListener('visibilitychange', heard);

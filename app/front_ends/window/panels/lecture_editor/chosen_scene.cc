@@ -17,9 +17,9 @@ void draw_scene_head(PanelContext& c, LectureEditor& editor, Surface& s, const D
       checks{removes.x - checked - 6, 12, checked, 32};
   const Field field{.name = "editor.name",
                     .box = {kRim, 12, checks.x - kRim - 6, 32},
-                    .value = one.title(),
+                    .value = one.scene.is_picture() ? one.scene.title : one.title(),
                     .style = strong_text(s),
-                    .hint = one.facts->title,
+                    .hint = one.scene.is_picture() ? tr("Headline (optional)") : one.facts->title,
                     .focus = std::exchange(editor.view.names_scene, false)};
   if (const auto title = title_field(s, editor.view, field))
     c.out.emplace_back(EditLecture{LectureEdit::kRename, editor.chosen(), 0, *title});
@@ -72,7 +72,7 @@ std::string advice_for_scene(const presenting::SceneFacts& facts) {
   if (facts.kind == Kind::kTitle)
     return tr("The class sees this title while you talk. Type it in the field above.");
   if (!facts.stamp.exists) return tr("Add a file of this name, and it takes its place here.");
-  if (facts.kind == Kind::kPicture) return tr("The field above holds the picture’s headline.");
+  if (facts.kind == Kind::kPicture) return tr("Without a headline, the picture fills the slide.");
   if (facts.kind != Kind::kRun) return "";
   return tr(
       "Each press goes to the run’s next bookmark, or else to its next turning point. For your own "
@@ -111,7 +111,8 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
   const std::size_t steps = one.facts->steps.size();
   {
     const float width = box.w - 2 * kRim,
-                height = std::clamp(0.6F * (box.h - 180), 24.0F, std::max(24.0F, width * 9 / 16));
+                height = std::clamp(0.6F * (c.layout.h - box.y - 280), 24.0F,
+                                    std::max(24.0F, width * 9 / 16));
     const scene::Box picture{kRim + (width - height * 16 / 9) / 2, kHeadingHeight + 2,
                              height * 16 / 9, height};
     Pane head(c.gui, "###editor.chosen", cut_top(box, picture.bottom() + (steps > 0 ? 48 : 4)),
