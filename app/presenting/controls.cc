@@ -49,6 +49,13 @@ bool follows_script(const Controls::Context& context) {
   return context.lecture != nullptr && !context.lecture->improvises();
 }
 
+// Most steps of a script show their held messages as on their way.
+bool class_sees_holds(const Controls::Context& context) {
+  const story::Scene* scene =
+      follows_script(context) ? context.lecture->press().in_outline() : nullptr;
+  return scene == nullptr || subject_of(scene->focus, class_picture::Form::kRows).held;
+}
+
 Status leave_script(const Controls::Context& context) {
   return context.lecture != nullptr ? context.lecture->before_action() : ok();
 }
@@ -115,7 +122,7 @@ ControlList Controls::State::bar(const Context& context) const {
   } else if (!has_exhibit) {
     // These buttons stand in pairs.
     int count = 0;
-    for (QuickOffer& offer : class_bar_offers(view, chosen))
+    for (QuickOffer& offer : class_bar_offers(view, chosen, class_sees_holds(context)))
       all.push_back({std::move(offer), kCommand, 2 + count++ / 2});
   }
   return all;

@@ -101,11 +101,15 @@ QuickOffer slow_apply_offer(const sim::ClusterView& view) {
 
 }  // namespace
 
-std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
+std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen,
+                                         bool sees_holds) {
   // A node that has crashed stays chosen only for its restart.
   const sim::NodeView* node = view.node(chosen);
   BarOffers bar = bar_offers(view, node != nullptr && is_stopped(*node) ? raft::kNoNode : chosen);
-  if (!bar.heal.command) bar.heal = {"heal", tr("Heal"), tr("No link is cut")};
+  const bool has_cut = std::any_of(view.links.begin(), view.links.end(),
+                                   [](const sim::LinkView& link) { return link.cut; });
+  if (!bar.heal.command || (!has_cut && !sees_holds))
+    bar.heal = {"heal", tr("Heal"), tr("No link is cut")};
   // With the last applied entry, a follower that has missed only one write needs a snapshot, too.
   if (bar.compact.command)
     bar.compact.command = sim::Compact{view.leader, view.node(view.leader)->applied.value};

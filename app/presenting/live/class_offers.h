@@ -9,8 +9,9 @@
 
 namespace presenting {
 
-// Write, Read, Partition, Heal and Compact.
-std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen);
+// Write, Read, Partition, Heal and Compact. Heal counts held links only if the class `sees_holds`.
+std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen,
+                                         bool sees_holds);
 // Add a node, Read locally and Apply slowly.
 std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen);
 // Crash, Time out and Cut off, or what takes them back.

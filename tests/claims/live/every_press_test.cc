@@ -80,7 +80,13 @@ class EveryPress : public testing::TestWithParam<Way>,
     sim::Cluster cluster;
     class_picture::Content content;
   };
-  void keep_moment() { kept_.push_back({run().cluster().clone(), sight.content}); }
+  void keep_moment() {
+    kept_.push_back({run().cluster().clone(), sight.content});
+    if (lecture->names().empty()) return;
+    // The claims read the names n1, n2 and so on.
+    kept_.back().content =
+        presenting::LiveSight().show(lecture->stage(), {.session = &run()}).content;
+  }
 
   void check_claims() {
     if (kept_.empty()) return;
@@ -88,10 +94,7 @@ class EveryPress : public testing::TestWithParam<Way>,
     for (const Kept& kept : std::exchange(kept_, {})) {
       const sim::ClusterView view = kept.cluster.view();
       const Event now = view.position.events;
-      // The claims read the names n1, n2 and so on.
-      if (lecture->names().empty()) {
-        EXPECT_EQ(false_claims(pictures_, kept.content, {&record, now}), "") << transcript;
-      }
+      EXPECT_EQ(false_claims(pictures_, kept.content, {&record, now}), "") << transcript;
       explain::Headline said = explain::situation_of(view);
       const auto* request =
           kept.cluster.request(said.request > 0 ? said.request : view.requests.size());
