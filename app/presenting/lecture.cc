@@ -141,14 +141,19 @@ Status Lecture::stand_at(std::size_t press) {
 }
 
 Status Lecture::play_to(std::size_t press) {
-  const sim::Position from = here().at;
+  sim::Position from = here().at;
+  const auto deck = script_.presses[press].sight.deck;
+  const std::vector<story::Span> trims =
+      deck ? deck->outline().trimmed : std::vector<story::Span>();
+  // Omitted steps run unseen, so the motion begins after them.
+  for (const story::Span& trimmed : trims) {
+    if (trimmed.from == from) from = trimmed.to;
+  }
   RAFT_TRY(stand_at(press));
   session::Session* const session = venue_->session();
   if (session == nullptr || !session::is_before(from, session->position())) return ok();
   explain::Pace pace(session->facts(), from, session->position());
-  if (const auto& deck = script_.presses[press].sight.deck) {
-    for (const story::Span& trimmed : deck->outline().trimmed) pace.skip(trimmed.from, trimmed.to);
-  }
+  for (const story::Span& trimmed : trims) pace.skip(trimmed.from, trimmed.to);
   if (pace.seconds() == 0) return ok();
   RAFT_TRY(session->seek(session::AtPosition{from}));
   motion_.emplace(std::move(pace));

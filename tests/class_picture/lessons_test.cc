@@ -31,13 +31,15 @@ std::string flaws_of(story::Played& played, const story::Outline& outline) {
   std::string found;
   for (std::size_t press = 0; press < deck.size(); ++press) {
     EXPECT_TRUE(played.session.seek(session::AtPosition{deck.scene().cue(press).at}));
+    // tests/claims/close_ups compares the close-ups with the run.
+    const bool is_cluster = !deck.scene().content(press).exhibit;
     const bool has_wall = !played.lesson.steps[outline.scenes[press].step].wall.empty();
     for (const class_picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = drawn(deck, press, frame);
       // A long text gets a smaller stage. What is written for a class is not long.
       const std::string own = flaws::of_layout(picture) +
                               flaws::of_words(picture, deck.words(press)) +
-                              flaws::of_state(picture, played.session.view()) +
+                              (is_cluster ? flaws::of_state(picture, played.session.view()) : "") +
                               (has_wall ? flaws::of_sizes(picture) : "");
       if (!own.empty())
         found += "\"" + deck.words(press).headline + "\" at " + std::to_string(frame.box.w) +

@@ -147,6 +147,15 @@ TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
                                     Not(HasSubstr("Nobody"))));
 }
 
+TEST_F(WallFigures, ACloseUpKeepsItsSubjectIfEarlierPressesAreOmitted) {
+  replace("show premise, show key x, show key y", "panel disk");
+  const std::vector<Press> all = presses();
+  Lecture lecture = lecture_of("1 a.md omit 1,2,3?");
+  EXPECT_TRUE(lecture.show({}).content.exhibit == all[kDelivered].sight.content.exhibit);
+  ASSERT_TRUE(lecture.next(false));
+  EXPECT_TRUE(lecture.show({}).content.exhibit == all[kBefore].sight.content.exhibit);
+}
+
 TEST_F(WallFigures, OnlyASceneWithAnotherRunBeginsWithTheCard) {
   std::string lines =
       "1 Hello\n1 a.md omit 3,4\n1 sites.png Sites\n1 a.md step 3\n1 a.md step 3 Again\n";

@@ -8,6 +8,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/pages/reader.h"
+#include "tests/source_tree.h"
 
 namespace pages {
 namespace {
@@ -78,6 +79,14 @@ tick
   EXPECT_NE(page->body.find("<td>&lt;b&gt;</td>"), std::string::npos);
   for (const char* markup : {"<b>", "<!--"})
     EXPECT_EQ((page->body + page->preview).find(markup), std::string::npos) << markup;
+}
+
+TEST(Article, HasTheCloseUpsOfAFocusAndTheCodeOfAWall) {
+  const scene::RoughMeasure measure;
+  const std::string html =
+      must(article(in_source_tree("tests/export/figures.md"), {measure, ""})).body;
+  for (const char* text : {"currentTerm", "prevLogIndex", "From the slides", "rf.persist()"})
+    EXPECT_NE(html.find(text), std::string::npos) << text;
 }
 
 TEST(Article, HasThePagesProseAndTheWindowHasItsOwn) {

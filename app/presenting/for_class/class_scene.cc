@@ -100,6 +100,8 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     Moment& moment = scene.moments_.back();
     moment.content = scene.cluster_at(scene.size() - 1, session, stage, moment.cue.covers);
     (ring ? scene.ring_ : scene.rows_).add(moment.content);
+    if (const std::uint64_t event = lesson::event_of_opened_message(moment.cue.focus); event != 0)
+      RAFT_TRY(session.seek(session::AtEvent{event}));
     scene.choose_close_up(session.view());
     moment.content.exhibit = moment.cue.figure;
     before = std::move(subject);

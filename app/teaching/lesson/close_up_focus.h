@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 
 #include "app/teaching/lesson/cover.h"
 
@@ -22,6 +23,15 @@ inline bool opens_node(const Focus& focus) {
 inline bool opens_message(const Focus& focus) {
   return std::any_of(focus.items.begin(), focus.items.end(),
                      [](const FocusItem& item) { return item.panel == "message"; });
+}
+
+// A playlist may leave out the question whose message an answer shows. The index of `show message`
+// is then the event of that question. Returns 0 otherwise.
+inline std::uint64_t event_of_opened_message(const Focus& focus) {
+  for (const FocusItem& item : focus.items) {
+    if (item.panel == "message") return item.index;
+  }
+  return 0;
 }
 
 // Like covers_at(), but a question that follows at once is no reason to hide the forecasts. They

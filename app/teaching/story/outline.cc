@@ -263,6 +263,36 @@ bool lists_step(const std::vector<std::size_t>& numbers, std::size_t step) {
   return std::count(numbers.begin(), numbers.end(), step + 1) > 0;
 }
 
+std::optional<lesson::FocusItem> last_item_of(const lesson::Focus& focus, lesson::FocusKind kind) {
+  const auto found =
+      std::find_if(focus.items.rbegin(), focus.items.rend(),
+                   [kind](const lesson::FocusItem& item) { return item.kind == kind; });
+  return found == focus.items.rend() ? std::nullopt : std::optional(*found);
+}
+
+// A close-up may take its node or its message from an earlier scene, which a playlist leaves out.
+void pin_close_ups(std::vector<Scene>& scenes, const std::vector<std::size_t>& unasked) {
+  using lesson::FocusKind;
+  std::optional<lesson::FocusItem> selected;
+  const Scene* question = nullptr;
+  for (Scene& scene : scenes) {
+    if (const auto named = last_item_of(scene.focus, FocusKind::kNode)) {
+      selected = named;
+    } else if (selected && lesson::opens_node(scene.focus)) {
+      scene.focus.items.push_back(*selected);
+    }
+    if (scene.kind == SceneKind::kQuestion) question = &scene;
+    if (scene.kind != SceneKind::kAnswer || !lists_step(unasked, scene.step) ||
+        question == nullptr || !lesson::opens_message(question->focus) ||
+        last_item_of(question->focus, FocusKind::kLink) !=
+            last_item_of(scene.focus, FocusKind::kLink))
+      continue;
+    for (lesson::FocusItem& item : scene.focus.items) {
+      if (item.panel == "message") item.index = question->at.events;
+    }
+  }
+}
+
 // Values need not be hidden for a question that nobody is asked. A forecast stays hidden, because
 // it may answer a later question.
 void uncover_unasked(std::vector<Scene>& scenes, const std::vector<std::size_t>& unasked) {
@@ -296,6 +326,7 @@ Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
                           const std::vector<std::size_t>& unasked) {
   Outline outline = outline_of(played);
+  pin_close_ups(outline.scenes, unasked);
   uncover_unasked(outline.scenes, unasked);
   std::erase_if(outline.scenes, [&](const Scene& scene) {
     return scene.step < first_step || lists_step(omitted, scene.step) ||
