@@ -4,6 +4,7 @@
 #include "app/pictures/class_picture/columns.h"
 #include "app/pictures/class_picture/kept_entries.h"
 #include "app/presenting/for_class/content.h"
+#include "app/presenting/for_class/step_picture.h"
 #include "tests/claims/untidy.h"
 #include "tests/class_picture/flaws.h"
 
@@ -50,7 +51,7 @@ TEST_F(LongLogs, WordsNameEntriesByIndexOrByCommand) {
               ElementsAre(5, 6, 7, 10, 20));
   EXPECT_THAT(spoken_entries(saying("条目 2 到 9 已提交，条目 12、14 没有")),
               ElementsAre(2, 9, 12, 14));
-  EXPECT_THAT(spoken_entries(saying("x=2 loses to z=12, not to xz=5 or z=61.")),
+  EXPECT_THAT(spoken_entries(saying("x=2 loses to z = 12, not to xz=5 or z=61.")),
               ElementsAre(4, 12));
   EXPECT_THAT(spoken_entries(saying("entry 0, entry 31, entry 99999999999999999999999, entry")),
               ElementsAre());
@@ -113,6 +114,26 @@ TEST_F(LongLogs, TheRestOfASceneNeverChangesTheColumnsOfASlide) {
     for (const Content& slide : slides)
       EXPECT_TRUE(cells_of(slide_of(slide, scene)) == cells_of(slide_of(slide))) << "seed " << seed;
   }
+}
+
+TEST_F(LongLogs, StepKeepsTheEntryOfItsEventInANarrowPane) {
+  const std::uint64_t end = session_.position().events;
+  ASSERT_TRUE(session_.seek(session::AtEvent{0}));
+  int old_entries = 0;
+  while (session_.position().events < end && session_.step_event()) {
+    stage_.show(session_);
+    const Highlight cell = presenting::entries_of_step(stage_);
+    if (cell.last < 4 || cell.row < NodeId{3}) continue;
+    const Content content = presenting::step_content(stage_, {}, {});
+    const flaws::Drawn pane =
+        flaws::drawn({{0, 0, 450, 480}}, [&](const auto& pen, const Frame& frame) {
+          return presenting::draw_step_picture(pen, frame.box, content);
+        });
+    const std::uint64_t index = cell.first < 4 ? cell.last : cell.first;
+    EXPECT_THAT(pane.text(), HasSubstr("\nz=" + std::to_string(index) + "\n"));
+    old_entries += index + 10 < last_index_of(content) ? 1 : 0;
+  }
+  EXPECT_GT(old_entries, 0);
 }
 
 }  // namespace

@@ -73,6 +73,8 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
     const Log& log = *node.log;
     gone_ = std::min(gone_, log.compacted);
     compacted_ = std::max(compacted_, log.compacted);
+    if (log.compacted > 0 && (shortest_snapshot_ == 0 || log.compacted < shortest_snapshot_))
+      shortest_snapshot_ = log.compacted;
     for (const Stretch& stretch : log.stretches) highest = std::max(highest, stretch.term);
     lacks_commands = lacks_commands || log.compacted + log.commands.size() < log.last;
     for (const auto& one : log.commands) has_commands = has_commands || !one.second.empty();
@@ -108,6 +110,8 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
   column.w = std::max(narrow_ + (folds ? kStack : 0), std::ceil(heading * digit_) + 4);
   if (folds && column.first == 1 && column.last <= compacted_)
     column.w = std::max(column.w, snapshot_);
+  if (column.last <= shortest_snapshot_)
+    column.w = std::max(column.w, std::ceil(snapshot_ / real(shortest_snapshot_)));
   if (!column.wide) return column;
   Texts texts = only_terms_ ? Texts{} : texts_at(column.first);
   if (spacing.bare_terms && !std::binary_search(spoken_.begin(), spoken_.end(), column.first))

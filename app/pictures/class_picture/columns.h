@@ -75,6 +75,7 @@ class ColumnChoice {
   std::vector<std::uint64_t> spoken_;
   // All logs have compacted the entries up to the first index, and some up to the second.
   std::uint64_t gone_ = 0, compacted_ = 0;
+  std::uint64_t shortest_snapshot_ = 0;
   bool only_terms_ = false;
   float digit_ = 0, narrow_ = 0, term_ = 0, snapshot_ = 0;
   mutable std::vector<Texts> measured_;

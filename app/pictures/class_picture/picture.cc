@@ -178,6 +178,13 @@ class Composer {
     const bool shares_foot = counts.size() == 1 && picture_.words.options.empty() && foot_.h > 0;
     const bool insists =
         !counts.empty() && counts.front().spoken_of && !counts_stand() && !shares_foot;
+    // This moment may have room at its side, even if later ones have none.
+    if (insists && !at_side_ && !frame_.narrow && !is_ring() && stage_.h >= high) {
+      at_side_ =
+          rows_have_room_for_count(brush_, needs_of(picture_.content, needs_.form), stage_.w);
+      if (counts_stand()) return;
+      at_side_ = false;
+    }
     if (!insists && (at_side_ || (foot_.h > 0 && !frame_.narrow))) return;
     // The counts get a row of their own, if the stage can spare it.
     const float roomy = is_ring() ? kRoomyRing : 42 + kRoomyRow * real(needs_.nodes.size());

@@ -33,9 +33,12 @@ class RowCuts {
           left_out.push_back(link);
       }
     }
-    if (!left_out.empty())
-      write_rest(left_out.size() == 1 ? words_for(left_out.front())
-                                      : words::tr("{1} links cut", links.size()));
+    constexpr std::size_t kMostNamed = 3;
+    std::string rest;
+    for (const Link& link : left_out)
+      rest = rest.empty() ? words_for(link) : words::tr("{1}, {2}", rest, words_for(link));
+    if (!rest.empty() && (left_out.size() > kMostNamed || !write_rest(rest)))
+      write_rest(words::tr("{1} links cut", links.size()));
     for (const Label& label : labels_) write(label);
   }
 
@@ -173,15 +176,16 @@ class RowCuts {
   }
 
   // Cuts that have no room for a line are named at the first free place.
-  void write_rest(const std::string& text) const {
-    const Box& room = stage_.box;
-    for (const float y : {grid_.index_y, grid_.plates.front().top + 14, room.bottom() + 2}) {
-      for (int step = 0; step < 32; ++step) {
-        if (brush_.try_label({room.x + real(step) * 20, y}, text, {.color = red_.color},
-                             {room.x, room.y, room.w, room.h + 16}))
-          return;
+  bool write_rest(const std::string& text) const {
+    const Box room{stage_.box.x, stage_.box.y, stage_.box.w, stage_.box.h + 16};
+    const float below = std::min(grid_.plates.back().bottom + 20, room.bottom() - 14);
+    for (const float y : {grid_.index_y, below}) {
+      for (int step = 0; step < 16; ++step) {
+        if (brush_.try_label({room.x + real(step) * 40, y}, text, {.color = red_.color}, room))
+          return true;
       }
     }
+    return false;
   }
 
   const Stage& stage_;

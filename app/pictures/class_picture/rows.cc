@@ -152,6 +152,8 @@ void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
     write_role(stage.brush, *named, tr("{1}: {2}", named->name, role_word(named->role)),
                {grid.logs, y}, std::max(end, grid.logs + 270));
   }
+  // Above the lane, it keeps clear of the highlights.
+  if (grid.lane > 0 && stage.brush.try_label({grid.logs - 12, y}, right, type, stage.box)) return;
   stage.brush.try_label({stage.box.right() - 4, y}, right, type, stage.box);
 }
 

@@ -16,8 +16,9 @@ namespace {
 using class_picture::EntryState;
 using class_picture::Stretch;
 
-// Apart from those that matter most, only the newest entries can have room for their commands.
-constexpr std::uint64_t kMostCommands = 14;
+// Apart from those that matter most, only the newest entries can have room for their commands. This
+// is how many letters the widest logs hold, if each cell takes two more than its command.
+constexpr std::size_t kLettersInRow = 72;
 // A command that the words speak of may be this long.
 constexpr std::size_t kSpokenText = 32;
 // A mistake can put terms out of order, so the newest entries are read one by one.
@@ -154,6 +155,9 @@ std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim
 
 void add_commands(const sim::ClusterView& view, class_picture::Content& content) {
   if (!content.commands) return;
+  const bool has_newest =
+      std::any_of(content.nodes.begin(), content.nodes.end(),
+                  [](const auto& node) { return node.log && !node.log->commands.empty(); });
   const auto add = [&](std::uint64_t index, std::size_t most_columns) {
     // Most logs are alike, so an entry is read again only if it differs from the one before.
     raft::EntryPtr read;
@@ -170,12 +174,14 @@ void add_commands(const sim::ClusterView& view, class_picture::Content& content)
       }
       if (command) out.log->commands[index] = *command;
     }
+    return command ? characters::columns_of(*command) : 0;
   };
+  std::size_t letters = has_newest ? kLettersInRow : 0;
+  for (std::uint64_t index = class_picture::last_index_of(content);
+       index > 0 && letters < kLettersInRow; --index)
+    letters += 2 + std::max<std::size_t>(3, add(index, kShortText));
   for (const std::uint64_t index : class_picture::spoken_entries(content)) add(index, kSpokenText);
   for (const std::uint64_t index : class_picture::helpful_entries(content)) add(index, kShortText);
-  const std::uint64_t last = class_picture::last_index_of(content);
-  for (std::uint64_t back = 0; back < std::min(last, kMostCommands); ++back)
-    add(last - back, kShortText);
 }
 
 }  // namespace presenting

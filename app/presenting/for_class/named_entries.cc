@@ -52,10 +52,12 @@ bool quotes_command(std::string_view text, std::string_view command) {
 }
 
 // Of several entries with one command, the newest counts.
-void add_quoted_writes(const sim::ClusterView& view, std::string_view text,
+void add_quoted_writes(const sim::ClusterView& view, std::string text,
                        class_picture::Content& content) {
   constexpr std::uint64_t kSearched = 64;
   constexpr std::size_t kLongestEntry = 128;
+  for (std::size_t at = text.find(" = "); at != std::string::npos; at = text.find(" = ", at))
+    text.replace(at, 3, "=");
   const auto most = static_cast<std::size_t>(std::count(text.begin(), text.end(), '='));
   const std::uint64_t last = class_picture::last_index_of(content);
   std::vector<std::string> found;
@@ -87,7 +89,7 @@ void name_entries(const sim::ClusterView& view, std::string_view text,
          at = text.find(word, at + 1))
       add_listed_indexes(text.substr(at + word.size()), content.named);
   }
-  if (content.commands) add_quoted_writes(view, text, content);
+  if (content.commands) add_quoted_writes(view, std::string(text), content);
   add_commands(view, content);
 }
 

@@ -66,6 +66,15 @@ std::vector<const why::NodeLine*> lines_in_text(const why::Answer& answer) {
 
 }  // namespace
 
+class_picture::Highlight entries_of_step(const Stage& stage) {
+  class_picture::Highlight found;
+  for_latest_facts(stage, [&](const sim::Fact& fact) {
+    const class_picture::Highlight cell = entry_of_step(stage, fact);
+    if (found.first == 0 && cell.first > 0 && cell.first <= cell.last) found = cell;
+  });
+  return found;
+}
+
 MarkedMessage message_of_step(const Stage& stage) {
   MarkedMessage found;
   for_latest_facts(stage, [&found](const sim::Fact& fact) {
@@ -113,11 +122,10 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
       worded.insert(fact.message);
     if (fact.kind == sim::FactKind::kReceive && is_between_nodes(fact) && fact.message == marked.id)
       content.messages.push_back(arrived_message(fact));
-    const class_picture::Highlight cell = entry_of_step(stage, fact);
-    if (content.highlights.empty() && cell.first > 0 && cell.first <= cell.last &&
-        cell.last <= last)
-      content.highlights.push_back(cell);
   });
+  if (const class_picture::Highlight cell = entries_of_step(stage);
+      content.highlights.empty() && cell.first > 0 && cell.last <= last)
+    content.highlights.push_back(cell);
   for (class_picture::Message& message : content.messages) {
     if (!worded.contains(message.id)) message.kind = class_picture::MessageKind::kDot;
   }

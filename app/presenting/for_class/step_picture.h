@@ -30,4 +30,8 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
 class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
                                        const class_picture::Content& content);
 
+// Returns the entries that the latest event has appended, committed or refused. `first` is 0 if
+// there are none.
+class_picture::Highlight entries_of_step(const Stage& stage);
+
 }  // namespace presenting

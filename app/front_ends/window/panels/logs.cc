@@ -13,6 +13,7 @@
 #include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/expect_this.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/stage_headline.h"
 #include "app/front_ends/window/panels/verdict.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/entry_label.h"
@@ -20,6 +21,7 @@
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/simple_columns.h"
+#include "app/presenting/for_class/step_picture.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
@@ -38,6 +40,14 @@ void scroll_logs_to(LogsState& state, const scene::SimpleLogsLayout& g, double f
 
 std::uint64_t leftmost_card(const LogsState& state) {
   return state.follow ? 0 : static_cast<std::uint64_t>(std::llround(state.first));
+}
+
+// Returns the entry of Step's event if the newest cards would fold it, or else 0.
+std::uint64_t card_for_step(const PanelContext& c, const presenting::LogsLook& look) {
+  const std::uint64_t index = presenting::entries_of_step(c.stage).first;
+  if (index == 0) return 0;
+  const auto scroll = presenting::layout_logs(c.view, c.stage.marks(), look).scroll;
+  return index >= scroll.oldest && index < scroll.first ? index : 0;
 }
 
 // Scrolls to the entry, unless it has a card already.
@@ -262,6 +272,7 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
     state.shown_at = last;
   }
   look.first = leftmost_card(state);
+  if (state.follow && shows_one_event(c)) look.first = card_for_step(c, look);
   Touch touch = s.touch("logs", look.box, true, false);
   touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (touch.hovered) look.mouse = s.mouse();
