@@ -57,7 +57,8 @@ class MouseLecturer {
     return {(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2};
   }
   void reach_bar() {
-    if (h.hover(named("bar.show"))) h.frame();
+    h.hover(named("bar.show"));
+    h.frame();
   }
   void click(const std::vector<std::string>& names) {
     for (const std::string& name : names) {
@@ -350,6 +351,17 @@ TEST(ActingBar, ActingInThePastOfARecordingKeepsItsFuture) {
   l.click({"node:n2", "class.cut-off"});
   EXPECT_EQ(l.cuts(), "12 21 23 24 25 32 42 52");
   EXPECT_EQ(l.h.session().branches(), 2U);
+}
+
+TEST(ActingBar, WaitsWhileARoomShowsItsCode) {
+  MouseLecturer l(Seat::kNotes);
+  l.open_lecture(2, 1);
+  ASSERT_TRUE(l.h.app().classroom().open("127.0.0.1:0"));
+  l.h.frame(3);
+  EXPECT_FALSE(l.has("bar.partition"));
+  l.h.key(key::kPageDown);
+  l.click({"bar.partition"});
+  EXPECT_EQ(l.sight().content.islands.size(), 2U);
 }
 
 // Returns the texts under the buttons whose names begin with `start`, apart from their labels.

@@ -49,7 +49,7 @@ std::vector<BarRow> bar_rows(const std::vector<ButtonFace>& buttons,
       ++i;
     } while (i < buttons.size() && buttons[i].group == buttons[group.first].group &&
              least_width(group) + faces[i] + 2 * kLeastPadding <= width);
-    if (!rows.empty()) {
+    if (!rows.empty() && !buttons[group.first - 1].ends_row) {
       const BarRow longer{rows.back().first, group.end, rows.back().faces + group.faces,
                           rows.back().paddings + kPaddingsBetweenGroups + group.paddings};
       if (least_width(longer) <= width) {
@@ -75,7 +75,7 @@ void draw_button_sign(const Brush& brush, ButtonSign sign, Point left, Color col
 void draw_face(const Brush& brush, const ButtonFace& button, const Box& box, bool lit, Color ink) {
   const Palette& c = brush.colours();
   if (!button.enabled) {
-    ink = c.line;
+    ink = c.second_ink.faded(0.4F).over(c.plate);
   } else if (lit) {
     ink = c.ink;
     brush.box(box, 0.25F * box.h, c.paper, {c.second_ink, 2});
@@ -105,9 +105,12 @@ float cost_of_card(const Box& box, const Mark& node, const Marks& marks, float s
                0.4F * std::min(std::abs(own.x - centre.x), std::abs(own.y - centre.y));
   for (const Mark& mark : marks) {
     if (!overlap({.box = box}, mark)) continue;
-    // A log may soon grow into the room that is kept for it. A message soon leaves.
+    // A log may soon grow into the room that is kept for it.
     if (mark.kind == MarkKind::kLogs) cost += 400 * scale;
-    if (!mark.is_area()) cost += (mark.kind == MarkKind::kMessage ? 4.0F : 80.0F) * scale;
+    if (mark.is_area()) continue;
+    // The node's own role is missed least, and a long sentence most.
+    const bool in_line = mark.box.y < centre.y && centre.y < mark.box.bottom();
+    cost += mark.box.w * (in_line ? 0.1F : 0.4F);
   }
   return cost;
 }
@@ -198,7 +201,7 @@ void draw_handle(const scene::Pen& pen, const Frame& frame) {
 
 ButtonSet lay_card(const scene::TextMeasure& measure, std::vector<ButtonFace> buttons,
                    float scale) {
-  constexpr float kPaddings = 20;
+  constexpr float kPaddings = 16;
   std::array<float, 2> widths{};
   for (std::size_t i = 0; i < buttons.size(); ++i)
     widths[i % 2] = std::max(widths[i % 2], face_width({measure, scale}, buttons[i]) + kPaddings);

@@ -21,6 +21,7 @@ struct ButtonFace {
   ButtonSign sign = ButtonSign::kNone;
   // It is wide enough for these labels too, so that its neighbours stay when its label changes.
   std::vector<std::string> other_labels{};
+  bool ends_row = false;  // for the last button of a group
   scene::Box box{};
 };
 

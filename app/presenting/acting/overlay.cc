@@ -88,39 +88,47 @@ bool Overlay::escape() {
   return true;
 }
 
-void Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
+// Returns false if the picture has no place for the card.
+bool Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
                                const Offered& offered) {
   const class_picture::ButtonSet before = std::exchange(card_, {});
   const Mark* node = class_picture::mark_of_node(ground.marks, chosen_);
-  if (node == nullptr || offered.node.empty() || ground.frame.narrow) return;
-  card_ = class_picture::lay_card(measure, node_faces(offered), ground.frame.scale);
+  if (node == nullptr || offered.node.empty() || ground.frame.narrow) return false;
+  // The card waits until its node has stopped gliding, or else it would jump around.
+  if (std::exchange(chosen_at_, node->box).value_or(node->box) != node->box) return true;
+  // The picture on the lecturer's screen may be too small for buttons in its own scale.
+  constexpr float kLeastScale = 0.48F;
+  card_ = class_picture::lay_card(measure, node_faces(offered),
+                                  std::max(kLeastScale, ground.frame.scale));
   card_.move_to({before.box.x, before.box.y});
-  // The card stays under the pointer while its node steps back, so Restart is where Crash was.
-  const bool stays = node->box == card_for_ || (pointer_ && before.box.contains(*pointer_));
-  if (!before.buttons.empty() && stays && class_picture::card_may_lie(card_.box, ground.marks))
-    return;
+  if (!before.buttons.empty() && class_picture::card_may_lie(card_.box, ground.marks)) return true;
   scene::Box room = ground.frame.box.inset(4 * ground.frame.scale);
+  room.y += 88 * ground.frame.scale;  // the headline stays free
   room.h = class_picture::bar_box(ground.frame).y - room.y;
-  card_for_ = node->box;
   if (const auto corner = class_picture::place_for_card(card_, *node, ground.marks, room)) {
     card_.move_to(*corner);
-  } else {
-    card_ = {};
+    return true;
   }
+  card_ = {};
+  return false;
 }
 
 void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const Offered& offered) {
   rewires_ = offered.rewires;
-  if (std::exchange(chosen_, offered.chosen) != offered.chosen || !is_visible()) card_ = {};
+  if (std::exchange(chosen_, offered.chosen) != offered.chosen || !is_visible()) {
+    card_ = {};
+    chosen_at_.reset();
+  }
   bar_ = {};
   handle_.reset();
   more_ = more_ && !offered.more.empty();
   if (is_visible()) {
     const bool has_room = raised_ || ground.sight.words.above_bar || kind_ == Kind::kOnlyBar;
     std::vector<ButtonFace> faces;
-    lay_node_buttons(measure, ground, offered);
     // Where the card has no place, as on a phone, the node's buttons join the bar.
-    if (kind_ != Kind::kOnlyBar && card_.buttons.empty()) faces = node_faces(offered);
+    if (kind_ != Kind::kOnlyBar && !lay_node_buttons(measure, ground, offered))
+      faces = node_faces(offered);
+    if (!faces.empty()) faces.back().ends_row = ground.frame.narrow;
     raised_ = !faces.empty() || (raised_ && kind_ == Kind::kForClass);
     if (kind_ != Kind::kOnlyPicture) add_bar_faces(offered, more_, faces);
     const scene::Box room =
@@ -189,7 +197,8 @@ void Overlay::follow(const Ground& ground, const Pointer& pointer) {
     unseen_ = appears ? kLongestTap : 0;
     wake();
   }
-  attended_ = bar_.box.contains(*pointer.at) || card_.box.contains(*pointer.at);
+  attended_ =
+      (!bar_.buttons.empty() && pointer.at->y >= bar_.box.y) || card_.box.contains(*pointer.at);
 }
 
 Intent Overlay::release(const Pointer& pointer) {

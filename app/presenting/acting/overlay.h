@@ -90,6 +90,7 @@ class Overlay {
   // True while a button of the mouse is held on the picture. Time should wait, so that the rows and
   // messages stay under the pointer.
   bool is_gripped() const { return grip_ && grip_->button.empty(); }
+  bool has_pointer_on_buttons() const { return attended_; }
   // True while the buttons are going to fade.
   bool moving() const { return kind_ == Kind::kForClass && is_visible() && !attended_; }
 
@@ -102,7 +103,7 @@ class Overlay {
     bool moved = false;
   };
   float opacity() const;
-  void lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
+  bool lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
                         const Offered& offered);
   const class_picture::ButtonFace* button_at(scene::Point point) const;
   void follow(const Ground& ground, const Pointer& pointer);
@@ -113,7 +114,7 @@ class Overlay {
   class_picture::ButtonSet bar_, card_;
   std::optional<class_picture::ButtonFace> handle_;
   raft::NodeId chosen_;
-  scene::Box card_for_;  // where the chosen node was when the card got its place
+  std::optional<scene::Box> chosen_at_;  // in the last frame
   bool rewires_ = false, raised_ = false, more_ = false;
   double rested_ = kStays + kFades;
   bool attended_ = false;  // the pointer is on the buttons

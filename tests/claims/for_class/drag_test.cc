@@ -151,8 +151,9 @@ TEST(DragClaims, ANodesButtonsCoverNoLogAndNoNode) {
   const std::vector<presenting::Button> four = {
       {"crash", "Crash"}, {"b", "Time out"}, {"c", "Cut off"}, {"d", "Close-up"}};
   for (const std::uint64_t seed : seeds_to_play(6)) {
-    const Run played = seed % 6 == 0 ? run_of_text("nodes 9\nuntil leader\nput x 1\ntick 9\n")
-                                     : Run(untidy_run(seed));
+    const claims::Run played = seed % 6 == 0
+                                   ? run_of_text("nodes 9\nuntil leader\nput x 1\ntick 9\n")
+                                   : claims::Run(untidy_run(seed));
     auto session = session::Session::replay(played.recording, session::AtEnd{});
     ASSERT_TRUE(session);
     const DrawnRun run(*session, class_picture::Form::kFreePlay, {0, 0, 1024, 768});

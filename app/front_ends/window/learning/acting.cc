@@ -96,6 +96,11 @@ void Acting::pass(double seconds, bool time_waits) {
     if (!std::exchange(drawn_[i], false)) overlays_[i].reset();
     if (overlays_[i]) overlays_[i]->pass(seconds);
   }
+  // While the lecturer points at the own picture, the wall must have the same layout.
+  const UiState::Presenter::Pointing& pointing = state_.presenter.pointing;
+  auto& on_wall = overlays_[static_cast<std::size_t>(Screen::kSecondWindow)];
+  if (on_wall && !on_wall->is_gripped() && pointing.seconds > 0 && !pointing.on_wall)
+    on_wall->lower();
   if (!is_on() || time_waits) return;
   const bool moved = controls_.moving();
   controls_.pass(context(), seconds, frame_share());

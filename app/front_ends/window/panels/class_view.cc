@@ -75,6 +75,11 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
     const auto option = draw_class_controls(c, s, theme, screen_of(c),
                                             {class_picture::slide_frame(all), sight, marks});
     if (option) pick_class_option(c, *option);
+    // A button lights up by itself, and the pointer's ring would cover its label.
+    if (acting.overlay(screen_of(c)).has_pointer_on_buttons()) {
+      c.state.presenter.pointing.seconds = 0;
+      return;
+    }
   } else if (!c.gui.picture) {
     touch_class_marks(c, s, marks);
   }

@@ -38,8 +38,8 @@ LecturerLayout lay_lecturer(const Layout& window, bool has_scenes) {
   const bool upright = window.w < window.h;
   float wide = upright ? rest.w : 0.645F * rest.w;
   // The bar has one row from this width on.
-  constexpr float kWholeBar = 690;
-  const float buttons = small ? 36 : 42, bar = wide < kWholeBar ? 60 : 28;
+  constexpr float kWholeBar = 615;
+  const float buttons = small ? 36 : 42, bar = wide < kWholeBar ? 60 : 32;
   const float high = std::max(
       1.0F,
       std::round(std::min(kSlideShape * wide, rest.h - sees - bar - buttons - 3 * gap - status)));

@@ -161,11 +161,12 @@ void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Le
 }
 
 void draw_lecture_bar(PanelContext& c, const scene::Box& box) {
-  constexpr float kScale = 14.0F / 24;  // gives the labels the size of the screen's other text
+  // The labels are 14 to 16 units high, like the screen's other text.
+  const float scale = std::clamp(box.w / 1200, 14.0F / 24, 16.0F / 24);
   if (!c.audience->acting().is_on()) return;
   Pane s(c.gui, "###notes_bar", box.inset(-4), {});
   draw_class_controls(c, s, s.t(), Acting::Screen::kLecturerBar,
-                      {{{4, 4, box.w, box.h}, kScale}, c.audience->sight(), {}});
+                      {{{4, 4, box.w, box.h}, scale}, c.audience->sight(), {}});
 }
 
 void draw_lecture_status(PanelContext& c, const scene::Box& box,
