@@ -115,6 +115,19 @@ StorePlace store_place(const SimpleLogsInput& input, float height_of_each) {
   return height_of_each >= 40 ? StorePlace::kBelow : StorePlace::kSqueezed;
 }
 
+// True if one of the first keys reads like "color=red", and not like "x=1".
+bool has_wordy_store(const sim::ClusterView& view) {
+  constexpr std::size_t kLookedAt = 8, kTerse = 4;
+  const sim::NodeView* newest = analysis::newest_store(view);
+  if (newest == nullptr) return false;
+  std::size_t looked = 0;
+  for (const auto& [key, row] : *newest->rows) {
+    if (key.size() + row.value.size() > kTerse) return true;
+    if (++looked == kLookedAt) break;
+  }
+  return false;
+}
+
 void place_indexes(const sim::ClusterView& view, float width, SimpleLogsLayout& g) {
   // A trace reports no stores.
   const bool has_store = std::any_of(view.nodes.begin(), view.nodes.end(),
@@ -131,7 +144,8 @@ void place_indexes(const sim::ClusterView& view, float width, SimpleLogsLayout& 
     g.commit = g.applied - 74;
     g.cards_end = g.commit - 40;
   } else if (g.place == StorePlace::kSqueezed) {
-    if (has_store) g.store -= std::round(std::max(0.25F * width - 44, 52.0F));
+    const float least = width >= 440 && has_wordy_store(view) ? 112 : 52;
+    if (has_store) g.store -= std::round(std::max(0.25F * width - 44, least));
     const float each = width >= 540 ? 52 : 35;
     g.applied = g.store - each / 2 - 3;
     g.commit = g.applied - each;
