@@ -30,6 +30,12 @@ bool event_has_fact(const session::Session& session, std::uint64_t event,
   return false;
 }
 
+bool has_entries_for(const sim::Compact& compact, const sim::ClusterView& view) {
+  const sim::NodeView* node = view.node(compact.node != raft::kNoNode ? compact.node : view.leader);
+  if (node == nullptr) return false;
+  return compact.to > 0 ? compact.to >= node->first.value : node->applied > node->first;
+}
+
 // Returns no headline if the usual one is the command's consequence.
 Headline consequence_of(const session::RecordedCommand& action, const Headliner::Now& now,
                         HeadlineTopic usual) {
@@ -56,8 +62,10 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
   const bool is_told = now.event.event == event;
   if (is_told && event_has_fact(*now.session, event, analysis::is_refusal))
     return event_as_headline(now.event);
-  if (std::holds_alternative<sim::Compact>(*command)) {
+  if (const auto* compact = std::get_if<sim::Compact>(&*command)) {
+    // An own core may report the new entry only later.
     const bool has_effect =
+        (view.config.program != nullptr && has_entries_for(*compact, view)) ||
         event_has_fact(*now.session, event, [](const sim::Fact&) { return true; });
     if (has_effect) return explain::headline_about(view, kCompaction);
     return {words::phrase("There was nothing to compact"),
