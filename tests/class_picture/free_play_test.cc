@@ -193,11 +193,11 @@ TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
   run.show();
   const std::string crash = run.play.words().headline;
   EXPECT_THAT(crash, HasSubstr("n1 crashes"));
-  run.session.tick({1400});
-  run.show({.seconds = 1.4, .ticks_per_second = 1});
+  ASSERT_TRUE(run.session.seek(session::AtEnd{}));
+  run.show({.seconds = 1.4, .ticks_per_second = 10});
   EXPECT_EQ(run.play.words().headline, crash);
-  run.session.tick({200});
-  run.show({.seconds = 0.2, .ticks_per_second = 1});
+  run.show({.seconds = 0.2, .ticks_per_second = 10});
+  EXPECT_THAT(run.play.words().headline, HasSubstr("n2 leads term 2"));
   EXPECT_NE(run.play.words().headline, crash);
 }
 

@@ -88,8 +88,9 @@ class Lecture(unittest.TestCase):
         until(lambda: self.room.desk()["wall"] == script)
         self.room.order("black")
         until(lambda: self.room.wall() == "")
-        for order in ("black", "end"):
-            self.room.order(order)
+        self.room.order("next")
+        until(lambda: self.room.desk()["wall"] == script)
+        self.room.order("end")
         until(lambda: self.room.wall().startswith("A test"))
 
     def test_the_desk_has_the_buttons_of_the_picture_and_takes_typed_commands(self):

@@ -47,6 +47,8 @@ Result<Talk> Talk::begin(lesson::Playlist playlist, std::string program) {
 }
 
 Status Talk::turn(const std::string& order, host::Host& host) {
+  // As in the window, the first press only brings the picture back.
+  if ((order == "next" || order == "back") && std::exchange(state_.black, false)) return ok();
   state_.playing = false;
   const bool covered = host.put_away(session()) || state_.ended;
   state_.ended = order == "end";

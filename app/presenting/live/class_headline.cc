@@ -24,9 +24,8 @@ using analysis::Change;
 using sim::FactKind;
 using words::phrase;
 
-// While time runs, news stays long enough to be read, unless the run has left it far behind.
+// While time runs, news stays long enough to be read.
 constexpr double kNewsSeconds = 1.5;
-constexpr sim::Duration kNewsLasts = sim::ticks(3);
 
 class_picture::Highlight cell_of(const sim::Fact& fact) {
   if (fact.kind == FactKind::kCommit)
@@ -69,10 +68,17 @@ words::Phrase applying_words(const session::RecordedCommand& action, const sim::
 }
 
 // Returns an empty phrase if the words of Watch suit a class, too.
-words::Phrase class_words_for(const sim::Fact& fact, const sim::NodeView& node) {
+words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& view) {
+  const sim::NodeView& node = *view.node(fact.node);
   const auto* note = std::get_if<kv::Note>(&fact.detail);
-  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot)
-    return phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node, note->peer);
+  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot) {
+    // The follower may have the entries, if only its answers were lost.
+    const sim::NodeView* peer = view.node(note->peer);
+    return peer != nullptr && peer->last < node.snapshot_index
+               ? phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node,
+                        note->peer)
+               : phrase("{1} sends {2} a snapshot", fact.node, note->peer);
+  }
   if (fact.role != raft::Role::kLeader || node.unknown.disk) return {};
   if (fact.kind == FactKind::kCommit)
     return phrase("{1} commits entry {2}", fact.node, fact.commit);
@@ -85,6 +91,16 @@ words::Phrase class_words_for(const sim::Fact& fact, const sim::NodeView& node) 
   const analysis::Count all =
       analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
   return phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
+}
+
+// While time runs, these would only hold up the commit or the leader that follows. At a high speed,
+// as in a skip, so would elections and retries.
+bool only_leads_up(const sim::Fact& fact, double ticks_per_second) {
+  constexpr double kHighSpeed = 4;
+  if (fact.kind == FactKind::kAppend || fact.kind == FactKind::kVote) return true;
+  const Change change = analysis::change_of(fact);
+  return ticks_per_second > kHighSpeed &&
+         (change == Change::kElection || change == Change::kPreVote || change == Change::kRetry);
 }
 
 // A text with a long key or value in it is left out.
@@ -123,7 +139,7 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view) {
 ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& stage,
                                            const FreePlay::Setting& setting) {
   const words::Narration told = headline_of(fact, stage.view().requests, setting.secrets);
-  News news{{fact.event, told.what, {}}, fact.at, cell_of(fact)};
+  News news{{fact.event, told.what, {}}, cell_of(fact)};
   if (in_hidden_block(fact.event, setting.secrets)) return news;
   if (!has_mistakes(stage.view())) news.told.why = explain::rule_behind(fact);
   if (tells_only_events(setting)) return news;
@@ -132,7 +148,7 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
   news.rule_first = change < Change::kDiskFault;
   if (change == Change::kRefusal) news.told.why = told.reason;
   if (node != nullptr) {
-    if (words::Phrase own = class_words_for(fact, *node); !own.empty())
+    if (words::Phrase own = class_words_for(fact, stage.view()); !own.empty())
       news.told.what = std::move(own);
     if (fact.kind == FactKind::kCommit && node->applying)
       news.told.why = phrase("it changes its store when it applies the entry");
@@ -157,33 +173,30 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
   const std::optional<sim::Position> before = std::exchange(before_, now);
   const bool runs = setting.ticks_per_second > 0 && before, ran = std::exchange(ran_, runs);
   const bool only_events = tells_only_events(setting);
-  if (before == now && !only_events) return;
+  if (before == now && !runs && !only_events) return;
   const session::RecordedCommand* action =
       setting.session != nullptr ? nearby_commands(*setting.session).last : nullptr;
   const bool has_acted = action != nullptr && action->at.events >= looked_to_;
   age_ += setting.seconds;
-  if (runs && event() > 0 && age_ < kNewsSeconds &&
-      (only_events || (!has_acted && now.at < news_.at + kNewsLasts)))
-    return;
+  const bool answers_user = has_acted && !setting.session->in_past();
+  if (runs && event() > 0 && age_ < kNewsSeconds && !answers_user) return;
 
   // After a step of one event, or a jump to one, any change is news.
   const bool has_stepped = !runs && !ran && (!before || before->events + 1 == now.events);
-  // News that would be gone before it is read is left out.
-  const bool is_fast = setting.ticks_per_second * kNewsSeconds * 1000 > 2 * kNewsLasts.millis;
   std::uint64_t after = std::max(setting.untold_until, runs ? looked_to_ : 0);
-  if (action != nullptr && !only_events) after = std::max(after, action->at.events);
-  if (is_fast && !only_events) after = now.events;
-  const sim::Duration recent{runs ? 1500U : 50U};
+  if (action != nullptr && !only_events && (!runs || answers_user))
+    after = std::max(after, action->at.events);
+  const sim::Duration recent{
+      runs ? static_cast<std::uint64_t>(1000 * kNewsSeconds *
+                                        std::max(1.0, setting.ticks_per_second))
+           : 50};
   const sim::Fact* best = nullptr;
   last_fact(stage, [&](const sim::Fact& fact) {
     if (fact.event <= after || (!only_events && fact.at + recent < now.at)) return true;
     if ((only_events || has_stepped) && !runs && best != nullptr && fact.event != best->event)
       return true;
     const bool takes_any = only_events || (has_stepped && fact.event == now.events);
-    // While time runs, an append or a vote would only hold up the commit or the leader that
-    // follows.
-    const bool is_prelude =
-        runs && !has_acted && (fact.kind == FactKind::kAppend || fact.kind == FactKind::kVote);
+    const bool is_prelude = runs && !answers_user && only_leads_up(fact, setting.ticks_per_second);
     if (is_news(fact) && (takes_any || (!is_prelude && is_turning_point(fact, view))) &&
         (best == nullptr || weight_as_news(fact) > weight_as_news(*best)))
       best = &fact;
@@ -199,13 +212,13 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
   news_ = {};
   if (network && may_tell_action && !in_hidden_block(network->event, setting.secrets) &&
       (only_events || setting.session != nullptr || network->event == now.events)) {
-    news_ = {{network->event, network->what, {}}, now.at};
+    news_ = {{network->event, network->what, {}}};
   } else if (best != nullptr) {
     news_ = news_of(*best, stage, setting);
   } else if (has_acted && !only_events && may_tell_action &&
              action->at.events >= setting.untold_until) {
     if (words::Phrase what = applying_words(*action, view); !what.empty())
-      news_ = {{action->at.events + 1, std::move(what), {}}, now.at};
+      news_ = {{action->at.events + 1, std::move(what), {}}};
   }
 }
 

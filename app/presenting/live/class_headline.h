@@ -26,7 +26,6 @@ class ClassHeadline {
  private:
   struct News {
     scene::Told told{};
-    sim::Instant at{};
     class_picture::Highlight cell{};  // the entry that it speaks of, if any
     bool rule_first = false;          // the rule behind it says more than the situation
   };

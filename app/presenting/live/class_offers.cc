@@ -55,7 +55,13 @@ QuickOffer add_node_offer(const sim::ClusterView& view) {
   const sim::NodeView* leader = if_at_work(view.node(view.leader));
   if (leader == nullptr) return offer;
   raft::NodeId node{1};
-  while (raft::is_voter(leader->config, node)) ++node.value;
+  while (view.node(node) != nullptr) ++node.value;
+  // If all names are taken, a running node without a vote will do.
+  for (const sim::NodeView& other : view.nodes) {
+    if (node.value > sim::kMaxNodes && analysis::is_up(other) &&
+        !raft::is_voter(leader->config, other.id))
+      node = other.id;
+  }
   if (node.value > sim::kMaxNodes) {
     offer.what = tr("A cluster has at most {1} nodes", sim::kMaxNodes);
     return offer;
@@ -68,11 +74,13 @@ QuickOffer add_node_offer(const sim::ClusterView& view) {
   return offer;
 }
 
-// Without a chosen node, it asks the one that has applied the least.
+// Without a chosen node, it asks the voter that has applied the least.
 QuickOffer local_read_offer(const sim::ClusterView& view, raft::NodeId chosen) {
   const sim::NodeView* asked = nullptr;
   for (const sim::NodeView& node : view.nodes) {
-    if (analysis::is_up(node) && (asked == nullptr || node.applied < asked->applied)) asked = &node;
+    if (analysis::is_up(node) && raft::is_voter(*view.members(), node.id) &&
+        (asked == nullptr || node.applied < asked->applied))
+      asked = &node;
   }
   if (const sim::NodeView* node = if_at_work(view.node(chosen))) asked = node;
   if (asked == nullptr) return {"read-locally", tr("Read locally"), tr("No node is running")};

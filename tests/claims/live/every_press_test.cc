@@ -2,11 +2,14 @@
 // and by a write.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <optional>
 #include <regex>
 #include <set>
 
 #include "app/explaining/explain/situation.h"
 #include "app/teaching/lesson/contents.h"
+#include "app/teaching/lesson/node_names.h"
 #include "tests/claims/for_class/class_claims.h"
 #include "tests/claims/headlines/situation_claims.h"
 #include "tests/claims/live/lecturer.h"
@@ -33,7 +36,7 @@ class EveryPress : public testing::TestWithParam<Way>,
     add_situation_claims(headlines_);
   }
 
-  // Presses the button, and lets time pass. Within five seconds the consequence has to come, or the
+  // Presses the button, and lets time pass. Within five seconds the consequence has to show, or the
   // wall has to name what is in its way.
   void expect(const std::string& button, const Consequence& consequence) {
     const std::string before = words();
@@ -46,6 +49,7 @@ class EveryPress : public testing::TestWithParam<Way>,
     if (!tried_.insert(run().cluster().digest()).second) return;
     keep_moment();
     awaited_ = consequence;
+    come_.reset();
     run().set_listener(this);
     const auto names_obstacle = [&] {
       static const std::regex kObstacle(
@@ -56,7 +60,7 @@ class EveryPress : public testing::TestWithParam<Way>,
              (button == "write" && std::regex_search(words(), kOfWrite));
     };
     const bool is_shown = wait(5, [&] {
-      if (!awaited_ || names_obstacle()) return true;
+      if ((come_ && wall_shows(*come_)) || names_obstacle()) return true;
       // After a violation, a second leader may go on without any election.
       if (words().find("Waiting will not change this") != std::string::npos)
         return !run().violations().empty() && !Trial(run().cluster()).play_until(consequence);
@@ -79,9 +83,23 @@ class EveryPress : public testing::TestWithParam<Way>,
   struct Kept {
     sim::Cluster cluster;
     class_picture::Content content;
+    std::string words;
+    bool tells_event;
   };
+  bool wall_shows(const Fact& fact) const {
+    const class_picture::Content& wall = sight.content;
+    if (fact.kind == FactKind::kRequest)
+      return !wall.clients.empty() && wall.clients.back().request == fact.message &&
+             wall.clients.back().hearing != class_picture::Hearing::kWaits;
+    const class_picture::Node& shown = *wall.node(fact.node);
+    if (fact.kind == FactKind::kRole) return shown.steps_forward() && shown.term == fact.term;
+    return shown.follows == fact.from.node;
+  }
+
   void keep_moment() {
-    kept_.push_back({run().cluster().clone(), sight.content});
+    const std::vector<std::string> events = lecture->since_leaving();
+    kept_.push_back({run().cluster().clone(), sight.content, words(),
+                     !events.empty() && events.back() == sight.words.headline});
     if (lecture->names().empty()) return;
     // The claims read the names n1, n2 and so on.
     kept_.back().content =
@@ -95,23 +113,40 @@ class EveryPress : public testing::TestWithParam<Way>,
       const sim::ClusterView view = kept.cluster.view();
       const Event now = view.position.events;
       EXPECT_EQ(false_claims(pictures_, kept.content, {&record, now}), "") << transcript;
-      explain::Headline said = explain::situation_of(view);
-      const auto* request =
-          kept.cluster.request(said.request > 0 ? said.request : view.requests.size());
-      said.next.push_back(said.first);
-      for (const words::Phrase& one : said.next)
-        headlines_.check(one, {record, kept.cluster, view, request, now});
+      // Each sentence on the wall that states a situation must be true now.
+      bool is_known = kept.tells_event;
+      std::set<std::string> checked;
+      for (int topic = 0; topic <= static_cast<int>(explain::HeadlineTopic::kCalm); ++topic) {
+        for (const std::uint64_t preferred : {kept.cluster.request_count(), std::uint64_t{0}}) {
+          explain::Headline said =
+              explain::headline_about(view, static_cast<explain::HeadlineTopic>(topic), preferred);
+          const auto* request =
+              kept.cluster.request(said.request > 0 ? said.request : view.requests.size());
+          said.next.push_back(said.first);
+          for (const words::Phrase& one : said.next) {
+            const std::string text =
+                lesson::with_names(one.capitalised().text(), lecture->names()) + ".";
+            if (one.empty() || kept.words.find(text) == std::string::npos ||
+                !checked.insert(text).second)
+              continue;
+            is_known = is_known || kept.words.starts_with(text);
+            headlines_.check(one, {record, kept.cluster, view, request, now});
+          }
+        }
+      }
+      EXPECT_TRUE(is_known) << kept.words;
       EXPECT_EQ(headlines_.take_false_claims(), std::vector<std::string>{}) << transcript;
     }
   }
 
   void on_fact(const Fact& fact) override {
-    if (awaited_ && awaited_(fact)) awaited_ = nullptr;
+    if (awaited_(fact)) come_ = fact;
   }
   void on_begin(const scenario::Statement&, const sim::Position&) override {}
   void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
 
   Consequence awaited_;
+  std::optional<Fact> come_;  // the latest fact that fits it
   std::set<sim::Digest> tried_;
   std::vector<Kept> kept_;
   Book<ClassMoment> pictures_;
@@ -134,7 +169,9 @@ TEST_P(EveryPress, ShowsTheConsequenceOfAnActionAndReturnsExactly) {
     click(victim);
     expect("crash", election);
     expect("crash", [&](const Fact& fact) {
-      return election(fact) || (fact.kind == FactKind::kReceive && fact.node == victim);
+      return election(fact) ||
+             (fact.kind == FactKind::kReceive && fact.node == victim &&
+              (fact.message_type == "heartbeat" || fact.message_type == "append"));
     });
     return_to(left);
     press("all-nodes");

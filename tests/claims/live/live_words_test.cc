@@ -64,6 +64,11 @@ Book<LiveMoment> live_book() {
     return (m.cluster.position().at - m.since.at).millis / 1000 == s.number(1) &&
            m.record.leader(m.since.events) == m.record.leader(m.record.end());
   });
+  book.claim("{1} sends {2} a snapshot", [](const Said& s, M& m) {
+    const auto& all = m.cluster.nodes_view().node(s.node(1))->transfers;
+    return std::any_of(all.begin(), all.end(),
+                       [&](const auto& one) { return one.to == s.node(2); });
+  });
   book.claim("{1} commits entry {2}", [](const Said& s, M& m) {
     return m.record.node(s.node(1), m.told - 1).commit < s.number(2) &&
            m.record.node(s.node(1), m.told).commit >= s.number(2);
@@ -153,6 +158,8 @@ TEST(LiveClaims, HoldInUntidyRuns) {
           "nodes 3\ncampaign n1\nuntil converged\npartition {n3}\nput x 1\ntick 4\n"
           "get x via n3 read=local\ntick 2\ncrash n3\nadd n4\ntick 6\ncompact "
           "n1\ntick 4\nheal\nrestart n3\ntick 30\nset apply-latency 2\nset apply-latency 0\n"));
+  read_live_words(book, run_of_text("nodes 3\nset election-tick 100\ncut n3->n1\ncampaign n1\ntick "
+                                    "5\ncompact n1 to 1\ntick 5\nheal\ntick 9\n"));
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
   EXPECT_GE(book.print_reach(), 60U);
 }

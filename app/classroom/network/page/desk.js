@@ -56,13 +56,15 @@ const startDesk = async () => {
   history.replaceState(null, '', location.pathname);
   /** @type {Record<string, string>} */
   const orders = {
-    PageDown: 'next', ArrowRight: 'next', ArrowDown: 'next', PageUp: 'back', ArrowLeft: 'back', ArrowUp: 'back', '.': 'black', b: 'black',
+    PageDown: 'next', ArrowRight: 'next', ArrowDown: 'next', PageUp: 'back', ArrowLeft: 'back', ArrowUp: 'back', '.': 'black', b: 'black', B: 'black',
     j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home',
   };
   addEventListener('keydown', (event) => {
+    // A remote sends F5, and a reload would end the wall's full screen.
+    if (event.key === 'F5' && desk?.plays) event.preventDefault();
     if (!orders[event.key] || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
-    give(orders[event.key]);
+    if (!event.repeat) give(orders[event.key]);
   });
   addEventListener('click', (event) => {
     const button = event.target instanceof Element ? event.target.closest('[data-order]:not([aria-disabled])') : null;
