@@ -122,6 +122,11 @@ TEST_F(PlaylistElsewhere, NamesAFileThatCannotBeShown) {
   write("cut.raftrec", "x");
   write("odd.scenario", "tock 3\n");
   EXPECT_EQ(load("1 cut.raftrec\n1 odd.scenario")->warnings.size(), 2U);
+  write("r.scenario", "tick 3\nbookmark \"here\"\n");
+  EXPECT_EQ(load("1 r.scenario at bookmark:here\n1 01-first-election step 2")->warnings.size(), 0U);
+  EXPECT_EQ(load("1 r.scenario at bookmark:no\n1 r.scenario at last\n1 01-first-election step 40")
+                ->warnings.size(),
+            3U);
   write("s.md", "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## One\n\n![x](gone.png)\n");
   EXPECT_NE(load("1 s.md")->warnings.at(0).find("gone.png"), std::string::npos);
 }

@@ -209,6 +209,23 @@ TEST_F(OwnLecture, SaveCopiesAStorysPicturesAndOverwritesNothing) {
   EXPECT_EQ(read("out/art/p.png") + read("out/9 AM.png"), "anotheranother");
 }
 
+TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
+  write("in/s.md", own_story("![sites](p.png)"));
+  write("in/p.png", picture());
+  ASSERT_TRUE(w_.app().story().file().open(path("in/s.md")));
+  w_.app().story().show();
+  h().frame(3);
+  fill("story.step_title", "Zebra");
+  begin();
+  click("editor.add_current");
+  click("editor.lesson:01-first-election");
+  write("01-first-election.md", own_story());
+  fill("editor.save", path("a.playlist"));
+  EXPECT_NE(read("outage.md").find("Zebra"), std::string::npos);
+  EXPECT_EQ(read("p.png"), picture());
+  EXPECT_NE(w_.state().notice.find("its own 01-first-election.md"), std::string::npos);
+}
+
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
   edit("1 A\n");
   fill("editor.add_current", "Mine");

@@ -1,6 +1,7 @@
 #include "app/front_ends/web/kept_lectures.h"
 
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -19,37 +20,67 @@ namespace {
 
 constexpr const char* kLectureFiles = "lecture-files";
 
-// Each file has two lines in base64: its path, and its bytes.
-class KeptFiles {
- public:
-  // Returns false if the file has no room.
-  bool add(const std::string& path) {
-    if (!paths_.insert(path).second) return true;
-    const Result<std::string> bytes = files::read_file(path, room_);
-    if (!bytes) return false;
-    room_ -= bytes->size();
-    text_ += own::base64(path) + "\n" + own::base64(*bytes) + "\n";
-    return true;
-  }
-  const std::string& text() const { return text_; }
+using StoredFiles = std::vector<std::pair<std::string, std::string>>;  // each path with its bytes
 
- private:
-  std::size_t room_ = 3U << 19U;  // the learner's progress needs the rest of the browser's storage
-  std::set<std::string> paths_;
-  std::string text_;
-};
+// Each file has two lines in base64: its path, and its bytes.
+StoredFiles stored_lecture_files() {
+  const std::string text = kept(kLectureFiles);
+  const std::vector<std::string_view> lines = characters::lines_of(text);
+  StoredFiles all;
+  for (std::size_t i = 0; i + 1 < lines.size(); i += 2) {
+    const auto path = own::from_base64(lines[i]), bytes = own::from_base64(lines[i + 1]);
+    if (path && bytes) all.emplace_back(*path, *bytes);
+  }
+  return all;
+}
+
+// Returns true if this tab has not yet loaded or stored these bytes for this path.
+bool note_lecture_file(const std::string& path, const std::string& bytes) {
+  static std::map<std::string, std::size_t> known;
+  const std::size_t hash = std::hash<std::string>()(bytes);
+  return std::exchange(known[path], hash) != hash;
+}
+
+// Puts the wanted files first. Those of other tabs and earlier visits stay while there is room.
+// Returns the names of the files that have just lost their place, or have found none.
+std::string store_lecture_files(const std::vector<std::string>& wanted) {
+  const StoredFiles before = stored_lecture_files();
+  std::size_t room = 3U << 19U;  // the learner's progress needs the rest of the browser's storage
+  std::set<std::string> done;
+  std::string text, dropped;
+  const auto add = [&](const std::string& path, const std::string& bytes) {
+    if (!done.insert(path).second) return;
+    if (bytes.size() > room) {
+      dropped += (dropped.empty() ? "" : ", ") + ui::split_path(path).rest;
+      return;
+    }
+    room -= bytes.size();
+    text += own::base64(path) + "\n" + own::base64(bytes) + "\n";
+  };
+  for (const std::string& path : wanted) {
+    const Result<std::string> bytes = files::read_file(path, session::kMaxFileBytes);
+    if (bytes && note_lecture_file(path, *bytes)) add(path, *bytes);
+    for (const auto& [other, stored] : before) {
+      if (other == path) add(path, stored);
+    }
+  }
+  for (const auto& [path, stored] : before) {
+    // A file that Save has copied is not lost with its old path.
+    if (stored.size() <= room || text.find(own::base64(stored)) == std::string::npos)
+      add(path, stored);
+  }
+  keep(kLectureFiles, text);
+  return dropped;
+}
 
 }  // namespace
 
 void restore_lecture_files() {
-  const std::string text = kept(kLectureFiles);
-  const std::vector<std::string_view> lines = characters::lines_of(text);
-  for (std::size_t i = 0; i + 1 < lines.size(); i += 2) {
-    const auto path = own::from_base64(lines[i]), bytes = own::from_base64(lines[i + 1]);
+  for (const auto& [path, bytes] : stored_lecture_files()) {
     std::error_code ignored;
-    if (!path || !bytes || std::filesystem::exists(*path, ignored)) continue;
-    std::filesystem::create_directories(std::filesystem::path(*path).parent_path(), ignored);
-    (void)files::write_file(*path, *bytes);
+    if (std::filesystem::exists(path, ignored)) continue;
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
+    if (files::write_file(path, bytes)) note_lecture_file(path, bytes);
   }
 }
 
@@ -63,23 +94,20 @@ void keep_lecture_files(ui::App& app) {
   if (marks == before) return;
   before = std::move(marks);
 
-  KeptFiles all;
-  for (const std::string& playlist : playlists) all.add(playlist);
-  for (const std::string& file : editor.draft().own_files()) {
-    if (!all.add(file) && editor.file().is_unsaved())
-      app.state().notice =
-          words::tr("The browser cannot keep {1} for your next visit. Save downloads it",
-                    ui::split_path(file).rest);
-  }
+  std::vector<std::string> wanted = playlists;
+  for (const std::string& file : editor.draft().own_files()) wanted.push_back(file);
   for (const ui::Spare& spare : editor.file().spares())
     playlists.insert(playlists.begin(), spare.path);
   for (const std::string& playlist : playlists) {
     const Result<std::string> text = files::read_text_file(playlist, 4 * lesson::kMaxPlaylistBytes);
     const auto draft = presenting::LectureDraft::read(text ? *text : "", playlist);
     if (!draft) continue;
-    for (const std::string& file : draft->own_files()) all.add(file);
+    for (const std::string& file : draft->own_files()) wanted.push_back(file);
   }
-  keep(kLectureFiles, all.text());
+  if (const std::string dropped = store_lecture_files(wanted); !dropped.empty())
+    app.state().notice = words::tr(
+        "The browser has no room to keep {1} for your next visit. Save downloads a lecture’s files",
+        dropped);
 }
 
 }  // namespace web

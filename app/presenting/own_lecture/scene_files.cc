@@ -26,6 +26,27 @@ std::optional<std::string> databases_of_scenario(const std::string& path) {
   return run.script().disk_images;
 }
 
+void add_scene_databases(const std::string& path, const std::optional<std::string>& folder,
+                         std::vector<SceneFile>& all) {
+  if (!folder || std::filesystem::path(*folder).has_root_path()) return;
+  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
+    const std::string name = os::normal(session::database_path(*folder, node));
+    const Result<std::string> file = files::named_by(path, name);
+    if (file && files::stamp_of_file(*file).exists) all.push_back({*file, name});
+  }
+}
+
+void add_story_parts(const lesson::Parsed& parsed, std::vector<SceneFile>& all) {
+  if (!parsed.lesson) return;
+  for (const lesson::Block* block : lesson::pictures_of(*parsed.lesson)) {
+    if (const Result<std::string> picture = lesson::picture_path(parsed.lesson->file, block->code))
+      all.push_back({*picture, os::normal(block->code)});
+  }
+  add_scene_databases(parsed.lesson->file, parsed.lesson->disk_images, all);
+}
+
+bool lies_above_scene(const SceneFile& file) { return file.name.starts_with("../"); }
+
 bool name_is_taken(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
@@ -86,37 +107,29 @@ std::string written_file_name(const std::string& name) {
 std::vector<SceneFile> files_of_scene(const std::string& path) {
   std::vector<SceneFile> all = {{path, std::filesystem::path(path).filename().string()}};
   if (!files::stamp_of_file(path).exists) return all;
-  std::optional<std::string> databases;
-  if (files::ending_of(path) == ".scenario") databases = databases_of_scenario(path);
-  const lesson::Loaded loaded =
-      files::names_lesson(path) ? lesson::load_lesson(path) : lesson::Loaded{};
-  if (loaded.parsed.lesson) {
-    databases = loaded.parsed.lesson->disk_images;
-    for (const lesson::Block* block : lesson::pictures_of(*loaded.parsed.lesson)) {
-      if (const Result<std::string> picture = lesson::picture_path(path, block->code))
-        all.push_back({*picture, os::normal(block->code)});
-    }
-  }
-  if (!databases || std::filesystem::path(*databases).has_root_path()) return all;
-  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
-    const std::string name = os::normal(session::database_path(*databases, node));
-    const Result<std::string> file = files::named_by(path, name);
-    if (file && files::stamp_of_file(*file).exists) all.push_back({*file, name});
-  }
+  if (files::ending_of(path) == ".scenario")
+    add_scene_databases(path, databases_of_scenario(path), all);
+  if (files::names_lesson(path)) add_story_parts(lesson::load_lesson(path).parsed, all);
   return all;
 }
 
-Result<std::string> copy_scene_into(const std::string& folder, const std::string& path,
-                                    const std::string& name) {
+Status copy_story_parts(const std::string& folder, const std::string& text,
+                        const std::string& home) {
+  std::vector<SceneFile> parts;
+  add_story_parts(lesson::parse_lesson(text, home), parts);
+  std::erase_if(parts, lies_above_scene);
+  return write_scene_copies(folder + "/", parts);
+}
+
+Result<std::string> copy_scene_into(const std::string& folder, const std::string& path) {
   std::string within = os::normal(os::absolute(folder));
   if (!within.ends_with('/')) within += '/';
   if (path.starts_with(within) && path.find('/', within.size()) == std::string::npos)
     return path.substr(within.size());
   std::vector<SceneFile> all = files_of_scene(path);
-  const auto lies_above = [](const SceneFile& file) { return file.name.starts_with("../"); };
-  if (!files::stamp_of_file(path).exists || std::any_of(all.begin(), all.end(), lies_above))
+  if (!files::stamp_of_file(path).exists || std::any_of(all.begin(), all.end(), lies_above_scene))
     return path;
-  all.front().name = name_for_playlist(name.empty() ? all.front().name : name);
+  all.front().name = name_for_playlist(all.front().name);
   const auto fits = [&](const SceneFile& file) {
     return may_hold_copy(within + file.name, file.path);
   };

@@ -22,8 +22,9 @@ std::vector<SceneFile> files_of_scene(const std::string& path);
 // Returns the name by which a playlist in `folder` finds the file. No file is ever overwritten: an
 // equal one is used again, and a different one makes the copy take another name. A file stays where
 // it is if it is missing, lies in the folder already, or needs files above its own folder.
-// If `name` is given, the copy gets that name.
-Result<std::string> copy_scene_into(const std::string& folder, const std::string& path,
-                                    const std::string& name = "");
+Result<std::string> copy_scene_into(const std::string& folder, const std::string& path);
+// Copies the pictures and databases of a story that is being edited, from beside `home`.
+Status copy_story_parts(const std::string& folder, const std::string& text,
+                        const std::string& home);
 
 }  // namespace presenting

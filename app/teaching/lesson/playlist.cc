@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_run.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/file_stamp.h"
@@ -35,18 +36,64 @@ Result<Playlist> playlist_of(const std::vector<PlaylistLine>& lines, const std::
   return out;
 }
 
-// Reads a recording or a scenario without playing it. Returns why that fails, or "".
-std::string first_run_problem(const std::string& path) {
-  if (files::ending_of(path) == ".raftrec") {
-    const Result<session::LoadedRecording> read = session::read_recording(path);
-    return read ? "" : read.error().message;
+std::string missing_moment_words(const Scene& scene) {
+  return words::tr("{1} has no moment {2}", scene.file, scene.at);
+}
+
+std::string recording_problem(const std::string& path, const Scene& scene,
+                              const session::Target& start) {
+  const Result<session::LoadedRecording> read = session::read_recording(path);
+  if (!read) return read.error().message;
+  const session::Line line(read->recording, read->recording.active);
+  bool there = true;
+  if (const auto* tick = std::get_if<session::AtTick>(&start)) there = tick->at <= line.end().at;
+  if (const auto* event = std::get_if<session::AtEvent>(&start))
+    there = event->event <= line.end().events;
+  if (const auto* bookmark = std::get_if<session::AtBookmark>(&start)) {
+    const std::vector<session::Mark> marks = line.marks();
+    there = std::any_of(marks.begin(), marks.end(), [&](const session::Mark& mark) {
+      return mark.kind == session::MarkKind::kBookmark && mark.text == bookmark->text;
+    });
   }
-  if (files::ending_of(path) != ".scenario") return "";
+  return there ? "" : missing_moment_words(scene);
+}
+
+std::string scenario_problem(const std::string& path, const Scene& scene,
+                             const session::Target& start) {
   const Result<std::string> text = files::read_text_file(path, session::kMaxFileBytes);
   if (!text) return text.error().message;
   session::ScenarioRun run(*text, path, {});
   run.read([] { return true; });
-  return run.outcome().message;
+  const auto* wanted = std::get_if<session::AtBookmark>(&start);
+  if (run.is_refused() || wanted == nullptr) return run.outcome().message;
+  for (const scenario::Statement& statement : run.script().statements) {
+    const auto* bookmark = std::get_if<scenario::Bookmark>(&statement.what);
+    if (bookmark != nullptr && bookmark->text == wanted->text) return "";
+  }
+  return missing_moment_words(scene);
+}
+
+// Reads a run without playing it. Returns why the scene cannot begin, or "".
+std::string first_run_problem(const std::string& path, const Scene& scene) {
+  const Result<session::Target> start = session::parse_target(scene.at.empty() ? "end" : scene.at);
+  if (!start) return start.error().message;
+  if (files::ending_of(path) == ".raftrec") return recording_problem(path, scene, *start);
+  return files::ending_of(path) == ".scenario" ? scenario_problem(path, scene, *start) : "";
+}
+
+std::string problem_with_steps(const std::string& path, const Scene& scene) {
+  std::size_t last = scene.step;
+  for (const std::size_t step : scene.omitted) last = std::max(last, step);
+  for (const std::size_t step : scene.unasked) last = std::max(last, step);
+  const Loaded loaded = last == 0 ? Loaded{} : load_lesson(path);
+  if (!loaded.parsed.lesson) return "";
+  const std::size_t steps = loaded.parsed.lesson->steps.size();
+  if (last > steps)
+    return words::tr("{1} has no step {2}; its last step is {3}", scene.file, last, steps);
+  for (std::size_t step = std::max<std::size_t>(scene.step, 1); step <= steps; ++step) {
+    if (std::count(scene.omitted.begin(), scene.omitted.end(), step) == 0) return "";
+  }
+  return words::tr("{1}: no step is left to show. Check step and omit in the playlist", scene.file);
 }
 
 // Finds and checks the scene's file, and gives the scene a title. Returns a warning, or "".
@@ -74,8 +121,10 @@ Result<std::string> complete_scene(const std::string& playlist, const PlaylistLi
   const bool is_lesson = files::names_lesson(file);
   if (scene.title.empty() && is_lesson) scene.title = front_matter_of(file).title;
   if (scene.title.empty()) scene.title = name_of(file);
-  if (trusted) return std::string();
-  return is_lesson ? first_lesson_problem(file) : first_run_problem(file);
+  if (trusted && comes_along(playlist)) return std::string();
+  if (!is_lesson) return first_run_problem(file, scene);
+  const std::string problem = trusted ? "" : first_lesson_problem(file);
+  return problem.empty() ? problem_with_steps(file, scene) : problem;
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "app/presenting/own_lecture/scene_files.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/story/draft.h"
 #include "os/paths.h"
 
 namespace ui {
@@ -96,6 +97,9 @@ void LectureEditor::follow() {
     if (playing == nullptr || playing->file != taught_ || parts_.state.welcome_open)
       taught_.clear();
   }
+  if (std::string name = file_.take_replaced_lesson(); !name.empty())
+    parts_.state.notice =
+        tr("Saved. The folder has its own {1}, which now replaces the shipped lesson", name);
   if (!is_shown()) return;
   if (view.field.empty()) typed_in_.clear();
   if (std::exchange(language_, words::language()) != words::language()) {
@@ -149,12 +153,13 @@ Status LectureEditor::add_file(std::string path) {
 
 Status LectureEditor::add_current_run() {
   if (parts_.state.shown.has(Show::kStory)) {
-    parts_.story.file().catch_up();
-    RAFT_TRY_ASSIGN(const std::string told, parts_.story.file().to_play());
+    TextWork& told = parts_.story.file();
+    told.catch_up();
     RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
-    const std::string wanted = stem_of_title(parts_.story.file().name(), "story") + ".md";
-    RAFT_TRY_ASSIGN(const std::string name, presenting::copy_scene_into(folder, told, wanted));
-    return add(os::beside(folder + "/", name));
+    const std::string path = folder + "/" + stem_of_title(told.name(), "story") + ".md";
+    RAFT_TRY(presenting::copy_story_parts(folder, told.text(), parts_.story.document()->file()));
+    RAFT_TRY(story::save(path, told.text(), parts_.story.document()->images()));
+    return add(path);
   }
   if (std::string why = parts_.playback.run().why_not(Needs::kSaving); !why.empty())
     return Error{Code::kUnavailable, std::move(why)};

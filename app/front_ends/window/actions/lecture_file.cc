@@ -184,6 +184,10 @@ Status LectureFile::save(const std::string& path) {
     return saved;
   }
   note_own_lecture(state(), path);
+  for (std::size_t i = 0; i < other.scenes().size(); ++i) {
+    const presenting::DraftScene& one = now_.draft.scenes()[i];
+    if (one.facts->kind != other.scenes()[i].facts->kind) replaced_ = one.scene.file;
+  }
   return kInBrowser ? download_scene_files(now_.draft) : ok();
 }
 

@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/front_ends/window/state/text_work.h"
@@ -45,6 +46,9 @@ class LectureFile final : public TextWork {
   // The name of its file, or the name that Save will propose.
   std::string file_name() const;
 
+  // Returns once the name of a shipped lesson that a file beside the saved playlist now replaces.
+  std::string take_replaced_lesson() { return std::exchange(replaced_, ""); }
+
   std::string name() const override;
   std::string text() const override { return now_.draft.text(); }
   void show() override { shows_(); }
@@ -67,6 +71,7 @@ class LectureFile final : public TextWork {
   characters::UndoHistory<Version> history_;
   std::optional<lesson::PlaylistLine> unknown_;
   std::vector<std::string> held_;  // the holding folders, which Undo may still need after Save
+  std::string replaced_;
   bool saving_ = false;
   std::vector<files::ScratchFolder> scratch_;
   std::string rehearsals_;  // a folder in `scratch_`
