@@ -132,13 +132,18 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
                 command);
       continue;
     }
-    // A fold is up to three thin cells: its first entry, one in the middle, and its last.
-    const Stretch* inner =
-        span.last - span.first > 1 ? log.stretch_at((span.first + span.last) / 2) : nullptr;
-    Box thin{box.x, box.y, (box.w + 3) / (inner != nullptr ? 3.0F : 2.0F) - 3, box.h};
-    for (const Stretch* look : {oldest, inner, newest}) {
-      if (look == nullptr) continue;
-      draw_entries(brush_, thin, *look, {.blank = true});
+    // A fold has a thin cell for each stretch, and at least three if it has that many entries.
+    std::vector<Stretch> looks(oldest, newest + 1);
+    if (looks.size() < 3) {
+      looks = {*oldest, *newest};
+      if (span.last - span.first > 1)
+        looks.insert(looks.begin() + 1, *log.stretch_at((span.first + span.last) / 2));
+    }
+    // Too many stretches share one cell without a term.
+    if (7 * real(looks.size()) > box.w + 3) looks = {{.state = EntryState::kUntold}};
+    Box thin{box.x, box.y, (box.w + 3) / real(looks.size()) - 3, box.h};
+    for (const Stretch& look : looks) {
+      draw_entries(brush_, thin, look, {.blank = true});
       thin.x += thin.w + 3;
     }
   }

@@ -100,7 +100,9 @@ class MessageReader {
       (void)delivery.emplace(*from_.before, whole_).copy().arrive(whole_.id);
     }
     // A snapshot takes effect only some writes after its arrival.
-    const bool keeps_arrival = delivery && from_.end != nullptr && type_ != MessageType::kSnapshot;
+    const bool installed = type_ == MessageType::kSnapshot && is_answered();
+    const bool keeps_arrival = delivery && from_.end != nullptr && !(installed && has_own_core());
+    if (keeps_arrival && installed) delivery->await_reply();
     read_ends(keeps_arrival ? covers_.seen(delivery->copy().view()) : from_.stage.view());
     headline_ = tr("{1}: {2}", out_.name, out_.route);
     if (!hides_verdict()) read_verdict(delivery ? &*delivery : nullptr);
@@ -110,6 +112,9 @@ class MessageReader {
   }
 
  private:
+  bool is_answered() const {
+    return from_.end != nullptr && step::reply_to(from_.stage.facts(), *from_.end) != nullptr;
+  }
   bool has_own_core() const { return from_.stage.view().config.program != nullptr; }
   // A trial must not call the user's program, because that call would not be part of the run.
   bool reaches_core() const {
@@ -267,7 +272,7 @@ class MessageReader {
     }
     delivery->await_reply();
     const bool arrived = from_.end != nullptr;
-    const bool answered = arrived && step::reply_to(from_.stage.facts(), *from_.end) != nullptr;
+    const bool answered = is_answered();
     const bool done = type_ == MessageType::kSnapshot ? answered : arrived;
     headline_ =
         add_verdict(*delivery, whole_, from_.content, {done, !from_.content.warning.empty()}, out_);

@@ -72,6 +72,10 @@ std::vector<Phrase> crashed_clauses(const NodeSources& from, const NodeCloseUp& 
   std::vector<Phrase> clauses = unstored_clauses(from, inside);
   const sim::NodeView* before = from.before_crash;
   const class_picture::Log& lost = inside.memory.log;
+  if (before != nullptr && inside.machine.applied &&
+      *inside.machine.applied < before->applied.value)
+    clauses.push_back(phrase("its store falls back from entry {1} to entry {2}", before->applied,
+                             *inside.machine.applied));
   if (!from.node.foretells || inside.disk.faulty || !inside.disk.log) return clauses;
   if (clauses.empty() && before != nullptr && !from.stage.covers().any() &&
       from.node.mistakes.list().empty())

@@ -302,6 +302,7 @@ class VerdictWriter {
                 rule_.last.value));
         return (void)decide(kReportsGap);
       case kAnswersHeartbeat:
+        remark(tr("Unlike the paper's heartbeat, this one names no previous entry to check."));
         return (void)decide(kResetsTimer);
       case kSnapshotOld:
         return snapshot_is_old();
@@ -351,7 +352,8 @@ class VerdictWriter {
         return (void)decide(kHearsFollower, from_);
       case kNeedsSnapshot:
         if (rule_.number != message_.from.node.value) return;
-        remark(tr("{1} needs entry {2}, which {3} has compacted.", from_, rule_.next.value, to_));
+        remark(tr("{1}'s nextIndex is {2}, and {3} has compacted that entry.", from_,
+                  rule_.next.value, to_));
         return (void)decide(kTurnsToSnapshot);
       default:
         return in_steps_words();

@@ -149,7 +149,8 @@ TEST(CloseUps, ALyingDiskIsNotBelieved) {
   expect_tidy(opened(session, {kN1}));
   EXPECT_EQ(opened(session, {kN1}, covering(Coverable::kForecast)).node().disk.log->last, 3U);
   give(session, "crash n1");
-  EXPECT_EQ(opened(session, {kN1}).sentence(), "It has lost entry 3.");
+  EXPECT_EQ(opened(session, {kN1}).sentence(),
+            "It has lost entry 3. Its store falls back from entry 3 to entry 2.");
 }
 
 TEST(CloseUps, NineNodesWithLongLogsAndOtherNamesFitAboveAQuestion) {

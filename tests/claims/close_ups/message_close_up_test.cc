@@ -311,8 +311,11 @@ class RealArrival final : public sim::FactSink {
          }},
         {"n# has confirmed the whole log.",
          [this](Numbers) { return of_sender(was()).match == was().last; }},
-        {"n# needs entry #, which n# has compacted.",
-         [this](Numbers n) { return n[1] < is().first.value; }}};
+        {"Unlike the paper's heartbeat, this one names no previous entry to check.",
+         [this](Numbers) { return flight_.type == "heartbeat" && sent_.index.value == 0; }},
+        {"n#'s nextIndex is #, and n# has compacted that entry.", [this](Numbers n) {
+           return n[1] < is().first.value && n[1] > of_sender(is()).match.value;
+         }}};
   }
 
   std::vector<Claim> labels() const {
