@@ -186,12 +186,14 @@ std::size_t next_kept_step(const lesson::Scene& scene, std::size_t step) {
   return step;
 }
 
-// True if both scenes show one lesson, and the later begins with a step that the earlier has left
-// for it. Any other scene with the same file takes the run back, so it counts as a new run.
-bool continues_lesson(const lesson::Scene& scene, const lesson::Scene& earlier) {
-  const std::size_t first = next_kept_step(scene, 1);
-  return scene.file == earlier.file && first > next_kept_step(earlier, 1) &&
-         next_kept_step(earlier, first) != first;
+// True if both scenes show one lesson, and the later begins after the earlier one's last step. Any
+// other scene with the same file takes the run back, so it counts as a new run.
+bool continues_lesson(const lesson::Playlist& playlist, const lesson::Scene& scene,
+                      const lesson::Scene& earlier) {
+  const std::size_t first = next_kept_step(scene, 1), shown = next_kept_step(earlier, first);
+  if (scene.file != earlier.file || shown == first) return false;
+  const lesson::Loaded loaded = lesson::load_lesson(lesson::path_of(playlist, scene));
+  return loaded.parsed.lesson && shown > loaded.parsed.lesson->steps.size();
 }
 
 }  // namespace
@@ -260,7 +262,7 @@ class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::
     const lesson::Scene& scene = playlist.scenes[i];
     if (scene.file.empty() || scene.is_picture()) continue;
     const lesson::Scene* const last = std::exchange(before, &scene);
-    if (last != nullptr && continues_lesson(scene, *last)) continue;
+    if (last != nullptr && continues_lesson(playlist, scene, *last)) continue;
     if (i == number) card.now = card.scenes.size();
     card.scenes.push_back(scene.title);
   }

@@ -173,6 +173,12 @@ TEST_F(WallFigures, OnlyASceneWithAnotherRunBeginsWithTheCard) {
   EXPECT_TRUE(lecture.board().question.open);
 }
 
+TEST_F(WallFigures, GoingBackToAnOmittedStepIsANewRun) {
+  Lecture lecture = lecture_of("1 a.md omit 3\n1 a.md step 3\n");
+  ASSERT_TRUE(lecture.go_to({1, 0}));
+  EXPECT_THAT(drawn(lecture.show({})).text(), HasSubstr("A new run"));
+}
+
 TEST_F(WallFigures, ASlideSplitsUntilEachNamedEntryHasItsCommand) {
   std::string writes, focus;
   for (int i = 2; i <= 30; ++i) {
