@@ -224,6 +224,9 @@ TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
   EXPECT_NE(read("outage.md").find("Zebra"), std::string::npos);
   EXPECT_EQ(read("p.png"), picture());
   EXPECT_NE(w_.state().notice.find("its own 01-first-election.md"), std::string::npos);
+  write("other/s.md", "");
+  ASSERT_TRUE(w_.app().story().file().save(path("other/s.md")));
+  EXPECT_EQ(read("other/p.png"), picture());
 }
 
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {

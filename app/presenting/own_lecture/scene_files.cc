@@ -118,6 +118,9 @@ Status copy_story_parts(const std::string& folder, const std::string& text,
   std::vector<SceneFile> parts;
   add_story_parts(lesson::parse_lesson(text, home), parts);
   std::erase_if(parts, lies_above_scene);
+  for (const SceneFile& part : parts) {
+    if (!may_hold_copy(folder + "/" + part.name, part.path)) return ok();
+  }
   return write_scene_copies(folder + "/", parts);
 }
 

@@ -23,7 +23,8 @@ std::vector<SceneFile> files_of_scene(const std::string& path);
 // equal one is used again, and a different one makes the copy take another name. A file stays where
 // it is if it is missing, lies in the folder already, or needs files above its own folder.
 Result<std::string> copy_scene_into(const std::string& folder, const std::string& path);
-// Copies the pictures and databases of a story that is being edited, from beside `home`.
+// Copies the pictures and databases of a story that is being edited, from beside `home`. It copies
+// nothing if the folder has a different file under one of their names.
 Status copy_story_parts(const std::string& folder, const std::string& text,
                         const std::string& home);
 

@@ -7,6 +7,7 @@
 
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/state/recent.h"
+#include "app/presenting/own_lecture/scene_files.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/draft.h"
 #include "os/paths.h"
@@ -88,7 +89,12 @@ Status StoryFile::take(const std::string& text, const std::string& file) {
 }
 
 Status StoryFile::write(const std::string& path, const std::string& bytes) const {
-  return story::save(path, bytes, telling_.document()->images());
+  RAFT_TRY(story::save(path, bytes, telling_.document()->images()));
+  // A spare copy finds the pictures beside its source.
+  const bool is_spare = !folder().empty() && path.starts_with(folder() + "/");
+  if (is_spare || origin().source.empty()) return ok();
+  return presenting::copy_story_parts(split_path(os::absolute(path)).folder, text(),
+                                      origin().source);
 }
 
 Result<std::string> StoryFile::to_play() const {

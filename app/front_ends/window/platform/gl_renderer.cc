@@ -23,6 +23,11 @@ void GlRenderer::take_pictures(const ImDrawData& data) {
 std::uint32_t GlRenderer::uploaded(const Image& image) {
   GLuint& name = names_[&image];
   if (name != 0) return name;
+  for (auto& [other, texture] : names_) {
+    if (texture == 0 || !other->rgba.empty()) continue;
+    glDeleteTextures(1, &texture);
+    texture = 0;
+  }
   glGenTextures(1, &name);
   glBindTexture(GL_TEXTURE_2D, name);
   glTexParameteri(GL_TEXTURE_2D, GL_TEXTURE_MIN_FILTER, GL_LINEAR_MIPMAP_LINEAR);

@@ -34,11 +34,20 @@ ImTextureID texture_of(const Image& image) {
 }
 
 ImTextureID texture_of(const scene::SharedImage& image) {
-  static std::map<scene::SharedImage, Image> textures;
-  Image& texture = textures[image];
-  if (texture.rgba.empty())
-    texture = {image->pixels.width, image->pixels.height, image->pixels.rgba};
-  return texture_of(texture);
+  struct Texture {
+    Image copy{};
+    int frame = 0;  // in which it was last drawn
+  };
+  static std::map<std::weak_ptr<const files::Image>, Texture, std::owner_less<>> textures;
+  Texture& texture = textures[image];
+  texture.frame = ImGui::GetFrameCount();
+  if (!texture.copy.rgba.empty()) return texture_of(texture.copy);
+  // An emptied copy stays, so that no other image gets its address as an id.
+  for (auto& [original, other] : textures) {
+    if (original.expired() && other.frame != texture.frame) other.copy = {};
+  }
+  texture.copy = {image->pixels.width, image->pixels.height, image->pixels.rgba};
+  return texture_of(texture.copy);
 }
 
 const Image* image_of(const ImDrawCmd& command) {

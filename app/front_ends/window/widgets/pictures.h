@@ -37,7 +37,7 @@ class Pictures {
 };
 
 ImTextureID texture_of(const Image& image);
-// Keeps the image until the program ends, as Pictures does.
+// Makes a copy. Each new copy empties those whose image is no longer in use.
 ImTextureID texture_of(const scene::SharedImage& image);
 // Returns the image that a command draws, or null if it uses the font atlas or is a callback.
 const Image* image_of(const ImDrawCmd& command);
