@@ -120,7 +120,7 @@ TEST(FreePlay, AMessageKeepsItsNameWhenItsSenderCrashes) {
 }
 
 TEST(FreePlay, AMessageIsLostAndNotItsEntry) {
-  const Played run(std::string(kLed) + "tick 2\ncut n1 n2\nput x 1\nuntil last n1 = 2\n");
+  const Played run(std::string(kLed) + "tick 2\ncut n1->n2\nput x 1\nuntil last n1 = 2\n");
   EXPECT_THAT(run.picture().text(), HasSubstr("\nlost\n"));
   EXPECT_THAT(run.picture().text(), Not(HasSubstr("2 is lost")));
 }

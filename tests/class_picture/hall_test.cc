@@ -60,7 +60,11 @@ TEST(Hall, StoresShowTheTwoKeysWrittenLast) {
   EXPECT_THAT(content.nodes[1].store, ElementsAre("y=4", "z=3"));
   EXPECT_THAT(on_wall(content).text(), HasSubstr("store\ny=1\nno z\ny=4\nz=3\n"));
   EXPECT_THAT(hall_content("put x a-very-long-value\ntick 4\n").nodes[1].store,
-              ElementsAre("1 key"));
+              ElementsAre("has x"));
+  const Content deleted = hall_content(
+      "put x 1\ntick 4\nput a 1\ntick 4\nput b 1\ntick 4\ncrash n1\ndelete x via n2\ntick 4\n");
+  EXPECT_THAT(deleted.nodes[0].store, ElementsAre("b=1", "x=1"));
+  EXPECT_THAT(deleted.nodes[1].store, ElementsAre("b=1", "no x"));
   std::string many;
   for (int key = 99; key > 20; --key) many += "put k" + std::to_string(key) + " 1 via n2\ntick 1\n";
   EXPECT_THAT(hall_content(many + "tick 9\n").nodes[1].store, ElementsAre("k21=1", "k22=1"));

@@ -1,6 +1,7 @@
 // What lies between the nodes of the rows: the ways of the messages, and the cuts in them.
 #pragma once
 
+#include <array>
 #include <vector>
 
 #include "app/pictures/class_picture/grid.h"
@@ -16,6 +17,9 @@ struct Lane {
   float end = 0;    // before the node, its badge and its word
   float track = 0;  // the height at which its messages run
   int cuts = 0;     // how many tracks show a cut link to a node in front
+  // The height of the red track of a one-way cut, by the rank of the node in front. 0: there is
+  // none.
+  std::array<float, 2> one_way{};
 };
 // Returns one for each row. Call it after the nodes and their words are drawn.
 std::vector<Lane> lanes_of(const Stage& stage, const Grid& grid);

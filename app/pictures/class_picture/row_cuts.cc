@@ -96,6 +96,7 @@ class RowCuts {
     if (roomy && lane.cuts == 0)
       labels_.push_back({{trunk.look.at.x + 14, y - half - 13}, Anchor::kStart, words_for(link)});
     lane.track = middle + apart;
+    if (!link.both_ways) lane.one_way[trunk.rank] = y;
     ++lane.cuts;
     return true;
   }

@@ -81,7 +81,9 @@ class RowTraffic {
                       (arrow && trip.towards_front ? kArrowRoom : 0);
     const float high = end_ - token.width() / 2 - (arrow && !trip.towards_front ? kArrowRoom : 0);
     if (high < low) return std::nullopt;
-    const float x = low + (high - low) * (trip.towards_front ? 1 - message.share : message.share);
+    const bool stops = lane_.cuts > 0 && stage_.content.is_cut(message.from, message.to);
+    const float share = std::min(message.share, stops ? 0.5F : 1.0F);
+    const float x = low + (high - low) * (trip.towards_front ? 1 - share : share);
     // It may wait behind another one, but never overtakes it.
     const float back = trip.towards_front ? 26 : -26;
     for (int step = 0; step < 8; ++step) {
@@ -97,13 +99,15 @@ class RowTraffic {
     if (split_) high = std::min(38.0F, std::floor(grid_.pitch / 2) - 4);
     if (lane_.cuts > 0) high = 32;
     const std::size_t number = split_ ? track_of(trip) : 0;
-    const float track = y() + (split_ ? (real(number) - 0.5F) * (high + 4) : 0);
+    float track = y() + (split_ ? (real(number) - 0.5F) * (high + 4) : 0);
     if (message.streak) return;
-    // On the track of the open direction, it would seem to get through or to be lost there.
     const bool meets_cut = lane_.cuts > 0 && stage_.content.is_cut(message.from, message.to);
-    const bool only_one_way = meets_cut && !stage_.content.is_cut(message.to, message.from);
     if (meets_cut && message.kind == MessageKind::kDot) return;
-    if (only_one_way && grid_.short_lane && message.passage == Passage::kLost) return;
+    // On the track of the open direction, it would seem to get through or to be lost there.
+    if (meets_cut && trip.trunk != nullptr && lane_.one_way[trip.trunk->rank] > 0) {
+      track = lane_.one_way[trip.trunk->rank];
+      high = 27;
+    }
     Token token(brush_, message, high,
                 trip.trunk == nullptr ? stage_.content.node(message.from)->name : "");
     std::optional<float> x = place_for(token, trip, track);
@@ -116,7 +120,6 @@ class RowTraffic {
     token.draw(brush_, at);
     if (message.passage == Passage::kArrived) return write_reason(message, token.box_at(at));
     // The red line of a cut shows where this message ends.
-    hides_open_ = hides_open_ || meets_cut;
     if (meets_cut) return;
     if (message.kind == MessageKind::kDot || std::exchange(has_line_[number], true)) return;
     // At its end, a track bends towards its node.
@@ -144,7 +147,7 @@ class RowTraffic {
   void draw_open_direction(const Row& trunk) const {
     const bool outwards = !stage_.content.is_cut(trunk.node->id, row_.node->id);
     const bool inwards = !stage_.content.is_cut(row_.node->id, trunk.node->id);
-    if (lane_.cuts != 1 || has_line_[0] || hides_open_ || outwards == inwards) return;
+    if (lane_.cuts != 1 || has_line_[0] || outwards == inwards) return;
     std::vector<Point> way = way_from(grid_, &trunk, y());
     const Point start = way.back(), end{end_, y()};
     lines_.add(std::move(way), {brush_.colours().line, 3});
@@ -181,7 +184,7 @@ class RowTraffic {
   Lines& lines_;
   float end_ = 0;
   std::optional<float> idle_end_;
-  bool split_ = false, by_trunk_ = false, hides_open_ = false;
+  bool split_ = false, by_trunk_ = false;
   std::array<bool, 2> has_line_{};  // on each track, the first message has the line
 };
 

@@ -127,9 +127,20 @@ void add_network(const Stage& stage, Content& content) {
   }
 }
 
-// A value is whole or absent, so a store with only long values shows how many keys it has.
+// A value is whole or absent. For a long one, the store only says that it has the key.
+std::string line_of_store(const std::string& key, const kv::Row* row) {
+  constexpr std::size_t kLongest = 12, kLongestKey = 8;
+  if (row != nullptr && key.size() + row->value.size() < 3 * kLongest) {
+    std::string whole = if_short(key + "=" + row->value, kLongest);
+    if (!whole.empty()) return whole;
+  }
+  const std::string name = if_short(key, kLongestKey);
+  if (name.empty()) return row == nullptr ? "" : words::tr("a long key");
+  return row == nullptr ? words::tr("no {1}", name) : words::tr("has {1}", name);
+}
+
 void add_stores(const sim::ClusterView& view, Content& content) {
-  constexpr std::size_t kShownKeys = 2, kLongest = 10;
+  constexpr std::size_t kShownKeys = 2;
   std::vector<std::string> keys = analysis::last_written_keys(view, kShownKeys);
   std::sort(keys.begin(), keys.end());
   for (Node& out : content.nodes) {
@@ -140,11 +151,8 @@ void add_stores(const sim::ClusterView& view, Content& content) {
     }
     content.stores = true;
     for (const std::string& key : keys) {
-      const kv::Row* row = analysis::stored_row(node, key);
-      if (row == nullptr && !node.rows->empty() && key.size() + 3 <= kLongest)
-        out.store.push_back(words::tr("no {1}", key));
-      if (row != nullptr && key.size() + row->value.size() < kLongest)
-        out.store.push_back(key + "=" + row->value);
+      std::string line = line_of_store(key, analysis::stored_row(node, key));
+      if (!line.empty() && !node.rows->empty()) out.store.push_back(std::move(line));
     }
     if (out.store.empty() && !node.rows->empty())
       out.store = {node.rows->size() == 1 ? words::tr("1 key")

@@ -10,6 +10,8 @@ namespace {
 
 // A search looks at no more entries, requests or keys than this.
 constexpr std::size_t kStoreSearch = 16;
+// A store with at most so many keys is searched whole.
+constexpr std::size_t kSmallStore = 64;
 
 bool stores_agree_on(const NodeView& a, const NodeView& b, const std::string& key) {
   const kv::Row *one = stored_row(a, key), *other = stored_row(b, key);
@@ -43,6 +45,18 @@ bool lacks_overdue_write(const NodeView& node, const NodeView& newest, const std
     if (std::find(keys.begin(), keys.end(), key) != keys.end()) return true;
   }
   return false;
+}
+
+// Returns a key that a small store still has, although the newest has deleted it, or null.
+const std::string* key_deleted_in(const ClusterView& view, const NodeView& newest) {
+  for (const NodeView& node : view.nodes) {
+    if (!has_known_store(node) || node.applied == newest.applied || node.rows->size() > kSmallStore)
+      continue;
+    for (const auto& row : *node.rows) {
+      if (!newest.rows->contains(row.first)) return &row.first;
+    }
+  }
+  return nullptr;
 }
 
 struct KeyChoice {
@@ -81,6 +95,29 @@ struct KeyChoice {
       const raft::EntryPtr entry = entry_at(newest, {i});
       if (entry == nullptr || is_full()) return;
       for (const std::string& key : keys_written_by(*entry)) offer(key);
+    }
+  }
+  void offer_latest_entries() {
+    for (raft::Index i = newest.applied;
+         !is_full() && newest.applied.value - i.value < kStoreSearch; --i.value) {
+      const raft::EntryPtr entry = entry_at(newest, i);
+      if (entry == nullptr) return;
+      for (const std::string& key : keys_written_by(*entry)) {
+        // A repeated request or a failed comparison has written nothing.
+        const kv::Row* row = stored_row(newest, key);
+        if (row == nullptr || row->index == i) offer(key);
+      }
+    }
+  }
+  void offer_latest_rows() {
+    std::vector<const kv::Rows::value_type*> rows;
+    for (const auto& row : *newest.rows) rows.push_back(&row);
+    while (!rows.empty() && !is_full()) {
+      const auto latest = std::max_element(rows.begin(), rows.end(), [](auto* a, auto* b) {
+        return a->second.index < b->second.index;
+      });
+      offer((*latest)->first);
+      rows.erase(latest);
     }
   }
   // Walks along the start of two stores, which needs no search while they are equal.
@@ -181,29 +218,12 @@ std::vector<std::string> last_written_keys(const ClusterView& view, std::size_t 
   const NodeView* newest = newest_store(view);
   if (newest == nullptr) return {};
   KeyChoice choice{view, *newest, most};
-  // A small store is searched whole, because its entries may be compacted or large.
-  if (newest->rows->size() <= 4 * kStoreSearch) {
-    std::vector<const kv::Rows::value_type*> rows;
-    for (const auto& row : *newest->rows) rows.push_back(&row);
-    while (!rows.empty() && !choice.is_full()) {
-      const auto latest = std::max_element(rows.begin(), rows.end(), [](auto* a, auto* b) {
-        return a->second.index < b->second.index;
-      });
-      choice.keys.push_back((*latest)->first);
-      rows.erase(latest);
-    }
-    return choice.keys;
-  }
-  for (raft::Index i = newest->applied;
-       !choice.is_full() && newest->applied.value - i.value < kStoreSearch; --i.value) {
-    const raft::EntryPtr entry = entry_at(*newest, i);
-    if (entry == nullptr) break;
-    for (const std::string& key : keys_written_by(*entry)) {
-      // A repeated request or a failed comparison has written nothing.
-      const kv::Row* row = stored_row(*newest, key);
-      if (row != nullptr && row->index == i) choice.offer(key);
-    }
-  }
+  const bool is_small = newest->rows->size() <= kSmallStore;
+  const std::string* deleted = is_small ? key_deleted_in(view, *newest) : nullptr;
+  // The rows of a small store say when they were written, so its entries need not be decoded.
+  if (!is_small || deleted != nullptr) choice.offer_latest_entries();
+  if (deleted != nullptr) choice.offer(*deleted);
+  if (is_small) choice.offer_latest_rows();
   return choice.keys;
 }
 

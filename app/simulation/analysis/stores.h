@@ -35,7 +35,8 @@ ValueAge value_age(const ClusterView& view, const NodeView& node, const std::str
 // Returns up to `most` keys: first those that clients ask for, then those on
 // which stores differ, then others.
 std::vector<std::string> keys_to_show(const ClusterView& view, std::size_t most);
-// Returns up to `most` keys of the newest store, beginning with the one that was written last.
+// Returns up to `most` keys, beginning with the one that was written last. A deleted key counts
+// while some store still holds it.
 std::vector<std::string> last_written_keys(const ClusterView& view, std::size_t most);
 
 }  // namespace analysis

@@ -193,6 +193,14 @@ void add_wall_labels(LabelBook& book) {
       return book.check("store", s.text(1) + " keys +0", g);
     });
   }
+  book.claim("wall store", "has *", [](const Said& s, Glance& g) {
+    return g.cluster.view().node(g.about.node)->rows->contains(s.text(1));
+  });
+  book.claim("wall store", "a long key", [](const Said&, Glance& g) {
+    const kv::Rows rows = *g.cluster.view().node(g.about.node)->rows;
+    return std::any_of(rows.begin(), rows.end(),
+                       [](const auto& row) { return row.first.size() > 8; });
+  });
   book.states_nothing("wall store", {"?"});
   book.claim("wall client", "waits for @", [](const Said& s, Glance& g) {
     const sim::RequestView request = g.cluster.view().requests[g.about.request - 1];
