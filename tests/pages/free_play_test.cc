@@ -21,6 +21,19 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 
+TEST(FreePlay, ANodesSheetOpensItsCloseUpWhichStopsTime) {
+  Reader reader;
+  reader.act("choose 2");
+  reader.act("inside");
+  const sim::Position opened = reader.view().position;
+  reader.wait(1);
+  EXPECT_EQ(reader.view().position, opened);
+  EXPECT_EQ(reader.drawn("nextIndex"), 1U);
+  EXPECT_TRUE(reader.shows("said", "currentTerm 1"));
+  reader.act("tap 5 5");
+  EXPECT_EQ(reader.drawn("nextIndex"), 0U);
+}
+
 TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
   Reader reader;
   reader.room.calm = true;

@@ -29,6 +29,17 @@ TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
   EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
 }
 
+TEST(Reading, ATapOnANodeOpensItsCloseUp) {
+  Reader reader = first_lesson();
+  for (int y = 0; y < 240 && !reader.is("close-up"); y += 10)
+    reader.act("tap 195 " + std::to_string(y));
+  EXPECT_TRUE(reader.shows("sentence", "Inside n"));
+  EXPECT_EQ(reader.drawn("lastApplied"), 1U);
+  reader.act("close");
+  EXPECT_EQ(reader.frame.parts["sentence"], "n2 leads term 1.");
+  EXPECT_FALSE(reader.is("close-up"));
+}
+
 TEST(Reading, AGoalWithDidWaitsForItsButtonAndThenTheClockRuns) {
   Reader reader(
       "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\ncampaign n1\ntick "

@@ -153,6 +153,8 @@ Status FreePlay::cut(std::string_view line, bool ends) {
 }
 
 void FreePlay::tap(scene::Point point) {
+  const scene::Target target = scene::hit(canvas_.hits(), point);
+  if (!logs_ && chosen_ == raft::kNoNode) close_up_ = {.message = target.message};
   chosen_ = raft::kNoNode;
   tapped_.reset();
   const scene::SimpleHit hit = scene::hit_simple_logs(canvas_.logs(), point);
@@ -165,6 +167,9 @@ std::string FreePlay::kept() {
 
 Status FreePlay::act(std::string_view line) {
   const std::string_view word = lesson::take_word(line);
+  // A close-up hides the cluster, so a finger on it must not cut a link.
+  if (close_up_ && (word == "drag" || word == "drop")) return ok();
+  if (std::exchange(close_up_, {}) && word == "tap") return ok();
   if (word == "run" || word == "drop" || word == "new") remark_.clear();
   if (word == "run") return run(line);
   if (word == "execute") return execute(line);
@@ -191,6 +196,8 @@ Status FreePlay::act(std::string_view line) {
   }
   if (word == "choose") {
     chosen_ = {take_number(line)};
+  } else if (word == "inside") {
+    close_up_ = {std::exchange(chosen_, raft::kNoNode)};
   } else if (word == "tap") {
     tap(take_point(line));
   } else if (word == "cluster" || word == "logs") {
@@ -294,6 +301,21 @@ std::string FreePlay::tape_html(const Room& room) {
   return exporter::svg_of(list, kWidth, kHeight);
 }
 
+void FreePlay::show_close_up(const Room& room, Frame& frame) {
+  close_up_canvas_.show(session_);
+  const std::optional<class_picture::Words> said = close_up_canvas_.open(session_, close_up_);
+  if (!said) {
+    close_up_ = {};
+    frame.moving = true;
+    return;
+  }
+  frame.picture = close_up_canvas_.draw(room);
+  frame.parts["words"] =
+      text_in("h2", "", said->headline) + button({"choose 0", "close", tr("Close"), "plain"});
+  frame.parts["said"] = close_up_canvas_.announcement();
+  frame.parts["handles"] = frame.parts["note"] = "";
+}
+
 Frame FreePlay::frame(double seconds, const Room& room) {
   // With reduced motion, a new run waits for the user.
   if (!std::exchange(drawn_, true) && first_ && room.calm) playing_ = false;
@@ -332,6 +354,7 @@ Frame FreePlay::frame(double seconds, const Room& room) {
                  {"go-on", go_on_html(memory_.learnt())}};
   frame.state = {first_ ? "first" : logs_ ? "logs" : "cluster"};
   if (chosen != nullptr) frame.state.emplace_back("sheet");
+  if (close_up_) show_close_up(room, frame);
   return frame;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "app/explaining/explain/run_words.h"
+#include "app/front_ends/pages/lesson_canvas.h"
 #include "app/front_ends/pages/live.h"
 #include "app/presenting/headliner.h"
 #include "app/presenting/idle_skip.h"
@@ -16,7 +17,8 @@ namespace pages {
 // The acts:
 //   run LINES          runs statements, which are separated by semicolons
 //   choose N           opens a node's sheet; 0 closes it
-//   tap X Y            chooses an entry in the logs, or closes the sheet
+//   inside             opens the chosen node's close-up, until the next act
+//   tap X Y            chooses an entry in the logs or a message, or closes the sheet
 //   drag X Y X Y       shows where a line would cut the network
 //   drop X Y X Y       cuts it there
 //   share P            goes to P thousandths of the run
@@ -47,9 +49,10 @@ class FreePlay final : public Live {
   Status go_to(const session::Target& target);
   Status cut(std::string_view line, bool ends);
   void tap(scene::Point point);
-  bool runs() const { return playing_ && chosen_ == raft::kNoNode; }
+  bool runs() const { return playing_ && chosen_ == raft::kNoNode && !close_up_; }
   void pass(double seconds);
   void follow_headline(double seconds);
+  void show_close_up(const Room& room, Frame& frame);
   std::string words_html();
   std::string note_html();
   std::string tape_html(const Room& room);
@@ -58,6 +61,8 @@ class FreePlay final : public Live {
   const scene::TextMeasure& measure_;
   const progress::Memory& memory_;
   Canvas canvas_;
+  LessonCanvas close_up_canvas_{measure_};
+  presenting::CloseUpOf close_up_;
   bool first_ = true;  // nothing has been done yet
   bool playing_ = true, logs_ = false;
   bool drawn_ = false;  // this run has had a frame

@@ -7,6 +7,7 @@
 #include "app/front_ends/pages/html.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/class_picture/picture.h"
+#include "app/presenting/for_class/content.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
@@ -14,7 +15,8 @@ namespace {
 
 std::string class_svg(const scene::TextMeasure& measure, const Room& room,
                       const class_picture::Content& content, const class_picture::Needs& needs,
-                      class_picture::Glide* glide = nullptr) {
+                      class_picture::Glide* glide = nullptr,
+                      class_picture::Marks* marks = nullptr) {
   class_picture::Frame frame = class_picture::inset_frame({0, 0, room.w, room.h});
   // Beside a text the room is nearly square, so a ring can be larger than rows.
   const float ring_scale = std::min(room.w / 720, room.h / 520);
@@ -24,8 +26,10 @@ std::string class_svg(const scene::TextMeasure& measure, const Room& room,
   }
   scene::DisplayList list(measure);
   const class_picture::Words none;
-  class_picture::draw({list, theme_of(room)}, frame,
-                      {.content = content, .needs = needs, .words = none, .glide = glide});
+  const class_picture::Marks drawn =
+      class_picture::draw({list, theme_of(room)}, frame,
+                          {.content = content, .needs = needs, .words = none, .glide = glide});
+  if (marks != nullptr) *marks = drawn;
   return exporter::svg_of(list, room.w, room.h);
 }
 
@@ -37,6 +41,25 @@ void LessonCanvas::show(const Section& section, std::size_t cue, const lesson::C
   while (cue > section.rest_cue && now < section.scene->cue(cue - 1).at.events) --cue;
   content_ = section.scene->on_the_way(cue, *section.run, stage_, covers);
   needs_ = &section.scene->needs(cue);
+}
+
+void LessonCanvas::show(session::Session& session) {
+  static const class_picture::Needs kNoNeeds;
+  stage_.show(session);
+  content_ = presenting::content_of(stage_, {});
+  needs_ = &kNoNeeds;
+}
+
+std::optional<class_picture::Words> LessonCanvas::open(const session::Session& session,
+                                                       const presenting::CloseUpOf& what) {
+  return close_ups_.show(stage_, &session, what, content_);
+}
+
+presenting::CloseUpOf LessonCanvas::at(scene::Point point) const {
+  using class_picture::MarkKind;
+  if (const auto* node = mark_at(drawn_, MarkKind::kNode, point)) return {node->node};
+  const auto* message = mark_at(drawn_, MarkKind::kMessage, point);
+  return {.message = message == nullptr ? 0 : message->number};
 }
 
 Status LessonCanvas::show_rest(const Section& section) {
@@ -58,7 +81,7 @@ std::string LessonCanvas::draw(const Room& room, double seconds, raft::NodeId po
   glide_.pass(seconds);
   class_picture::Content content = content_;
   if (content.node(pointed) != nullptr) content.highlighted_nodes = {pointed};
-  return class_svg(measure_, room, content, *needs_, room.calm ? nullptr : &glide_);
+  return class_svg(measure_, room, content, *needs_, room.calm ? nullptr : &glide_, &drawn_);
 }
 
 std::string LessonCanvas::still_html(const Room& room) const {

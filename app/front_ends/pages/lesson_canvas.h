@@ -1,11 +1,14 @@
 // Draws the class picture for a lesson's page, as SVG, and says the same in words.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/outline.h"
 #include "app/pictures/class_picture/glide.h"
+#include "app/pictures/class_picture/mark.h"
+#include "app/presenting/for_class/close_ups.h"
 
 namespace pages {
 
@@ -17,6 +20,14 @@ class LessonCanvas {
   // Takes the current moment of the section's run, which plays up to this cue. The outline must
   // outlive the canvas.
   void show(const Section& section, std::size_t cue, const lesson::Covers& covers);
+  // Takes the current moment of a run without a lesson.
+  void show(session::Session& session);
+  // Call after show(). Returns the close-up's words, or nullopt if the run has no such thing.
+  std::optional<class_picture::Words> open(const session::Session& session,
+                                           const presenting::CloseUpOf& what);
+  // Returns the node or the message at this point of the last draw(), if any.
+  presenting::CloseUpOf at(scene::Point point) const;
+  bool has_exhibit() const { return static_cast<bool>(content_.exhibit); }
   // These two move the run first. At the end, nothing is covered.
   Status show_rest(const Section& section);
   Status show_end(const Section& section);
@@ -50,6 +61,8 @@ class LessonCanvas {
   class_picture::Content content_;
   const class_picture::Needs* needs_ = nullptr;
   class_picture::Glide glide_;
+  class_picture::Marks drawn_;
+  presenting::CloseUps close_ups_;
 };
 
 }  // namespace pages

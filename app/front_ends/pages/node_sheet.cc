@@ -81,7 +81,9 @@ std::string sheet_html(session::Session& session, const sim::NodeView& node) {
       escaped(node_label(node.id)) + " " + text_in("small", "", standing_words(view, node)));
   return element("div", attribute("class", "head"),
                  head + button({"choose 0", "close", tr("Close"), "sign"})) +
-         element("div", attribute("class", "actions"), actions_html({node, view})) +
+         element("div", attribute("class", "actions"),
+                 actions_html({node, view}) +
+                     button({"inside", "right", tr("Inside {1}", node_label(node.id)), "plain"})) +
          (node.state == NodeState::kDown ? disk_html(node) : decisions_html(session, node.id));
 }
 

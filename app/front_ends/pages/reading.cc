@@ -83,6 +83,7 @@ Status Reading::move(const sim::Position& from, double most) {
   const std::size_t done = standings_[current_].done;
   paused_ = false;
   inside_ = nullptr;
+  tapped_ = {};
   if (from != session().position()) canvas_.arrive();
   return movement_.begin(session(), from,
                          done == 0 ? shown().rest : shown().stretches[done - 1].end, most);
@@ -183,6 +184,12 @@ Status Reading::look_inside(std::uint64_t event) {
 Status Reading::act(std::string_view line) {
   const std::string_view word = lesson::take_word(line);
   if (word == "recall") return recall(line);
+  if (word == "tap") {
+    tapped_ = canvas_.at(take_point(line));
+    return ok();
+  }
+  if (word == "close" || word == "answer" || word == "share") tapped_ = {};
+  if (word == "close") return ok();
   const std::size_t number = take_number(line);
   const bool stays = number == current_ && standings_[current_].seen && inside_ == nullptr;
   if (word == "section") return stays ? ok() : enter(number);
@@ -252,7 +259,7 @@ void Reading::add_question(const lesson::Predict& question, std::size_t section,
 }
 
 Frame Reading::frame(double seconds, const Room& room) {
-  if (!paused_) movement_.pass(session(), room.calm ? explain::Pace::kMost : seconds);
+  if (!paused_ && !tapped_) movement_.pass(session(), room.calm ? explain::Pace::kMost : seconds);
   const bool settles = movement_.over() && std::exchange(acted_, false);
   show();
   // After a reload, a decided section still tells its beginning.
@@ -260,9 +267,11 @@ Frame Reading::frame(double seconds, const Room& room) {
   const bool recalled = inside_ == nullptr && standing.done > 0 && standing.outcome.empty();
   if (settles || (movement_.over() && recalled)) settle();
   if (settles) said_ = canvas_.announcement();
+  const std::optional<class_picture::Words> close_up = canvas_.open(session(), tapped_);
+  if (!close_up) tapped_ = {};
   Frame frame;
   frame.picture = canvas_.draw(room, seconds, pointed_);
-  const bool playing = !paused_ && !movement_.over();
+  const bool playing = !paused_ && !tapped_ && !movement_.over();
   frame.moving = playing || canvas_.moving();
   frame.share = movement_.share();
   frame.section = current_;
@@ -271,6 +280,14 @@ Frame Reading::frame(double seconds, const Room& room) {
                  {"said", said_},
                  {"time", time_buttons(playing)}};
   const std::optional<std::size_t> open = open_section();
+  if (close_up) {
+    frame.parts["sentence"] = escaped(close_up->headline);
+    frame.parts["said"] = canvas_.announcement();
+    frame.parts["time"] = button({"close", "close", tr("Close"), "sign"});
+  }
+  // On a phone the picture then grows over the text, but not over the title or an open question.
+  if (close_up || (canvas_.has_exhibit() && current_ > 0 && open != current_))
+    frame.state.emplace_back("close-up");
   for (std::size_t i = 0; i < standings_.size(); ++i) {
     const Section& section = outline_->sections[i];
     for (const lesson::Predict* question : section.questions) add_question(*question, i, frame);

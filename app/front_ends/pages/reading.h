@@ -21,11 +21,12 @@ namespace pages {
 //   do S          plays the next stretch of a task, or starts the task again
 //   skip S        shows what follows the section, although its question is open
 //   point N       selects a node; 0: none
+//   tap X Y       opens the close-up of a node or a message; elsewhere, closes it
 //   share P       goes to P thousandths of the current movement
 //   inside E      shows the moment after event E, until the next movement
 //   finish        the end of the text is in sight
 //   recall …      see kept()
-//   play, again
+//   play, again, close
 class Reading final : public Live {
  public:
   // Progress is kept under `name`, unless that is empty. `measure` and `memory` must outlive this
@@ -77,7 +78,8 @@ class Reading final : public Live {
   const Section* inside_ = nullptr;  // the section with the event that the reader looks into
   bool acted_ = false;               // the reader has started the current movement
   raft::NodeId pointed_;
-  std::string said_;  // for screen readers
+  presenting::CloseUpOf tapped_;  // time stands still while it is open
+  std::string said_;              // for screen readers
 };
 
 // The pieces that the page shows before the lesson is live.

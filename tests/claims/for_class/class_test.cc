@@ -42,9 +42,12 @@ lesson::Focus focus_for(std::uint64_t seed, const sim::ClusterView& view) {
 }
 
 TEST(ClassClaims, EachTemplateHasAClaim) {
-  const std::set<std::string> templates = templates_in({"app/presenting/for_class"});
-  EXPECT_EQ(class_book().unclaimed(templates), "");
+  std::set<std::string> templates = templates_in({"app/presenting/for_class"});
   EXPECT_EQ(class_book().outdated(templates), "");
+  // The close-ups have their claims in tests/claims/close_ups.
+  for (const std::string& key : templates_in({"app/presenting/for_class/node_inside_words.cc"}))
+    templates.erase(key);
+  EXPECT_EQ(class_book().unclaimed(templates), "");
 }
 
 void expect_true_pictures(Book<ClassMoment>& book, const Run& run, std::uint64_t seed) {

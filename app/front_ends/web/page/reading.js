@@ -57,6 +57,11 @@ const followReading = () => {
     all('#inside[open] .decides')[0]?.scrollIntoView({ block: 'nearest' });
     followScrolling();
   });
+  element('stage').addEventListener('pointerup', (event) => {
+    const { x, y } = element('stage').getBoundingClientRect();
+    if (event.button === 0 && early === null) act(`tap ${Math.round(event.clientX - x)} ${Math.round(event.clientY - y)}`);
+  });
+  addEventListener('keydown', (event) => { if (event.key === 'Escape') act('close'); });
   // A finger points until it touches something else.
   let pointed = '0';
   article.addEventListener('pointerover', (event) => {
