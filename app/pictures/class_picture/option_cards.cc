@@ -83,25 +83,26 @@ void OptionCards::draw_card(const Brush& brush, const Box& card, std::size_t pla
   Color ink = decided ? c.second_ink : c.ink;
   if (option.right) ink = c.on_ink;
   brush.box(card, 18, option.right ? c.ink : c.paper, {option.right ? c.ink : c.line, 2.5F});
-  const Point letter{card.x + 36, centre_of(card).y};
-  brush.disc(letter, 21, option.right ? c.paper : c.plate);
+  const TextBlock& text = texts_[place];
+  // If the text leaves no room for the tick, the letter's circle widens to hold both.
+  const bool tick_at_letter = option.right && kIndent + text.width() + 56 > card.w;
+  const Point letter{card.x + (tick_at_letter ? 24.0F : 36.0F), centre_of(card).y};
+  if (tick_at_letter) {
+    brush.box({card.x + 7, letter.y - 21, 57, 42}, 21, c.paper);
+    draw_tick(brush, {card.x + 47, letter.y}, 9, c.ink);
+  } else {
+    brush.disc(letter, 21, option.right ? c.paper : c.plate);
+  }
   brush.text(letter, option_letter(place),
              {25, option.right ? c.ink : ink, Font::kStrong, Anchor::kMiddle});
   const float tally = option.share && words_->tallied ? kTally : 0;
-  const TextBlock& text = texts_[place];
   text.draw(brush, {card.x + kIndent, centre_of(card).y - (text.height() + tally) / 2}, ink);
   if (tally > 0) {
     draw_tally(brush, {card.x + kIndent, card.bottom() - 7 - tally, card.w - kIndent - 16, tally},
                option, ink);
   }
-  // If the text leaves no room for the tick, it stands on the card's corner.
-  if (option.right && kIndent + text.width() + 56 <= card.w) {
+  if (option.right && !tick_at_letter)
     draw_tick(brush, {card.right() - 32, letter.y - tally / 2}, 12, c.on_ink);
-  } else if (option.right) {
-    const Point corner{card.x + 7, card.y + 7};
-    brush.disc(corner, 14, c.paper, {c.ink, 2.5F});
-    draw_tick(brush, corner, 7, c.ink);
-  }
   brush.take({.kind = MarkKind::kOption, .box = card, .number = place});
 }
 
