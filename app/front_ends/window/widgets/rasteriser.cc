@@ -11,6 +11,12 @@
 namespace ui {
 namespace {
 
+// This is much quicker than std::floor().
+int rounded_down(float value) {
+  const int whole = static_cast<int>(value);
+  return static_cast<float>(whole) > value ? whole - 1 : whole;
+}
+
 struct Texture {
   imgui::Texels atlas;
   const Image* picture = nullptr;  // if set, used instead of the atlas
@@ -18,9 +24,14 @@ struct Texture {
   float sample(float u, float v) const {
     const int width = atlas.width, height = atlas.height;
     const float x = u * static_cast<float>(width) - 0.5f, y = v * static_cast<float>(height) - 0.5f;
-    const float fx = std::floor(x), fy = std::floor(y);
-    const int x0 = static_cast<int>(fx), x1 = x0 + 1, y0 = static_cast<int>(fy), y1 = y0 + 1;
-    const float ax = x - fx, ay = y - fy;
+    const int x0 = rounded_down(x), x1 = x0 + 1, y0 = rounded_down(y), y1 = y0 + 1;
+    // Most pixels lie wholly inside or outside their shape.
+    if (x0 >= 0 && y0 >= 0 && x1 < width && y1 < height) {
+      const auto first = atlas.at(x0, y0);
+      if (first == atlas.at(x1, y0) && first == atlas.at(x0, y1) && first == atlas.at(x1, y1))
+        return static_cast<float>(first);
+    }
+    const float ax = x - static_cast<float>(x0), ay = y - static_cast<float>(y0);
     // Texels outside the atlas are empty, so a glyph looks the same wherever it was packed.
     const auto at = [&](int px, int py) {
       return px < 0 || py < 0 || px >= width || py >= height ? 0
@@ -113,7 +124,9 @@ class Triangles {
                   255.0f;
         }
         if (alpha <= 0) continue;
-        if (flat_color) {
+        if (flat_color && channel(a->col, 24) * alpha >= 255) {
+          fill_pixels(pixel(x, y), 1, a->col);
+        } else if (flat_color) {
           blend(x, y, channel(a->col, 0), channel(a->col, 8), channel(a->col, 16),
                 channel(a->col, 24) * alpha);
         } else {
