@@ -25,7 +25,9 @@ Content hall_content(const std::string& commands, Form form = Form::kFreePlay) {
   session::Session session = *session::Session::replay(run.recording, session::AtEnd{});
   Stage stage;
   stage.show(session);
-  return content_of(stage, {.form = form, .clients = true, .numbers = form == Form::kFreePlay});
+  return content_of(
+      stage,
+      {.form = form, .clients = true, .numbers = form == Form::kFreePlay, .counts_oldest = true});
 }
 
 flaws::Drawn on_wall(const Content& content, Form form = Form::kFreePlay,
@@ -120,6 +122,21 @@ TEST(Hall, NoZigzagRunsThroughAClient) {
 TEST(Hall, ASixthNodeShowsTheNewMajority) {
   EXPECT_THAT(on_wall(hall_content("add n6\ntick 9\ncrash n1\n")).text(),
               HasSubstr("5 of 6\nvoters up, 4 needed\n"));
+}
+
+TEST(Hall, ANewLeaderShowsItsVotesAndThenTheCopiesOfItsOwnEntry) {
+  const std::string won =
+      "hold *->n2\nput x 1 via n2\ntick 3\ncrash n2\ncampaign n1\ncampaign n5\nuntil leader any\n";
+  EXPECT_THAT(on_wall(hall_content(won)).text(), HasSubstr("3 of 5\nvotes elected n"));
+  EXPECT_THAT(on_wall(hall_content(won + "tick 0.8\n")).text(), HasSubstr("copies of entry 3"));
+}
+
+TEST(Hall, AMessageStopsAtANewPartition) {
+  const flaws::Drawn picture = on_wall(
+      hall_content("tick 2\nput x 1 via n2\nuntil last n2 = 2\ntick 0.2\npartition {n1 n2}\n"));
+  EXPECT_THAT(picture.text(), HasSubstr("n2: entry 2"));
+  for (const Mark& message : picture.all(MarkKind::kMessage))
+    EXPECT_LT(message.box.y, picture.all(MarkKind::kPartition).at(0).box.y);
 }
 
 // Plays the run as a window would, so that most pictures fall into a glide.

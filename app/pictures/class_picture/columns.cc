@@ -66,6 +66,7 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
       spoken_(spoken_entries(content)),
       gone_(last_),
       digit_(ruler.width("0", kSmallestText)) {
+  measured_.reserve(kMostSingle);
   Term highest{};
   bool has_commands = false, lacks_commands = false;
   for (const Node& node : content.nodes) {
@@ -134,6 +135,7 @@ ColumnChoice::Plan ColumnChoice::all_folded(const Spacing& spacing) const {
 
 ColumnChoice::Plan ColumnChoice::all_single(const Spacing& spacing) const {
   Plan plan;
+  plan.reserve(static_cast<std::size_t>(last_));
   for (std::uint64_t index = 1; index <= last_; ++index)
     plan.push_back(sized({index, index, true}, spacing));
   return plan;
@@ -217,11 +219,12 @@ Columns ColumnChoice::fit(float room) const {
   if (last_ == 0) return {};
   // In a cell of this width, "entry 8" fits above it.
   const Spacing headed{92, 16, 8}, tight;
-  if (real(last_) * kNarrow <= room) {
+  if (real(last_) * kNarrow <= room && whole_width() <= room) {
     Spacing roomy{kRoomyCell, kRoomyPad, kRoomyGap};
     if (only_terms_) roomy = {term_cell_width(last_, room)};
     if (look_.compact) roomy = {.pad = 18};
     for (const Spacing& spacing : {roomy, headed, tight, Spacing{.bare_terms = true}}) {
+      if (look_.compact && spacing.least > 0) continue;
       Plan plan = all_single(spacing);
       if (total_width(plan, spacing.gap) <= room) return lined_up(std::move(plan), spacing.gap);
     }

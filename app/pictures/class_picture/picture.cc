@@ -345,6 +345,7 @@ Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
   constexpr int kMostTries = 40;
   Marks marks;
   if (frame.box.w < 1 || frame.box.h < 1) return marks;
+  marks.reserve(24 * picture.content.nodes.size());
   Needs needs = picture.needs;
   needs.add(picture.content);
   if (shows_clock(picture.words, frame)) {

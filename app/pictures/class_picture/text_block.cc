@@ -25,6 +25,10 @@ std::vector<std::string_view> parts_of(std::string_view text, float room,
   return parts;
 }
 
+bool is_tidy_line(std::string_view text) {
+  return !text.empty() && text.front() != ' ' && text.back() != ' ' && scene::is_plain(text);
+}
+
 }  // namespace
 
 TextBlock::TextBlock(const Ruler& ruler, std::span<const Paragraph> paragraphs, float width,
@@ -43,6 +47,16 @@ TextBlock::TextBlock(const Ruler& ruler, const std::string& text, float width, f
 }
 
 void TextBlock::add(const Ruler& ruler, const Paragraph& paragraph, float width, Font font) {
+  // Most texts are one line in one font, which need not be split into words.
+  if (paragraph.size() == 1 && !paragraph.front().strong && is_tidy_line(paragraph.front().text)) {
+    if (const float wide = ruler.width(paragraph.front().text, size_, font); wide <= width) {
+      pieces_.push_back({{0, height_ + kLineHeight * size_ / 2}, paragraph.front().text, font});
+      widest_ = std::max(widest_, wide);
+      height_ += kLineHeight * size_;
+      ++lines_;
+      return;
+    }
+  }
   characters::Paragraph words;
   std::vector<Font> fonts;  // for each call of words.add()
   for (const Run& run : paragraph) {

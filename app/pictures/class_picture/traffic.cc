@@ -188,14 +188,15 @@ class RowTraffic {
   std::array<bool, 2> has_line_{};  // on each track, the first message has the line
 };
 
-// A lost message lies on the zigzag next to its sender's island.
+// A message that a partition stops lies on the zigzag next to its sender's island.
 void draw_on_cut(const Stage& stage, const Grid& grid, const Message& message,
                  std::vector<std::size_t>& used) {
   const std::size_t from = stage.content.island_of(message.from);
   const std::size_t above = from < stage.content.island_of(message.to) ? from : from - 1;
   const float y = (grid.plates[above].bottom + grid.plates[above + 1].top) / 2;
   Token token(stage.brush, message, 34, stage.content.node(message.from)->name);
-  if (token.width() > grid.head - grid.front - 2 * grid.r - 12) token = token.smaller(stage.brush);
+  while (!token.is_dot() && token.width() > grid.head - grid.front - 2 * grid.r - 12)
+    token = token.smaller(stage.brush);
   if (token.is_dot()) return;
   for (const float before : {0.0F, 60.0F, 120.0F, 180.0F, 240.0F}) {
     const Point at{grid.head - grid.r - 12 - token.width() / 2 - before, y};
@@ -249,7 +250,8 @@ void draw_traffic(const Stage& stage, const Grid& grid, const std::vector<Lane>&
     if (from == nullptr || to == nullptr || from == to) continue;
     const bool apart =
         stage.content.island_of(message->from) != stage.content.island_of(message->to);
-    if (apart && message->passage == Passage::kLost) {
+    // In its receiver's row, a message that has yet to cross a partition would seem to get through.
+    if (apart && (message->passage == Passage::kLost || message->share < 1)) {
       on_cuts.push_back(message);
       continue;
     }

@@ -122,12 +122,29 @@ void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count
   add_for_voters(view, *view.members(), count, stores_it, counts);
 }
 
-EntryId oldest_open_entry(const sim::ClusterView& view) {
+// True from an election until another node holds an entry of the new term.
+bool is_newly_elected(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  return leader != nullptr && leader->commit < leader->last &&
+         std::none_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
+           return &node != leader && (node.term > leader->term ||
+                                      analysis::term_at(view, node, node.last) == leader->term);
+         });
+}
+
+// Copies commit only an entry of the leader's own term (§5.4.2), so free play counts no others.
+EntryId oldest_open_entry(const sim::ClusterView& view, bool of_own_term) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader == nullptr || leader->unknown.commit || leader->commit >= leader->last) return {};
   // A new leader's commit index may lag behind what is known to be committed.
   const raft::Index committed = analysis::committed_index(view);
-  return committed >= leader->last ? EntryId{} : entry_at(view, committed.value + 1);
+  constexpr std::uint64_t kMostSkipped = 64;
+  for (std::uint64_t index = committed.value + 1;
+       index <= std::min(leader->last.value, committed.value + kMostSkipped); ++index) {
+    const EntryId entry = entry_at(view, index);
+    if (!of_own_term || entry.term == leader->term) return entry;
+  }
+  return {};
 }
 
 // For as long as a change of the members is the newest entry, a count shows the new majority.
@@ -170,11 +187,15 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
       !ring && (subject.is_free_play() || subject.asks_count || content.islands.size() == 1);
   if (has_copies && !subject.pointed.entries.empty())
     add_copies(view, subject.counted, content.counts);
+  if (subject.is_free_play() && !subject.of_drawn_logs && is_newly_elected(view))
+    count_winner(stage, content);
   if (content.counts.empty()) count_candidates(view, content);
   if (content.counts.empty() && subject.counts_winner) count_winner(stage, content);
   if (content.counts.empty() && has_copies)
-    add_copies(view, subject.counts_oldest ? oldest_open_entry(view) : subject.counted,
-               content.counts);
+    add_copies(
+        view,
+        subject.counts_oldest ? oldest_open_entry(view, subject.is_free_play()) : subject.counted,
+        content.counts);
   if (content.counts.empty() && subject.is_free_play() && !subject.of_drawn_logs)
     count_members(view, content);
   for (Count& count : content.counts) count.spoken_of = subject.asks_count;

@@ -101,6 +101,7 @@ std::string snapshot_values_of(const sim::NodeView& node) {
 
 std::string if_short(std::string text, std::size_t most_columns) {
   if (text.size() > 3 * most_columns) return "";
+  if (scene::is_plain(text)) return text.size() <= most_columns ? text : "";
   text = scene::printable(text);
   return characters::columns_of(text) <= most_columns ? text : "";
 }
