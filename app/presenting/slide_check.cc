@@ -44,7 +44,7 @@ void add_missing_messages(story::Played& played, std::vector<std::string>& probl
 }  // namespace
 
 std::vector<std::string> slide_problems(const lesson::Lesson& lesson) {
-  std::vector<std::string> problems = story::figure_problems(lesson);
+  std::vector<std::string> problems;
   const auto all = lesson::parts_of<lesson::Focus>(lesson.steps);
   const bool needs_run = std::any_of(all.begin(), all.end(), [](const lesson::Focus* focus) {
     return shows_value(*focus, "message") || shows_value(*focus, "premise");
@@ -53,8 +53,7 @@ std::vector<std::string> slide_problems(const lesson::Lesson& lesson) {
   // The check of the run reports why a lesson cannot be played.
   Result<story::Played> played = story::play(lesson);
   if (!played || !played->is_whole()) return problems;
-  const std::vector<std::string> premises = story::premise_problems(*played);
-  problems.insert(problems.end(), premises.begin(), premises.end());
+  problems = story::premise_problems(*played);
   add_missing_messages(*played, problems);
   return problems;
 }

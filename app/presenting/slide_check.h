@@ -1,4 +1,4 @@
-// What `lesson check` reports about a lesson's slides, apart from its pictures.
+// What `lesson check` reports about a lesson's slides, apart from its code and pictures.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace presenting {
 
-// Returns "FILE:LINE: …" for oversized code, a missing message and a premise that is too long.
+// Returns "FILE:LINE: …" for a missing message and a premise that is too long.
 std::vector<std::string> slide_problems(const lesson::Lesson& lesson);
 
 }  // namespace presenting

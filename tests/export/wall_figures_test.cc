@@ -220,6 +220,7 @@ TEST_F(WallFigures, TheFirstElectionComesAfterTheShortestTimeoutThatIsShown) {
 
 TEST_F(WallFigures, TheCheckNamesWhatAClassWouldMissAndTheLessonStillPlays) {
   EXPECT_THAT(slide_problems(read()), IsEmpty());
+  EXPECT_THAT(story::figure_problems(read()), IsEmpty());
   EXPECT_THAT(story::picture_problems(read()), IsEmpty());
   replace("*Answer) {", "*Answers) {\n");
   replace("mark 6-7", "mark 6-70");
@@ -227,11 +228,12 @@ TEST_F(WallFigures, TheCheckNamesWhatAClassWouldMissAndTheLessonStillPlays) {
   replace("link n1->n2", "link n3->n2");
   replace("show premise", "show premise 3");
   EXPECT_THAT(
-      slide_problems(read()),
+      story::figure_problems(read()),
       ElementsAre(HasSubstr("a.md:22: this code has 13 lines"), HasSubstr("a.md:22: mark expects"),
                   HasSubstr("a.md:23: this line of code is 61"),
-                  HasSubstr("a.md:40: a slide shows one"), HasSubstr("show premise 3 needs"),
-                  HasSubstr("no message is on its way on n3->n2")));
+                  HasSubstr("a.md:40: a slide shows one")));
+  EXPECT_THAT(slide_problems(read()), ElementsAre(HasSubstr("show premise 3 needs"),
+                                                  HasSubstr("no message is on its way on n3->n2")));
   EXPECT_THAT(story::picture_problems(read()),
               ElementsAre(HasSubstr("a.md:38: there is no picture")));
   EXPECT_EQ(presses().size(), kAnswered + 1U);

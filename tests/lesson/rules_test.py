@@ -131,6 +131,11 @@ class Rules(unittest.TestCase):
                 done = run("view", "--check", path)
                 self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
 
+    def test_oversized_code_on_a_slide_is_only_a_note(self):
+        done = check_changed(12, "x" * 61, before="func accept(m AppendEntries) {")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("61 characters wide", done.stdout + done.stderr)
+
     def test_by_figure_2_the_leader_of_lesson_17_steps_down_at_the_first_reply(self):
         lines = "set answer-old-terms {}\nheal\nuntil role n1 = follower and term n1 = 5 within 3"
         commands = "\n".join(re.findall(r"(?ms)^```raft(?: do)?\n(.*?)^```", text_of("lessons", 17, ""))).split("\nheal\n")[0]

@@ -21,6 +21,7 @@
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
+#include "app/teaching/story/wall_check.h"
 #include "os/paths.h"
 
 namespace cli {
@@ -282,6 +283,8 @@ Result<Exit> lesson_check_command(const Arguments& arguments) {
       look_for_pictures(path, verdict);
       const std::vector<std::string> problems = presenting::slide_problems(*verdict.read);
       verdict.errors.insert(verdict.errors.end(), problems.begin(), problems.end());
+      const std::vector<std::string> notes = story::figure_problems(*verdict.read);
+      verdict.notes.insert(verdict.notes.end(), notes.begin(), notes.end());
     }
     if (verdict.read || (verdict.puzzle && verdict.errors.empty())) compare(verdict, among);
     print_verdict(verdict, json);
