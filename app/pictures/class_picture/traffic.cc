@@ -121,7 +121,10 @@ class RowTraffic {
     if (message.passage == Passage::kArrived) return write_reason(message, token.box_at(at));
     // The red line of a cut shows where this message ends.
     if (meets_cut) return;
-    if (message.kind == MessageKind::kDot || std::exchange(has_line_[number], true)) return;
+    // A dot has a grey line already, unless both of its nodes stand back.
+    const bool is_loose = trip.trunk == nullptr && end_ - at.x > kArrowRoom;
+    if ((message.kind == MessageKind::kDot && !is_loose) || std::exchange(has_line_[number], true))
+      return;
     // At its end, a track bends towards its node.
     std::vector<Point> tail{at};
     if (split_ && end_ - 44 > at.x) tail.push_back({end_ - 44, track});

@@ -76,7 +76,7 @@ float timer_of(const Stage& stage, const sim::NodeView& node, const Subject& sub
       nodes.begin(), nodes.end(), [](const auto& one) { return role_of(one) == Role::kFollower; });
   if (subject.timers) return share;
   if (subject.stores && subject.form == Form::kRing) return 0;
-  const float least = subject.form == Form::kRing && nobody_acts ? 0.05F : 0.5F;
+  const float least = subject.form != Form::kRows && nobody_acts ? 0.05F : 0.5F;
   return share >= least ? share : 0;
 }
 
