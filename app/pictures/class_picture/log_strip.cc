@@ -13,6 +13,9 @@ namespace {
 
 constexpr float kStripGap = 12, kAfterTerm = 14, kRoomyStrip = 500;
 
+// It stands for a command that is too long or not known, because a term alone means a no-op.
+constexpr const char* kLeftOutCommand = "[…]";
+
 std::string span_figures(std::uint64_t first, std::uint64_t last) {
   return std::to_string(first) + (first == last ? "" : "–" + std::to_string(last));
 }
@@ -23,7 +26,7 @@ std::string cell_term(Term term) {
 
 std::string cell_command(const Log& log, std::uint64_t index) {
   const auto found = log.commands.find(index);
-  return found == log.commands.end() ? "" : found->second;
+  return found == log.commands.end() ? kLeftOutCommand : found->second;
 }
 
 }  // namespace
@@ -176,9 +179,10 @@ void LogStrip::draw_cell(const Box& box, const Stretch& look, std::string word,
   };
   const auto whole = [&] { return lead() + brush_.width(command, type.size, Font::kCode); };
   if (whole() + 14 > box.w) type.size = kSmallestText;
-  if (whole() + 4 > box.w) command.clear();
+  if (whole() + 4 > box.w && !command.empty()) command = kLeftOutCommand;
   if (whole() + 4 > box.w && wish_.with_terms && look.term.value != 0)
     word = std::to_string(look.term.value);
+  if (whole() + 4 > box.w && look.term.value != 0) command.clear();
   if (whole() + 4 > box.w || whole() == 0) return;
   const Point start{centre_of(box).x - whole() / 2, centre_of(box).y};
   if (look.state == EntryState::kDoomed)

@@ -157,12 +157,15 @@ std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
   std::optional<class_picture::Log> log = log_of(view, unaware, {});
   if (!log) return log;
   entries.push_back(log->last);
+  const bool only_terms = has_drawn_logs(view);
   for (const std::uint64_t entry : entries) {
     for (std::uint64_t index = std::max(entry, kAround + 1) - kAround; index <= entry + kAround;
          ++index) {
       const raft::EntryPtr found = log->commands.contains(index) ? nullptr : entry_of(node, index);
-      if (found == nullptr) continue;
-      if (const auto command = command_of(*found)) log->commands[index] = *command;
+      // A trace may tell an entry's term, but not its command.
+      if (found == nullptr || (found->data.empty() && node.unknown.disk)) continue;
+      const std::optional<std::string> command = command_of(*found);
+      if (command || only_terms) log->commands[index] = command.value_or("");
     }
   }
   return log;

@@ -142,6 +142,14 @@ TEST(CloseUps, CoversHideTheVerdictAndTheirValues) {
   }
 }
 
+TEST(CloseUps, ALongCommandDoesNotLookLikeANoOp) {
+  session::Session session = played_to_end("nodes 3\n" + kLed);
+  EXPECT_THAT(opened(session, {kN1}).all_text(), Not(HasSubstr("…")));
+  give(session, "put city " + std::string(60, 'a') + " via n1");
+  give(session, "tick 2");
+  EXPECT_THAT(opened(session, {kN1}).all_text(), HasSubstr("…"));
+}
+
 TEST(CloseUps, ALyingDiskIsNotBelieved) {
   session::Session session =
       played_to_end("nodes 3\n" + kLed + "disk n1 lie\nput x 2 via n1\ntick 3\n");
