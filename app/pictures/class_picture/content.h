@@ -76,6 +76,7 @@ struct Node {
   std::string value{};  // from its store, such as "x=1"; empty: not shown
   Note note{};
   std::vector<std::string> store{};  // its values of the keys that were written last
+  std::size_t further_keys = 0;      // how many other keys its store holds
   bool operator==(const Node&) const = default;
 
   bool steps_forward() const { return role != Role::kFollower; }

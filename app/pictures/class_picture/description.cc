@@ -113,6 +113,8 @@ std::string node_words(const Content& content, const Node& node, Form form) {
     append(text, tr("Its store: {1}.",
                     node.store.size() == 1 ? first : tr("{1}, {2}", first, node.store.back())));
   }
+  if (content.numbers && content.stores && node.further_keys > 0)
+    append(text, tr("Further keys: {1}.", node.further_keys));
   if (const Note& note = node.note; !note.text.empty()) {
     const std::string lost =
         note.lost_command.empty() ? tr("term {1}", note.lost_term.value) : note.lost_command;

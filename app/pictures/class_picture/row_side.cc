@@ -11,6 +11,14 @@ namespace {
 // In a lower row, the values of a store stand side by side.
 constexpr float kLeastPitchForTwoValues = 46, kStoreRim = 4;
 
+// The room for "+3", which counts the keys that a store does not show.
+float further_width(const Content& content) {
+  constexpr float kSign = 16;
+  std::size_t most = 0;
+  for (const Node& node : content.nodes) most = std::max(most, node.further_keys);
+  return most == 0 ? 0 : kSign * real(1 + std::to_string(most).size()) + kStoreRim;
+}
+
 void draw_store(const Stage& stage, const Grid& grid, const Row& row, float x) {
   const Brush& brush = stage.brush;
   const Palette& c = brush.colours();
@@ -21,13 +29,17 @@ void draw_store(const Stage& stage, const Grid& grid, const Row& row, float x) {
   brush.take({.kind = MarkKind::kStore, .box = box, .node = row.node->id});
   const Type type{kSmallestText, row.node->health == Health::kDown ? c.second_ink : c.ink,
                   Font::kCode, Anchor::kMiddle};
+  const float further = further_width(stage.content);
   const Point step = grid.pitch < kLeastPitchForTwoValues
-                         ? Point{box.w / 2, 0}
+                         ? Point{(box.w - further) / 2, 0}
                          : Point{0, std::min(28.0F, box.h / 2 - 1.5F)};
   for (std::size_t i = 0; i < values.size(); ++i) {
     const float place = real(i) - real(values.size() - 1) / 2;
-    brush.text({x + place * step.x, row.y - 2 + place * step.y}, values[i], type);
+    brush.text({x - further / 2 + place * step.x, row.y - 2 + place * step.y}, values[i], type);
   }
+  if (row.node->further_keys == 0) return;
+  brush.text({box.right() - 6, row.y}, "+" + std::to_string(row.node->further_keys),
+             {kSmallestText, c.second_ink, Font::kPlain, Anchor::kEnd});
 }
 
 }  // namespace
@@ -41,7 +53,8 @@ float stores_width(const Ruler& ruler, const Content& content, float pitch) {
     for (const std::string& value : node.store)
       widest = std::max(widest, std::ceil(ruler.width(value, kSmallestText, Font::kCode)) + 12);
   }
-  return (pitch < kLeastPitchForTwoValues ? 2 * widest : widest) + 2 * kStoreRim;
+  return (pitch < kLeastPitchForTwoValues ? 2 * widest : widest) + further_width(content) +
+         2 * kStoreRim;
 }
 
 void draw_side(const Stage& stage, const Grid& grid) {

@@ -150,13 +150,13 @@ void add_stores(const sim::ClusterView& view, Content& content) {
       continue;
     }
     content.stores = true;
+    out.further_keys = node.rows->size();
     for (const std::string& key : keys) {
-      std::string line = line_of_store(key, analysis::stored_row(node, key));
+      const kv::Row* row = analysis::stored_row(node, key);
+      std::string line = line_of_store(key, row);
       if (!line.empty() && !node.rows->empty()) out.store.push_back(std::move(line));
+      if (row != nullptr) --out.further_keys;
     }
-    if (out.store.empty() && !node.rows->empty())
-      out.store = {node.rows->size() == 1 ? words::tr("1 key")
-                                          : words::tr("{1} keys", node.rows->size())};
   }
 }
 

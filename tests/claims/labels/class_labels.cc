@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 #include <string>
 
 #include "app/pictures/class_picture/description.h"
@@ -137,6 +138,11 @@ void add_spoken_nodes(LabelBook& book) {
   });
   book.claim("spoken", "Its store: *.",
              [&book](const Said& s, Glance& g) { return book.check("wall store", s.text(1), g); });
+  // At most two keys are named. read_wall() checks the exact number.
+  book.claim("spoken", "Further keys: #.", [](const Said& s, Glance& g) {
+    const std::size_t all = g.cluster.view().node(g.about.node)->rows->size();
+    return s.number(1) <= all && all <= s.number(1) + 2;
+  });
   book.claim("spoken", "Its log is empty.",
              [](const Said&, Glance& g) { return g.own().last == 0; });
   book.claim("spoken", "A snapshot stands for the entries 1 to #.",
@@ -188,11 +194,6 @@ void add_wall_labels(LabelBook& book) {
   book.claim("wall store", "*=*", [&book](const Said& s, Glance& g) {
     return book.check("store", s.text(1) + " shows " + s.text(1) + "=" + s.text(2), g);
   });
-  for (const char* pattern : {"# key", "# keys"}) {
-    book.claim("wall store", pattern, [&book](const Said& s, Glance& g) {
-      return book.check("store", s.text(1) + " keys +0", g);
-    });
-  }
   book.claim("wall store", "has *", [](const Said& s, Glance& g) {
     return g.cluster.view().node(g.about.node)->rows->contains(s.text(1));
   });
@@ -215,12 +216,18 @@ void add_wall_labels(LabelBook& book) {
 void read_wall(LabelBook& book, Glance& g, const scene::DisplayList& list,
                const class_picture::Marks& marks) {
   using class_picture::MarkKind;
+  std::map<NodeId, std::size_t> shown_keys;
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText) continue;
     const std::string text(list.text_of(shape));
     const scene::Point middle{shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3};
     if (const class_picture::Mark* store = mark_at(marks, MarkKind::kStore, middle)) {
       g.about = {.node = store->node};
+      if (text.starts_with("+") && shape.style.face != scene::Face::kMono) {
+        book.check("store", std::to_string(shown_keys[store->node]) + " keys " + text, g);
+        continue;
+      }
+      if (!text.starts_with("no ")) ++shown_keys[store->node];
       book.check("wall store", text, g);
     } else if (const class_picture::Mark* client = mark_at(marks, MarkKind::kClient, middle)) {
       g.about = {.request = client->number};
