@@ -55,7 +55,7 @@ std::vector<std::string> described(const NodeCloseUp& inside, const Content& con
   SpokenList disk, machine;
   disk.add(inside.disk.remark);
   disk.add(inside.disk.term_and_vote, content);
-  if (inside.memory.lost) disk.add("commitIndex", figure_or_unknown(inside.disk.commit));
+  if (inside.disk.commit) disk.add(tr("commit hint"), figure_or_unknown(inside.disk.commit));
   machine.add("lastApplied", figure_or_unknown(inside.machine.applied));
   for (const StoreLine& line : inside.machine.store)
     machine.add(line.unsynced ? tr("{1} ({2})", line.text, tr("not on disk")) : line.text);

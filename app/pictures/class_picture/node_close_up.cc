@@ -25,7 +25,7 @@ struct PanelHeights {
 
 PanelHeights least_panels(const NodeCloseUp& inside, bool narrow) {
   const NodeMemory& memory = inside.memory;
-  PanelHeights least{100, memory.lost ? 140.0F : 114.0F, 100};
+  PanelHeights least{100, inside.disk.commit ? 140.0F : 114.0F, 100};
   if (memory.term_and_vote || !memory.followers.empty() || narrow) least.memory = 150;
   if (!narrow) return least;
   if (!memory.followers.empty()) least.memory += 80;
@@ -107,6 +107,7 @@ class InsidePainter {
     draw_disk();
     draw_memory();
     draw_machine();
+    if (inside_.disk.commit) explain_commit_hint();
   }
 
  private:
@@ -183,13 +184,13 @@ class InsidePainter {
     const NodeDisk& disk = inside_.disk;
     Point remark = draw_title(at_.disk, tr("Disk"), c_.ink);
     if (stage_.narrow) remark = {at_.disk.x, remark.y + 28};
-    const float rows = memory_.lost ? 3 : 2;
+    const float rows = disk.commit ? 3 : 2;
     const float pitch = std::min(42.0F, (at_.disk.bottom() - 24 - remark.y) / rows);
     const Point first{at_.disk.x, at_.disk.bottom() - 8 - (rows - 0.5F) * pitch};
     draw_term_and_vote(first, pitch, disk.term_and_vote, false);
-    if (memory_.lost) {
-      NamedValue commit{"commitIndex", figure_or_unknown(disk.commit), std::min(32.0F, pitch - 2)};
-      if (box_of(first, commit).right() > at_.log_x - 12) commit.size = kSmallestText;
+    if (disk.commit) {
+      const NamedValue commit{tr("commit hint"), std::to_string(*disk.commit), kSmallestText,
+                              Font::kPlain};
       draw_value({first.x, first.y + 2 * pitch}, commit);
     }
     draw_stored_log();
@@ -224,7 +225,20 @@ class InsidePainter {
                      quiet(Anchor::kMiddle), slot);
   }
 
+  // Figure 2 keeps commitIndex only in memory. The note stands between the arrows, if it fits.
+  void explain_commit_hint() const {
+    const Point left{at_.log_x + 8, at_.disk.y + (roomy() ? 31.0F : 19.0F)};
+    for (const std::string& note :
+         {tr("(the paper: no commit hint)"), tr("(the paper: no hint)")}) {
+      if (brush_.try_label(left, note, quiet(), at_.disk) ||
+          brush_.try_label({at_.disk.right(), left.y}, note, quiet(Anchor::kEnd), at_.disk))
+        return;
+    }
+  }
+
   void point_down(float x, float from, const Edge& edge) const {
+    if (const Box way{x - 8, at_.disk.y + 8, 16, 16}; brush_.is_free(way))
+      brush_.take({.box = way});
     draw_pointer(brush_, {{x, from}, {x, std::max(from + 18, disk_row_.y - 39)}}, edge);
   }
 

@@ -42,7 +42,7 @@ struct NodeDisk {
   std::string remark{};
   bool faulty = false;
   TermAndVote term_and_vote{};
-  std::optional<std::uint64_t> commit{};  // shown once the memory is lost
+  std::optional<std::uint64_t> commit{};  // an earlier commitIndex; without a value, not drawn
   std::optional<Log> log{};
   bool operator==(const NodeDisk&) const = default;
 };

@@ -272,6 +272,8 @@ class InsideReader {
       disk.remark =
           !disk_ && from_.database == nullptr ? tr("not reported") : tr("survives a crash");
     if (!memory.lost) memory.remark = tr("lost in a crash");
+    if (memory.lost && disk.commit > 0U && !disk.faulty)
+      memory.remark = tr("a restart begins at the commit hint");
     if (memory.lost && disk.commit && memory.commit > disk.commit)
       memory.remark = tr("{1} no longer knows that entry {2} is committed",
                          name_in(from_.content, node_.id), *memory.commit);

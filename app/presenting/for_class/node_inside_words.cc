@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/presenting/for_class/close_up_parts.h"
+#include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/support/words/tr.h"
@@ -40,6 +41,15 @@ std::vector<Phrase> unstored_clauses(const NodeSources& from, const NodeCloseUp&
 
 std::vector<Phrase> running_clauses(const NodeSources& from, const NodeCloseUp& inside) {
   std::vector<Phrase> clauses;
+  const sim::Fact* restart = last_fact(from.stage, [&](const sim::Fact& fact) {
+    return fact.kind == sim::FactKind::kRestart && fact.node == inside.node;
+  });
+  if (restart != nullptr && restart->event == from.stage.view().position.events) {
+    clauses.push_back(phrase("it has restarted from its disk"));
+    if (inside.disk.commit > 0U && inside.disk.commit == inside.memory.commit)
+      clauses.push_back(
+          phrase("its commitIndex starts at the commit hint; in the paper it starts at 0"));
+  }
   if (inside.machine.waiting > 0)
     clauses.push_back(phrase("entry {1} is committed, but not applied", inside.machine.waiting));
   for (const class_picture::StoreLine& line : inside.machine.store) {

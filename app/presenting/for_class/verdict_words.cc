@@ -364,7 +364,11 @@ class VerdictWriter {
     if (rule == kv::Rule::kChunkStale)
       return rule_.answer ? term_is_old(kRefusesIt) : term_is_current();
     if (rule == kv::Rule::kSnapshotNotNeeded) return snapshot_is_old();
-    if (rule == kv::Rule::kStoresChunk) return (void)decide(kKeepsChunk);
+    if (rule == kv::Rule::kStoresChunk) {
+      if (!setting_.done && out_.passage == class_picture::Passage::kArrived)
+        remark(tr("{1} first has to write it to its disk, which takes time.", to_));
+      return (void)decide(kKeepsChunk);
+    }
     if (rule != kv::Rule::kDiskFull) return in_steps_words();
     fail(tr("{1}'s disk is full, so it cannot store anything new.", to_));
     decide(kAwaitsRoom);

@@ -304,6 +304,10 @@ class RealArrival final : public sim::FactSink {
          [this](Numbers) { return is().waits_for_room; }},
         {"leaderCommit is #. n#'s log ends at #.",
          [this](Numbers n) { return n[0] == sent_.commit.value && n[2] == was().last.value; }},
+        {"n# first has to write it to its disk, which takes time.",
+         [this](Numbers) {
+           return is().pending_epochs > 0 || !was().disk_faults.empty() || was().trap;
+         }},
         {"n# may lack entries.",
          [this](Numbers) {
            return of_sender(was()).match < was().last ||

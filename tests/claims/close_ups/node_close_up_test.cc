@@ -78,8 +78,8 @@ class RealRestart {
     EXPECT_EQ(disk.log->compacted, down().snapshot_index.value);
     EXPECT_EQ(disk.log->snapshot_term, down().snapshot_term);
     check_terms(*disk.log, down());
-    if (!inside.memory.lost) return;
     EXPECT_EQ(disk.commit, found().commit.value);
+    if (!inside.memory.lost) return;
     EXPECT_EQ(inside.machine.applied, down().applied.value);
   }
 
@@ -141,6 +141,16 @@ class RealRestart {
          [this](Numbers) { return keeps_all() && down().applied == now().applied; }},
         {"its store falls back from entry # to entry #",
          [this](Numbers n) { return now().applied.value == n[0] && down().applied.value == n[1]; }},
+        {"it has restarted from its disk",
+         [this](Numbers) {
+           return now().role_since == now_.position().at && now().leader == raft::kNoNode;
+         }},
+        {"its commitIndex starts at the commit hint; in the paper it starts at #",
+         [this](Numbers) { return now().commit == down().commit; }},
+        {"a restart begins at the commit hint",
+         [&inside, this](Numbers) {
+           return found().state != NodeState::kUp || inside.disk.commit == found().commit.value;
+         }},
         {"it has applied its whole log", [this](Numbers) { return now().applied == now().last; }},
         {"its term, its vote and its log would survive a crash",
          [this](Numbers) { return keeps_all(); }},

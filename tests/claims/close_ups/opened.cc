@@ -44,7 +44,7 @@ std::string Opened::flaws(std::size_t frame) const {
   class_picture::Words wanted = words;
   const auto want = [&wanted](const std::string& text) { wanted.options.push_back({text}); };
   if (const auto* inside = class_picture::exhibit_in<class_picture::NodeCloseUp>(content)) {
-    for (const char* name : {"currentTerm", "votedFor", "commitIndex", "lastApplied"}) want(name);
+    for (const char* name : {"currentTerm", "votedFor", "lastApplied"}) want(name);
     want(inside->memory.timer);
     if (inside->memory.commit) want("commitIndex" + std::to_string(*inside->memory.commit));
     if (inside->disk.faulty) want(inside->disk.remark);
