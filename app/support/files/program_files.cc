@@ -43,7 +43,8 @@ std::string own_fonts_folder() {
 std::string program_file(const std::string& in_tree, const std::string& installed) {
   namespace fs = std::filesystem;
   std::error_code error;
-  const fs::path program = fs::path(os::program_path()).parent_path();
+  // It is asked once, because Linux no longer tells it after an upgrade has replaced the program.
+  static const fs::path program = fs::path(os::program_path()).parent_path();
   std::vector<fs::path> places;
   if (!own_files_folder().empty()) places.push_back(fs::path(own_files_folder()) / installed);
   if (!program.empty()) {
