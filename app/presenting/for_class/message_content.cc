@@ -207,6 +207,20 @@ words::Phrase reason_of_refusal(const Stage& stage, const sim::NodeView& candida
              : phrase("ends in {1}, so newer", vote->core.other_term);
 }
 
+// Returns the latest reply that has brought this answer, so that a click can open it. 0: not known.
+std::uint64_t reply_behind(const Stage& stage, const Message& answer) {
+  const sim::Fact* arrival = last_fact(stage, [&answer](const sim::Fact& fact) {
+    if (fact.kind != sim::FactKind::kReceive || fact.from.node != answer.from ||
+        fact.to.node != answer.to || fact.content == nullptr)
+      return false;
+    const raft::Message& reply = *fact.content;
+    if (reply.term < answer.term || reply.reject != (answer.kind == MessageKind::kNo)) return false;
+    if (answer.kind != MessageKind::kHas) return fact.message_type.ends_with("vote-reply");
+    return reply.type == raft::MessageType::kAppendReply && reply.index.value == answer.last;
+  });
+  return arrival == nullptr ? 0 : arrival->message;
+}
+
 // In the rows of a script, the answers behind a count stay at the start of their lanes.
 void add_arrived(const Stage& stage, const class_picture::Count& count, std::vector<Message>& all) {
   const sim::ClusterView& view = stage.view();
@@ -236,7 +250,9 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
       answer.kind = MessageKind::kHas;
       answer.last = known->match.value;
     }
-    if (answer.kind != MessageKind::kDot && peer.id != asker->id) all.push_back(std::move(answer));
+    if (answer.kind == MessageKind::kDot || peer.id == asker->id) continue;
+    answer.id = reply_behind(stage, answer);
+    all.push_back(std::move(answer));
   }
 }
 

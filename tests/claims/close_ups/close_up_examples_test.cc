@@ -156,6 +156,19 @@ TEST(CloseUps, ALongCommandDoesNotLookLikeANoOp) {
   EXPECT_THAT(opened(session, {kN1}).all_text(), HasSubstr("…"));
 }
 
+TEST(CloseUps, AnAnswerThatStaysOnASlideOpensItsReply) {
+  session::Session session =
+      played_to_end("nodes 5\n" + kLed + "crash n3\ncrash n4\ncrash n5\nput x 2 via n1\ntick 3\n");
+  presenting::Stage stage;
+  stage.show(session);
+  const class_picture::Content slide =
+      presenting::content_of(stage, {.form = class_picture::Form::kRows, .counted = {3, {1}}});
+  ASSERT_FALSE(slide.messages.empty());
+  ASSERT_EQ(slide.messages.back().passage, class_picture::Passage::kArrived);
+  EXPECT_THAT(opened(session, {.message = slide.messages.back().id}).all_text(),
+              HasSubstr("matchIndex 3"));
+}
+
 TEST(CloseUps, ALyingDiskIsNotBelieved) {
   session::Session session =
       played_to_end("nodes 3\n" + kLed + "disk n1 lie\nput x 2 via n1\ntick 3\n");
