@@ -67,7 +67,7 @@ void count_candidates(const sim::ClusterView& view, class_picture::Content& cont
 // A leader stops counting when it has won.
 void count_winner(const Stage& stage, class_picture::Content& content) {
   const sim::NodeView* leader = stage.view().node(stage.view().leader);
-  if (leader == nullptr || content.islands.size() > 1) return;
+  if (leader == nullptr) return;
   const sim::Fact* won = last_fact(stage, [leader](const sim::Fact& fact) {
     return fact.kind == sim::FactKind::kConfig ||
            (fact.kind == sim::FactKind::kRole && fact.node == leader->id);
@@ -190,7 +190,8 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
   if (subject.is_free_play() && !subject.of_drawn_logs && is_newly_elected(view))
     count_winner(stage, content);
   if (content.counts.empty()) count_candidates(view, content);
-  if (content.counts.empty() && subject.counts_winner) count_winner(stage, content);
+  if (content.counts.empty() && subject.counts_winner && content.islands.size() <= 1)
+    count_winner(stage, content);
   if (content.counts.empty() && has_copies)
     add_copies(
         view,
