@@ -147,6 +147,13 @@ TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
                                     Not(HasSubstr("Nobody"))));
 }
 
+TEST_F(WallFigures, AFirstPressKeepsTheClientThatHasJustHeardItsAnswer) {
+  Lecture lecture = lecture_of("1 05-how-many-can-fail.md omit 1,2?");
+  const std::vector<class_picture::Client> clients = lecture.show({}).content.clients;
+  ASSERT_EQ(clients.size(), 1U);
+  EXPECT_EQ(clients.front().hearing, class_picture::Hearing::kDone);
+}
+
 TEST_F(WallFigures, ACloseUpKeepsItsSubjectIfEarlierPressesAreOmitted) {
   replace("show premise, show key x, show key y", "panel disk");
   const std::vector<Press> all = presses();

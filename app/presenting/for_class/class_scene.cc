@@ -75,7 +75,8 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
   const bool names_entries = std::any_of(cues.begin(), cues.end(), [](const Cue& cue) {
     return !pointed_by(&cue.focus).entries.empty();
   });
-  Subject before{.news_after = cues.front().at.events};
+  Subject before{.news_after =
+                     std::min<std::uint64_t>(cues.front().news_after, cues.front().at.events)};
   for (Cue& cue : cues) {
     RAFT_TRY(session.seek(session::AtPosition{cue.at}));
     const bool ring = !rows && (!is_about_logs(cue.focus) || names_panel(cue.focus, "ring"));

@@ -2,6 +2,7 @@
 // lecture's presses, slides and the sections of a lesson's page are such moments.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,7 @@ struct Cue {
   class_picture::SharedExhibit figure{};  // code or a picture
   bool answers = false;                   // it is the answer to the cue before it
   std::size_t slide = 0, slides = 1;      // see story::Scene
+  std::uint64_t news_after = UINT64_MAX;  // see story::Scene; only the first cue needs it
 };
 
 class ClassScene {

@@ -49,7 +49,8 @@ Cue cue_of_scene(const story::Scene& scene, const story::Outline& outline) {
           .hides_mistakes = scene.hides_mistakes,
           .text = all_text_of(words_of(scene, outline.names)),
           .figure = scene.figure ? exhibit_of_figure(*scene.figure, outline) : SharedExhibit(),
-          .answers = scene.kind == SceneKind::kAnswer};
+          .answers = scene.kind == SceneKind::kAnswer,
+          .news_after = scene.news_after};
 }
 
 // A question is asked on its last slide, and an answer is given on its first.

@@ -328,6 +328,11 @@ Outline outline_for_class(const Played& played, std::size_t first_step,
   Outline outline = outline_of(played);
   pin_close_ups(outline.scenes, unasked);
   uncover_unasked(outline.scenes, unasked);
+  for (std::size_t i = 1; i < outline.scenes.size(); ++i) {
+    const Scene& before = outline.scenes[i - 1];
+    Scene& scene = outline.scenes[i];
+    scene.news_after = before.at == scene.at ? before.news_after : before.at.events;
+  }
   std::erase_if(outline.scenes, [&](const Scene& scene) {
     return scene.step < first_step || lists_step(omitted, scene.step) ||
            (scene.kind == SceneKind::kQuestion && lists_step(unasked, scene.step));

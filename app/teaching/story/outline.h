@@ -37,6 +37,8 @@ struct Scene {
   // If the entries that it names do not fit, presenting::Deck splits a scene into several slides.
   std::size_t slide = 0, slides = 1;
   bool added = false;  // the split has added this slide to the lesson's own scene
+  // The event of the scene before it, which a playlist may omit. What follows that event is news.
+  std::uint64_t news_after = UINT64_MAX;
 };
 
 struct Outline {
