@@ -140,6 +140,8 @@ TEST_P(ActingOn, DragsAddUpAndAZigzagRestoresOnlyItsLinks) {
   EXPECT_EQ(l.cuts(), "45");
   l.click({l.first("class.cut:")});
   EXPECT_EQ(l.cuts(), "");
+  l.click({"bar.more", "bar.undo"});
+  EXPECT_EQ(l.cuts(), "45");
 }
 
 TEST_P(ActingOn, TimeWaitsDuringADragAndEscCancelsIt) {
@@ -312,13 +314,30 @@ TEST(ActingBar, AFingerPressesOnlyWhatItSees) {
     imgui::add_pointer({-10000, -10000});
     l.h.frame();
   };
-  tap(l.at("node:n2"));
-  const ImVec2 crash = l.at("class.crash");
+  tap({200, 20});
+  const ImVec2 partition = l.at("bar.partition");
   l.wait(4);
-  tap(crash);
-  EXPECT_EQ(l.h.view().node({2})->state, sim::NodeState::kUp);
-  tap(crash);
+  tap(partition);
+  EXPECT_EQ(l.cuts(), "");
+  tap(partition);
+  EXPECT_NE(l.cuts(), "");
+  tap(l.at("node:n2"));
+  tap(l.at("class.crash"));
   EXPECT_EQ(l.h.view().node({2})->state, sim::NodeState::kDown);
+}
+
+TEST(ActingBar, WhatTheLecturerHasOpenedStaysUntilAButtonIsPressed) {
+  MouseLecturer l(Seat::kDemo);
+  for (const auto& [opens, button] :
+       {std::pair{"node:n2", "class.crash"}, {"bar.more", "bar.apply-slowly"}}) {
+    l.click({opens});
+    l.h.hover("node:n5");
+    l.wait(5);
+    ASSERT_TRUE(l.h.click(button));
+    l.h.hover("node:n5");
+    l.wait(5);
+    EXPECT_FALSE(l.has("bar.play"));
+  }
 }
 
 TEST(ActingBar, WorksByKeyboardAndIsReadAloud) {
@@ -398,6 +417,8 @@ TEST(ActingBar, TheBarAndTheConsoleCoverNothingAtAnySize) {
       const float end = l.h.app().gui().widgets.find("stage")->max.y;
       for (const Fonts::Drawn& one : l.h.drawn())
         EXPECT_EQ(one.pane == "###class", one.bottom < end + 2) << one.text;
+      l.h.key(key::kEscape);
+      EXPECT_FALSE(l.has("console"));
     }
   }
 }

@@ -164,6 +164,26 @@ def the_class_sees_the_pointer(hall):
     ring_at(0.5, 0.5, lambda: hall.move_to("stage"))
 
 
+def acting_in_the_window_of_the_class(hall):
+    def move_to(name):
+        hall.has("wall." + name)
+        hall.settle()
+        x, y, width, height, _ = hall.dump()["widgets"]["wall." + name]
+        # In the dump, the class's window stands to the right of the main one.
+        hall.point_at(PROJECTOR, (x + width / 2 - hall.main_area()[0]) / 800, (y + height / 2) / 600)
+
+    move_to("node:n2")
+    hall.xdotool("mousedown", 1)
+    move_to("node:n3")
+    hall.xdotool("mouseup", 1)
+    hall.wait_for("the cut", lambda dump: dump["line"] == "cut n2->n3")
+    hall.point_at(PROJECTOR, 0.5, 0.995)
+    move_to("bar.script")
+    hall.xdotool("click", 1)
+    hall.xdotool("mousemove", 800, 767)
+    hall.shows_the_slide()
+
+
 def swapped_and_back(hall):
     for lecturer, wall in ((PROJECTOR, LAPTOP), (LAPTOP, PROJECTOR)):
         hall.click("notes.swap")
@@ -195,7 +215,7 @@ def mirrored_and_back(hall):
 
 
 STEPS = (one_screen, plugged_in_late, a_remote_in_the_window_of_the_class, pulled, plugged_in_again_on_the_other_side,
-         the_class_sees_the_pointer, swapped_and_back, mirrored_and_back, pulled_while_frozen)
+         the_class_sees_the_pointer, acting_in_the_window_of_the_class, swapped_and_back, mirrored_and_back, pulled_while_frozen)
 
 
 def main(program, failures):

@@ -280,6 +280,8 @@ void App::show_console(double seconds) {
   double& left = state_.demo.console;
   if (is_used(state_.console)) {
     left = kStays;
+  } else if (state_.shown.has(Show::kDemo) && state_.notice.empty() && !shows_demo_parts()) {
+    left = 0;  // the headline tells what the command has done, and the bar needs its place back
   } else if (left > 0) {
     left -= seconds;
   }

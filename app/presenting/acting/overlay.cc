@@ -70,13 +70,13 @@ float Overlay::opacity() const {
 }
 
 void Overlay::pass(double seconds) {
-  if (!std::exchange(attended_, false) && !grip_) rested_ += seconds;
+  if (!std::exchange(attended_, false) && !grip_ && !awaits_choice()) rested_ += seconds;
   unseen_ -= seconds;
-  if (!is_visible()) raised_ = more_ = false;
+  if (!is_visible()) raised_ = false;
 }
 
 void Overlay::lower() {
-  raised_ = more_ = false;
+  raised_ = clicked_node_ = more_ = false;
   grip_.reset();
   drag_ = {};
 }
@@ -159,6 +159,7 @@ const ButtonFace* Overlay::button_at(scene::Point point) const {
 Intent Overlay::press(const ButtonFace& button) {
   wake();
   if (!button.enabled) return intent::ExplainRefusal{button.what};
+  clicked_node_ = false;
   more_ = button.name == kMoreButton;
   if (button.name == kHandleButton) raised_ = true;
   if (more_ || button.name == kLessButton || button.name == kHandleButton) return {};
@@ -212,6 +213,8 @@ Intent Overlay::release(const Pointer& pointer) {
   const auto* choice = std::get_if<intent::ChooseNode>(&grip.click);
   if (choice != nullptr && choice->node == raft::kNoNode && chosen_ == raft::kNoNode && handle_)
     raised_ = true;
+  clicked_node_ = choice != nullptr && choice->node != raft::kNoNode;
+  more_ = more_ && clicked_node_;
   return grip.click;
 }
 

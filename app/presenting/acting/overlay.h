@@ -91,8 +91,12 @@ class Overlay {
   // messages stay under the pointer.
   bool is_gripped() const { return grip_ && grip_->button.empty(); }
   bool has_pointer_on_buttons() const { return attended_; }
+  // The lecturer has opened More or a node's buttons, and may talk before pressing one.
+  bool awaits_choice() const { return more_ || (clicked_node_ && chosen_ != raft::kNoNode); }
   // True while the buttons are going to fade.
-  bool moving() const { return kind_ == Kind::kForClass && is_visible() && !attended_; }
+  bool moving() const {
+    return kind_ == Kind::kForClass && is_visible() && !attended_ && !awaits_choice();
+  }
 
  private:
   static constexpr double kStays = 3, kFades = 0.3;  // seconds
@@ -116,6 +120,7 @@ class Overlay {
   raft::NodeId chosen_;
   std::optional<scene::Box> chosen_at_;  // in the last frame
   bool rewires_ = false, raised_ = false, more_ = false;
+  bool clicked_node_ = false;  // and no button since
   double rested_ = kStays + kFades;
   bool attended_ = false;  // the pointer is on the buttons
   double unseen_ = 0;      // seconds until buttons that have just appeared take a press

@@ -13,6 +13,8 @@ namespace ui {
 
 using presenting::Overlay;
 
+constexpr const char* kUndoButton = "undo";
+
 Acting::Acting(UiState& state, Playback& playback, Lecture& lecture, const Classroom& classroom)
     : state_(state), playback_(playback), lecture_(lecture), classroom_(classroom) {}
 
@@ -37,19 +39,31 @@ Overlay& Acting::overlay(Screen screen) {
   return overlays_[place] ? *overlays_[place] : overlays_[place].emplace(kKinds[place]);
 }
 
-presenting::Offered Acting::offered(bool with_buttons) {
-  presenting::Offered offered{
-      .chosen = shows_exhibit_ ? raft::kNoNode : controls_.chosen(),
-      .playing = state_.playing,
-      .rewires = !shows_exhibit_ && playback_.run().why_not(Needs::kActing).empty()};
-  if (!with_buttons) return offered;
+const presenting::Offered& Acting::offered(bool with_buttons) {
+  // While time runs, the buttons may lag by so many frames. A press always looks at the run anew.
+  constexpr int kLag = 10;
+  const raft::NodeId chosen = shows_exhibit_ ? raft::kNoNode : controls_.chosen();
+  if (offered_.chosen != chosen || offered_.playing != state_.playing) offered_for_ = 0;
+  offered_.chosen = chosen;
+  offered_.playing = state_.playing;
+  offered_.rewires = !shows_exhibit_ && playback_.run().why_not(Needs::kActing).empty();
+  if (!with_buttons || offered_for_ > 0) return offered_;
+  offered_for_ = kLag;
   const presenting::Controls::Context now = context();
-  offered.bar = controls_.bar(now);
-  offered.more = controls_.more(now);
-  if (offered.chosen != raft::kNoNode) offered.node = controls_.node_buttons(now);
-  offered.has_script = now.lecture != nullptr;
-  offered.left_script = offered.has_script && now.lecture->improvises();
-  return offered;
+  offered_.bar = controls_.bar(now);
+  offered_.more = controls_.more(now);
+  offered_.node.clear();
+  if (chosen != raft::kNoNode) offered_.node = controls_.node_buttons(now);
+  offered_.has_script = now.lecture != nullptr;
+  offered_.left_script = offered_.has_script && now.lecture->improvises();
+  if (!offered_.more.empty()) {
+    const bool can_undo = !offered_.has_script || offered_.left_script;
+    offered_.more.push_back(
+        {kUndoButton, words::tr("Undo"),
+         can_undo ? words::tr("Take back the last action") : words::tr("You are on the script"),
+         can_undo, offered_.more.back().group + 1});
+  }
+  return offered_;
 }
 
 void Acting::ask(presenting::Intent intent) {
@@ -110,6 +124,8 @@ void Acting::pass(double seconds, bool time_waits) {
 void Acting::show(const presenting::Stage& stage, presenting::Sight& sight) {
   follow_audience();
   if (!is_on()) return;
+  const sim::Instant now = stage.view().position.at;
+  offered_for_ = std::exchange(shown_at_, now) < now ? std::max(0, offered_for_ - 1) : 0;
   std::array<std::uint64_t, 4> slide{playback_.runs()};
   const presenting::Lecture* lecture = script();
   if (lecture != nullptr)
@@ -123,6 +139,10 @@ void Acting::show(const presenting::Stage& stage, presenting::Sight& sight) {
   controls_.show(context(), stage, sight);
   if (lecture == nullptr || lecture->improvises() || controls_.has_close_up())
     sight.words.above_bar = true;
+  // No button cuts a single direction, so a lecturer who looks for one gets a hint.
+  const auto& demo = overlays_[static_cast<std::size_t>(Screen::kDemo)];
+  if (demo && demo->awaits_choice() && offered_.rewires && sight.words.corner.empty())
+    sight.words.corner = words::tr("Drag a node onto another to cut that direction");
   presenting::preview_drag(stage, drag(), sight);
   shows_exhibit_ = static_cast<bool>(sight.content.exhibit);
 }
@@ -149,8 +169,11 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
     controls_.open_message(context(), message->id);
     return ok();
   }
-  if (const auto* press = std::get_if<asks::PressButton>(&intent))
-    return controls_.press(context(act), press->name);
+  if (const auto* press = std::get_if<asks::PressButton>(&intent)) {
+    if (press->name != kUndoButton) return controls_.press(context(act), press->name);
+    if (script() == nullptr || !lecture_.turn(false)) playback_.undo();
+    return ok();
+  }
   lecture_.arrive();
   const sim::ClusterView& view = playback_.run().view();
   std::vector<sim::Command> commands;
@@ -166,6 +189,7 @@ bool Acting::carry_out(const Act& act) {
   if (asked.empty() || !is_on()) return false;
   for (const presenting::Intent& intent : asked) show_error(state_, carry_out(intent, act));
   share_choice();
+  offered_for_ = 0;
   return true;
 }
 

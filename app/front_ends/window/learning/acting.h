@@ -28,7 +28,8 @@ class Acting {
   enum class Screen : std::uint8_t { kDemo, kSecondWindow, kLecturerPicture, kLecturerBar };
   // An overlay that a frame does not ask for forgets its state.
   presenting::Overlay& overlay(Screen screen);
-  presenting::Offered offered(bool with_buttons);
+  // The result is valid until the next call.
+  const presenting::Offered& offered(bool with_buttons);
   // Keeps the intent until the frame is drawn.
   void ask(presenting::Intent intent);
   // The drag on any of the screens, which all of them show.
@@ -64,6 +65,9 @@ class Acting {
   presenting::Controls controls_;
   std::array<std::optional<presenting::Overlay>, 4> overlays_;
   std::array<bool, 4> drawn_{};
+  presenting::Offered offered_;
+  int offered_for_ = 0;  // frames until its buttons are worked out again
+  sim::Instant shown_at_;
   std::vector<presenting::Intent> asked_;
   raft::NodeId shared_;                   // the chosen node, when both sides last agreed on it
   std::array<std::uint64_t, 4> slide_{};  // changes with the run, and with the lecture's place

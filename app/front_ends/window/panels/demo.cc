@@ -4,12 +4,14 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/learning/audience.h"
+#include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/panels/class_view.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/presenting/for_class/content.h"
+#include "app/teaching/lesson/node_names.h"
 
 namespace ui {
 namespace {
@@ -107,7 +109,8 @@ void draw_demo_corner(PanelContext& c) {
   const float wide =
       beside ? 180
              : std::min(c.layout.w, c.gui.fonts->width(notice, 13, scene::Face::kSans, 400) + 24);
-  Pane s(c.gui, "###demo_corner", {c.layout.w - wide, 0, wide, beside ? kHigh : 22},
+  // At the right, a notice would cover a room's code or the tab of a mistake.
+  Pane s(c.gui, "###demo_corner", {beside ? c.layout.w - wide : 0, 0, wide, beside ? kHigh : 22},
          c.gui.theme->panel, false, true);
   if (!beside) {
     s.list().text_within(12, 16, notice, wide - 20, {.size = 13, .color = s.t().ink2});
@@ -125,9 +128,10 @@ void draw_typed(PanelContext& c) {
   const ConsoleState& console = c.state.console;
   const scene::Box field = scene::Box{0, 0, s.w(), s.h()}.inset(6);
   s.list().rect(field, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
-  const std::string text = !console.text.empty()    ? console.text
-                           : !console.error.empty() ? console.error
-                                                    : console.echo;
+  std::string text = console.error.empty() ? console.echo : console.error;
+  if (const presenting::Lecture* lecture = c.lecture.now())
+    text = lesson::with_names(text, lecture->names());
+  if (!console.text.empty()) text = console.text;
   s.list().text_within(field.x + 12, s.h() / 2 + 7, "> " + text, field.w - 24,
                        with_face({.size = 20, .color = t.ink, .face = scene::Face::kMono}, text));
 }

@@ -174,8 +174,12 @@ void draw_lecture_status(PanelContext& c, const scene::Box& box,
   Pane s(c.gui, "###notes_status", box, {}, true);
   Column column(s, 0, Gap::kSmall);
   const lesson::Predict* asked = c.audience->board().question.predict;
+  Acting& acting = c.audience->acting();
   if (c.state.demo.console > 0) {
     draw_console(c, s, column.picture(32));
+  } else if (c.state.notice.empty() && asked == nullptr && acting.is_on() &&
+             acting.offered(false).rewires) {
+    column.text(tr("Drag a node onto another to cut that direction"), column.type().soft);
   } else {
     column.text(c.state.notice, column.type().soft);
   }
