@@ -12,6 +12,8 @@ constexpr float kSmallPlace = 15;
 
 // The first place is that of entry `first`. In a long log it stands for the earlier entries, too.
 void draw_small_log(const Brush& brush, const Log& log, std::uint64_t first, Point left) {
+  // A log that ends before the first place still shows its last entry there.
+  if (log.last > 0) first = std::min(first, log.last);
   const auto places = [&](std::uint64_t from, std::uint64_t to) {
     return Box{left.x + kSmallPlace * real(from - first), left.y - 15,
                kSmallPlace * real(to - from + 1) - 3, 30};
@@ -20,7 +22,7 @@ void draw_small_log(const Brush& brush, const Log& log, std::uint64_t first, Poi
   if (log.compacted >= first) {
     draw_sheets(brush, places(first, log.compacted), log.snapshot_term, "", "");
     next = log.compacted + 1;
-  } else if (first > 1 && log.last > 0) {
+  } else if (first > 1 && log.last > first) {
     brush.line({{left.x + 1, left.y}, {left.x + 12, left.y}},
                dotted(brush.colours().second_ink, 3, 5));
     ++next;
