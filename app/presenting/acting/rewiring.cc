@@ -117,8 +117,8 @@ Rewiring rewiring_of(const sim::ClusterView& view, const Drag& drag) {
 std::vector<sim::Command> commands_for(const sim::ClusterView& view, const Rewiring& rewiring) {
   const Rewiring changes = without_idle_links(view, rewiring);
   std::vector<sim::Command> commands;
-  add_link_commands<sim::Cut>(changes.cut, commands);
   add_link_commands<sim::Mend>(changes.restored, commands);
+  add_link_commands<sim::Cut>(changes.cut, commands);
   if (commands.size() < 2) return commands;
   // One command gives a better headline, but `partition` and `heal` may change other links too.
   const sim::ClusterView after = rewired(view, changes);

@@ -11,9 +11,11 @@
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/situation.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -65,6 +67,24 @@ words::Phrase applying_words(const session::RecordedCommand& action, const sim::
   return view.nodes.front().options.apply_latency.millis > 0
              ? phrase("the nodes now apply entries after a delay")
              : phrase("the nodes now apply entries at once");
+}
+
+// A drag that must keep older cuts makes its partition link by link. The parts are the news then,
+// and not the last link. Returns an empty phrase for any other action.
+words::Phrase parting_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
+  const Result<sim::Command> command = scenario::parse_command(action.line);
+  const auto* cut = command ? std::get_if<sim::Cut>(&*command) : nullptr;
+  if (cut == nullptr || cut->from.node == raft::kNoNode || cut->to.node == raft::kNoNode) return {};
+  words::Phrase parts;
+  for (const analysis::Nodes& island : analysis::islands_of(view)) {
+    const auto is_end = [cut](raft::NodeId node) {
+      return node == cut->from.node || node == cut->to.node;
+    };
+    if (std::count_if(island.begin(), island.end(), is_end) == 2) return {};
+    const words::Phrase nodes = words::node_list(island);
+    parts = parts.empty() ? nodes : phrase("{1} | {2}", parts, nodes);
+  }
+  return phrase("The network is cut into parts: {1}", parts);
 }
 
 // Returns an empty phrase if the words of Watch suit a class, too.
@@ -212,7 +232,9 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
   news_ = {};
   if (network && may_tell_action && !in_hidden_block(network->event, setting.secrets) &&
       (only_events || setting.session != nullptr || network->event == now.events)) {
-    news_ = {{network->event, network->what, {}}};
+    const words::Phrase parts =
+        action == nullptr || only_events ? words::Phrase() : parting_words(*action, view);
+    news_ = {{network->event, parts.empty() ? network->what : parts, {}}};
   } else if (best != nullptr) {
     news_ = news_of(*best, stage, setting);
   } else if (has_acted && !only_events && may_tell_action &&

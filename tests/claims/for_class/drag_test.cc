@@ -85,11 +85,22 @@ std::string kind_if_true(const std::string& said, const NodeNumbers& all, const 
   return wanted == after ? kind : "";
 }
 
+bool names_all_parts(const std::string& said, const NodeNumbers& all, const CutLinks& cut) {
+  std::set<NodeNumbers> parts;
+  for (const std::uint64_t node : all) parts.insert(joined_to(all, cut, node));
+  std::string wanted = "The network is cut into parts:";
+  for (const NodeNumbers& part : parts) {
+    for (const std::uint64_t node : part) wanted += " n" + std::to_string(node);
+    wanted += " |";
+  }
+  return said + " |" == wanted;
+}
+
 struct DrawnRun {
   DrawnRun(session::Session& session, class_picture::Form form, const scene::Box& box)
       : frame(class_picture::slide_frame(box)) {
     stage.show(session);
-    sight = presenting::LiveSight().show(stage, {});
+    sight = presenting::LiveSight().show(stage, {.session = &session});
     sight.room.form = form;
     scene::DisplayList list(measure);
     marks = sight.draw({list, scene::projector_theme()}, frame);
@@ -136,6 +147,13 @@ TEST(DragClaims, AReleaseDoesWhatThePreviewHasSaid) {
       const std::string kind = kind_if_true(said, all, before, cut_links_of(session->view()));
       EXPECT_NE(kind, "") << "seed " << seed << ", drag " << i << ": " << said;
       kinds.insert(kind);
+      if (kind == "cut off" || (kind == "move" && !rewiring.cut.empty())) {
+        const class_picture::Words then =
+            DrawnRun(*session, Form::kFreePlay, run.frame.box).sight.words;
+        EXPECT_TRUE(then.alarmed ||
+                    names_all_parts(then.headline, all, cut_links_of(session->view())))
+            << "seed " << seed << ", drag " << i << ": " << then.headline;
+      }
       if (run.sight.content.planned.empty()) continue;
       EXPECT_TRUE(run.sight.content.planned ==
                   DrawnRun(*session, Form::kFreePlay, run.frame.box).sight.content.islands)
