@@ -4,7 +4,7 @@
 #include <cstdio>
 
 #include "app/presenting/controls.h"
-#include "app/presenting/idle_skip.h"
+#include "app/presenting/live/class_skip.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/sight.h"
 #include "app/simulation/scenario/parser.h"
@@ -40,7 +40,8 @@ Status measure(std::uint64_t nodes, const char* fault, const char* button) {
       return has_time();
     };
     controls.pass({venue, nullptr, playing}, frame, has_time);
-    if (playing && !skip.pass(run, frame, 1, advance)) run.tick(flow.due(frame, 1));
+    if (playing && !presenting::skip_before_class(skip, run, frame, 1, advance))
+      run.tick(flow.due(frame, 1));
     stage.show(run);
     sight.show(stage, {.seconds = frame, .ticks_per_second = 1, .session = &run});
     const double used = static_cast<double>(cpu_microseconds() - start) / 1e6;

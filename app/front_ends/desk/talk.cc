@@ -8,6 +8,7 @@
 #include "app/classroom/wall/wall.h"
 #include "app/export/svg.h"
 #include "app/pictures/class_picture/description.h"
+#include "app/presenting/live/class_skip.h"
 #include "app/presenting/live/wall_names.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
@@ -162,7 +163,8 @@ bool Talk::pass(host::Host& host, double seconds) {
   controls_.pass(context(), seconds, has_time);
   double speed = controls_.ticks_per_second();
   if (state_.playing) {
-    if (host.game() != nullptr || !skip_.pass(session(), seconds, kFreeTicksPerSecond, advance))
+    if (host.game() != nullptr ||
+        !presenting::skip_before_class(skip_, session(), seconds, kFreeTicksPerSecond, advance))
       session().tick(flow_.due(seconds, kFreeTicksPerSecond));
     speed = std::max(kFreeTicksPerSecond, skip_.ticks_per_second());
   }

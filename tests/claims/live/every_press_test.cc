@@ -22,8 +22,8 @@ using Consequence = std::function<bool(const Fact&)>;
 // A playlist, and the button that lets time pass.
 using Way = std::pair<std::string, std::string>;
 std::vector<Way> all_ways() {
-  std::vector<Way> ways = {{"lecture", "play"}};
-  for (const std::string name : lesson::kPlaylists) ways.emplace_back(name, "next");
+  std::vector<Way> ways = {{"lecture", "next"}};
+  for (const std::string name : lesson::kPlaylists) ways.emplace_back(name, "play");
   return ways;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "app/presenting/live/class_skip.h"
 #include "tests/source_tree.h"
 
 namespace claims {
@@ -47,7 +48,8 @@ void Lecturer::click(raft::NodeId node) {
 
 void Lecturer::frame(double seconds) {
   controls.pass(context(), seconds);
-  if (playing && !skip_.pass(run(), seconds, 1)) run().tick(flow_.due(seconds, 1));
+  if (playing && !presenting::skip_before_class(skip_, run(), seconds, 1))
+    run().tick(flow_.due(seconds, 1));
   const double speed =
       playing ? std::max(1.0, skip_.ticks_per_second()) : controls.ticks_per_second();
   const std::string before = sight.words.headline;

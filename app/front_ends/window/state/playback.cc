@@ -14,6 +14,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/live/class_skip.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
 
@@ -199,8 +200,10 @@ void Playback::pass(double seconds) {
   const bool skips = has_audience(state_) || (state_.skips_idle && state_.speed >= kFirstSpeed);
   if (skips && plays_freely()) {
     const auto more = frame_share();
-    const bool has_skipped = skip.pass(session_, passed, chosen,
-                                       [&](sim::Duration by) { return advance(by) && more(); });
+    const auto go_on = [&](sim::Duration by) { return advance(by) && more(); };
+    const bool has_skipped =
+        has_audience(state_) ? presenting::skip_before_class(skip, session_, passed, chosen, go_on)
+                             : skip.pass(session_, passed, chosen, go_on);
     state_.skipping = skip.is_on() && state_.playing;
     if (has_skipped) return;
   } else if (skip.is_on()) {
