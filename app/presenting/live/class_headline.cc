@@ -177,6 +177,11 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
         analysis::proposed_compaction(*node))
       return {};
   }
+  // If no candidate can win any more, the situation says that, as in a split vote.
+  if (change == Change::kVote && setting.session != nullptr &&
+      analysis::front_runner(stage.view()) == nullptr &&
+      !explain::headline_about(stage.view(), explain::HeadlineTopic::kElection).first.empty())
+    return {};
   if (change == Change::kElection && news.told.why.empty())
     news.told.why = phrase("a candidate needs the votes of a majority");
   // Only the caption knows whether a read was stale.
@@ -203,13 +208,14 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
 
   // After a step of one event, or a jump to one, any change is news.
   const bool has_stepped = !runs && !ran && (!before || before->events + 1 == now.events);
-  std::uint64_t after = std::max(setting.untold_until, runs ? looked_to_ : 0);
+  std::uint64_t after = std::max(setting.untold_until, runs ? looked_to_ : stood_at_);
+  if (!runs && !only_events) stood_at_ = now.events;
   if (action != nullptr && !only_events && (!runs || answers_user))
     after = std::max(after, action->at.events);
   const sim::Duration recent{
       runs ? static_cast<std::uint64_t>(1000 * kNewsSeconds *
                                         std::max(1.0, setting.ticks_per_second))
-           : 50};
+           : kJustNow.millis};
   const sim::Fact* best = nullptr;
   last_fact(stage, [&](const sim::Fact& fact) {
     if (fact.event <= after || (!only_events && fact.at + recent < now.at)) return true;

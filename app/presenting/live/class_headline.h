@@ -12,6 +12,10 @@
 
 namespace presenting {
 
+// While time stands, a turning point is news if it is at most this old. In that time, a usual disk
+// stores a vote, and the messages about it leave.
+inline constexpr sim::Duration kJustNow{250};
+
 // True if "What happens next" stops for this fact. `view` shows the end of the fact's instant.
 bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view);
 
@@ -38,6 +42,7 @@ class ClassHeadline {
   double age_ = 0;                       // of the news, in seconds
   std::uint64_t looked_to_ = 0;          // the newest event when the news was chosen
   std::optional<sim::Position> before_;  // the position at the last call
+  std::uint64_t stood_at_ = 0;           // the newest event when time last stood
   bool ran_ = false;                     // time was running then
 };
 

@@ -56,6 +56,21 @@ sim::Duration longest_timer_in(const sim::ClusterView& view) {
   return std::min(longest, kMost);
 }
 
+// A vote or an answer waits for its sender's disk. The class should see it with its headline.
+void let_messages_leave(session::Session& session) {
+  const sim::ClusterView& view = session.view();
+  const sim::Instant now = view.position.at;
+  sim::Instant until = now;
+  for (const sim::MessageView& message : view.messages) {
+    const sim::NodeView* sender = view.node(message.from.node);
+    if (message.unwritten && sender != nullptr && sender->disk_busy_until <= now + kJustNow)
+      until = std::max(until, sender->disk_busy_until);
+  }
+  for (auto at = session.next_instant(); at && *at <= until; at = session.next_instant()) {
+    if (!session.step_event()) return;
+  }
+}
+
 }  // namespace
 
 NextHeadline::NextHeadline(Venue& venue)
@@ -118,7 +133,11 @@ void NextHeadline::play_instants(Venue& venue, sim::Instant to) {
     const session::RecordedCommand* const command = nearby_commands(*session).next;
     const bool has_command = command != nullptr && command->at.at <= *at;
     while (!over_ && session->next_instant() == at) over_ = !session->step_event();
-    over_ = over_ || has_command || has_news(venue);
+    if (!over_ && !has_command && has_news(venue)) {
+      let_messages_leave(*session);
+      over_ = true;
+    }
+    over_ = over_ || has_command;
     if (over_) return;
   }
   session->run_until(to);

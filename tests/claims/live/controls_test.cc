@@ -31,10 +31,18 @@ TEST_F(ClassControls, WhatHappensNextGoesThroughAnElectionWhateverTheTimersAre) 
   open_slow("crash n1\n");
   ASSERT_TRUE(what_happens_next());
   EXPECT_THAT(words(), HasSubstr("election"));
+  EXPECT_GE(sight.content.messages.size(), 3U) << "the vote requests have left";
   EXPECT_GT(run().position().at.millis, sim::ticks(900).millis);
   while (clicks < 8 && words().find("Waiting will not") == std::string::npos)
     ASSERT_TRUE(what_happens_next());
   EXPECT_THAT(words(), HasSubstr("leads, and n1 is down. Waiting will not change this."));
+}
+
+TEST_F(ClassControls, WhatHappensNextNamesASplitVote) {
+  open_slow("partition {n1 n2}\ncampaign n3\ncampaign n4\n");
+  while (clicks < 4 && sight.words.headline != "The vote is split")
+    ASSERT_TRUE(what_happens_next());
+  EXPECT_EQ(sight.words.headline, "The vote is split");
 }
 
 TEST_F(ClassControls, WhatHappensNextSaysWhyNothingWill) {
