@@ -33,6 +33,7 @@ raftarium_library(presenting
   live/class_headline.cc
   live/class_offers.cc
   live/fresh_start.cc
+  live/news_words.cc
   live/next_headline.cc
   live/snapshot_remark.cc
   live/stale_read.cc

@@ -239,7 +239,8 @@ Status Controls::press(const Context& context, std::string_view name) {
   if (!found) return Error{Code::kNotFound, tr("There is no button “{1}” now", std::string(name))};
   if (!found->enabled())
     return Error{Code::kUnavailable, lesson::with_names(found->offer.what, wall_names_in(context))};
-  if (found->deed == kCommand) return act(context, {*found->offer.command});
+  if (found->deed == kCommand)
+    return act(context, with_sequels(view_in(context.venue), *found->offer.command));
   if (found->deed == kAllNodes) return close() ? ok() : leave_script(context);
   if (found->deed == kCloseUp) {
     open_node(context, state.chosen);

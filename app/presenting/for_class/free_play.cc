@@ -5,6 +5,7 @@
 #include "app/explaining/explain/rule_behind.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/live/class_headline.h"
+#include "app/presenting/live/news_words.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/presenting/live/stale_read.h"
 #include "app/presenting/nearby_commands.h"
@@ -60,6 +61,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   Subject subject{.names = setting.names,
                   .numbers = !drawn,
                   .counts_oldest = !setting.proves_drawing,
+                  .counts_winner = headline_->tells_new_leader(),
                   .hides_mistakes = setting.hides_mistakes,
                   .of_drawn_logs = drawn,
                   .only_terms = setting.proves_drawing,
@@ -78,13 +80,13 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (broken) said = {violation_title(*stage.alarm()), {explain::rule_behind(*stage.alarm())}};
   if (const auto stale = newest_stale_read(stage);
       stale && stale->read->return_event == event_ && !stale->sentence().empty())
-    said.next = {stale->sentence()};
+    said.next = {stale->sentence(), local_read_words(*stale->read)};
   if (words::Phrase remark = snapshot_remark(content_);
       !remark.empty() && said.topic >= explain::HeadlineTopic::kOldLeader)
     said.next = {std::move(remark)};
   const bool has_title = !setting.title.empty() && !broken;
   if (has_title) said.next = {said.first};
-  words_ = words_for_class(said, setting.names, content_);
+  words_ = headline_->words_for(said, setting.names, content_);
   words_.alarmed = broken;
   if (!setting.proves_drawing) words_.clock = clock_of(stage.view(), setting.ticks_per_second > 0);
   if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);

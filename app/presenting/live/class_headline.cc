@@ -5,11 +5,10 @@
 #include <variant>
 
 #include "app/explaining/explain/plain_words.h"
-#include "app/explaining/explain/rule_behind.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/live/news_words.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
-#include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/situation.h"
@@ -37,11 +36,6 @@ class_picture::Highlight cell_of(const sim::Fact& fact) {
   return {fact.entries.back()->index.value, fact.entries.back()->index.value, fact.node};
 }
 
-bool has_mistakes(const sim::ClusterView& view) {
-  return std::any_of(view.nodes.begin(), view.nodes.end(),
-                     [](const sim::NodeView& node) { return !node.mistakes.empty(); });
-}
-
 // The situation could give away the answer of a lesson or a puzzle, and a proof's is of no
 // interest.
 bool tells_only_events(const FreePlay::Setting& setting) {
@@ -49,24 +43,23 @@ bool tells_only_events(const FreePlay::Setting& setting) {
          setting.proves_drawing || (setting.hides_mistakes && setting.untold_until == 0);
 }
 
+bool ends_leadership(const sim::Fact& fact, const std::vector<session::Milestone>& milestones) {
+  if (fact.kind != FactKind::kRole || fact.role != raft::Role::kFollower) return false;
+  auto one = std::partition_point(milestones.begin(), milestones.end(),
+                                  [&](const auto& mark) { return mark.at.events < fact.event; });
+  for (; one != milestones.end() && one->at.events == fact.event; ++one) {
+    if (one->kind == session::MilestoneKind::kStepDown && one->node == fact.node) return true;
+  }
+  return false;
+}
+
 // New members and a client's answer matter more than the commit that has led to them.
-Change weight_as_news(const sim::Fact& fact) {
+Change weight_as_news(const sim::Fact& fact, const Stage& stage) {
+  if (ends_leadership(fact, stage.milestones())) return Change::kResigns;
   const bool outweighs_commit =
       (fact.kind == FactKind::kConfig && fact.role == raft::Role::kLeader) ||
       std::holds_alternative<sim::Ending>(fact.detail);
   return outweighs_commit ? Change::kCompaction : analysis::change_of(fact);
-}
-
-// The picture does not show how fast the nodes apply, so a change of that needs words.
-words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
-  const Result<sim::Command> command = scenario::parse_command(action.line);
-  const auto* set = command ? std::get_if<sim::SetOption>(&*command) : nullptr;
-  if (set == nullptr || set->key != "apply-latency" || set->node != raft::kNoNode ||
-      view.config.program != nullptr)
-    return {};
-  return view.nodes.front().options.apply_latency.millis > 0
-             ? phrase("the nodes now apply entries after a delay")
-             : phrase("the nodes now apply entries at once");
 }
 
 // A drag that must keep older cuts makes its partition link by link. The parts are the news then,
@@ -85,32 +78,6 @@ words::Phrase parting_words(const session::RecordedCommand& action, const sim::C
     parts = parts.empty() ? nodes : phrase("{1} | {2}", parts, nodes);
   }
   return phrase("The network is cut into parts: {1}", parts);
-}
-
-// Returns an empty phrase if the words of Watch suit a class, too.
-words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& view) {
-  const sim::NodeView& node = *view.node(fact.node);
-  const auto* note = std::get_if<kv::Note>(&fact.detail);
-  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot) {
-    // The follower may have the entries, if only its answers were lost.
-    const sim::NodeView* peer = view.node(note->peer);
-    return peer != nullptr && peer->last < node.snapshot_index
-               ? phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node,
-                        note->peer)
-               : phrase("{1} sends {2} a snapshot", fact.node, note->peer);
-  }
-  if (fact.role != raft::Role::kLeader || node.unknown.disk) return {};
-  if (fact.kind == FactKind::kCommit)
-    return phrase("{1} commits entry {2}", fact.node, fact.commit);
-  if (fact.kind == FactKind::kAppend && !fact.entries.empty() &&
-      fact.entries.back()->type != raft::EntryType::kNormal)
-    return phrase("{1} proposes a change of members", fact.node);
-  if (fact.kind != FactKind::kConfig || !fact.config.outgoing.empty() ||
-      fact.config.voters.size() < 2)
-    return {};
-  const analysis::Count all =
-      analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
-  return phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
 }
 
 // While time runs, these would only hold up the commit or the leader that follows. At a high speed,
@@ -138,7 +105,8 @@ bool is_news(const sim::Fact& fact) {
   return is_notable(change) && change != Change::kLoss;
 }
 
-bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view) {
+bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
+                      const std::vector<session::Milestone>& milestones) {
   // Of several nodes that do the same, the last one is news.
   const auto none_is_due = [&view](std::string_view type) {
     return std::none_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
@@ -153,7 +121,7 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view) {
   if (fact.kind == FactKind::kRequest) return fact.client < sim::kFirstWorkloadClient;
   if (change == Change::kVote) return none_is_due("vote") && none_is_due("pre-vote");
   if (change == Change::kMembers || change == Change::kCompaction) return leads;
-  return change >= Change::kLeaderCommits;
+  return change >= Change::kLeaderCommits || ends_leadership(fact, milestones);
 }
 
 ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& stage,
@@ -161,17 +129,18 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
   const words::Narration told = headline_of(fact, stage.view().requests, setting.secrets);
   News news{{fact.event, told.what, {}}, cell_of(fact)};
   if (in_hidden_block(fact.event, setting.secrets)) return news;
-  if (!has_mistakes(stage.view())) news.told.why = explain::rule_behind(fact);
+  news.told.why = rule_unless_broken(fact, stage.view());
   if (tells_only_events(setting)) return news;
   const Change change = analysis::change_of(fact);
   const sim::NodeView* node = stage.view().node(fact.node);
   news.rule_first = change < Change::kDiskFault;
-  if (change == Change::kRefusal) news.told.why = told.reason;
+  news.change = change;
+  news.told.why = change == Change::kRefusal ? told.reason : class_reason_for(fact, stage.view());
+  if (ends_leadership(fact, stage.milestones()))
+    news.told.what = phrase("{1} steps down", fact.node);
   if (node != nullptr) {
     if (words::Phrase own = class_words_for(fact, stage.view()); !own.empty())
       news.told.what = std::move(own);
-    if (fact.kind == FactKind::kCommit && node->applying)
-      news.told.why = phrase("it changes its store when it applies the entry");
     // Headliner says what this entry is for.
     if (fact.kind == FactKind::kAppend && fact.node == stage.view().leader &&
         analysis::proposed_compaction(*node))
@@ -182,12 +151,12 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
       analysis::front_runner(stage.view()) == nullptr &&
       !explain::headline_about(stage.view(), explain::HeadlineTopic::kElection).first.empty())
     return {};
-  if (change == Change::kElection && news.told.why.empty())
-    news.told.why = phrase("a candidate needs the votes of a majority");
   // Only the caption knows whether a read was stale.
   if (fact.kind == FactKind::kRequest && setting.session != nullptr) {
     scene::Told caption = caption_of(*setting.session, setting.secrets);
     if (caption.event == fact.event) news.told = std::move(caption);
+    if (news.told.why.empty())
+      news.told.why = local_read_words(stage.view().requests[fact.message - 1]);
   }
   return news;
 }
@@ -204,7 +173,11 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
   const bool has_acted = action != nullptr && action->at.events >= looked_to_;
   age_ += setting.seconds;
   const bool answers_user = has_acted && !setting.session->in_past();
-  if (runs && event() > 0 && age_ < kNewsSeconds && !answers_user) return;
+  // At a low speed, the class compares the headline with the commit index beside it.
+  const sim::NodeView* teller = view.node(news_.cell.row);
+  const bool is_outdated = news_.change == Change::kLeaderCommits && teller != nullptr &&
+                           teller->commit.value > news_.cell.last && setting.ticks_per_second <= 1;
+  if (runs && event() > 0 && age_ < kNewsSeconds && !answers_user && !is_outdated) return;
 
   // After a step of one event, or a jump to one, any change is news.
   const bool has_stepped = !runs && !ran && (!before || before->events + 1 == now.events);
@@ -223,8 +196,9 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
       return true;
     const bool takes_any = only_events || (has_stepped && fact.event == now.events);
     const bool is_prelude = runs && !answers_user && only_leads_up(fact, setting.ticks_per_second);
-    if (is_news(fact) && (takes_any || (!is_prelude && is_turning_point(fact, view))) &&
-        (best == nullptr || weight_as_news(fact) > weight_as_news(*best)))
+    if (is_news(fact) &&
+        (takes_any || (!is_prelude && is_turning_point(fact, view, stage.milestones()))) &&
+        (best == nullptr || weight_as_news(fact, stage) > weight_as_news(*best, stage)))
       best = &fact;
     return false;
   });
@@ -251,7 +225,16 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
 }
 
 void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting) {
+  const std::uint64_t told = event();
   find_news(stage, setting);
+  unsaid_ += setting.seconds;
+  // While time runs, nobody reads more than ten headlines in a second.
+  constexpr double kShortestSeconds = 0.1;
+  const std::uint64_t work = setting.session != nullptr ? setting.session->work() : 0;
+  if (std::exchange(work_, work) == work && ran_ && told == event() && unsaid_ < kShortestSeconds &&
+      !tells_only_events(setting))
+    return;
+  const double seconds = std::exchange(unsaid_, 0);
   shown_ = {};
   if (!tells_only_events(setting)) {
     const scene::Told no_event;
@@ -261,7 +244,7 @@ void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting)
                        .event = no_event,
                        .failure = no_failure,
                        .runs = setting.ticks_per_second > 0,
-                       .seconds = setting.seconds,
+                       .seconds = seconds,
                        .with_notes = false});
     shown_ = headliner_.headline();
   }
@@ -270,6 +253,17 @@ void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting)
   shown_.next.insert(shown_.next.begin(), std::exchange(shown_.first, news_.told.what));
   if (!news_.told.why.empty() && (news_.rule_first || shown_.next.front().empty()))
     shown_.next = {news_.told.why};
+}
+
+const class_picture::Words& ClassHeadline::words_for(const explain::Headline& headline,
+                                                     const std::vector<std::string>& names,
+                                                     const class_picture::Content& content) {
+  const bool has_count = !content.counts.empty();
+  if (headline.first != kept_.headline.first || headline.next != kept_.headline.next ||
+      names != kept_.names || has_count != kept_.has_count || words::language() != kept_.language)
+    kept_ = {headline, names, has_count, words::language(),
+             words_for_class(headline, names, content)};
+  return kept_.text;
 }
 
 class_picture::Words words_for_class(const explain::Headline& headline,

@@ -9,6 +9,8 @@
 
 #include "app/presenting/for_class/free_play.h"
 #include "app/presenting/headliner.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/support/words/tr.h"
 
 namespace presenting {
 
@@ -17,7 +19,8 @@ namespace presenting {
 inline constexpr sim::Duration kJustNow{250};
 
 // True if "What happens next" stops for this fact. `view` shows the end of the fact's instant.
-bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view);
+bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
+                      const std::vector<session::Milestone>& milestones);
 
 class ClassHeadline {
  public:
@@ -26,18 +29,34 @@ class ClassHeadline {
   // The event that the first line tells. It is 0 if that line tells the situation.
   std::uint64_t event() const { return news_.told.event; }
   const class_picture::Highlight& cell() const { return news_.cell; }
+  bool tells_new_leader() const { return news_.change == analysis::Change::kLeader; }
+  // Returns words_for_class(), which it calls only if the result may differ from the last one.
+  const class_picture::Words& words_for(const explain::Headline& headline,
+                                        const std::vector<std::string>& names,
+                                        const class_picture::Content& content);
 
  private:
   struct News {
     scene::Told told{};
     class_picture::Highlight cell{};  // the entry that it speaks of, if any
     bool rule_first = false;          // the rule behind it says more than the situation
+    analysis::Change change{};
+  };
+  struct KeptWords {
+    explain::Headline headline{};
+    std::vector<std::string> names{};
+    bool has_count = false;
+    words::Language language{};
+    class_picture::Words text{};
   };
   static News news_of(const sim::Fact& fact, const Stage& stage, const FreePlay::Setting& setting);
   void find_news(const Stage& stage, const FreePlay::Setting& setting);
 
   Headliner headliner_;
   explain::Headline shown_;
+  KeptWords kept_;
+  double unsaid_ = 0;       // seconds since `shown_` was worked out
+  std::uint64_t work_ = 0;  // Session::work() at the last call
   News news_;
   double age_ = 0;                       // of the news, in seconds
   std::uint64_t looked_to_ = 0;          // the newest event when the news was chosen

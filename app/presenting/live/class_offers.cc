@@ -51,7 +51,8 @@ QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, QuickO
 }
 
 QuickOffer add_node_offer(const sim::ClusterView& view) {
-  QuickOffer offer{"add-node", tr("Add a node"), tr("Only a running leader can add a node")};
+  QuickOffer offer{"add-node", tr("Add a node"),
+                   tr("Only a running leader can add a node. Try Play or Healthy cluster")};
   const sim::NodeView* leader = if_at_work(view.node(view.leader));
   if (leader == nullptr) return offer;
   raft::NodeId node{1};
@@ -172,6 +173,18 @@ std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::
       offer = {offer.name, offer.label, tr("The message is no longer on its way")};
   } else if (message->due && analysis::course_of(view, *message) == analysis::Course::kHeld) {
     all.back().command.reset();
+  }
+  return all;
+}
+
+std::vector<sim::Command> with_sequels(const sim::ClusterView& view, const sim::Command& command) {
+  std::vector<sim::Command> all = {command};
+  const auto* add = std::get_if<sim::Change>(&command);
+  if (add == nullptr) return all;
+  const raft::NodeId added = add->change.changes.front().node;
+  for (const analysis::Nodes& island : analysis::islands_of(view)) {
+    if (view.node(added) != nullptr || analysis::lists(island, view.leader)) continue;
+    for (const raft::NodeId other : island) all.emplace_back(sim::Cut{{added}, {other}, true});
   }
   return all;
 }

@@ -20,5 +20,8 @@ std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const si
 QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& node);
 // Deliver, Drop and Delay.
 std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id);
+// Returns the command and those that belong to it: a new node joins its leader's side of a
+// partition.
+std::vector<sim::Command> with_sequels(const sim::ClusterView& view, const sim::Command& command);
 
 }  // namespace presenting

@@ -107,12 +107,14 @@ bool NextHeadline::has_news(Venue& venue) {
   const std::deque<sim::Fact>& facts = facts_in(venue);
   const std::uint64_t seen = std::exchange(fact_, newest_fact_in(venue));
   if (venue.session() != nullptr && venue.session()->violations().size() > violations_) return true;
+  const auto& milestones =
+      venue.session() != nullptr ? venue.session()->milestones() : venue.trace()->milestones();
   bool has_changed = false;
   for (auto fact = facts.rbegin(); fact != facts.rend() && fact->id > seen; ++fact) {
     if (analysis::change_of(*fact) == analysis::Change::kNothing &&
         fact->kind != sim::FactKind::kDurable)
       continue;
-    if (is_turning_point(*fact, view_in(venue))) return true;
+    if (is_turning_point(*fact, view_in(venue), milestones)) return true;
     has_changed = true;
   }
   if (!has_changed) return false;

@@ -19,6 +19,7 @@ raftarium_library(analysis
   node_change.cc
   outlook.cc
   reach.cc
+  repeats.cc
   request_state.cc
   situation.cc
   stores.cc

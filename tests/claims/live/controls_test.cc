@@ -87,6 +87,13 @@ TEST_F(ClassControls, ASlideSaysWhyASnapshotReachesBeyondTheCompactedEntries) {
   EXPECT_EQ(saying, showing);
 }
 
+TEST_F(ClassControls, ANewNodeJoinsItsLeadersSide) {
+  open_slow("partition {n4 n5}\n");
+  ASSERT_TRUE(press("add-node"));
+  EXPECT_EQ(sight.content.islands.size(), 2U);
+  EXPECT_EQ(sight.content.island_of({6}), sight.content.island_of({1}));
+}
+
 TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {
   open_slow("put x 1\nuntil in-flight append n1->* = 4\n");
   const std::uint64_t id = run().view().messages.front().id;

@@ -17,8 +17,9 @@ namespace {
 struct LiveMoment {
   const Record& record;
   const sim::Cluster& cluster;
-  Event told = 0;         // the event of the headline
-  sim::Position since{};  // where "What happens next" was pressed
+  Event told = 0;                   // the event of the headline
+  sim::Position since{};            // where "What happens next" was pressed
+  class_picture::Highlight cell{};  // the entry of the headline
 };
 
 bool is_progress(const Fact& fact) {
@@ -87,8 +88,29 @@ Book<LiveMoment> live_book() {
           });
         });
   }
-  book.states_nothing({"a candidate needs the votes of a majority",
-                       "it changes its store when it applies the entry", "the trace ends here"});
+  book.claim("{1} steps down", [](const Said& s, M& m) {
+    return m.record.node(s.node(1), m.told - 1).leads() &&
+           !m.record.node(s.node(1), m.told).leads();
+  });
+  book.claim("it is the client's retry of entry {1}, so the store skips it",
+             [](const Said& s, M& m) {
+               const NodeState& node = m.record.node(m.cell.row, m.told);
+               return s.number(1) < m.cell.last &&
+                      node.entry(s.number(1))->data == node.entry(m.cell.last)->data;
+             });
+  book.claim("it changes its store when it applies the entry", [](const Said&, M& m) {
+    Trial copy(m.cluster);
+    const auto applied = copy.play_until([&](const Fact& fact) {
+      return fact.kind == FactKind::kApply && fact.node == m.cell.row &&
+             fact.applied.value >= m.cell.last;
+    });
+    return !applied ||
+           *copy.node(m.cell.row).rows != *m.cluster.nodes_view().node(m.cell.row)->rows;
+  });
+  book.states_nothing(
+      {"a candidate needs the votes of a majority", "a local read skips Raft's checks",
+       "a node that hears from no leader in time starts an election",
+       "here a change counts once it is applied; in the paper, at once", "the trace ends here"});
   return book;
 }
 
@@ -100,7 +122,8 @@ void read_live_words(Book<LiveMoment>& book, const Run& run) {
   std::set<Event> events;
   for (const auto& command : record.commands()) events.insert(command.at.events + 1);
   for (const Fact& fact : record.facts()) {
-    if (presenting::is_turning_point(fact, {})) events.insert(fact.event);
+    if (fact.kind == FactKind::kRole || presenting::is_turning_point(fact, {}, {}))
+      events.insert(fact.event);
   }
   for (const Event event : events) {
     while (played.position().events < event) played.step_event();
@@ -108,9 +131,12 @@ void read_live_words(Book<LiveMoment>& book, const Run& run) {
     stage.show(played);
     presenting::ClassHeadline line;
     line.follow(stage, {.session = &played});
-    const LiveMoment moment{record, played.cluster(), line.event()};
-    if (kOwn.contains(std::string(line.headline().first.key())))
-      book.check(line.headline().first, moment);
+    const LiveMoment moment{record, played.cluster(), line.event(), {}, line.cell()};
+    std::vector<words::Phrase> said = line.headline().next;
+    said.push_back(line.headline().first);
+    for (const words::Phrase& one : said) {
+      if (kOwn.contains(std::string(one.key()))) book.check(one, moment);
+    }
     book.check(presenting::snapshot_remark(presenting::content_of(stage, {})), moment);
     if (const auto stale = presenting::newest_stale_read(stage))
       book.check(stale->sentence(), moment);
@@ -160,6 +186,8 @@ TEST(LiveClaims, HoldInUntidyRuns) {
           "n1\ntick 4\nheal\nrestart n3\ntick 30\nset apply-latency 2\nset apply-latency 0\n"));
   read_live_words(book, run_of_text("nodes 3\nset election-tick 100\ncut n3->n1\ncampaign n1\ntick "
                                     "5\ncompact n1 to 1\ntick 5\nheal\ntick 9\n"));
+  read_live_words(book, run_of_text("nodes 3\nset apply-latency 3\ncampaign n1\ntick 9\nput x "
+                                    "1\ntick 3\ncrash n1\ntick 40\n"));
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
   EXPECT_GE(book.print_reach(), 60U);
 }

@@ -71,7 +71,8 @@ TEST_F(ClassQuestion, WhatIfTheLeaderCrashesNow) {
   ASSERT_TRUE(press("play"));
   EXPECT_TRUE(wait(1, [this] { return sight.content.nodes[1].log->last == 4; }));
   EXPECT_TRUE(reads_within(4, "election"));
-  EXPECT_TRUE(client_is_done_within(12));
+  EXPECT_TRUE(reads_within(10, "retry of entry 4"));
+  EXPECT_TRUE(client_is_done_within(2));
   EXPECT_TRUE(reads_within(2, "x was set to 3"));
 }
 
@@ -81,6 +82,7 @@ TEST_F(ClassQuestion, AndIfALinkWorksOnlyOneWay) {
   EXPECT_THAT(words(), HasSubstr("from n1 to n3"));
   EXPECT_TRUE(reads_within(5, "election"));
   EXPECT_EQ(sight.content.nodes[2].role, class_picture::Role::kCandidate);
+  EXPECT_TRUE(what_happens_next() && reads_within(0, "n1 steps down"));
 }
 
 TEST_F(ClassQuestion, AFollowerIsDownDuringACompaction) {

@@ -1,0 +1,97 @@
+#include "app/presenting/live/news_words.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "app/explaining/explain/rule_behind.h"
+#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/majority.h"
+#include "app/simulation/analysis/repeats.h"
+#include "app/simulation/scenario/parser.h"
+
+namespace presenting {
+namespace {
+
+using sim::FactKind;
+using words::phrase;
+
+bool has_mistakes(const sim::ClusterView& view) {
+  return std::any_of(view.nodes.begin(), view.nodes.end(),
+                     [](const sim::NodeView& node) { return !node.mistakes.empty(); });
+}
+
+words::Phrase entry_reason(const sim::Fact& fact, const sim::NodeView& node) {
+  const bool commits = fact.kind == FactKind::kCommit;
+  if (!commits && fact.entries.empty()) return {};
+  const raft::Index index = commits ? fact.commit : fact.entries.back()->index;
+  if (const auto first = analysis::entry_repeated_by(node, index))
+    return phrase("it is the client's retry of entry {1}, so the store skips it", *first);
+  if (commits && node.applying && analysis::puts_new_value(node, index))
+    return phrase("it changes its store when it applies the entry");
+  if (!commits && fact.entries.back()->type != raft::EntryType::kNormal)
+    return phrase("here a change counts once it is applied; in the paper, at once");
+  return {};
+}
+
+}  // namespace
+
+words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
+  const Result<sim::Command> command = scenario::parse_command(action.line);
+  const auto* set = command ? std::get_if<sim::SetOption>(&*command) : nullptr;
+  if (set == nullptr || set->key != "apply-latency" || set->node != raft::kNoNode ||
+      view.config.program != nullptr)
+    return {};
+  return view.nodes.front().options.apply_latency.millis > 0
+             ? phrase("the nodes now apply entries after a delay")
+             : phrase("the nodes now apply entries at once");
+}
+
+words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& view) {
+  const sim::NodeView& node = *view.node(fact.node);
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  if (note != nullptr && note->kind == kv::NoteKind::kSendsSnapshot) {
+    // The follower may have the entries, if only its answers were lost.
+    const sim::NodeView* peer = view.node(note->peer);
+    return peer != nullptr && peer->last < node.snapshot_index
+               ? phrase("{1} sends a snapshot: it has compacted what {2} lacks", fact.node,
+                        note->peer)
+               : phrase("{1} sends {2} a snapshot", fact.node, note->peer);
+  }
+  if (fact.role != raft::Role::kLeader || node.unknown.disk) return {};
+  if (fact.kind == FactKind::kCommit)
+    return phrase("{1} commits entry {2}", fact.node, fact.commit);
+  if (fact.kind == FactKind::kAppend && !fact.entries.empty() &&
+      fact.entries.back()->type != raft::EntryType::kNormal)
+    return phrase("{1} proposes a change of members", fact.node);
+  if (fact.kind != FactKind::kConfig || !fact.config.outgoing.empty() ||
+      fact.config.voters.size() < 2)
+    return {};
+  const analysis::Count all =
+      analysis::tally(fact.config, [](raft::NodeId) { return true; }).voters;
+  return phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
+}
+
+words::Phrase rule_unless_broken(const sim::Fact& fact, const sim::ClusterView& view) {
+  return has_mistakes(view) ? words::Phrase() : explain::rule_behind(fact);
+}
+
+words::Phrase class_reason_for(const sim::Fact& fact, const sim::ClusterView& view) {
+  if (analysis::change_of(fact) == analysis::Change::kElection) {
+    return fact.core.reason == raft::Reason::kElectionTimeout
+               ? phrase("a node that hears from no leader in time starts an election")
+               : phrase("a candidate needs the votes of a majority");
+  }
+  const sim::NodeView* node = view.node(fact.node);
+  const bool is_about_entry = fact.kind == FactKind::kCommit || fact.kind == FactKind::kAppend;
+  if (is_about_entry && node != nullptr && !node->unknown.disk && !has_mistakes(view)) {
+    if (words::Phrase reason = entry_reason(fact, *node); !reason.empty()) return reason;
+  }
+  return rule_unless_broken(fact, view);
+}
+
+words::Phrase local_read_words(const sim::RequestView& request) {
+  return request.request.read == sim::ReadMode::kLocal ? phrase("a local read skips Raft's checks")
+                                                       : words::Phrase();
+}
+
+}  // namespace presenting

@@ -1,0 +1,19 @@
+// The words for a turning point, where a class needs others than Watch. Each function returns an
+// empty phrase if it has none.
+#pragma once
+
+#include "app/simulation/session/session.h"
+#include "app/support/words/phrase.h"
+
+namespace presenting {
+
+// REQUIRES: the fact has happened at a node of the view.
+words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& view);
+// The sentence below that headline. With a mistake on, a rule of Raft may not hold.
+words::Phrase class_reason_for(const sim::Fact& fact, const sim::ClusterView& view);
+words::Phrase rule_unless_broken(const sim::Fact& fact, const sim::ClusterView& view);
+words::Phrase local_read_words(const sim::RequestView& request);
+// The picture does not show how fast the nodes apply, so a change of that needs words.
+words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view);
+
+}  // namespace presenting
