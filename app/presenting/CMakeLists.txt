@@ -32,6 +32,7 @@ raftarium_library(presenting
   lecture.cc
   live/class_headline.cc
   live/class_offers.cc
+  live/class_skip.cc
   live/fresh_start.cc
   live/news_words.cc
   live/next_headline.cc

@@ -13,9 +13,10 @@ const analysis::AwaitedTimer& IdleSkip::timer(session::Session& session) {
   const sim::Cluster::Moment now = session.cluster().moment();
   if (std::exchange(seen_, now) == now) return timer_;
   timer_ = analysis::awaited_timer(session.view(), is_on());
-  const bool is_guess = timer_.kind == analysis::AwaitedTimer::Kind::kNotKnown ||
-                        (timer_.kind == analysis::AwaitedTimer::Kind::kHeartbeat &&
-                         session.view().config.program != nullptr);
+  const bool is_guess =
+      (timer_.kind == analysis::AwaitedTimer::Kind::kNotKnown && timer_.owner != sim::Endpoint{}) ||
+      (timer_.kind == analysis::AwaitedTimer::Kind::kHeartbeat &&
+       session.view().config.program != nullptr);
   guess_ = is_guess ? std::optional(guess_.value_or(timer_.by)) : std::nullopt;
   return timer_;
 }

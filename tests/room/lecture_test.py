@@ -76,7 +76,7 @@ class Lecture(unittest.TestCase):
         self.on_wall("It has a majority.")
         script = self.room.desk()["wall"]
         self.assertIn("The end", self.room.desk()["notes"].partition("The next press shows")[2].partition("</svg>")[0])
-        for order in ("do partition", "node 2", "do crash"):
+        for order in ("do partition", "node 2", "do crash-node"):
             self.room.order(order)
         self.on_wall("n2 crashes")
         self.assertRegex(self.room.desk()["notes"], "Return to the script.*>Heal<")
@@ -94,15 +94,24 @@ class Lecture(unittest.TestCase):
         until(lambda: self.room.wall().startswith("A test"))
 
     def test_the_desk_has_the_buttons_of_the_picture_and_takes_typed_commands(self):
-        for order in ("scene 1", "do healthy", "type crash leader", "do next"):
+        for order in ("scene 1", "button healthy", "type crash leader", "button next"):
             self.room.order(order)
         self.on_wall("election")
         self.room.order("type tick 1000000")
         until(lambda: "The buttons let time pass" in self.room.desk()["notes"])
-        for order in ("node 1", "do close-up"):
+        for order in ("node 1", "button close-up"):
             self.room.order(order)
         until(lambda: ">Restart n1<" in self.room.desk()["notes"])
         self.on_wall("currentTerm")
+
+    def test_the_desk_takes_the_orders_of_earlier_versions(self):
+        for orders, words in ((["button healthy", "do compact"], "proposes to compact"), (["do write"], "set x to 3"),
+                              (["node 2", "do write-at-node"], "set x to 4"), (["node 2", "do cut-off-node"], "cuts off n2"),
+                              (["do partition", "do partition"], "cuts off n1"), (["do crash"], "n1 crashes"),
+                              (["do crash"], "n1 restarts"), (["play"], "votes")):
+            for order in orders:
+                self.room.order(order)
+            self.on_wall(words)
 
     def test_a_vote_outlives_a_lost_connection_and_a_reload(self):
         [ann] = self.first_question(1)

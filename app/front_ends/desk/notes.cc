@@ -74,7 +74,7 @@ std::string head_html(Talk& talk) {
 std::string buttons_html(const std::vector<presenting::Button>& buttons) {
   std::string html;
   for (const presenting::Button& one : buttons)
-    html += order_button("do " + one.name, one.label, one.enabled);
+    html += order_button("button " + one.name, one.label, one.enabled);
   return html;
 }
 

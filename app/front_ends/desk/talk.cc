@@ -10,6 +10,8 @@
 #include "app/pictures/class_picture/description.h"
 #include "app/presenting/live/class_skip.h"
 #include "app/presenting/live/wall_names.h"
+#include "app/presenting/offers.h"
+#include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -28,6 +30,26 @@ std::optional<std::uint64_t> number_after(std::string_view word, const std::stri
 
 Error no_such_order(const std::string& order) {
   return {Code::kInvalidArgument, "there is no order '" + order + "'"};
+}
+
+// The orders `do NAME` are for scripts; the page sends `button NAME`. Here `crash` restarts a node
+// that is down, and `partition` heals a cut.
+std::optional<sim::Command> command_to_do(const std::string& name, const sim::ClusterView& view,
+                                          raft::NodeId chosen) {
+  const presenting::BarOffers bar = presenting::bar_offers(view, view.leader);
+  const bool has_cut = std::any_of(view.links.begin(), view.links.end(),
+                                   [](const sim::LinkView& link) { return link.cut; });
+  if (name == "write") return bar.write.command;
+  if (name == "compact") return bar.compact.command;
+  if (name == "crash") return bar.restart.command ? bar.restart.command : bar.crash.command;
+  if (name == "partition") return has_cut ? bar.heal.command : bar.partition.command;
+  const sim::NodeView* node = view.node(chosen);
+  if (node == nullptr) return std::nullopt;
+  const presenting::Offers offers(*node, view);
+  if (name == "crash-node") return offers.crash_or_restart().command;
+  if (name == "cut-off-node" && view.nodes.size() > 1) return presenting::cut_off(view, chosen);
+  if (name == "write-at-node" && offers.write().possible()) return offers.write().command;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -88,7 +110,11 @@ Status Talk::improvise(const std::string& order, host::Host& host) {
     return ok();
   }
   const std::string rest = order == "play" ? order : order.substr(order.find(' ') + 1);
-  return order.starts_with("type ") ? run_line(rest) : controls_.press(context(), rest);
+  if (order.starts_with("type ")) return run_line(rest);
+  if (order == "play" || order.starts_with("button ")) return controls_.press(context(), rest);
+  const auto command = command_to_do(rest, session().view(), controls_.chosen());
+  controls_.choose({});
+  return command ? controls_.act(context(), {*command}) : no_such_order(order);
 }
 
 Status Talk::order_room(const std::string& order, host::Host& host) {
@@ -124,8 +150,8 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
   if (order == "next" || order == "back" || order == "end" || number_after("scene ", order) ||
       number_after("press ", order))
     return turn(order, host);
-  if (order == "play" || order.starts_with("do ") || order.starts_with("type ") ||
-      number_after("message ", order))
+  if (order == "play" || order.starts_with("do ") || order.starts_with("button ") ||
+      order.starts_with("type ") || number_after("message ", order))
     return improvise(order, host);
   if (const auto node = number_after("node ", order)) {
     controls_.choose({controls_.chosen().value == *node ? 0 : *node});

@@ -39,7 +39,8 @@ class_picture::Client client_of(const sim::RequestView& request) {
 
 constexpr std::size_t kMostRequestsLookedAt = 16;
 
-// Free play shows the newest client. Beside a stale read stands the write that it has missed.
+// Free play shows the newest client, and an older one that still waits. Beside a stale read stands
+// the write that it has missed.
 void add_newest_client(const Stage& stage, class_picture::Content& content) {
   if (const auto stale = newest_stale_read(stage)) {
     content.clients = {client_of(*stale->write), client_of(*stale->read)};
@@ -51,8 +52,12 @@ void add_newest_client(const Stage& stage, class_picture::Content& content) {
        back <= std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt); ++back) {
     const sim::RequestView& request = requests[requests.size() - back];
     if (request.asked == raft::kNoNode || request.client >= sim::kFirstWorkloadClient) continue;
-    content.clients = {client_of(request)};
-    return;
+    if (content.clients.empty()) {
+      content.clients = {client_of(request)};
+    } else if (request.outcome == sim::Outcome::kPending) {
+      content.clients.insert(content.clients.begin(), client_of(request))->spoken_of = true;
+      return;
+    }
   }
 }
 

@@ -69,9 +69,16 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = !setting.proves_drawing;
+  const class_picture::Highlight& cell = headline_->cell();
+  // The count is about the entry of the headline, if that has one.
+  if (const sim::NodeView* teller = stage.view().node(cell.row);
+      teller != nullptr && subject.counts_oldest) {
+    subject.counts_oldest = false;
+    if (const raft::EntryPtr entry = entry_of(*teller, cell.last))
+      subject.counted = {cell.last, entry->term};
+  }
   content_ = content_of(stage, subject);
   keep_room(drawn);
-  const class_picture::Highlight& cell = headline_->cell();
   const class_picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);

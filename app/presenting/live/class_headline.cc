@@ -114,7 +114,8 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
              analysis::course_of(view, message) <= analysis::Course::kUnsent;
     });
   };
-  const bool leads = fact.role == raft::Role::kLeader;
+  const bool leads = is_by_leader(fact, view);
+  if (fact.kind == FactKind::kCommit) return leads;
   const Change change = analysis::change_of(fact);
   if (fact.kind == FactKind::kAppend)
     return leads || (view.leader == raft::kNoNode && none_is_due("append"));

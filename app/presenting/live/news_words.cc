@@ -71,8 +71,18 @@ words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& vie
   return phrase("{1} counts {2} voters, so a majority is {3}", fact.node, all.of, all.need());
 }
 
+bool is_by_leader(const sim::Fact& fact, const sim::ClusterView& view) {
+  const sim::NodeView* node = view.node(fact.node);
+  if (node == nullptr || !node->unknown.disk) return fact.role == raft::Role::kLeader;
+  return node->role == sim::RoleName::kLeader && node->term == fact.term;
+}
+
 words::Phrase rule_unless_broken(const sim::Fact& fact, const sim::ClusterView& view) {
-  return has_mistakes(view) ? words::Phrase() : explain::rule_behind(fact);
+  if (has_mistakes(view)) return {};
+  sim::Fact with_role = fact;
+  if (fact.kind != FactKind::kRole && is_by_leader(fact, view))
+    with_role.role = raft::Role::kLeader;
+  return explain::rule_behind(with_role);
 }
 
 words::Phrase class_reason_for(const sim::Fact& fact, const sim::ClusterView& view) {
@@ -81,6 +91,8 @@ words::Phrase class_reason_for(const sim::Fact& fact, const sim::ClusterView& vi
                ? phrase("a node that hears from no leader in time starts an election")
                : phrase("a candidate needs the votes of a majority");
   }
+  if (fact.kind == FactKind::kSnapshot)
+    return phrase("a snapshot has all that its sender had applied");
   const sim::NodeView* node = view.node(fact.node);
   const bool is_about_entry = fact.kind == FactKind::kCommit || fact.kind == FactKind::kAppend;
   if (is_about_entry && node != nullptr && !node->unknown.disk && !has_mistakes(view)) {

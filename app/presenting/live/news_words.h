@@ -1,11 +1,14 @@
-// The words for a turning point, where a class needs others than Watch. Each function returns an
-// empty phrase if it has none.
+// The words for a turning point, where a class needs others than Watch. A phrase is
+// empty if there are none.
 #pragma once
 
 #include "app/simulation/session/session.h"
 #include "app/support/words/phrase.h"
 
 namespace presenting {
+
+// Few traces repeat the role in every line, so for them the view decides.
+bool is_by_leader(const sim::Fact& fact, const sim::ClusterView& view);
 
 // REQUIRES: the fact has happened at a node of the view.
 words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& view);

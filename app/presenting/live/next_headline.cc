@@ -119,7 +119,10 @@ bool NextHeadline::has_news(Venue& venue) {
   }
   if (!has_changed) return false;
   const explain::Headline now = explain::situation_of(view_in(venue));
-  return now.topic != situation_.topic || now.first.key() != situation_.first.key();
+  if (now.topic != situation_.topic) return true;
+  // The headlines about an old leader differ only in how sure they are.
+  return now.topic != explain::HeadlineTopic::kOldLeader &&
+         now.first.key() != situation_.first.key();
 }
 
 // It stops only after all events of an instant, so that messages which were sent together arrive
@@ -127,8 +130,13 @@ bool NextHeadline::has_news(Venue& venue) {
 void NextHeadline::play_instants(Venue& venue, sim::Instant to) {
   session::Session* const session = venue.session();
   if (session == nullptr) {
-    venue.trace()->run_until(to);
-    over_ = has_news(venue);
+    explain::TraceRun& trace = *venue.trace();
+    while (!over_ && !trace.at_end() && trace.now() < to) {
+      trace.run_until(std::min(to, trace.now() + kJustNow));
+      // Time never passes the last lines.
+      if (trace.now() == trace.end()) trace.seek(trace.lines());
+      over_ = has_news(venue);
+    }
     return;
   }
   for (auto at = session->next_instant(); at && *at < to; at = session->next_instant()) {

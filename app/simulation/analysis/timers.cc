@@ -92,7 +92,7 @@ bool confirms_a_read(const ClusterView& view, const NodeView& leader) {
            !awaited_apply(view, request, leader.id);
   };
   return std::any_of(view.open_requests.begin(), view.open_requests.end(), waits_here) &&
-         is_working_leader(view, leader);
+         is_working_leader(view, leader) && outlook_of_commit(view, leader).flow != Flow::kBlocked;
 }
 
 // True if a heartbeat and its answer would change one of the two nodes.
@@ -155,6 +155,14 @@ bool message_matters(const ClusterView& view, const sim::MessageView& message, b
       term_at(view, asked, content.entries.back()->index) != content.entries.back()->term;
   // The last heartbeat of a leader decides when the follower times out.
   return has_new_entry || !is_sent_heartbeats(asked, asker);
+}
+
+// Nobody wants to watch such a message all its way, so its arrival counts as a timer without an
+// owner.
+bool is_long_delayed(const ClusterView& view, const sim::MessageView& message) {
+  constexpr sim::Duration kLongDelay = sim::ticks(20), kLastPart{500};
+  return message.due && *message.due >= message.sent + kLongDelay &&
+         *message.due > view.position.at + kLastPart;
 }
 
 void keep_earlier_timer(AwaitedTimer& first, const AwaitedTimer& other) {
@@ -274,8 +282,12 @@ AwaitedTimer awaited_timer(const ClusterView& view, bool was_idle) {
       first = {AwaitedTimer::Kind::kClient, {{}, request.client}, until, id};
   }
   const auto matters = [&](const sim::MessageView& message) {
-    return message_matters(view, message, was_idle);
+    return !is_long_delayed(view, message) && message_matters(view, message, was_idle);
   };
+  for (const sim::MessageView& message : view.messages) {
+    if (is_long_delayed(view, message) && message_matters(view, message, was_idle))
+      keep_earlier_timer(first, {AwaitedTimer::Kind::kNotKnown, {}, *message.due});
+  }
   const bool waits = first.kind != AwaitedTimer::Kind::kNone &&
                      std::none_of(view.messages.begin(), view.messages.end(), matters);
   return waits ? first : AwaitedTimer{};

@@ -136,13 +136,18 @@ TEST_F(ClassControls, ATraceHasOnlyTheButtonsForTime) {
   ASSERT_TRUE(venue.take({{}, *explain::TraceRun::open(in_source_tree("assets/own-raft.jsonl"))}));
   venue.trace()->seek(0);
   EXPECT_EQ(controls.bar(context()).size() + controls.more(context()).size(), 3U);
+  presenting::Stage stage;
+  presenting::LiveSight live;
   int stops = 0;
   for (; stops < 500 && !venue.trace()->at_end(); ++stops) {
     ASSERT_TRUE(controls.press(context(), "next"));
     for (int i = 0; i < 8; ++i) controls.pass(context(), 0.25);
     ASSERT_FALSE(controls.moving());
+    stage.show(*venue.trace());
+    transcript += live.show(stage, {}).words.headline + "\n";
   }
   EXPECT_TRUE(stops > 3 && venue.trace()->at_end()) << stops;
+  EXPECT_THAT(transcript, testing::ContainsRegex("n1 appends.*n1 commits.*n2 asks for votes"));
 }
 
 TEST(WallNames, WorkWhereANodeBelongsAndLeaveKeysAlone) {

@@ -61,13 +61,16 @@ class EveryPress : public testing::TestWithParam<Way>,
     };
     const bool is_shown = wait(5, [&] {
       if ((come_ && wall_shows(*come_)) || names_obstacle()) return true;
-      // After a violation, a second leader may go on without any election.
-      if (words().find("Waiting will not change this") != std::string::npos)
-        return !run().violations().empty() && !Trial(run().cluster()).play_until(consequence);
       if (!playing && !controls.moving()) press(GetParam().second);
       return false;
     });
-    EXPECT_TRUE(is_shown) << transcript;
+    // After a violation, a second leader may go on without any election.
+    const bool needs_none =
+        !is_shown && !run().violations().empty() && words().find(" lead") != std::string::npos &&
+        run().view().leader != raft::kNoNode &&
+        !Trial(run().cluster())
+             .play_until(consequence, sim::ticks(2 * node(1).options.election_tick));
+    EXPECT_TRUE(is_shown || needs_none) << transcript;
     run().set_listener(nullptr);
     playing = false;
     keep_moment();
@@ -179,10 +182,11 @@ TEST_P(EveryPress, ShowsTheConsequenceOfAnActionAndReturnsExactly) {
     return_to(left);
     press("all-nodes");
     const std::uint64_t request = run().view().requests.size() + 1;
-    const bool has_leader = run().view().leader != raft::kNoNode;
+    // Without a leader, or if it is just being deposed, an election has to come first.
+    const NodeId leader = run().view().leader;
     expect("write", [&](const Fact& fact) {
       return (fact.kind == FactKind::kRequest && fact.message == request) ||
-             (!has_leader && election(fact));
+             ((leader == raft::kNoNode || fact.node == leader) && election(fact));
     });
     return_to(left);
   } while (turn());

@@ -107,10 +107,11 @@ Book<LiveMoment> live_book() {
     return !applied ||
            *copy.node(m.cell.row).rows != *m.cluster.nodes_view().node(m.cell.row)->rows;
   });
-  book.states_nothing(
-      {"a candidate needs the votes of a majority", "a local read skips Raft's checks",
-       "a node that hears from no leader in time starts an election",
-       "here a change counts once it is applied; in the paper, at once", "the trace ends here"});
+  book.states_nothing({"a candidate needs the votes of a majority",
+                       "a local read skips Raft's checks",
+                       "a node that hears from no leader in time starts an election",
+                       "here a change counts once it is applied; in the paper, at once",
+                       "a snapshot has all that its sender had applied", "the trace ends here"});
   return book;
 }
 
