@@ -156,8 +156,11 @@ ClassHeadline::News ClassHeadline::news_of(const sim::Fact& fact, const Stage& s
   if (fact.kind == FactKind::kRequest && setting.session != nullptr) {
     scene::Told caption = caption_of(*setting.session, setting.secrets);
     if (caption.event == fact.event) news.told = std::move(caption);
-    if (news.told.why.empty())
-      news.told.why = local_read_words(stage.view().requests[fact.message - 1]);
+    const sim::RequestView& request = stage.view().requests[fact.message - 1];
+    if (news.told.why.empty()) news.told.why = local_read_words(request);
+    // The picture may well show what has become of the write.
+    if (request.outcome == sim::Outcome::kUnknown && sim::is_write(request.request.operation))
+      news.told.why = phrase("a client that gives up does not know the outcome");
   }
   return news;
 }

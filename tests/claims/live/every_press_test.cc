@@ -64,12 +64,14 @@ class EveryPress : public testing::TestWithParam<Way>,
       if (!playing && !controls.moving()) press(GetParam().second);
       return false;
     });
-    // After a violation, a second leader may go on without any election.
+    // After a violation, a second leader may go on, so that no other is ever elected.
+    const auto crowns = [](const Fact& fact) {
+      return fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader;
+    };
     const bool needs_none =
-        !is_shown && !run().violations().empty() && words().find(" lead") != std::string::npos &&
-        run().view().leader != raft::kNoNode &&
-        !Trial(run().cluster())
-             .play_until(consequence, sim::ticks(2 * node(1).options.election_tick));
+        !is_shown && button != "write" && !run().violations().empty() &&
+        words().find(" lead") != std::string::npos && run().view().leader != raft::kNoNode &&
+        !Trial(run().cluster()).play_until(crowns, sim::ticks(2 * node(1).options.election_tick));
     EXPECT_TRUE(is_shown || needs_none) << transcript;
     run().set_listener(nullptr);
     playing = false;

@@ -111,7 +111,8 @@ Book<LiveMoment> live_book() {
                        "a local read skips Raft's checks",
                        "a node that hears from no leader in time starts an election",
                        "here a change counts once it is applied; in the paper, at once",
-                       "a snapshot has all that its sender had applied", "the trace ends here"});
+                       "a snapshot has all that its sender had applied",
+                       "a client that gives up does not know the outcome", "the trace ends here"});
   return book;
 }
 
