@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <iostream>
-#include <set>
+#include <memory>
 
 #include "app/presenting/live/wall_names.h"
 #include "tests/claims/live/lecturer.h"
@@ -72,19 +72,17 @@ TEST_F(ClassControls, AFollowerWithASlowDiskIsWorthWaitingFor) {
 }
 
 TEST_F(ClassControls, ASlideSaysWhyASnapshotReachesBeyondTheCompactedEntries) {
-  open_playlist("running");
-  std::set<std::size_t> showing, saying;
-  do {
-    for (const class_picture::Message& one : sight.content.messages) {
-      if (one.kind == class_picture::MessageKind::kSnapshot && !sight.content.exhibit &&
-          one.last > sight.content.node(one.from)->log->compacted)
-        showing.insert(lecture->place().scene);
-    }
-    if (words().find("A snapshot copies the store") != std::string::npos)
-      saying.insert(lecture->place().scene);
-  } while (turn());
-  EXPECT_FALSE(showing.empty());
-  EXPECT_EQ(saying, showing);
+  open_run(run_of_text(
+               "nodes 3\ncampaign n1\nuntil converged\ncrash n3\nput x 1\ntick 5\n"
+               "compact n1 to 2\ntick 5\nrestart n3\nuntil in-flight snapshot-chunk n1->n3 = 1\n")
+               .recording);
+  story::Scene scene{.at = run().position(), .title = "n3 is back"};
+  scene.focus.items = {{lesson::FocusKind::kPanel, {}, {}, 0, "logs"}};
+  const auto deck = presenting::Deck::of(
+      std::make_shared<story::Outline>(story::Outline{.scenes = {scene}}), run());
+  ASSERT_TRUE(deck);
+  EXPECT_THAT(presenting::all_text_of(deck->words(0)),
+              HasSubstr("A snapshot copies the store, and n1 had applied entries 1–3."));
 }
 
 TEST_F(ClassControls, ANewNodeJoinsItsLeadersSide) {
