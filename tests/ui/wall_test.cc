@@ -50,8 +50,11 @@ class Wall : public testing::Test {
 TEST_F(Wall, NamesABrokenPropertyOnlyOnceItIsBroken) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   EXPECT_FALSE(shows("is violated"));
-  ASSERT_TRUE(h.app().lecture().go_to(0, SIZE_MAX));
+  constexpr std::size_t kLastAnswer = 11;
+  ASSERT_TRUE(h.app().lecture().go_to(0, kLastAnswer));
   EXPECT_TRUE(shows("is violated"));
+  ASSERT_TRUE(h.app().lecture().go_to(0, SIZE_MAX));
+  EXPECT_FALSE(shows("is violated")) << "the last press shows the right rule as code";
   EXPECT_FALSE(shows("Try next") || shows("Sources"));
 }
 
