@@ -179,6 +179,8 @@ Work& App::shown_work() {
 }
 
 std::string App::title() {
+  if (lecture_editor_->is_shown())
+    return scene::printable(lecture_editor_->file().file_name()) + " · Raftarium";
   if (const Work& work = shown_work();
       &work != &files_ && &work != scenario_file_.get() && !work.path().empty())
     return scene::printable(split_path(work.path()).rest) + " · Raftarium";

@@ -91,6 +91,8 @@ bool LectureEditor::busy() const {
 }
 
 void LectureEditor::follow() {
+  if (view.names_scene && parts_.state.dialog.open == Dialog::kNone)
+    parts_.state.dialog.fresh = false;
   if (!taught_.empty()) {
     const lesson::Playlist* playing = parts_.lecture.playlist();
     if (playing == nullptr) show();
@@ -130,6 +132,8 @@ Status LectureEditor::add(const std::string& file, const std::string& title) {
   next.chosen = std::min(chosen() + 1, draft().scenes().size());
   RAFT_TRY(next.draft.insert(next.chosen, file, title));
   view.names_scene = !title.empty();
+  // Typed letters wait until the field has the caret, as they do for a new dialog.
+  if (view.names_scene) parts_.state.dialog.fresh = true;
   view.tab = view.names_scene ? LectureView::Tab::kSteps : LectureView::Tab::kScenes;
   return commit(std::move(next));
 }

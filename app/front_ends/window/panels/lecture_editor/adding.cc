@@ -1,5 +1,6 @@
 // The lecture editor's left column: lectures to copy, the user's own scenes, and the lessons.
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "app/front_ends/window/panels/lecture_editor/screen.h"
@@ -40,21 +41,38 @@ void draw_origin(PanelContext& c, LectureEditor& editor, Surface& s, const scene
         EditLecture{.what = LectureEdit::kOpen, .text = paths[static_cast<std::size_t>(chosen)]});
 }
 
-// Each word must be the lesson's number, or occur in its title, its idea or its goal.
-std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, const std::string& search) {
-  std::vector<const LessonEntry*> found;
+// Returns 0 if the lesson lacks the word. Its number and its title count more than its text.
+std::size_t relevance_of_lesson(LectureView& view, const LessonEntry& entry,
+                                std::string_view word) {
+  constexpr std::size_t kInTitle = 1000;
+  if (word == entry.number ||
+      characters::in_small_letters(entry.title).find(word) != std::string::npos)
+    return kInTitle;
+  if (word.find_first_not_of("0123456789") == std::string_view::npos) return 0;
+  std::string& text = view.lesson_texts[entry.path];
+  if (text.empty()) {
+    const Result<std::string> read = lesson::read_lesson_file(entry.path);
+    text = entry.name + characters::in_small_letters(read ? *read : "");
+  }
+  std::size_t count = 0;
+  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
+    ++count;
+  return count;
+}
+
+// Returns the lessons that have all the words, the most relevant first.
+std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, LectureView& view,
+                                                 const std::string& search) {
+  std::multimap<std::size_t, const LessonEntry*, std::greater<>> ranked;
   const std::string wanted = characters::in_small_letters(characters::with_plain_blanks(search));
   for (const LessonEntry& entry : c.lessons) {
-    bool matches = !entry.lecture;
-    for (std::string_view rest = lesson::trimmed(wanted); matches && !rest.empty();) {
-      const std::string_view word = lesson::take_word(rest);
-      const std::string about = entry.title + " " + entry.idea + " " + entry.goal + " " +
-                                entry.name.substr(entry.name.find('-') + 1);
-      matches = word == entry.number ||
-                characters::in_small_letters(about).find(word) != std::string::npos;
-    }
-    if (matches) found.push_back(&entry);
+    std::size_t least = entry.lecture ? 0 : SIZE_MAX;
+    for (std::string_view rest = lesson::trimmed(wanted); least > 0 && !rest.empty();)
+      least = std::min(least, relevance_of_lesson(view, entry, lesson::take_word(rest)));
+    if (least > 0) ranked.emplace(least, &entry);
   }
+  std::vector<const LessonEntry*> found;
+  for (const auto& [relevance, entry] : ranked) found.push_back(entry);
   return found;
 }
 
@@ -81,11 +99,12 @@ void draw_adding_controls(PanelContext& c, LectureEditor& editor, Surface& s) {
   add("editor.add_picture", {0, 196}, {.label = tr("Picture…")}, LectureEdit::kAskForPicture);
   add("editor.add_title", {half + 8, 196}, {.label = tr("Title")}, LectureEdit::kAddTitle);
   put_line(s, kRim, 270, tr("Add a lesson"), width, strong_text(s));
-  const InputOptions options{.hint = tr("Search {1} lessons", lessons_matching(c, "").size()),
-                             .mono = false,
-                             .flags = ImGuiInputTextFlags_AutoSelectAll};
+  const InputOptions options{
+      .hint = tr("Search {1} lessons", lessons_matching(c, editor.view, "").size()),
+      .mono = false,
+      .flags = ImGuiInputTextFlags_AutoSelectAll};
   if (!input(s, "editor.search", {kRim, 292, width, 38}, editor.view.search, options)) return;
-  if (const auto found = lessons_matching(c, editor.view.search); found.size() == 1)
+  if (const auto found = lessons_matching(c, editor.view, editor.view.search); found.size() == 1)
     send_lesson(c, *found.front());
 }
 
@@ -115,7 +134,8 @@ void draw_lesson_row(PanelContext& c, LectureEditor& editor, Surface& s, const s
 }
 
 void draw_lesson_rows(PanelContext& c, LectureEditor& editor, Surface& s, float y) {
-  const std::vector<const LessonEntry*> found = lessons_matching(c, editor.view.search);
+  const std::vector<const LessonEntry*> found =
+      lessons_matching(c, editor.view, editor.view.search);
   if (found.empty())
     put_line(s, kRim, y + 20, tr("No lesson has these words."), s.w() - 2 * kRim, soft_text(s));
   for (const LessonEntry* entry : found) {
@@ -131,11 +151,13 @@ void draw_lesson_rows(PanelContext& c, LectureEditor& editor, Surface& s, float 
 void draw_adding(PanelContext& c, LectureEditor& editor, scene::Box box) {
   // In a low window the controls scroll together with the lessons.
   const bool low = box.h < kControlsHeight + 3 * kLessonRowHeight;
+  const std::string searched = editor.view.search;
   if (!low) {
     Pane controls(c.gui, "###editor.adding", cut_top(box, kControlsHeight), c.gui.theme->canvas);
     draw_adding_controls(c, editor, controls);
   }
   Pane s(c.gui, "###editor.lessons", box, c.gui.theme->canvas, true);
+  if (searched != editor.view.search) ImGui::SetScrollY(0);
   if (low) draw_adding_controls(c, editor, s);
   draw_lesson_rows(c, editor, s, low ? kControlsHeight : 0);
 }
