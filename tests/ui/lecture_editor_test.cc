@@ -235,7 +235,26 @@ TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
   EXPECT_EQ(read("other/p.png"), picture());
 }
 
+TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
+  edit("1 A\n");
+  click("editor.add_current");
+  EXPECT_EQ(titles(), Titles{"A"}) << "nothing has happened in the run";
+  click("editor.play_run");
+  w_.app().commands().run({"tick 30", "crash n1", "tick 30"});
+  fill("way_back.add", "Mine");
+  click("editor.step:2");
+  EXPECT_TRUE(w_.app().files().would_be_lost());
+  click("editor.save");
+  EXPECT_FALSE(w_.app().files().would_be_lost());
+  click("editor.make_story");
+  click("way_back.add");
+  ASSERT_EQ(titles().size(), 3U) << w_.state().notice;
+  EXPECT_EQ(editor().draft().scenes()[2].facts->kind, presenting::SceneFacts::Kind::kStory);
+}
+
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
+  h().session().tick(sim::ticks(30));
+  w_.app().files().forgive();
   edit("1 A\n");
   fill("editor.add_current", "Mine");
   click("editor.origin");
@@ -283,7 +302,7 @@ TEST_F(OwnLecture, AFrameMakesOnePreviewAndALongRunIsNotPlayedToItsEnd) {
   h().frame();
   EXPECT_TRUE(editor().preview_of(run) == nullptr && w_.app().moving());
   h().frame();
-  EXPECT_NE(editor().preview_of(run)->thumbnail(run.scene), nullptr);
+  EXPECT_NE(editor().preview_of(run)->thumbnail(), nullptr);
 }
 
 TEST_F(OwnLecture, ShippedLessonsFollowTheLanguageAndWarningsComeAtTheStart) {

@@ -433,7 +433,9 @@ void App::draw_panels() {
                  !state_.shown.hides_run() && !wishes.banner && puzzling_.puzzle() == nullptr &&
                  lesson == nullptr;
   wishes.parts = !wishes.notes && shows_demo_parts();
-  Layout layout = layout_window(gui_.display.x / gui_.k, gui_.display.y / gui_.k, wishes);
+  const float way_back = lecture_editor_->waits() ? kWayBackHeight : 0;
+  Layout layout =
+      layout_window(gui_.display.x / gui_.k, gui_.display.y / gui_.k - way_back, wishes);
   const bool asks_again =
       learning_.round() != nullptr && !list && playback_.comparison() == nullptr;
   const scene::Box again = asks_again ? room_above_lesson(layout) : scene::Box{};
@@ -480,6 +482,7 @@ void App::draw_panels() {
                                 : draw_welcome(c, welcome_.page());
     return draw_dialogs(c);
   }
+  if (way_back > 0) draw_way_back(c, *lecture_editor_);
   if (again.h > 0) draw_asked_again(c, again);
   draw_window(c);
 }

@@ -52,18 +52,21 @@ std::optional<session::Session> beginning_of_long_run(const std::string& path) {
   return is_short() ? std::nullopt : std::move(played);
 }
 
-bool previews_its_title(const SceneFacts& facts) {
-  return facts.kind == SceneFacts::Kind::kTitle || facts.kind == SceneFacts::Kind::kPicture;
+// Returns the scene without what its pictures do not depend on.
+lesson::Scene scene_to_preview(const DraftScene& one) {
+  lesson::Scene scene = one.scene;
+  scene.line = 0;
+  scene.minutes = 0;
+  scene.optional = false;
+  scene.file = one.facts->path;
+  scene.title = scene.file.empty() || scene.is_picture() ? one.title() : one.facts->title;
+  return scene;
 }
 
 }  // namespace
 
 ScenePreview::ScenePreview(const DraftScene& one)
-    : facts_(one.facts),
-      title_(one.title()),
-      at_(one.scene.at),
-      problem_(facts_->problem),
-      unasked_(one.scene.unasked) {
+    : facts_(one.facts), scene_(scene_to_preview(one)), problem_(facts_->problem) {
   if (!problem_.empty()) return;
   if (facts_->kind == SceneFacts::Kind::kRun || facts_->kind == SceneFacts::Kind::kStory) {
     if (facts_->stamp.size > kMostPreviewBytes) return;
@@ -74,12 +77,7 @@ ScenePreview::ScenePreview(const DraftScene& one)
       return;
     }
   }
-  lesson::Scene whole;
-  whole.file = facts_->path;
-  whole.at = at_;
-  whole.unasked = unasked_;
-  whole.title = title_;
-  Result<OpenedScene> opened = open_scene({"", title_, {whole}}, 0);
+  Result<OpenedScene> opened = open_scene({"", "", {scene_}}, 0);
   if (opened) {
     presses_ = std::move(opened->script.presses);
     std::erase_if(presses_, [](const Press& press) { return press.is_card; });
@@ -90,23 +88,21 @@ ScenePreview::ScenePreview(const DraftScene& one)
 
 bool ScenePreview::is_of(const DraftScene& one) const {
   return one.facts->path == facts_->path && one.facts->stamp == facts_->stamp &&
-         one.facts->problem == facts_->problem && one.scene.at == at_ &&
-         one.scene.unasked == unasked_ && (!previews_its_title(*facts_) || one.title() == title_);
+         one.facts->problem == facts_->problem && scene_to_preview(one) == scene_;
 }
 
-const Sight* ScenePreview::thumbnail(const lesson::Scene& scene) const {
+const Sight* ScenePreview::thumbnail() const {
   if (presses_.empty()) return nullptr;
   std::vector<const Sight*> kept;
   for (const Press& press : presses_) {
     const story::Scene* part = press.in_outline();
-    if (part != nullptr && part->kind == story::SceneKind::kStep && shows_step(scene, part->step))
-      kept.push_back(&press.sight);
+    if (part != nullptr && part->kind == story::SceneKind::kStep) kept.push_back(&press.sight);
   }
   return kept.empty() ? &presses_.back().sight : kept[kept.size() / 2];
 }
 
 const Sight* ScenePreview::of_step(std::size_t step) const {
-  if (facts_->steps.empty()) return thumbnail({});
+  if (facts_->steps.empty()) return step < size() ? &presses_[step].sight : thumbnail();
   const Sight* found = nullptr;
   for (const Press& press : presses_) {
     if (press.in_outline() == nullptr || press.in_outline()->step != step) continue;

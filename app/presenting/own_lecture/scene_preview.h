@@ -13,22 +13,23 @@ namespace presenting {
 
 class ScenePreview {
  public:
-  // Plays the scene with all its steps. This is quick, because a long run gets only one early
+  // Plays the scene. This is quick, because a long run gets only one early
   // picture, and a long trace gets none.
   explicit ScenePreview(const DraftScene& one);
 
-  // True if the scene still has these pictures. The choice of steps does not matter.
+  // True if the scene still has these pictures.
   bool is_of(const DraftScene& one) const;
   // Why the scene cannot be shown, or an empty string.
   const std::string& problem() const { return problem_; }
-  // Both return null if there is no picture.
-  const Sight* thumbnail(const lesson::Scene& scene) const;
+  std::size_t size() const { return presses_.size(); }
+  // Both return null if there is no picture. In a run, each press counts as a step.
+  const Sight* thumbnail() const;
   const Sight* of_step(std::size_t step) const;
 
  private:
   std::shared_ptr<const SceneFacts> facts_;
-  std::string title_, at_, problem_;
-  std::vector<std::size_t> unasked_;
+  lesson::Scene scene_;
+  std::string problem_;
   std::vector<Press> presses_;
 };
 

@@ -31,8 +31,45 @@ void LectureEditor::show() {
   shows_lectures_();
   parts_.state.playing = false;
   open_ = true;
+  waits_ = false;
   view = {.origin = view.origin, .reveals = 2};
   file_.refresh();
+}
+
+void LectureEditor::hide() {
+  if (std::exchange(open_, false) && file_.is_unsaved()) waits_ = true;
+}
+
+bool LectureEditor::waits() const {
+  return waits_ && !parts_.state.welcome_open && !has_audience(parts_.state);
+}
+
+void LectureEditor::make_story() {
+  if (draft().scenes().empty() || !may_show(parts_.state, Show::kStory)) return;
+  const std::string path = draft().scenes()[chosen()].facts->path;
+  const auto tell = [this]() -> Status {
+    parts_.story.enter();
+    waits_ = true;
+    return ok();
+  };
+  if (path == added_.file && has_added_run()) return show_error(parts_.state, tell());
+  parts_.files.leave([this, path, tell]() -> Status {
+    RAFT_TRY(parts_.files.open_recording(path, session::AtEnd{}));
+    parts_.state.file.clear();  // Ctrl+S must not change the lecture's copy
+    return tell();
+  });
+}
+
+bool LectureEditor::has_added_run() const {
+  return added_.run == parts_.playback.runs() && added_.work == parts_.files.own_run().work() &&
+         parts_.files.set_aside() == nullptr;
+}
+
+// A run that is saved with the lecture need not be saved again.
+void LectureEditor::forgive_saved_run() {
+  if (added_.file.empty() || file_.is_unsaved() || !file_.has_copied(added_.file)) return;
+  added_.file.clear();
+  if (has_added_run() && parts_.files.path().empty()) parts_.files.forgive();
 }
 
 void LectureEditor::open(const std::string& playlist) {
@@ -91,6 +128,7 @@ bool LectureEditor::busy() const {
 }
 
 void LectureEditor::follow() {
+  forgive_saved_run();
   if (view.names_scene && parts_.state.dialog.open == Dialog::kNone)
     parts_.state.dialog.fresh = false;
   if (!taught_.empty()) {
@@ -167,11 +205,15 @@ Status LectureEditor::add_current_run() {
   }
   if (std::string why = parts_.playback.run().why_not(Needs::kSaving); !why.empty())
     return Error{Code::kUnavailable, std::move(why)};
+  if (parts_.playback.run().session()->tip().events == 0)
+    return Error{Code::kUnavailable,
+                 tr("Nothing has happened in the current run yet. Click “Play a run” first")};
   const UiState& state = parts_.state;
   const std::string name = lesson::name_of(state.file.empty() ? state.opened : state.file);
   RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
   const std::string path = folder + "/" + stem_of_title(name, "run") + ".raftrec";
   RAFT_TRY(session::write_recording(path, parts_.playback.run().session()->recording()));
+  added_ = {parts_.playback.runs(), parts_.files.own_run().work(), path};
   return add(path, name.empty() ? tr("My run") : name);
 }
 
@@ -264,7 +306,19 @@ Status LectureEditor::dispatch(const EditLecture& request) {
       parts_.slides.ask(playlist);
       return ok();
     }
+    case kPlayRun:
+      parts_.state.welcome_open = false;
+      parts_.state.shown.open(Show::kWatch);
+      waits_ = true;
+      return ok();
+    case kMakeStory:
+      make_story();
+      return ok();
+    case kHideBar:
+      waits_ = false;
+      return ok();
     case kAddCurrentRun:
+      if (!is_shown()) show();
       return add_current_run();
     case kAskForRun:
     case kAskForPicture:

@@ -27,6 +27,9 @@ enum class LectureEdit : std::uint8_t {
   kResume,  // shows the lecture that the editor has
   kTeach,
   kSlides,
+  kPlayRun,    // leaves the editor for the run, with a bar that leads back
+  kMakeStory,  // likewise, for a story of the chosen run
+  kHideBar,
   kAddCurrentRun,
   kAskForRun,
   kAskForPicture,
@@ -81,7 +84,9 @@ class LectureEditor {
 
   bool is_shown() const { return open_ && parts_.state.welcome_open; }
   // The lecture stays in the editor, also if it is not saved.
-  void hide() { open_ = false; }
+  void hide();
+  // True while the user is elsewhere, and a bar leads back to the editor.
+  bool waits() const;
   // Call once per frame. It makes at most one preview, and returns to the editor after Teach.
   void follow();
   bool busy() const;
@@ -118,12 +123,21 @@ class LectureEditor {
   Status add_current_run();
   Result<std::string> playlist_to_show();
   Status teach();
+  void make_story();
+  bool has_added_run() const;
+  void forgive_saved_run();
   const presenting::DraftScene* next_without_preview() const;
 
   Parts parts_;
   std::function<void()> shows_lectures_;
   LectureFile file_;
-  bool open_ = false;
+  bool open_ = false, waits_ = false;
+  // The user's run as "Current run" has last added it.
+  struct AddedRun {
+    std::uint64_t run = 0, work = 0;
+    std::string file{};
+  };
+  AddedRun added_;
   std::string taught_;    // the playlist that Teach has opened
   std::string typed_in_;  // the field that the last change came from
   std::list<presenting::ScenePreview> previews_;

@@ -184,6 +184,7 @@ Status LectureFile::save(const std::string& path) {
     return saved;
   }
   note_own_lecture(state(), path);
+  copied_ = other.own_files();
   for (std::size_t i = 0; i < other.scenes().size(); ++i) {
     const presenting::DraftScene& one = now_.draft.scenes()[i];
     if (one.facts->kind != other.scenes()[i].facts->kind) replaced_ = one.scene.file;

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -49,6 +50,9 @@ class LectureFile final : public TextWork {
   // Returns once the name of a shipped lesson that a file beside the saved playlist now replaces.
   std::string take_replaced_lesson() { return std::exchange(replaced_, ""); }
 
+  // True if the last Save has put this file beside the playlist.
+  bool has_copied(const std::string& file) const { return copied_.contains(file); }
+
   std::string name() const override;
   std::string text() const override { return now_.draft.text(); }
   void show() override { shows_(); }
@@ -72,6 +76,7 @@ class LectureFile final : public TextWork {
   std::optional<lesson::PlaylistLine> unknown_;
   std::vector<std::string> held_;  // the holding folders, which Undo may still need after Save
   std::string replaced_;
+  std::set<std::string> copied_;
   bool saving_ = false;
   std::vector<files::ScratchFolder> scratch_;
   std::string rehearsals_;  // a folder in `scratch_`

@@ -86,6 +86,11 @@ void draw_adding_controls(PanelContext& c, LectureEditor& editor, Surface& s) {
   put_line(s, kRim, 28, tr("Start from a copy of"), width, strong_text(s));
   draw_origin(c, editor, s, {kRim, 52, width, 40});
   put_line(s, kRim, 126, tr("Add your own"), width, strong_text(s));
+  const std::string play = tr("Play a run") + " ›";
+  const float link = s.list().width(play, soft_text(s)) + 12;
+  if (button(s, "editor.play_run", {kRim + width - link, 112, link, 28},
+             {.label = play, .kind = ButtonKind::kQuiet}))
+    c.out.emplace_back(EditLecture{LectureEdit::kPlayRun});
   const auto add = [&](const char* name, scene::Point at, const ButtonOptions& options,
                        LectureEdit what) {
     if (button(s, name, {kRim + at.x, at.y, half, 40}, options))

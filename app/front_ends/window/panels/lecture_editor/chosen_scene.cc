@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/front_ends/window/panels/lecture_editor/screen.h"
+#include "app/support/files/text_file.h"
 
 namespace ui::lecture_screen {
 namespace {
@@ -79,7 +80,31 @@ std::string advice_for_scene(const presenting::SceneFacts& facts) {
       "words and questions, make a story of it.");
 }
 
+void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
+                        const DraftScene& one) {
+  const presenting::ScenePreview* preview = editor.preview_of(one);
+  if (preview == nullptr || !preview->problem().empty()) return;
+  if (files::ending_of(one.scene.file) == ".raftrec")
+    column.flow({piece::button("editor.make_story", {.label = tr("Make a story")},
+                               c.sends(EditLecture{LectureEdit::kMakeStory}))});
+  column.gap(Gap::kMedium);
+  // A long run has only one picture, which is none of its presses.
+  if (preview->size() < 2) return;
+  column.long_list(preview->size(), [&](Column& list, std::size_t press) {
+    const std::string id = std::to_string(press + 1);
+    const auto row = [&](Column& line) {
+      line.line(
+          {piece::text(id + "  " + preview->of_step(press)->words.headline, line.type().body)});
+    };
+    if (list.tile("editor.step:" + id,
+                  {.chosen = press == editor.view.step.value_or(preview->size() - 1)}, row)
+            .clicked)
+      editor.view.step = press;
+  });
+}
+
 std::size_t previewed_step(const LectureView& view, const DraftScene& one) {
+  if (one.facts->steps.empty()) return view.step.value_or(SIZE_MAX);
   std::size_t first = 0;
   while (first + 1 < one.facts->steps.size() && !presenting::shows_step(one.scene, first)) ++first;
   return view.step.value_or(first);
@@ -96,8 +121,11 @@ void draw_scene_preview(LectureEditor& editor, Surface& s, const scene::Box& box
   if (sight != nullptr || preview == nullptr) return;
   Column column(s, {box.x + 16, box.y + 16}, box.w - 32);
   s.list().push_clip(box);
-  const std::string none = one.facts->steps.empty() ? tr("This run is too long for a preview.")
-                                                    : tr("This step has no preview.");
+  std::string none = one.facts->steps.empty() ? tr("This run is too long for a preview.")
+                                              : tr("This step has no preview.");
+  if (!one.facts->steps.empty() &&
+      !presenting::shows_step(one.scene, previewed_step(editor.view, one)))
+    none = tr("This step is left out. It runs unseen.");
   column.text(problem.empty() ? none : problem,
               colored(soft_text(s), problem.empty() ? s.t().ink2 : s.t().danger));
   s.list().pop_clip();
@@ -132,6 +160,8 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
   if (steps == 0) {
     Column column(s, kRim, Gap::kMedium);
     column.text(advice_for_scene(*one.facts), soft_text(s));
+    if (one.facts->kind == presenting::SceneFacts::Kind::kRun)
+      add_presses_of_run(c, editor, column, one);
     return column.scroll_if_needed();
   }
   const std::size_t previewed = previewed_step(editor.view, one);

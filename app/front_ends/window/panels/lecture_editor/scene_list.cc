@@ -25,8 +25,7 @@ void draw_scene_face(LectureEditor& editor, Surface& s, const scene::Box& row,
                                    : scene::Box{row.x + 25, row.y + 12, 71, 40};
   const presenting::ScenePreview* preview = editor.preview_of(one);
   const bool broken = !editor.problem_of(one).empty();
-  draw_small_sight(s, picture, 2,
-                   preview == nullptr || broken ? nullptr : preview->thumbnail(one.scene));
+  draw_small_sight(s, picture, 2, preview == nullptr || broken ? nullptr : preview->thumbnail());
   const float left = picture.right() + (roomy ? 15 : 10), room = row.right() - 66 - left;
   put_line(s, left, row.y + 21, one.title(), room, colored(strong_text(s), s.t().accent));
   if (!broken) {

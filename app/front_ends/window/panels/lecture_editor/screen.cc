@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/front_ends/window/panels/lessons/drawings/welcome_pictures.h"
+#include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 
 namespace ui {
@@ -113,6 +114,28 @@ void draw_one_column(PanelContext& c, LectureEditor& editor, scene::Box rest) {
 
 }  // namespace
 }  // namespace lecture_screen
+
+void draw_way_back(PanelContext& c, LectureEditor& editor) {
+  Pane s(c.gui, "###editor.way_back", {0, c.layout.h, c.layout.w, kWayBackHeight},
+         c.gui.theme->select);
+  const auto choice = [&](const char* name, const std::string& label, ButtonKind kind,
+                          LectureEdit what) {
+    return piece::button(name, {.label = label, .kind = kind}, c.sends(EditLecture{what}));
+  };
+  draw_centred(s, 16, [&](Column& column) {
+    column.line({s.w() < 600 ? piece::none()
+                             : piece::text(tr("You are editing the lecture “{1}”",
+                                              shown_name(editor.file().name())),
+                                           column.type().body),
+                 piece::fill(),
+                 choice("way_back.add",
+                        c.state.shown.has(Show::kStory) ? tr("Add this story") : tr("Add this run"),
+                        ButtonKind::kPrimary, LectureEdit::kAddCurrentRun),
+                 choice("way_back.return", tr("Back to the editor"), ButtonKind::kPlain,
+                        LectureEdit::kResume),
+                 choice("way_back.hide", tr("Later"), ButtonKind::kQuiet, LectureEdit::kHideBar)});
+  });
+}
 
 void draw_lecture_editor(PanelContext& c, LectureEditor& editor) {
   using namespace lecture_screen;

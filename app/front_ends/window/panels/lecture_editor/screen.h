@@ -12,6 +12,9 @@
 namespace ui {
 
 void draw_lecture_editor(PanelContext& c, LectureEditor& editor);
+// The bar below the layout, while the editor waits for a run or a story.
+inline constexpr float kWayBackHeight = 48;
+void draw_way_back(PanelContext& c, LectureEditor& editor);
 
 namespace lecture_screen {
 
