@@ -123,12 +123,21 @@ Result<OpenedScene> open_recorded(const std::string& path, const session::Target
   const bool by_bookmarks = landmark_of(run) == session::Landmark::kBookmark;
   RAFT_TRY(run.seek(start));
   std::vector<session::Target> landmarks = {session::AtPosition{run.position()}};
+  bool ends_with_command = false;
   for (const session::Milestone& one : run.milestones()) {
-    const bool counts =
-        by_bookmarks ? one.kind == session::MilestoneKind::kBookmark : session::is_moment(one.kind);
-    if (counts && session::is_before(run.position(), one.at))
-      landmarks.emplace_back(session::AtPosition{one.at});
+    using Kind = session::MilestoneKind;
+    const bool command =
+        one.kind == Kind::kWrite || one.kind == Kind::kCut || one.kind == Kind::kHeal;
+    const bool turns = command || one.kind == Kind::kElection || session::is_moment(one.kind);
+    // A command's milestone stands just before it, where the class would not see it yet.
+    const sim::Position at{one.at.at, one.at.events + (command ? 1 : 0)};
+    if (!(by_bookmarks ? one.kind == Kind::kBookmark : turns) ||
+        !session::is_before(run.position(), at))
+      continue;
+    landmarks.emplace_back(session::AtPosition{at});
+    ends_with_command = command;
   }
+  if (ends_with_command) landmarks.emplace_back(session::AtPosition{run.tip()});
   thin_out(landmarks);
   for (const session::Target& target : landmarks) {
     RAFT_TRY(run.seek(target));

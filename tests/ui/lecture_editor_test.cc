@@ -236,13 +236,16 @@ TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
 }
 
 TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
+  w_.app().files().begin(started());
   edit("1 A\n");
   click("editor.add_current");
   EXPECT_EQ(titles(), Titles{"A"}) << "nothing has happened in the run";
   click("editor.play_run");
-  w_.app().commands().run({"tick 30", "crash n1", "tick 30"});
+  w_.app().commands().run({"tick 30", "put x 1", "tick 9"});
   fill("way_back.add", "Mine");
   click("editor.step:2");
+  const presenting::ScenePreview& presses = *editor().preview_of(editor().draft().scenes().at(1));
+  EXPECT_FALSE(presses.of_step(presses.size() - 2)->content.clients.empty()) << "the write";
   EXPECT_TRUE(w_.app().files().would_be_lost());
   click("editor.save");
   EXPECT_FALSE(w_.app().files().would_be_lost());
@@ -253,8 +256,6 @@ TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
 }
 
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
-  h().session().tick(sim::ticks(30));
-  w_.app().files().forgive();
   edit("1 A\n");
   fill("editor.add_current", "Mine");
   click("editor.origin");

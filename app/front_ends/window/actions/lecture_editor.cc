@@ -205,7 +205,9 @@ Status LectureEditor::add_current_run() {
   }
   if (std::string why = parts_.playback.run().why_not(Needs::kSaving); !why.empty())
     return Error{Code::kUnavailable, std::move(why)};
-  if (parts_.playback.run().session()->tip().events == 0)
+  if (parts_.playback.run().session()->tip().at.millis == 0 &&
+      parts_.playback.run().session()->work() == 0 &&
+      parts_.playback.run().view().config.boots.empty())
     return Error{Code::kUnavailable,
                  tr("Nothing has happened in the current run yet. Click “Play a run” first")};
   const UiState& state = parts_.state;
