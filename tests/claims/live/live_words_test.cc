@@ -88,6 +88,17 @@ Book<LiveMoment> live_book() {
           });
         });
   }
+  book.quotation("The network is cut into parts: {1}", [](const Said& s, M& m) {
+    const std::string parts = s.text(1);
+    const auto part_of = [&](NodeId id) {
+      const std::string before = parts.substr(0, parts.find("n" + std::to_string(id.value)));
+      return std::count(before.begin(), before.end(), '|');
+    };
+    const std::vector<sim::LinkView> links = m.cluster.view().links;
+    return std::all_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
+      return link.cut || part_of(link.from.node) == part_of(link.to.node);
+    });
+  });
   book.claim("{1} steps down", [](const Said& s, M& m) {
     return m.record.node(s.node(1), m.told - 1).leads() &&
            !m.record.node(s.node(1), m.told).leads();
@@ -107,12 +118,12 @@ Book<LiveMoment> live_book() {
     return !applied ||
            *copy.node(m.cell.row).rows != *m.cluster.nodes_view().node(m.cell.row)->rows;
   });
-  book.states_nothing({"a candidate needs the votes of a majority",
-                       "a local read skips Raft's checks",
-                       "a node that hears from no leader in time starts an election",
-                       "here a change counts once it is applied; in the paper, at once",
-                       "a snapshot has all that its sender had applied",
-                       "a client that gives up does not know the outcome", "the trace ends here"});
+  book.states_nothing(
+      {"a candidate needs the votes of a majority", "a local read skips Raft's checks",
+       "a node that hears from no leader in time starts an election",
+       "here a change counts once it is applied; in the paper, at once",
+       "a snapshot has all that its sender had applied",
+       "a client that gives up does not know the outcome", "{1} | {2}", "the trace ends here"});
   return book;
 }
 
@@ -190,6 +201,7 @@ TEST(LiveClaims, HoldInUntidyRuns) {
                                     "5\ncompact n1 to 1\ntick 5\nheal\ntick 9\n"));
   read_live_words(book, run_of_text("nodes 3\nset apply-latency 3\ncampaign n1\ntick 9\nput x "
                                     "1\ntick 3\ncrash n1\ntick 40\n"));
+  read_live_words(book, run_of_text("nodes 3\ncut n1 n2\ncut n1 n3\n"));
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
   EXPECT_GE(book.print_reach(), 60U);
 }
