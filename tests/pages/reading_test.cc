@@ -31,9 +31,14 @@ TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
 
 TEST(Reading, ATapOnANodeOpensItsCloseUp) {
   Reader reader = first_lesson();
-  for (int y = 0; y < 240 && !reader.is("close-up"); y += 10)
-    reader.act("tap 195 " + std::to_string(y));
-  EXPECT_TRUE(reader.shows("sentence", "Inside n"));
+  const std::string svg = reader.frame.picture;
+  const auto place_of_name = [&svg](const std::string& axis) {
+    return std::to_string(
+        std::stoi(svg.substr(svg.rfind(" " + axis + "=\"", svg.find(">n2</text>")) + 4)));
+  };
+  reader.act("tap " + place_of_name("x") + " " + place_of_name("y"));
+  EXPECT_TRUE(reader.is("close-up"));
+  EXPECT_TRUE(reader.shows("sentence", "Inside n2"));
   EXPECT_EQ(reader.drawn("lastApplied"), 1U);
   reader.act("close");
   EXPECT_EQ(reader.frame.parts["sentence"], "n2 leads term 1.");
