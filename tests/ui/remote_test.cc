@@ -144,6 +144,7 @@ TEST_F(RemoteInLecture, TheLecturerReadsWhatTheClassSees) {
 }
 
 TEST_F(RemoteInLecture, ThePointerShowsUntilItRestsOrLeavesThePicture) {
+  ASSERT_TRUE(h.app().lecture().go_to(2, 1));  // the first press is a card without nodes
   open_wall();
   const auto shows = [this] { return presenter.pointing.seconds > 0; };
   EXPECT_TRUE(h.hover("node:n2") && shows());
