@@ -155,7 +155,18 @@ std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
   const CloseUpOf opened{.node = moment.opened_node, .message = moment.opened_message};
   content.exhibit = moment.cue.figure;
   if (content.exhibit || !opened) return {};
-  return CloseUps().show(stage, &session, opened, content).value_or(class_picture::Words()).text;
+  const auto open_on = [&](const Stage& shown) {
+    return CloseUps().show(shown, &session, opened, content).value_or(class_picture::Words()).text;
+  };
+  const bool asks = number + 1 < size() && cue(number + 1).answers && !moment.cue.answers;
+  if (opened.message == 0 || asks || is_in_flight(stage.view(), opened.message))
+    return open_on(stage);
+  // What an arrived message has done is no forecast, so only the question itself hides that. The
+  // caller's stage keeps its covers, because a page shows more from it.
+  Stage own;
+  own.show({stage.view(), stage.facts(), stage.milestones(), {}, session.position().events},
+           without_forecast(stage.covers(), stage.view()), {});
+  return open_on(own);
 }
 
 const class_picture::Needs& ClassScene::needs(std::size_t number) const {
@@ -198,10 +209,6 @@ class_picture::Content ClassScene::cluster_at(std::size_t number, session::Sessi
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
   if (goal.cue.slides > 1) class_picture::keep_for_slide(content, goal.cue.slide);
-  // What an arrived message has done is no forecast, so only the question itself hides that.
-  const bool asks = number + 1 < size() && cue(number + 1).answers && !goal.cue.answers;
-  if (goal.opened_message != 0 && !asks && !is_in_flight(session.view(), goal.opened_message))
-    stage.show(session, without_forecast(covers, session.view()), goal.subject.pointed);
   // A red frame around code would say that the code is the mistake.
   if (goal.cue.figure) content.warning = {};
   // What the scene has kept no room for would shift the layout while it passes.
