@@ -1,6 +1,5 @@
 #include "app/presenting/live/fresh_start.h"
 
-#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
@@ -8,6 +7,7 @@
 #include <vector>
 
 #include "app/presenting/branches.h"
+#include "app/simulation/analysis/long_timers.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 
@@ -30,13 +30,9 @@ Status release_held_links(session::Session& session) {
 }
 
 Status let_clients_outwait_elections(session::Session& session) {
-  std::uint64_t election = 0;
-  for (const sim::NodeView& node : session.view().nodes)
-    election = std::max(election, node.options.election_tick);
-  // An election comes within twice that time, and a client waits for ten timeouts.
-  const std::uint64_t enough = election / 4;
-  if (session.view().config.client_timeout >= sim::ticks(enough)) return ok();
-  return session.act(sim::SetOption{{}, "client-timeout", std::to_string(enough)});
+  const auto enough = analysis::client_timeout_for_elections(session.view());
+  if (!enough) return ok();
+  return session.act(sim::SetOption{{}, "client-timeout", std::to_string(*enough)});
 }
 
 Status make_healthy(session::Session& session) {

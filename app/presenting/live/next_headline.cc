@@ -9,6 +9,7 @@
 #include "app/presenting/live/class_headline.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/long_timers.h"
 #include "app/simulation/scenario/parser.h"
 
 namespace presenting {
@@ -45,17 +46,6 @@ bool has_workload(const session::Session& session) {
   return false;
 }
 
-// Within this time, each timer of a node or a client fires.
-sim::Duration longest_timer_in(const sim::ClusterView& view) {
-  constexpr sim::Duration kLeast = sim::ticks(100), kMost = sim::ticks(30'000);
-  sim::Duration longest = kLeast;
-  for (const sim::NodeView& node : view.nodes)
-    longest = std::max(longest, sim::ticks(2 * node.options.election_tick));
-  if (!view.open_requests.empty())
-    longest = std::max(longest, {sim::kMaxTimeouts * view.config.client_timeout.millis});
-  return std::min(longest, kMost);
-}
-
 // A vote or an answer waits for its sender's disk. The class should see it with its headline.
 void let_messages_leave(session::Session& session) {
   const sim::ClusterView& view = session.view();
@@ -76,7 +66,7 @@ void let_messages_leave(session::Session& session) {
 NextHeadline::NextHeadline(Venue& venue)
     : situation_(explain::situation_of(view_in(venue))),
       begun_(view_in(venue).position.at),
-      patience_(longest_timer_in(view_in(venue))),
+      patience_(analysis::longest_timer_in(view_in(venue))),
       fact_(newest_fact_in(venue)) {
   if (const session::Session* session = venue.session()) {
     violations_ = session->violations().size();

@@ -13,6 +13,7 @@ raftarium_library(analysis
   facts.cc
   followers.cc
   island_verdict.cc
+  long_timers.cc
   majority.cc
   messages.cc
   moment.cc
