@@ -38,7 +38,8 @@ class Hall(Window):
 
     def pixels(self, screen):
         time.sleep(0.2)  # leaves the processor to the program between two looks
-        return output(self.environment, "import", "-silent", "-window", "root", "-crop", "{}x{}+{}+{}".format(*self.area(screen)), "-depth", "8", "rgb:-")
+        area = "{}x{}+{}+{}".format(*self.area(screen))
+        return output(self.environment, "import", "-silent", "-window", "root", "-crop", area, "-depth", "8", "rgb:-")
 
     def plug(self, *place):
         self.call("xrandr", "--output", PROJECTOR, "--mode", "800x600", *place)
