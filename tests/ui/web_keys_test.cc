@@ -47,7 +47,8 @@ TEST(WebKeys, LeaveToTheBrowserWhatIsItsOwn) {
   EXPECT_TRUE(ours("ArrowLeft", "ArrowLeft", kControl, true)) << "to the word before";
   EXPECT_FALSE(ours("F5", "F5", kControl, true));
   EXPECT_FALSE(ours("F5", "F5", 0, false));
-  EXPECT_TRUE(is_ours(key_event("F5", "F5", true, kShift), false, true)) << "a remote, in a lecture";
+  EXPECT_TRUE(is_ours(key_event("F5", "F5", true, kShift), false, true))
+      << "a remote, in a lecture";
   EXPECT_TRUE(is_ours(key_event(".", "Period", true, 0), false, true));
   EXPECT_FALSE(ours("r", "KeyR", kControl, false)) << "loads the page anew";
   EXPECT_TRUE(ours("r", "KeyR", 0, false));
