@@ -142,6 +142,8 @@ TEST_P(ActingOn, DragsAddUpAndAZigzagRestoresOnlyItsLinks) {
   EXPECT_EQ(l.cuts(), "");
   l.click({"bar.more", "bar.undo"});
   EXPECT_EQ(l.cuts(), "45");
+  l.click({"bar.more", "bar.undo"});
+  EXPECT_EQ(l.cuts(), "12 13 14 15 21 31 41 45 51");
 }
 
 TEST_P(ActingOn, TimeWaitsDuringADragAndEscCancelsIt) {

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/learning/acting.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
@@ -171,7 +172,7 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
   }
   if (const auto* press = std::get_if<asks::PressButton>(&intent)) {
     if (press->name != kUndoButton) return controls_.press(context(act), press->name);
-    if (script() == nullptr || !lecture_.turn(false)) playback_.undo();
+    if (script() == nullptr || !lecture_.turn(false)) undo_action();
     return ok();
   }
   lecture_.arrive();
@@ -181,7 +182,29 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
     commands = presenting::commands_for(view, *rewiring);
   if (const auto* dropped = std::get_if<class_picture::Drag>(&intent))
     commands = presenting::commands_for(view, presenting::rewiring_of(view, *dropped));
-  return commands.empty() ? ok() : controls_.act(context(act), commands);
+  if (commands.empty()) return ok();
+  RAFT_TRY(controls_.act(context(act), commands));
+  const std::vector<session::RecordedCommand> all = playback_.run().session()->commands();
+  if (commands.size() > 1 && all.size() >= commands.size())
+    gestures_.emplace_back(all.end() - static_cast<std::ptrdiff_t>(commands.size()), all.end());
+  return ok();
+}
+
+void Acting::undo_action() {
+  const session::Session* const shown = playback_.run().session();
+  if (shown == nullptr) return;
+  const std::vector<session::RecordedCommand> all = shown->commands();
+  std::size_t count = 1;
+  for (const auto& gesture : gestures_) {
+    if (gesture.size() <= all.size() && std::equal(gesture.rbegin(), gesture.rend(), all.rbegin()))
+      count = gesture.size();
+  }
+  for (; count > 0; --count) {
+    const sim::Position before = shown->position();
+    playback_.undo();
+    // It has taken back a bookmark instead, or it has failed.
+    if (shown->position() == before) return;
+  }
 }
 
 bool Acting::carry_out(const Act& act) {

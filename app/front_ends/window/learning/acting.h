@@ -56,6 +56,7 @@ class Acting {
   presenting::Controls::Context context(const Act& act = {});
   void follow_audience();
   void share_choice();
+  void undo_action();
   Status carry_out(const presenting::Intent& intent, const Act& act);
 
   UiState& state_;
@@ -69,6 +70,8 @@ class Acting {
   int offered_for_ = 0;  // frames until its buttons are worked out again
   sim::Instant shown_at_;
   std::vector<presenting::Intent> asked_;
+  // The commands of each gesture that has needed several. Undo takes them back together.
+  std::vector<std::vector<session::RecordedCommand>> gestures_;
   raft::NodeId shared_;                   // the chosen node, when both sides last agreed on it
   std::array<std::uint64_t, 4> slide_{};  // changes with the run, and with the lecture's place
   bool was_on_ = false, sped_up_ = false, shows_exhibit_ = false;
