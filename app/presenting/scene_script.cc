@@ -123,9 +123,19 @@ Result<OpenedScene> open_recorded(const std::string& path, const session::Target
   const bool by_bookmarks = landmark_of(run) == session::Landmark::kBookmark;
   RAFT_TRY(run.seek(start));
   std::vector<session::Target> landmarks = {session::AtPosition{run.position()}};
+  // In a busy run, writes and then elections give way, so that no crash or new leader is thinned
+  // out.
+  std::size_t moments = 2, elections = 0, writes = 0;  // the start and the end count, too
+  for (const session::Milestone& one : run.milestones()) {
+    if (session::is_moment(one.kind)) ++moments;
+    if (one.kind == session::MilestoneKind::kElection) ++elections;
+    if (one.kind == session::MilestoneKind::kWrite) ++writes;
+  }
   bool ends_with_command = false;
   for (const session::Milestone& one : run.milestones()) {
     using Kind = session::MilestoneKind;
+    if (one.kind == Kind::kWrite && moments + elections + writes > kMostLandmarks) continue;
+    if (one.kind == Kind::kElection && moments + elections > kMostLandmarks) continue;
     const bool command =
         one.kind == Kind::kWrite || one.kind == Kind::kCut || one.kind == Kind::kHeal;
     const bool turns = command || one.kind == Kind::kElection || session::is_moment(one.kind);

@@ -63,6 +63,7 @@ std::string store_lecture_files(const std::vector<std::string>& wanted) {
     for (const auto& [other, stored] : before) {
       if (other == path) add(path, stored);
     }
+    if (bytes) add(path, *bytes);  // it may have found no room last time
   }
   for (const auto& [path, stored] : before) {
     // A file that Save has copied is not lost with its old path.

@@ -11,6 +11,7 @@
 #include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
@@ -119,7 +120,12 @@ Status copy_story_parts(const std::string& folder, const std::string& text,
   add_story_parts(lesson::parse_lesson(text, home), parts);
   std::erase_if(parts, lies_above_scene);
   for (const SceneFile& part : parts) {
-    if (!may_hold_copy(folder + "/" + part.name, part.path)) return ok();
+    if (may_hold_copy(folder + "/" + part.name, part.path)) continue;
+    return Error{
+        Code::kIo,
+        words::tr(
+            "The story needs its {1}, but this folder has a different one. Choose another folder",
+            part.name)};
   }
   return write_scene_copies(folder + "/", parts);
 }

@@ -89,12 +89,12 @@ Status StoryFile::take(const std::string& text, const std::string& file) {
 }
 
 Status StoryFile::write(const std::string& path, const std::string& bytes) const {
-  RAFT_TRY(story::save(path, bytes, telling_.document()->images()));
   // A spare copy finds the pictures beside its source.
   const bool is_spare = !folder().empty() && path.starts_with(folder() + "/");
-  if (is_spare || origin().source.empty()) return ok();
-  return presenting::copy_story_parts(split_path(os::absolute(path)).folder, text(),
-                                      origin().source);
+  if (!is_spare && !origin().source.empty())
+    RAFT_TRY(presenting::copy_story_parts(split_path(os::absolute(path)).folder, text(),
+                                          origin().source));
+  return story::save(path, bytes, telling_.document()->images());
 }
 
 Result<std::string> StoryFile::to_play() const {
