@@ -51,6 +51,8 @@ PARTS = [
     seeded("tick claims", 600, "tick_claims_tests", 500),
     seeded("close-up claims", 600, "close_up_claims_tests", 500),
     seeded("live claims", 900, "live_claims_tests", 300, "*Untidy*"),
+    Part("every press", 600, shell("build dev live_claims_tests; build/dev/live_claims_tests --gtest_filter='*EveryPress*'"),
+         environment={"RAFTARIUM_THOROUGH": "1"}),
     seeded("runner", 900, "runner_tests", 1000),
     seeded("untidy edits", 900, "script_edits_tests", 500, "Untidy*"),
     seeded("drawn", 600, "drawn_tests", 210),

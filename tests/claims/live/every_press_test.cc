@@ -13,6 +13,7 @@
 #include "tests/claims/for_class/class_claims.h"
 #include "tests/claims/headlines/situation_claims.h"
 #include "tests/claims/live/lecturer.h"
+#include "tests/seeds.h"
 
 namespace claims {
 namespace {
@@ -22,8 +23,11 @@ using Consequence = std::function<bool(const Fact&)>;
 // A playlist, and the button that lets time pass.
 using Way = std::pair<std::string, std::string>;
 std::vector<Way> all_ways() {
-  std::vector<Way> ways = {{"lecture", "next"}};
-  for (const std::string name : lesson::kPlaylists) ways.emplace_back(name, "play");
+  std::vector<Way> ways;
+  for (const std::string name : lesson::kPlaylists) {
+    if (name == "lecture" || is_thorough()) ways.emplace_back(name, "next");
+    ways.emplace_back(name, "play");
+  }
   return ways;
 }
 
