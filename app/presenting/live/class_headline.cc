@@ -80,6 +80,34 @@ words::Phrase parting_words(const session::RecordedCommand& action, const sim::C
   return phrase("The network is cut into parts: {1}", parts);
 }
 
+// True if the picture now contradicts the fact's headline, as a dead node does "n2 leads term 2".
+bool is_overtaken(const sim::Fact& fact, const sim::ClusterView& view) {
+  const sim::NodeView* node = view.node(fact.node);
+  if (node == nullptr) return false;
+  const bool has_stopped =
+      node->state == sim::NodeState::kDown || node->state == sim::NodeState::kHalted;
+  if (fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt) return !has_stopped;
+  if (fact.kind == FactKind::kPause) return node->state != sim::NodeState::kPaused;
+  const Change change = analysis::change_of(fact);
+  if (change == Change::kDiskFault) return false;
+  if (has_stopped) return true;
+  if (change == Change::kLeader)
+    return node->role != sim::RoleName::kLeader || node->term != fact.term;
+  return change == Change::kElection &&
+         (node->role != sim::RoleName::kCandidate || node->term != fact.term);
+}
+
+bool is_event_overtaken(const Stage& stage, std::uint64_t event, Change change) {
+  const auto& facts = stage.facts();
+  auto fact = std::partition_point(facts.begin(), facts.end(),
+                                   [event](const sim::Fact& one) { return one.event < event; });
+  for (; fact != facts.end() && fact->event == event; ++fact) {
+    if (is_news(*fact) && analysis::change_of(*fact) == change)
+      return is_overtaken(*fact, stage.view());
+  }
+  return false;
+}
+
 // While time runs, these would only hold up the commit or the leader that follows. At a high speed,
 // as in a skip, so would elections and retries.
 bool only_leads_up(const sim::Fact& fact, double ticks_per_second) {
@@ -181,7 +209,9 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
   const sim::NodeView* teller = view.node(news_.cell.row);
   const bool is_outdated = news_.change == Change::kLeaderCommits && teller != nullptr &&
                            teller->commit.value > news_.cell.last && setting.ticks_per_second <= 1;
-  if (runs && event() > 0 && age_ < kNewsSeconds && !answers_user && !is_outdated) return;
+  if (runs && event() > 0 && age_ < kNewsSeconds && !answers_user && !is_outdated &&
+      !is_event_overtaken(stage, event(), news_.change))
+    return;
 
   // After a step of one event, or a jump to one, any change is news.
   const bool has_stepped = !runs && !ran && (!before || before->events + 1 == now.events);
@@ -199,6 +229,7 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
     if ((only_events || has_stepped) && !runs && best != nullptr && fact.event != best->event)
       return true;
     const bool takes_any = only_events || (has_stepped && fact.event == now.events);
+    if (!takes_any && is_overtaken(fact, view)) return false;
     const bool is_prelude = runs && !answers_user && only_leads_up(fact, setting.ticks_per_second);
     if (is_news(fact) &&
         (takes_any || (!is_prelude && is_turning_point(fact, view, stage.milestones()))) &&

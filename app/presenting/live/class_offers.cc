@@ -83,6 +83,9 @@ QuickOffer local_read_offer(const sim::ClusterView& view, raft::NodeId chosen) {
         (asked == nullptr || node.applied < asked->applied))
       asked = &node;
   }
+  for (const sim::NodeView& node : view.nodes) {
+    if (asked == nullptr) asked = if_at_work(&node);
+  }
   if (const sim::NodeView* node = if_at_work(view.node(chosen))) asked = node;
   if (asked == nullptr) return {"read-locally", tr("Read locally"), tr("No node is running")};
   sim::Request get = next_read(view);

@@ -92,6 +92,17 @@ TEST_F(ClassControls, ANewNodeJoinsItsLeadersSide) {
   EXPECT_EQ(sight.content.island_of({6}), sight.content.island_of({1}));
 }
 
+TEST_F(ClassControls, NewsEndsWhenARecordingOvertakesIt) {
+  open_run(
+      run_of_text("network perfect\ncampaign n2\nuntil leader n2\ntick 0.8\ncrash n2\ntick 5\n")
+          .recording,
+      session::AtEvent{0});
+  ASSERT_TRUE(press("play"));
+  ASSERT_TRUE(wait(5, [this] { return sight.words.headline == "n2 leads term 1"; }));
+  ASSERT_TRUE(wait(2, [this] { return node(2).state == sim::NodeState::kDown; }));
+  EXPECT_EQ(sight.words.headline, "n2 crashes");
+}
+
 TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {
   open_slow("put x 1\nuntil in-flight append n1->* = 4\n");
   const std::uint64_t id = run().view().messages.front().id;
