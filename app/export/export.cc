@@ -18,7 +18,8 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
     case Format::kPdf: {
       auto bytes = still(session, options, range);
       // Callers take kNotFound for a position outside the run, so report a missing font as kIo.
-      if (!bytes) return Error{Code::kIo, bytes.error().message};
+      if (!bytes && bytes.error().code != Code::kInvalidArgument)
+        return Error{Code::kIo, bytes.error().message};
       return bytes;
     }
     case Format::kSlides:

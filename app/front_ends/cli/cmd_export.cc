@@ -104,7 +104,7 @@ Result<Exit> export_article(const Arguments& arguments) {
       return usage_error(option + " and --article were both given: export to one file at a time");
   }
   for (const std::string option : {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps",
-                                   "--speed", "--pace", "--short", "--lang"}) {
+                                   "--speed", "--pace", "--short", "--lang", "--close-up"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }
