@@ -65,7 +65,9 @@ class RealArrival final : public sim::FactSink {
       if (one.sign == MessageCheck::Sign::kMistake) {
         EXPECT_FALSE(was().mistakes.list().empty());
       } else if (std::none_of(step::rule_table().begin(), step::rule_table().end(), quotes)) {
-        expect_claim(checks(), one.text);
+        std::vector<Claim> all = checks();
+        for (const Claim& claim : log_checks()) all.push_back(claim);
+        expect_claim(all, one.text);
       }
     }
     if (!shown.comparison.empty()) expect_claim(labels(), shown.comparison);
@@ -264,7 +266,11 @@ class RealArrival final : public sim::FactSink {
          }},
         {"Too many voters have refused, so n# cannot win.|This term has a leader, so n# stops "
          "asking for votes.",
-         [this](Numbers) { return stands(was()) && !stands(is()); }},
+         [this](Numbers) { return stands(was()) && !stands(is()); }}};
+  }
+
+  std::vector<Claim> log_checks() const {
+    return {
         {"It starts at the beginning of the log, so nothing has to match.",
          [this](Numbers) { return sent_.index.value == 0; }},
         {"n# has entry # of term #, so the logs match up to there.",
