@@ -62,6 +62,7 @@ const startList = async () => {
   element('load-progress').addEventListener('click', page.pickFile);
   picker.addEventListener('change', async () => {
     const file = picker.files?.[0], said = element('kept');
+    picker.value = '';
     if (file) said.textContent = (await loadProgress(file) ? said.dataset.loaded : said.dataset.wrong) ?? '';
     showStandings();
   });
