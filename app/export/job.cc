@@ -5,7 +5,7 @@
 #include "app/export/export.h"
 #include "app/simulation/session/carried_run.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/story/outline.h"
+#include "app/teaching/story/played/outline.h"
 
 namespace exporter {
 namespace {

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "app/support/characters/json_writer.h"
-#include "app/teaching/story/outline.h"
+#include "app/teaching/story/played/outline.h"
 
 namespace exporter {
 

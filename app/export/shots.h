@@ -7,7 +7,7 @@
 
 #include "app/explaining/explain/pace.h"
 #include "app/export/options.h"
-#include "app/teaching/story/outline.h"
+#include "app/teaching/story/played/outline.h"
 
 namespace exporter {
 

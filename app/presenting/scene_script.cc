@@ -15,7 +15,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/verdict.h"
-#include "app/teaching/story/played.h"
+#include "app/teaching/story/played/played.h"
 #include "os/paths.h"
 
 namespace presenting {

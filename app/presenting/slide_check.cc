@@ -6,8 +6,8 @@
 
 #include "app/presenting/for_class/deck.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/played.h"
-#include "app/teaching/story/wall_check.h"
+#include "app/teaching/story/played/played.h"
+#include "app/teaching/story/played/wall_check.h"
 #include "raft/node_name.h"
 
 namespace presenting {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/story/way_in.h"
+#include "app/teaching/story/document/way_in.h"
 
 namespace presenting {
 

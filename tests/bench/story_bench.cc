@@ -3,9 +3,9 @@
 
 #include "app/export/slides.h"
 #include "app/simulation/session/run_scenario.h"
-#include "app/teaching/story/document.h"
-#include "app/teaching/story/draft.h"
-#include "app/teaching/story/step_form.h"
+#include "app/teaching/story/document/document.h"
+#include "app/teaching/story/document/step_form.h"
+#include "app/teaching/story/drafting/draft.h"
 #include "tests/bench/cpu_time.h"
 
 int main() {

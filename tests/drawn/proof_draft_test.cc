@@ -1,5 +1,5 @@
 // A proof of drawn logs as a lesson, and what a class sees of it.
-#include "app/teaching/story/proof_draft.h"
+#include "app/teaching/story/drafting/proof_draft.h"
 
 #include <memory>
 
@@ -7,7 +7,7 @@
 #include "app/checking/drawn/starts.h"
 #include "app/checking/drawn/witness.h"
 #include "app/presenting/for_class/deck.h"
-#include "app/teaching/story/document.h"
+#include "app/teaching/story/document/document.h"
 #include "tests/drawn/drawings.h"
 
 namespace story {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/export/picture.h"
-#include "app/teaching/story/played.h"
+#include "app/teaching/story/played/played.h"
 #include "tests/class_picture/flaws.h"
 
 namespace exporter {

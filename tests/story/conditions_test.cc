@@ -1,6 +1,6 @@
 // Each sentence that a teacher can choose means what its predicate does. The test reads the
 // sentence, and looks at the cluster without any predicate.
-#include "app/teaching/story/conditions.h"
+#include "app/teaching/story/questions/conditions.h"
 
 #include <functional>
 #include <map>

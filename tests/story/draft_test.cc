@@ -1,7 +1,7 @@
 // From a run to the draft of a lesson, and its outline.
 #include "app/explaining/explain/pace.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "app/teaching/story/moment.h"
+#include "app/teaching/story/played/moment.h"
 #include "tests/story/runs.h"
 
 namespace story {

@@ -10,7 +10,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/step_form.h"
+#include "app/teaching/story/document/step_form.h"
 #include "tests/seeds.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"

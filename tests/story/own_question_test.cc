@@ -1,5 +1,5 @@
 // Questions in a teacher's own words.
-#include "app/teaching/story/own_question.h"
+#include "app/teaching/story/document/own_question.h"
 
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"

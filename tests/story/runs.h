@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "app/simulation/session/run_scenario.h"
-#include "app/teaching/story/document.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/document/document.h"
+#include "app/teaching/story/drafting/draft.h"
 
 namespace story {
 

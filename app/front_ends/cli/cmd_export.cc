@@ -18,10 +18,10 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
-#include "app/teaching/story/draft.h"
-#include "app/teaching/story/outline.h"
-#include "app/teaching/story/played.h"
-#include "app/teaching/story/wall_check.h"
+#include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story/played/outline.h"
+#include "app/teaching/story/played/played.h"
+#include "app/teaching/story/played/wall_check.h"
 
 namespace cli {
 namespace {

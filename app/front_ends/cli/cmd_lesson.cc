@@ -21,7 +21,7 @@
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
-#include "app/teaching/story/wall_check.h"
+#include "app/teaching/story/played/wall_check.h"
 #include "os/paths.h"
 
 namespace cli {

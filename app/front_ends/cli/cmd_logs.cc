@@ -9,7 +9,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/story/proof_draft.h"
+#include "app/teaching/story/drafting/proof_draft.h"
 
 namespace cli {
 namespace {

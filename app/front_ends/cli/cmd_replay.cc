@@ -9,7 +9,7 @@
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/drafting/draft.h"
 
 namespace cli {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/story/document.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/document/document.h"
+#include "app/teaching/story/drafting/draft.h"
 #include "tests/claims/story/rare_runs.h"
 #include "tests/claims/story/reading.h"
 #include "tests/claims/untidy.h"
@@ -190,8 +190,8 @@ TEST(StoryClaims, EachTemplateHasAClaim) {
   const StoryBook book = story_book();
   std::set<std::string> told = templates_in({"app/teaching/story"});
   // No draft of a run has these. The tests Conditions and ProofDraft compare them with their runs.
-  const std::set<std::string> elsewhere =
-      templates_in({"app/teaching/story/conditions.cc", "app/teaching/story/proof_draft.cc"});
+  const std::set<std::string> elsewhere = templates_in(
+      {"app/teaching/story/questions/conditions.cc", "app/teaching/story/drafting/proof_draft.cc"});
   for (const std::string& sentence : elsewhere) told.erase(sentence);
   EXPECT_EQ(book.unclaimed(told), "");
   // A draft quotes only some templates of these files. One without a claim fails when it is met.

@@ -15,7 +15,7 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/session.h"
 #include "app/support/files/new_file.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/drafting/draft.h"
 #include "os/paths.h"
 
 namespace ui {

@@ -14,7 +14,7 @@
 #include "app/presenting/proof.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/progress/memory.h"
-#include "app/teaching/story/proof_draft.h"
+#include "app/teaching/story/drafting/proof_draft.h"
 
 namespace ui {
 

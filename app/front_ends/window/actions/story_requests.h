@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "app/teaching/story/span.h"
+#include "app/teaching/story/played/span.h"
 
 namespace ui {
 

@@ -11,7 +11,7 @@
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/own_field.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/drafting/draft.h"
 
 namespace ui {
 

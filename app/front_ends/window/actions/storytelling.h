@@ -16,7 +16,7 @@
 #include "app/front_ends/window/state/reworded_offers.h"
 #include "app/front_ends/window/state/story_editing.h"
 #include "app/front_ends/window/state/story_view.h"
-#include "app/teaching/story/document.h"
+#include "app/teaching/story/document/document.h"
 
 namespace ui {
 

@@ -20,7 +20,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/story/draft.h"
+#include "app/teaching/story/drafting/draft.h"
 
 namespace ui {
 

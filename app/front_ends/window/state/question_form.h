@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "app/teaching/story/own_question.h"
+#include "app/teaching/story/document/own_question.h"
 
 namespace ui {
 

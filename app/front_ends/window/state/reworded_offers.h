@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "app/teaching/story/document.h"
+#include "app/teaching/story/document/document.h"
 
 namespace ui {
 

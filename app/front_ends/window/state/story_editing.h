@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "app/teaching/story/document.h"
-#include "app/teaching/story/step_form.h"
+#include "app/teaching/story/document/document.h"
+#include "app/teaching/story/document/step_form.h"
 
 namespace ui {
 

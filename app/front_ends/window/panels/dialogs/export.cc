@@ -3,7 +3,7 @@
 #include "app/front_ends/window/actions/exporting.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
-#include "app/teaching/story/document.h"
+#include "app/teaching/story/document/document.h"
 
 namespace ui {
 namespace {

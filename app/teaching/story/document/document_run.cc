@@ -1,0 +1,266 @@
+// The edits of a document that change where its steps lie in the run.
+#include <algorithm>
+
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/trims.h"
+#include "app/teaching/story/document/cutting.h"
+#include "app/teaching/story/document/document.h"
+#include "app/teaching/story/drafting/draft.h"
+
+namespace story {
+namespace {
+
+using words::tr;
+
+template <class Element>
+void append(std::vector<Element>& to, const std::vector<Element>& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
+// Returns the part of the run that the block plays. None if it plays nothing.
+std::optional<Span> span_of(const Played& played, const Piece& block) {
+  const auto first = played.statements.upper_bound(block.line);
+  const auto end = played.statements.lower_bound(block.end);
+  if (first == end || first->second.span.from == std::prev(end)->second.span.to)
+    return std::nullopt;
+  return Span{first->second.span.from, std::prev(end)->second.span.to};
+}
+
+// Returns the lines inside the blocks, after the change.
+Lines inner_lines(const Source& source, std::initializer_list<Piece> blocks, const Change& change) {
+  Lines lines;
+  for (const Piece& block : blocks) {
+    for (std::size_t line = block.line + 1; line + 1 < block.end; ++line)
+      append(lines, line == change.line ? change.lines : source.lines(line, line + 1));
+  }
+  return lines;
+}
+
+// A question's options are tested at the end of the next block, even if that is in a later step.
+bool decides_question(const Source& source, const Piece& block) {
+  bool open = false;
+  for (const SourceStep& step : source.steps()) {
+    for (const Piece& piece : step.pieces) {
+      if (piece.line == block.line) return open;
+      open = piece.info == "predict" || (open && !piece.plays());
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+Document::Drafted Document::drafted(std::size_t step) {
+  const Result<Told> told = tell(*played_, played_->span_of(step));
+  if (!told) return {};
+  const std::string title = told->title.text(), text = told->text().text();
+  return {title == title_of(step),
+          text == text_of(step) || told->text(true).text() == text_of(step)};
+}
+
+Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
+  RAFT_TRY_ASSIGN(const Told told, tell(*played_, span));
+  std::vector<Change> changes;
+  if (words.title) changes = title_changes(step, told.title.text());
+  if (words.text) append(changes, text_changes(step, told.text().text()));
+  return changes;
+}
+
+Status Document::split(const sim::Position& at) {
+  RAFT_TRY(check_run());
+  const PlayedStatement* before = statement_at(*played_, at, false);
+  const std::size_t step = before == nullptr ? 0 : before->step;
+  const SourceStep& source = source_.steps()[step];
+  const auto block =
+      std::find_if(source.pieces.begin(), source.pieces.end(), [&](const Piece& one) {
+        const std::optional<Span> span = one.info == "raft" ? span_of(*played_, one) : std::nullopt;
+        return span && span->surrounds(at);
+      });
+  if (before == nullptr || block == source.pieces.end())
+    return refused(tr("A step cannot end here. Move to a moment inside a step, outside its task."));
+  // The step's words are about its end, so they stay with the second half.
+  const Span whole = played_->span_of(step);
+  const Drafted words = drafted(step);
+  RAFT_TRY_ASSIGN(const Told first, tell(*played_, {whole.from, at}));
+  RAFT_TRY_ASSIGN(const Told second, tell(*played_, {at, whole.to}));
+  Lines between = source_.lines(block->end - 1, block->end);
+  append(between, paragraph_lines(first.text().text()));
+  append(between,
+         {"", "## " + as_markdown(words.title ? second.title.text() : title_of(step)), ""});
+  append(between, source_.lines(block->line, block->line + 1));
+  RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, {{at, between}}));
+  append(changes, title_changes(step, first.title.text()));
+  if (words.text) append(changes, text_changes(step, second.text().text()));
+  return change_steps(std::move(changes), pictured() + (pictured() >= step ? 1 : 0));
+}
+
+Result<std::pair<Piece, Piece>> Document::blocks_around_end(std::size_t step) const {
+  RAFT_TRY(check_run());
+  if (step + 1 >= steps()) return refused(tr("The last step ends with the run."));
+  const auto moves = [this](const Piece& piece) {
+    return piece.info == "goal" || (piece.plays() && span_of(*played_, piece));
+  };
+  const std::vector<Piece>&own = source_.steps()[step].pieces,
+        &next = source_.steps()[step + 1].pieces;
+  const auto last = std::find_if(own.rbegin(), own.rend(), moves);
+  const auto first = std::find_if(next.begin(), next.end(), moves);
+  if (last == own.rend() || first == next.end() || last->info != "raft" || first->info != "raft")
+    return refused(
+        tr("This end cannot move, because a task or a step without commands is beside it."));
+  return std::pair{*last, *first};
+}
+
+Status Document::move_end(std::size_t step, const sim::Position& to) {
+  RAFT_TRY_ASSIGN(const auto blocks, blocks_around_end(step));
+  const auto& [own, next] = blocks;
+  const Span room{span_of(*played_, own).value_or(Span{}).from,
+                  span_of(*played_, next).value_or(Span{}).to};
+  if (to == played_->span_of(step).to) return ok();
+  if (!room.surrounds(to)) return refused(tr("A step must end between its neighbours' ends."));
+  // No line of a lesson has a line end inside.
+  const std::string cut = "\n";
+  RAFT_TRY_ASSIGN(const std::vector<Change> marked, insert_lines(*played_, source_, {{to, {cut}}}));
+  const Lines lines = inner_lines(source_, {own, next}, marked.front());
+  const auto middle = std::find(lines.begin(), lines.end(), cut);
+  std::vector<Change> changes = {{own.line + 1, own.end - 1, {lines.begin(), middle}},
+                                 {next.line + 1, next.end - 1, {middle + 1, lines.end()}}};
+  RAFT_TRY_ASSIGN(const auto first, retell(step, drafted(step), {played_->span_of(step).from, to}));
+  RAFT_TRY_ASSIGN(const auto second,
+                  retell(step + 1, drafted(step + 1), {to, played_->span_of(step + 1).to}));
+  append(changes, first);
+  append(changes, second);
+  return change(std::move(changes));
+}
+
+Status Document::join_with_next(std::size_t step) {
+  RAFT_TRY(check_run());
+  if (step + 1 >= steps()) return refused(tr("The last step ends with the run."));
+  if (find_block(step, "goal") != nullptr && find_block(step + 1, "goal") != nullptr)
+    return refused(tr("Both steps have a task, and a step can have only one."));
+  const Piece& heading = source_.steps()[step + 1].heading;
+  const bool gap = heading.end < source_.steps()[step + 1].end;
+  std::vector<Change> changes = {{heading.line, heading.end + (gap ? 1 : 0)}};
+  if (gap && !lesson::trimmed(source_.lines(heading.end, heading.end + 1).front()).empty())
+    changes.front().end = heading.end;
+  append(changes, headline_for_join(step));
+  const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
+  // If a question is about one of them, the two halves stay as they are.
+  const auto blocks = blocks_around_end(step);
+  if (!blocks || find_block(step, "predict") != nullptr ||
+      decides_question(source_, blocks->first) || decides_question(source_, blocks->second))
+    return change_steps(std::move(changes), picture);
+  const auto& [own, next] = *blocks;
+  changes.push_back({own.end - 1, own.end - 1, source_.lines(next.line + 1, next.end - 1)});
+  const bool last = next.end == source_.steps()[step + 1].end;
+  const bool blank = !last && source_.lines(next.end, next.end + 1).front().empty();
+  changes.push_back({next.line, next.end + (blank ? 1 : 0)});
+  const Drafted first = drafted(step), second = drafted(step + 1);
+  const Span both{played_->span_of(step).from, played_->span_of(step + 1).to};
+  // A drafted text tells how things stand at the end, which is no longer true of the first.
+  if (first.text) append(changes, text_changes(step, ""));
+  if (const Piece* focus = find_block(step, "focus");
+      focus != nullptr && find_block(step + 1, "focus") != nullptr)
+    changes.push_back(source_.removal(*focus));
+  RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
+  if (second.text) append(changes, text_changes(step + 1, told.text().text()));
+  if (first.title)
+    append(changes, title_changes(step, second.title ? told.title.text() : title_of(step + 1)));
+  return change_steps(std::move(changes), picture);
+}
+
+Status Document::trim(const Span& span) {
+  RAFT_TRY(check_run());
+  if (!is_before(span.from, span.to)) return refused(tr("A trim must end after its start."));
+  RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, trim_marks(span)));
+  return change(std::move(changes));
+}
+
+Status Document::trim_lulls() {
+  RAFT_TRY(check_run());
+  std::vector<Insertion> marks;
+  for (std::size_t step = 0; step < steps(); ++step) {
+    RAFT_TRY_ASSIGN(const std::vector<Insertion> more,
+                    lull_marks(*played_, played_->span_of(step)));
+    append(marks, more);
+  }
+  if (marks.empty()) return refused(tr("No quiet part is left to trim."));
+  RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, std::move(marks)));
+  return change(std::move(changes));
+}
+
+Status Document::untrim(const Span& span) {
+  RAFT_TRY(check_run());
+  std::vector<Change> changes;
+  for (const SourceStep& step : source_.steps()) {
+    for (const Piece& block : step.pieces) {
+      for (std::size_t line = block.line + 1; block.plays() && line + 1 < block.end; ++line) {
+        const std::string text(lesson::trimmed(source_.lines(line, line + 1).front()));
+        const auto next = played_->statements.upper_bound(line);
+        const sim::Position at = next == played_->statements.end() ? played_->parts.back().back()
+                                                                   : next->second.span.from;
+        if ((text == lesson::kTrimBegins || text == lesson::kTrimEnds) &&
+            (at == span.from || span.has(at)))
+          changes.push_back({line, line + 1});
+      }
+    }
+  }
+  return change(std::move(changes));
+}
+
+Status Document::move_trim(const Span& old, const Span& moved) {
+  if (moved == old) return ok();
+  const std::vector<std::string> redo = redo_;
+  const std::size_t before = undo_.size();
+  RAFT_TRY(untrim(old));
+  const Status trimmed = trim(moved);
+  if (!trimmed && undo_.size() > before) {
+    restore(undo_, redo_);
+    redo_ = redo;
+  }
+  // Both changes are undone together.
+  if (undo_.size() > before + 1) undo_.pop_back();
+  return trimmed;
+}
+
+Status Document::remove(std::size_t step) {
+  if (steps() == 1) return refused(tr("A lesson needs one step at least."));
+  const SourceStep& source = source_.steps()[step];
+  const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
+  if (step + 1 == steps()) {
+    const std::uint64_t events =
+        played() == nullptr ? kSameRun : played_->span_of(step).from.events;
+    return change_steps({{source.heading.line, source.end}}, picture, events);
+  }
+  // The commands must still run, so they go to the next step.
+  const Piece& next = source_.steps()[step + 1].heading;
+  Lines lines = source_.lines(next.line, next.end);
+  for (const Piece& block : source.pieces) {
+    const bool waits = block.info == "goal" &&
+                       !lesson::deed_of({.source = block.text, .predicate = {}, .place = {}});
+    if (!block.plays() && !waits) continue;
+    append(lines, {"", block.info == "raft hidden" ? "```raft hidden" : "```raft",
+                   std::string(lesson::kTrimBegins)});
+    append(lines, block.plays() ? source_.lines(block.line + 1, block.end - 1)
+                                : Lines{"until " + std::string(lesson::trimmed(block.text))});
+    append(lines, {std::string(lesson::kTrimEnds), "```"});
+  }
+  return change_steps({{source.heading.line, next.end, std::move(lines)}}, picture);
+}
+
+Status Document::record_again(std::size_t step, const session::Recording& recording) {
+  RAFT_TRY(check_run());
+  const sim::Position start = played_->span_of(step).from;
+  RAFT_TRY_ASSIGN(const std::string text, draft(recording, {.file = file_, .after = start}));
+  const Source drafted(text);
+  // From the very start, the draft brings its own header.
+  const bool all = start == sim::Position{};
+  if (!all && drafted.steps().size() == 1) return ok();
+  const std::size_t first = drafted.steps()[all ? 0 : 1].heading.line;
+  return change_steps({{source_.steps()[all ? 0 : step].heading.line, source_.steps().back().end,
+                        drafted.lines(first, drafted.steps().back().end)}},
+                      pictured(), start.events);
+}
+
+}  // namespace story

@@ -1,0 +1,278 @@
+#include "app/teaching/story/document/step_form.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/simulation/session/link.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/wall_figures.h"
+#include "app/teaching/story/document/way_in.h"
+
+namespace story {
+namespace {
+
+// True if the field holds another text than `old`, and one that can be written.
+bool replaces(const std::string& typed, const std::string& old) {
+  return typed != old && !tidied(unstyled(typed)).empty();
+}
+
+std::string headline_of(const TextField& field) {
+  const std::string old = field.heading ? plain_of(field.heading->text.letters) : "";
+  return replaces(field.headline, old) ? field.headline : old;
+}
+
+// A lesson must have no such block without words.
+std::string without_empty_blocks(const Source& source, std::size_t step) {
+  std::vector<Change> changes;
+  for (const Piece& piece : source.steps()[step].pieces) {
+    if (piece.info != "raft wall" && piece.info != "raft notes") continue;
+    const auto blocks = lesson::parse_markdown(piece.text, "");
+    if (blocks && blocks->empty()) changes.push_back(source.removal(piece));
+  }
+  return source.with(std::move(changes));
+}
+
+// Returns the lines of each block of code and each picture in a `raft wall` block.
+std::vector<Piece> figures_in(const Source& source, const Piece& wall) {
+  std::vector<Piece> figures;
+  const auto blocks = lesson::parse_markdown(wall.text, "", wall.line + 1);
+  for (std::size_t i = 0; blocks && i < blocks->size(); ++i) {
+    const lesson::Block& block = (*blocks)[i];
+    if (!lesson::is_figure(block)) continue;
+    Piece figure{block.line,
+                 block.line + lesson::lines_of(block.code).size() + (block.fenced ? 2 : 0)};
+    // A picture's description may take several lines.
+    const std::size_t next = i + 1 < blocks->size() ? (*blocks)[i + 1].line : wall.end - 1;
+    while (block.kind == lesson::BlockKind::kPicture && figure.end < next &&
+           source.lines(figure.end - 1, figure.end).front().find(']') == std::string::npos)
+      ++figure.end;
+    figure.end = std::min(figure.end, wall.end - 1);
+    figures.push_back(std::move(figure));
+  }
+  return figures;
+}
+
+}  // namespace
+
+std::size_t TextField::first_line() const {
+  if (heading) return heading->piece.line;
+  return std::min(paragraphs.empty() ? SIZE_MAX : paragraphs.front().piece.line,
+                  figures.empty() ? SIZE_MAX : figures.front().line);
+}
+
+StepForm::StepForm(Source source, std::size_t step) : source_(std::move(source)), step_(step) {
+  title = source_.title();
+  goal = source_.front().goal;
+  if (step < source_.steps().size()) {
+    step_title = source_.steps()[step].heading.text;
+    add_walls();
+    add_figures();
+    add_prose();
+    fields.push_back({.kind = FieldKind::kNotes, .paragraphs = paragraphs_in("raft notes")});
+    for (TextField& field : fields) field.editor = TextEditor(styled_of(field.paragraphs));
+    add_way_in();
+  }
+  written_ = stamp();
+}
+
+std::vector<FiledParagraph> StepForm::paragraphs_in(const std::string& info) const {
+  std::vector<FiledParagraph> found;
+  for (const Piece& piece : source_.steps()[step_].pieces) {
+    if (piece.info != info) continue;
+    const auto blocks = lesson::parse_markdown(piece.text, "", piece.line + 1);
+    if (!blocks) continue;
+    const std::vector<FiledParagraph> more = paragraphs_of(source_, *blocks, piece.end - 1);
+    found.insert(found.end(), more.begin(), more.end());
+  }
+  return found;
+}
+
+void StepForm::add_walls() {
+  for (FiledParagraph& paragraph : paragraphs_in("raft wall")) {
+    if (fields.empty() || paragraph.heading) fields.push_back({.kind = FieldKind::kWall});
+    if (paragraph.heading) {
+      fields.back().headline = plain_of(paragraph.text.letters);
+      const std::vector<Piece>& pieces = source_.steps()[step_].pieces;
+      fields.back().after_task = std::any_of(pieces.begin(), pieces.end(), [&](const Piece& piece) {
+        return piece.info == "raft do" && piece.line < paragraph.piece.line;
+      });
+      fields.back().heading = std::move(paragraph);
+    } else {
+      fields.back().paragraphs.push_back(std::move(paragraph));
+    }
+  }
+}
+
+void StepForm::add_figures() {
+  std::size_t question = 0;
+  for (const Piece& piece : source_.steps()[step_].pieces) {
+    if (piece.info == "predict") question = piece.line;
+    if (piece.info != "raft wall") continue;
+    for (const Piece& figure : figures_in(source_, piece)) {
+      auto owner = std::find_if(fields.rbegin(), fields.rend(), [&](const TextField& field) {
+        return !field.heading || field.first_line() < figure.line;
+      });
+      if (owner == fields.rend()) {
+        fields.insert(fields.begin(), {.kind = FieldKind::kWall, .figures = {figure}});
+      } else if (question < owner->first_line()) {
+        // Otherwise it belongs to the answer.
+        owner->figures.push_back(figure);
+      }
+    }
+  }
+}
+
+void StepForm::add_prose() {
+  const SourceStep& step = source_.steps()[step_];
+  const std::size_t walls = fields.size();
+  TextField next;
+  bool begins = true;
+  auto piece = step.pieces.begin();
+  for (FiledParagraph& paragraph : paragraphs_of(source_, step.blocks, step.end)) {
+    for (; piece != step.pieces.end() && piece->line < paragraph.piece.line; ++piece) {
+      begins = begins || piece->plays() || piece->info == "predict" || piece->info == "goal";
+      next.questions_before += piece->info == "predict" ? 1 : 0;
+      next.after_task = next.after_task || piece->info == "raft do";
+    }
+    if (std::exchange(begins, false)) fields.push_back(next);
+    fields.back().paragraphs.push_back(std::move(paragraph));
+  }
+  if (fields.size() == walls) fields.emplace_back();
+}
+
+void StepForm::add_way_in() {
+  const Piece* block = way_in_block(source_);
+  if (block == nullptr) return;
+  const Result<lesson::Text> sentence = lesson::parse_inline(way_in_sentence(*block), "", 1);
+  const StyledText text = {{.letters = letters_of(sentence ? *sentence : lesson::Text{})}};
+  fields.push_back(
+      {.kind = FieldKind::kWayIn, .editor = TextEditor(text, session::kMostSentenceBytes)});
+}
+
+bool StepForm::asks() const {
+  const std::vector<Piece>& pieces = source_.steps()[step_].pieces;
+  return std::any_of(pieces.begin(), pieces.end(),
+                     [](const Piece& piece) { return piece.info == "predict"; });
+}
+
+std::vector<std::string> StepForm::stamp() const {
+  std::vector<std::string> all = {title, goal, step_title};
+  for (const TextField& field : fields) {
+    all.push_back(field.removed ? "" : std::to_string(field.editor.revision()));
+    all.push_back(field.headline);
+  }
+  return all;
+}
+
+std::vector<Change> StepForm::changes_of(const TextField& field) const {
+  const StyledText typed = field.removed ? StyledText{} : tidied(field.editor.text());
+  if (field.kind == FieldKind::kWayIn) {
+    if (typed.empty() || field.editor.revision() == 0) return {};
+    return {reworded_way_in(source_, markdown_of(typed.front().letters))};
+  }
+  std::vector<Change> changes;
+  if (!field.paragraphs.empty()) changes = changes_to(typed, field.paragraphs, source_);
+  if (field.heading) {
+    const Piece& heading = field.heading->piece;
+    if (field.removed) {
+      changes.push_back({heading.line, heading.end});
+    } else if (headline_of(field) != plain_of(field.heading->text.letters)) {
+      changes.push_back(
+          {heading.line, heading.end, {field.heading->lead + as_markdown(field.headline)}});
+    }
+  }
+  for (const Piece& figure : field.figures) {
+    if (field.removed) changes.push_back({figure.line, figure.end});
+  }
+  if (!field.paragraphs.empty() || typed.empty()) return changes;
+  Lines lines = new_lines_of(typed);
+  std::size_t line = source_.steps()[step_].end_of_prose();
+  if (field.kind == FieldKind::kWall) {
+    line = field.heading ? field.heading->piece.end : field.first_line();
+    // A picture must stay a paragraph of its own.
+    if (!field.figures.empty() && field.figures.front().line == line) lines.emplace_back();
+  } else if (field.kind == FieldKind::kNotes) {
+    line = source_.end_of_words(step_);
+    lines.insert(lines.begin(), {"", "```raft notes"});
+    lines.emplace_back("```");
+  } else {
+    lines.insert(lines.begin(), "");
+  }
+  changes.push_back({line, line, std::move(lines)});
+  return changes;
+}
+
+std::string StepForm::text() const {
+  std::vector<Change> changes;
+  const auto add = [&changes](const std::vector<Change>& more) {
+    changes.insert(changes.end(), more.begin(), more.end());
+  };
+  if (replaces(title, source_.title())) add(source_.with_key("title", as_value(title)));
+  if (replaces(goal, source_.front().goal)) add(source_.with_key("goal", as_value(goal)));
+  if (fields.empty()) return source_.with(std::move(changes));
+  if (replaces(step_title, source_.steps()[step_].heading.text))
+    changes.push_back(source_.retitled(step_, step_title));
+  const std::size_t titles = changes.size();
+  for (const TextField& field : fields) add(changes_of(field));
+  if (changes.size() == titles) return source_.with(std::move(changes));
+  const Source changed(source_.with(std::move(changes)));
+  return step_ < changed.steps().size() ? without_empty_blocks(changed, step_) : changed.text();
+}
+
+std::string StepForm::write() {
+  written_ = stamp();
+  return text();
+}
+
+// This follows the order in which outline_of() makes the scenes.
+std::optional<std::size_t> StepForm::press_of(std::size_t field, const Outline& outline) const {
+  const TextField& own = fields[field];
+  if (own.kind != (has_wall() ? FieldKind::kWall : FieldKind::kProse)) return std::nullopt;
+  const auto nth = [&](SceneKind kind, std::size_t skipped) {
+    std::optional<std::size_t> found;
+    for (std::size_t press = 0; press < outline.scenes.size(); ++press) {
+      const Scene& scene = outline.scenes[press];
+      if (scene.step != step_ || scene.kind != kind || scene.added) continue;
+      found = press;
+      if (skipped-- == 0) break;
+    }
+    return found;
+  };
+  if (own.heading) {
+    const auto presses =
+        std::count_if(outline.scenes.begin(), outline.scenes.end(), [this](const Scene& scene) {
+          return scene.step == step_ && scene.kind == SceneKind::kStep && !scene.added;
+        });
+    const auto own_presses =
+        std::count_if(fields.begin(), fields.end(), [this](const TextField& one) {
+          return one.kind == FieldKind::kWall && (one.heading || !asks());
+        });
+    // The words that set a task may have a press of their own.
+    const std::size_t of_task = own.after_task && presses > own_presses ? 1 : 0;
+    return nth(SceneKind::kStep, field + of_task - (fields.front().heading ? 0 : 1));
+  }
+  if (has_wall()) return asks() ? nth(SceneKind::kQuestion, 0) : nth(SceneKind::kStep, SIZE_MAX);
+  if (own.questions_before > 0) return nth(SceneKind::kAnswer, own.questions_before - 1);
+  return nth(SceneKind::kStep, own.after_task ? 1 : 0);
+}
+
+Scene StepForm::as_typed(std::size_t press, const Outline& outline) const {
+  Scene scene = outline.scenes[press];
+  if (!is_changed() || scene.step != step_ || scene.added) return scene;
+  if (scene.kind == SceneKind::kStep && replaces(step_title, "")) scene.title = step_title;
+  bool first = true;
+  for (std::size_t field = 0; field < fields.size(); ++field) {
+    if (press_of(field, outline) != press) continue;
+    if (std::exchange(first, false)) scene.text.clear();
+    if (fields[field].heading) scene.title = headline_of(fields[field]);
+    const StyledText typed = tidied(fields[field].editor.text());
+    const std::vector<std::string> markers = markers_of(typed);
+    for (std::size_t i = 0; i < typed.size(); ++i) {
+      lesson::Text& paragraph = scene.text.emplace_back(spans_of(typed[i].letters));
+      if (!markers[i].empty()) paragraph.insert(paragraph.begin(), {.text = markers[i] + " "});
+    }
+  }
+  return scene;
+}
+
+}  // namespace story

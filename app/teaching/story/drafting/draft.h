@@ -1,0 +1,51 @@
+// Turns a run into the first draft of a lesson.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "app/simulation/session/recording.h"
+#include "app/simulation/session/session.h"
+#include "app/teaching/story/questions/questions.h"
+
+namespace story {
+
+// A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
+inline constexpr std::size_t kMostDraftSteps = 40;
+
+struct DraftOptions {
+  std::size_t questions = 0;  // fewer if the run offers no more
+  std::string file{};         // the lesson's path, which names the folder of its databases
+  sim::Position after{};      // if set, the first step ends here
+  // Of the search for a mistake to blame. If it stops that, the last step says so.
+  session::Progress progress{};
+};
+
+struct DraftStep {
+  sim::Position end{};
+  words::Phrase title{}, text{};
+  std::string caption{};  // the teacher's words, which follow the text
+  std::string focus{};
+  std::vector<Question> questions{};  // they are asked at the end, about the next step
+  sim::Position shown_from{};         // what comes before is trimmed
+};
+
+struct Draft {
+  words::Phrase title{}, subtitle{};
+  std::vector<DraftStep> steps{};
+  std::string markdown{};  // the lesson that has these steps
+};
+
+// Drafts the active branch as a lesson with the same run, in the current language. Each step
+// makes one point, and ends where that is visible. Bookmarks and captions add steps. The first
+// violation always has a step of its own. Errors: those of session::scenario_text();
+// kInvalidArgument if the run is too long for a lesson.
+Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
+// Returns only the Markdown.
+Result<std::string> draft(const session::Recording& recording, const DraftOptions& options);
+
+// Writes a lesson. If it boots from databases, writes `images` to the folder that it names.
+Status save(const std::string& path, const std::string& text, const session::DiskImages& images);
+
+}  // namespace story

@@ -1,0 +1,13 @@
+// Finds out by experiment which mistakes and lost disks a story may be about.
+#pragma once
+
+#include "app/teaching/story/played/played.h"
+
+namespace story {
+
+// If the run has a violation, the result has what the first one needs. Otherwise it has the
+// mistakes that change the run at all. The session stays where it is. Only the first call
+// searches, and its `progress` can stop that.
+Blame blame_of(Played& played, const session::Progress& progress = {});
+
+}  // namespace story

@@ -1,0 +1,72 @@
+// A lesson as a row of scenes, for lectures, slides, films and pages: a scene for each step, and
+// two for each question. A task is played like any other command.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/teaching/lesson/cover.h"
+#include "app/teaching/story/played/span.h"
+
+namespace story {
+
+struct Played;
+
+struct Option {
+  std::string text{}, comment{};
+  bool right = false;
+  std::string holds{};  // the condition by which the run decides
+};
+
+enum class SceneKind : std::uint8_t { kStep, kQuestion, kAnswer };
+
+struct Scene {
+  SceneKind kind = SceneKind::kStep;
+  std::size_t step = 0;
+  sim::Position at{};                // the moment that its picture shows
+  std::string title{};               // of the step, or the question
+  std::vector<lesson::Text> text{};  // paragraphs
+  std::vector<Option> options{};
+  std::size_t question = 0;  // counts the lesson's questions from 0
+  lesson::Covers covers{};
+  lesson::Focus focus{};
+  bool hides_mistakes = false;            // a `raft hidden` block may have switched one on
+  std::optional<lesson::Block> figure{};  // code or a picture, which takes the stage
+  // If the entries that it names do not fit, presenting::Deck splits a scene into several slides.
+  std::size_t slide = 0, slides = 1;
+  bool added = false;  // the split has added this slide to the lesson's own scene
+  // The event of the scene before it, which a playlist may omit. What follows that event is news.
+  std::uint64_t news_after = UINT64_MAX;
+};
+
+struct Outline {
+  std::string title{}, goal{};
+  std::vector<Scene> scenes{};  // in the order of the run
+  std::vector<Span> trimmed{};
+  std::vector<std::string> names{};  // see lesson::Lesson::names
+  std::string file{};                // of the lesson, beside which its pictures are
+};
+
+// A step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
+// prose before its first question, and the moment at which that prose ends. Later prose goes with
+// the answer. Prose before and after a task gets a scene each. An answer comes before the step that
+// tells it. REQUIRES: played.is_whole().
+Outline outline_of(const Played& played);
+
+// The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.
+// The time of the `omitted` steps is trimmed. Each question of an `unasked` step becomes one scene
+// with its result and reason.
+Outline outline_for_class(const Played& played, std::size_t first_step = 0,
+                          const std::vector<std::size_t>& omitted = {},
+                          const std::vector<std::size_t>& unasked = {});
+
+// Turns an answer into a step without options. Its text begins with the right option and its
+// reason.
+Scene result_of(Scene answer);
+
+// Returns how long an audience needs to read the scene.
+std::uint64_t reading_millis(const Scene& scene);
+
+}  // namespace story

@@ -1,0 +1,48 @@
+// A lesson that has been played and checked: its run, and where each of its parts lies in the run.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/story/played/chronicle.h"
+
+namespace story {
+
+struct PlayedStatement {
+  scenario::Statement statement{};
+  Span span{};
+  std::size_t step = 0;
+  lesson::Doing doing = lesson::Doing::kShown;
+};
+
+struct Blame {
+  raft::MistakeSet mistakes{};
+  bool lost_disk = false;
+  bool stopped_early = false;  // then nothing is blamed
+};
+
+struct Played {
+  lesson::Lesson lesson;
+  session::Session session;
+  lesson::Checked checked{};
+  Chronicle chronicle{};
+  // For each step that was played to its end: the position before each part, and the end.
+  std::vector<std::vector<sim::Position>> parts{};
+  std::map<std::size_t, PlayedStatement> statements{};  // by line
+  std::map<std::size_t, sim::Position> judged{};        // by Predict::index
+  std::vector<Span> trimmed{};
+  std::optional<Blame> blame{};  // blame_of() keeps its result here
+
+  bool is_whole() const { return parts.size() == lesson.steps.size(); }
+  // REQUIRES: step < parts.size().
+  Span span_of(std::size_t step) const { return {parts[step].front(), parts[step].back()}; }
+};
+
+// A command that fails ends the run, and is among `checked.errors`. Errors: those of
+// lesson::boot(). If there are `images`, they stand for the lesson's folder of databases.
+Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images = {});
+
+}  // namespace story

@@ -1,0 +1,166 @@
+// The questions about a violation.
+#include <algorithm>
+
+#include "app/simulation/checks/newer.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/questions/asker.h"
+#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/story/telling/step_words.h"
+#include "app/teaching/story/telling/wording.h"
+
+namespace story {
+namespace {
+
+using check::Property;
+using words::phrase;
+using words::Phrase;
+
+// More than any other question is worth, so the run's first violation is always asked first.
+constexpr int kClimax = 100;
+
+// Says what a violation of the property means, in few words.
+Phrase breach_words(Property property) {
+  if (property == Property::kElectionSafety) return phrase("A term gets two leaders");
+  if (property == Property::kLeaderCompleteness) return phrase("A leader lacks a committed entry");
+  if (property == Property::kStateMachineSafety) return phrase("Nodes apply different entries");
+  if (property == Property::kVoteOnce) return phrase("A node votes twice in a term");
+  return phrase("“{1}” is violated", Phrase::of_key(std::string(check::words_of(property).title)));
+}
+
+// Earlier drafts had this as an option.
+Phrase promise_words(Property property) {
+  const check::PropertyWords& row = check::words_of(property);
+  return phrase("“{1}”: {2}", Phrase::of_key(std::string(row.title)),
+                Phrase::of_key(std::string(row.sentence)));
+}
+
+bool breaks(std::span<const Headline> headlines, Property property) {
+  return std::any_of(headlines.begin(), headlines.end(), [property](const Headline& one) {
+    return one.news == News::kViolation && one.property == property;
+  });
+}
+
+Choice value_choice(const sim::RequestView& read, const std::optional<std::string>& value,
+                    const Phrase& reason) {
+  scenario::ResultIs result;
+  result.request = read.id;
+  result.outcome = sim::Outcome::kOk;
+  result.output = scenario::AbsentOutput{};
+  if (value) result.output = *value;
+  const std::string& key = read.request.key;
+  return {value ? phrase("It reads {1}", shortened(key + "=" + *value))
+                : phrase("It finds no value for {1}", shortened(key)),
+          reason, scenario::print(scenario::Predicate{result})};
+}
+
+bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
+  const Passage& passage = asker.passage();
+  const sim::Requests& all = passage.after.view.requests;
+  const sim::RequestView& read = *passage.request_of(violation);
+  // The question must not fit another request, too.
+  for (const sim::RequestView& other : all) {
+    const bool over = other.returned && other.return_event <= passage.span.from.events;
+    if (other.id != read.id && !over && request_name(other) == request_name(read)) return false;
+  }
+  const auto newer =
+      check::value_told(all[static_cast<std::size_t>(violation.newer - 1)], read.request.key);
+  if (!newer) return false;
+  const bool local = local_reader(passage, read) != raft::kNoNode;
+  std::vector<Choice> choices = {
+      value_choice(read, *newer,
+                   phrase("That is the newest value, but {1} has not applied it.", read.answered)),
+      value_choice(read, read.output,
+                   local
+                       ? phrase("{1} asks no other node, so it cannot know that its value is old.",
+                                read.answered)
+                       : phrase("{1} answers with a value that is out of date.", read.answered)),
+      {phrase("No answer, or a refusal"),
+       phrase("Only a safe read waits until a majority has confirmed the leader."),
+       "not result r" + std::to_string(read.id) + " = ok"}};
+  if (choices[0].text == choices[1].text) return false;
+  asker.shuffle(choices);
+  const std::vector<const Headline*> sent = violation_step(passage, violation).tells;
+  return asker.add(Topic::kViolation, worth,
+                   read.request.read == sim::ReadMode::kLocal
+                       ? phrase("“{1}” reaches {2} as a local read. What does the client get?",
+                                request_name(read), read.answered)
+                       : phrase("“{1}” reaches {2}. What does the client get?", request_name(read),
+                                read.answered),
+                   std::move(choices), sent.empty() ? nullptr : sent.front());
+}
+
+// No predicate tells whether a property holds, so these options have no conditions.
+void ask_which_property(Asker& asker, const Headline& violation, int worth) {
+  constexpr std::size_t kProperties = 2;
+  const Passage& passage = asker.passage();
+  const auto promise = [](Property property) {
+    return Phrase::of_key(std::string(check::words_of(property).sentence));
+  };
+  std::vector<Choice> choices = {
+      {breach_words(violation.property),
+       phrase("This promise is violated: {1}", promise(violation.property)), "", true}};
+  const auto so_far = passage.played.chronicle.headlines({{}, passage.span.to});
+  for (const Property other :
+       {Property::kElectionSafety, Property::kLeaderCompleteness, Property::kStateMachineSafety}) {
+    // A second vote soon leads to a second leader.
+    const bool follows =
+        violation.property == Property::kVoteOnce && other == Property::kElectionSafety;
+    if (choices.size() < kProperties && !breaks(so_far, other) && !follows)
+      choices.push_back(
+          {breach_words(other), phrase("This promise still holds: {1}", promise(other))});
+  }
+  asker.shuffle(choices);
+  choices.push_back(
+      {phrase("Nothing goes wrong"),
+       phrase("Raft keeps its promises only if all its rules and assumptions hold.")});
+  asker.add(Topic::kViolation, worth, phrase("What goes wrong next?"), std::move(choices));
+}
+
+}  // namespace
+
+void ask_about_a_violation(Asker& asker) {
+  const std::span<const Headline> all = asker.passage().headlines();
+  const auto violation = std::find_if(
+      all.begin(), all.end(), [](const Headline& one) { return one.news == News::kViolation; });
+  if (violation == all.end()) return;
+  const bool first = &*violation == asker.passage().played.chronicle.first_violation();
+  // That a node votes twice is no question if the mistake says so. What follows from it is one.
+  const std::vector<raft::NodeId> twins = twin_leaders(asker.passage(), *violation);
+  const auto leads_already = [&](const sim::NodeView* old) {
+    return std::count(twins.begin(), twins.end(), old->id) > 0;
+  };
+  const std::vector<const sim::NodeView*> leaders = asker.passage().before.leaders();
+  if (first && !twins.empty() && std::none_of(leaders.begin(), leaders.end(), leads_already) &&
+      ask_how_many_win(asker, Topic::kViolation, kClimax, twins))
+    return;
+  const bool asked = is_stale_read(asker.passage(), *violation) &&
+                     ask_about_stale_read(asker, *violation, first ? kClimax : 7);
+  // Later violations just follow from the first.
+  if (!asked && first) ask_which_property(asker, *violation, kClimax);
+}
+
+std::vector<std::string> wrong_properties(const Played& played) {
+  std::vector<std::string> errors;
+  for (const lesson::Predict* question : lesson::parts_of<lesson::Predict>(played.lesson.steps)) {
+    const std::size_t next = question->step + 1;
+    const Span span = next < played.parts.size() ? played.span_of(next) : Span{};
+    for (const lesson::Choice& choice : question->choices) {
+      if (!choice.marked || choice.holds) continue;
+      for (const check::PropertyWords& row : check::kPropertyTable) {
+        const std::string text = lesson::plain(choice.text);
+        const bool names_it =
+            text == breach_words(row.property).text() || text == promise_words(row.property).text();
+        if (!names_it || breaks(played.chronicle.headlines(span), row.property)) continue;
+        errors.push_back(lesson::at_line(
+            played.lesson.file, choice.line,
+            words::tr("The next step does not violate this property. Move its end, or remove the "
+                      "question.")));
+      }
+    }
+  }
+  return errors;
+}
+
+}  // namespace story

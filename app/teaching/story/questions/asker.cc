@@ -1,0 +1,56 @@
+#include "app/teaching/story/questions/asker.h"
+
+#include <algorithm>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/teaching/story/telling/telling.h"
+#include "app/teaching/story/telling/wording.h"
+
+namespace story {
+
+Asker::Asker(const Passage& passage) : passage_(passage) {
+  for (const Headline& one : passage.headlines()) {
+    if (one.commanded) commands_.push_back(&one);
+  }
+}
+
+bool Asker::add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
+                const Headline* told) {
+  constexpr std::size_t kMostForeseen = 2, kMostTold = 8;
+  // The answer may hang on a command that the learner has not been told.
+  const bool all_told = commands_.size() <= kMostTold;
+  if (!all_told && topic != Topic::kViolation) return false;
+  words::Phrase lead_in;
+  for (const Headline* one : commands_) {
+    // Requests that come later do not change what the first one gets.
+    const bool follows =
+        told != nullptr && one > told && one->news == News::kRequest && topic == Topic::kClient;
+    if (all_told && one != told && !follows)
+      lead_in = then(lead_in, joint_deed_words(passage_, *one));
+  }
+  const bool foreseeable =
+      lead_in.empty() || commands_.size() <= kMostForeseen || topic == Topic::kViolation;
+  return add({topic, foreseeable ? worth : 0, then(lead_in, question), std::move(choices)});
+}
+
+bool Asker::add(Question question) {
+  std::size_t right = 0;
+  for (Choice& one : question.choices) {
+    one.text = one.text.capitalised();
+    if (!one.holds.empty()) {
+      const Result<scenario::Predicate> holds = scenario::parse_predicate(one.holds);
+      if (!holds) return false;
+      one.right = passage_.played.session.holds(*holds);
+    }
+    right += one.right ? 1 : 0;
+  }
+  if (right == 1) found_.push_back(std::move(question));
+  return right == 1;
+}
+
+void Asker::shuffle(std::vector<Choice>& choices) const {
+  const auto turn = static_cast<std::ptrdiff_t>(passage_.span.from.events % choices.size());
+  std::rotate(choices.begin(), choices.begin() + turn, choices.end());
+}
+
+}  // namespace story

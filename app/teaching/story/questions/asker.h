@@ -1,0 +1,52 @@
+// Collects the questions about one passage. Each file ask_….cc has the questions of a few topics.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/teaching/story/played/passage.h"
+#include "app/teaching/story/questions/questions.h"
+
+namespace story {
+
+class Asker {
+ public:
+  explicit Asker(const Passage& passage);
+
+  const Passage& passage() const { return passage_; }
+  // Asks after a lead-in that tells the passage's commands. The run marks the options that have a
+  // condition. Returns false, and drops the question, unless exactly one option is right.
+  // REQUIRES: the session is at the end of the passage.
+  // `told` is a command that the question tells itself.
+  bool add(Topic topic, int worth, const words::Phrase& question, std::vector<Choice> choices,
+           const Headline* told = nullptr);
+  // The same without a lead-in. REQUIRES: the session is where the question is decided.
+  bool add(Question question);
+  // Moves the right option to a place that depends on the passage.
+  void shuffle(std::vector<Choice>& choices) const;
+  std::vector<Question> questions() && { return std::move(found_); }
+
+ private:
+  const Passage& passage_;
+  std::vector<const Headline*> commands_;
+  std::vector<Question> found_;
+};
+
+// Asks why a leader's newest write is not committed. REQUIRES: the session is at the start.
+void ask_about_the_present(Asker& asker);
+void ask_about_entries(Asker& asker);
+void ask_about_a_client(Asker& asker);
+void ask_about_a_return(Asker& asker);
+void ask_about_a_successor(Asker& asker);
+void ask_about_members(Asker& asker);
+void ask_about_a_candidate(Asker& asker);
+// Moves the session, and moves it back. Errors: those of Session::seek().
+Status ask_who_leads(Asker& asker);
+// Asks how many of these candidates win the term. Returns false if the run does not decide it.
+bool ask_how_many_win(Asker& asker, Topic topic, int worth,
+                      const std::vector<raft::NodeId>& rivals);
+void ask_about_a_tie(Asker& asker);
+void ask_about_a_vote(Asker& asker);
+void ask_about_a_violation(Asker& asker);
+
+}  // namespace story

@@ -1,0 +1,228 @@
+#include "app/teaching/story/telling/telling.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "app/teaching/story/played/contest.h"
+#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/story/telling/step_words.h"
+#include "app/teaching/story/telling/wording.h"
+#include "raft/node_name.h"
+
+namespace story {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+// Returns a title for a message between nodes that a command has delivered. Empty for any other
+// command.
+Phrase delivery_title(const Headline& command) {
+  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
+  if (!command.is<sim::Deliver>() || from == raft::kNoNode || to == raft::kNoNode) return {};
+  return command.fact.message_type == "vote" ? phrase("{2} gets the vote request of {1}", from, to)
+                                             : phrase("{2} gets a message from {1}", from, to);
+}
+
+// Returns a title for a message that a command has dropped. Empty for any other command.
+Phrase loss_title(const Headline& command) {
+  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
+  if (!command.is<sim::Drop>() || (from == raft::kNoNode && to == raft::kNoNode)) return {};
+  if (from == raft::kNoNode) return phrase("A client's request to {1} is lost", to);
+  return to == raft::kNoNode ? phrase("The reply of {1} to a client is lost", from)
+                             : phrase("A message from {1} to {2} is lost", from, to);
+}
+
+StepWords setting_step(const Passage& passage, const Headline& command) {
+  const std::vector<const Headline*> settings = passage.all(News::kSetting);
+  const auto is_candidate = [&](raft::NodeId id) {
+    return passage.after.view.node(id)->role == sim::RoleName::kCandidate;
+  };
+  if (const auto starters = starters_from(*settings.front(), passage.headlines());
+      starters.size() > 1 && starters.size() == settings.size() &&
+      std::all_of(starters.begin(), starters.end(), is_candidate))
+    return {phrase("{1} ask for votes at the same time", all_of(starters)),
+            {},
+            {},
+            "show only, show vote"};
+  if (const Phrase delivery = delivery_title(command); !delivery.empty()) {
+    const bool asks = command.fact.message_type == "vote";
+    StepWords point{
+        .title = delivery, .focus = plain_focus(command.fact.to.node), .tells = {&command}};
+    if (asks) {
+      point.text =
+          phrase("A node votes for the first candidate that asks, unless that log is behind.");
+      point.focus = "show only, show vote";
+    }
+    if (settings.size() > 1 && !delivery_title(*settings.front()).empty()) {
+      point.title = phrase("Messages arrive");
+      point.tells.clear();
+    }
+    return point;
+  }
+  if (const Phrase loss = loss_title(command); !loss.empty()) {
+    return {loss,
+            phrase("Neither side is told. A sender that gets no answer can only try again."),
+            {},
+            plain_focus(),
+            {&command}};
+  }
+  const CommandWords words = command_words(command.fact.text);
+  StepWords point{words.title, words.meaning, {}, plain_focus()};
+  if (words.sentence == as_sentence(words.title)) point.tells = {&command};
+  // These commands are about messages.
+  if (words.meaning.empty()) point.focus = "show held";
+  return point;
+}
+
+Phrase refusal_words(const Passage& passage, const Headline& command) {
+  const raft::NodeId node = command.refuser;
+  const bool leads = passage.after.view.node(node)->role == sim::RoleName::kLeader;
+  const auto* transfer = command.as<sim::Transfer>();
+  if (leads && (command.is<sim::Campaign>() || (transfer != nullptr && transfer->node == node)))
+    return phrase("But {1} leads already.", node);
+  return !leads && command.is<sim::Compact>()
+             ? phrase("{1} refuses, because only a leader can do that.", node)
+             : phrase("{1} refuses.", node);
+}
+
+StepWords point_of(const Passage& passage, const Headline& headline) {
+  switch (headline.news) {
+    case News::kSetting:
+      return setting_step(passage, headline);
+    case News::kRequest:
+    case News::kAnswer:
+      return request_step(passage, headline);
+    case News::kHeal:
+      return heal_step(passage, headline);
+    case News::kRestart:
+      return return_step(passage, headline);
+    case News::kCut:
+      return cut_step(passage, headline);
+    case News::kCrash:
+      return stop_step(passage, headline);
+    case News::kCaughtUp:
+      return catch_up_step(passage, headline);
+    case News::kCompacted:
+      return compaction_step(passage, headline);
+    case News::kMembers:
+      return members_step(passage, headline);
+    case News::kHandover:
+      return handover_step(passage, headline);
+    case News::kSnapshotSent:
+      return sending_step(passage, headline);
+    case News::kNoWinner:
+      return no_winner_step(passage, headline);
+    case News::kStepDown:
+      return step_down_step(passage, headline);
+    case News::kInherited:
+      return inherited_step(passage, headline);
+    case News::kSnapshot:
+      return snapshot_step(passage, headline);
+    case News::kLeader:
+      return win_step(passage, headline);
+    case News::kOverwrite:
+      return overwrite_step(passage, headline);
+    case News::kViolation:
+      break;
+  }
+  return violation_step(passage, headline);
+}
+
+// Of two equal headlines it takes the later one. But later violations just follow from the first.
+Result<StepWords> weightiest_point(const Passage& passage) {
+  std::vector<const Headline*> all;
+  for (const Headline& one : passage.headlines()) all.push_back(&one);
+  std::sort(all.begin(), all.end(), [](const Headline* a, const Headline* b) {
+    if (a->news != b->news) return a->news > b->news;
+    return a->news == News::kViolation ? a < b : a > b;
+  });
+  for (const Headline* one : all) {
+    if (StepWords point = point_of(passage, *one); !point.title.empty()) return point;
+  }
+  const bool ends = all.empty() && passage.span.to == passage.played.chronicle.end() &&
+                    passage.span.from != sim::Position{};
+  if (!ends) return quiet_step(passage);
+  RAFT_TRY_ASSIGN(const Theme theme, theme_of(passage.played));
+  RAFT_TRY(passage.played.session.seek(session::AtPosition{passage.span.to}));
+  return ending_step(passage, theme);
+}
+
+}  // namespace
+
+std::string plain_focus(raft::NodeId highlighted) {
+  return (highlighted == raft::kNoNode ? "" : "node " + raft::node_name(highlighted) + ", ") +
+         "show only";
+}
+
+std::string entry_focus(raft::Index index) { return "log " + std::to_string(index.value); }
+
+std::string message_focus(const Passage& passage, const sim::Fact& send) {
+  const auto& flying = passage.played.session.view().messages;
+  const auto is_it = [&send](const sim::MessageView& one) { return one.id == send.message; };
+  if (std::none_of(flying.begin(), flying.end(), is_it)) return "";
+  return "link " + raft::node_name(send.from.node) + "->" + raft::node_name(send.to.node) + ", " +
+         plain_focus();
+}
+
+Phrase deed_words(const Passage& passage, const Headline& command) {
+  if (const sim::RequestView* request = passage.request_of(command)) {
+    const std::string name = request_name(*request);
+    return request->request.via == raft::kNoNode
+               ? phrase("A client sends “{1}”.", name)
+               : phrase("A client sends “{1}” to {2}.", name, request->request.via);
+  }
+  if (const Phrase loss = loss_title(command); !loss.empty()) return as_sentence(loss);
+  if (const Phrase delivery = delivery_title(command); !delivery.empty())
+    return as_sentence(delivery);
+  const Phrase deed = machine_deed(passage, command);
+  return deed.empty() ? command_words(command.fact.text).sentence : deed;
+}
+
+Phrase joint_deed_words(const Passage& passage, const Headline& command) {
+  std::size_t covered = 0;
+  std::set<raft::NodeId> started;
+  for (const Headline& one : passage.headlines()) {
+    if (!one.commanded) continue;
+    const std::vector<raft::NodeId> starters = starters_from(one, passage.headlines());
+    if (&one == &command && covered > 0) return {};
+    if (&one == &command && starters.size() > 1)
+      return phrase("{1} are told to start an election at the same time.", all_of(starters));
+    if (&one == &command && starters.size() == 1 && !started.insert(starters.front()).second)
+      return phrase("{1} is told to start another election.", starters.front());
+    if (&one == &command) break;
+    if (!starters.empty()) started.insert(starters.front());
+    if (covered == 0) covered = starters.size();
+    if (covered > 0) --covered;
+  }
+  return deed_words(passage, command);
+}
+
+Phrase Told::text(bool is_discreet) const {
+  return then(then(deeds, is_discreet ? discreet : reason), others);
+}
+
+Result<Told> tell(Played& played, const Span& span) {
+  RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, span));
+  RAFT_TRY_ASSIGN(const StepWords point, weightiest_point(passage));
+  Phrase text;
+  for (const Headline& one : passage.headlines()) {
+    if (!one.commanded || std::count(point.tells.begin(), point.tells.end(), &one) > 0) continue;
+    const sim::RequestView* request = passage.request_of(one);
+    const bool over = request != nullptr && request->outcome != sim::Outcome::kPending;
+    text = then(text, over ? outcome_words(*request) : joint_deed_words(passage, one));
+    if (one.refuser != raft::kNoNode) text = then(text, refusal_words(passage, one));
+  }
+  // In the reason, "it" is the title's request. So other requests are told after it.
+  const std::size_t of_requests =
+      passage.all(News::kAnswer).size() + passage.all(News::kRequest).size();
+  const Phrase others =
+      of_requests == passage.headlines().size() ? std::exchange(text, {}) : Phrase();
+  return Told{point.title, text,
+              others,      then(point.text, point.hint),
+              point.text,  point.foretells,
+              point.focus, passage.headlines().empty()};
+}
+
+}  // namespace story
