@@ -113,8 +113,9 @@ std::set<std::string> templates_in(std::initializer_list<std::string_view> paths
       add_templates(whole, templates);
       continue;
     }
-    for (const auto& file : std::filesystem::directory_iterator(whole))
-      add_templates(file.path(), templates);
+    for (const auto& file : std::filesystem::recursive_directory_iterator(whole)) {
+      if (file.is_regular_file()) add_templates(file.path(), templates);
+    }
   }
   return templates;
 }
