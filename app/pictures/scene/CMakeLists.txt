@@ -17,6 +17,7 @@ raftarium_library(scene
   log_cells.cc
   logs.cc
   node_glyph.cc
+  parts.cc
   ring.cc
   ring_bare.cc
   ring_bare_clients.cc

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstring>
 
+#include "app/pictures/scene/parts.h"
 #include "app/support/characters/unicode.h"
 
 namespace scene {
@@ -146,6 +147,7 @@ void DisplayList::clear() {
   chars_.clear();
   images_.clear();
   alphas_.clear();
+  if (parts_ != nullptr) *parts_ = {};
 }
 
 bool DisplayList::looks_as(const DisplayList& other) const {
@@ -172,6 +174,7 @@ inline Shape& DisplayList::add(ShapeKind kind, Box box, Paint paint) {
   }
   Shape& shape = shapes_.emplace_back();
   shape.kind = kind;
+  shape.part = part_;
   shape.box = box;
   shape.paint = paint;
   return shape;
@@ -236,10 +239,12 @@ float DisplayList::text(float x, float y, std::string_view text, Style style) {
 float DisplayList::add_text(float x, float y, std::string_view clean, float wide, Style style) {
   if (style.anchor == Anchor::kMiddle) x -= wide / 2;
   if (style.anchor == Anchor::kEnd) x -= wide;
+  if (parts_ != nullptr) parts_->anchors[static_cast<std::uint32_t>(chars_.size())] = style.anchor;
   style.anchor = Anchor::kStart;
   if (!alphas_.empty()) style.color = style.color.faded(alphas_.back());
   Shape& shape = shapes_.emplace_back();
   shape.kind = ShapeKind::kText;
+  shape.part = part_;
   shape.box = {x, y, wide, style.size};
   shape.first = static_cast<std::uint32_t>(chars_.size());
   shape.count = static_cast<std::uint32_t>(clean.size());

@@ -91,9 +91,10 @@ using SharedImage = std::shared_ptr<const files::Image>;
 
 struct Shape {
   ShapeKind kind = ShapeKind::kRect;
-  bool closed = false;  // for kPath; a filled path must be convex
-  Box box;              // kCircle: centre x, y and radius w; kText: x, y is on the baseline
-  float radius = 0;     // the corner radius of a kRect
+  bool closed = false;     // for kPath; a filled path must be convex
+  std::uint16_t part = 0;  // its place in Parts::all, counted from 1; 0: it belongs to no part
+  Box box;                 // kCircle: centre x, y and radius w; kText: x, y is on the baseline
+  float radius = 0;        // the corner radius of a kRect
   std::uint32_t first = 0, count = 0;  // kPath: in points; kText: in chars; kImage: in images
   Paint paint;
   Style style;
@@ -105,9 +106,15 @@ struct Run {
   Style style;
 };
 
+struct Parts;
+
 class DisplayList {
  public:
   explicit DisplayList(const TextMeasure& measure) : measure_(&measure) {}
+
+  // The list then records in `parts` what its shapes stand for (parts.h). They must outlive it.
+  void keep_parts(Parts& parts) { parts_ = &parts; }
+  const Parts* parts() const { return parts_; }
 
   void clear();
   // True if both lists draw the same picture.
@@ -152,6 +159,8 @@ class DisplayList {
   const TextMeasure& measure() const { return *measure_; }
 
  private:
+  friend class PartScope;
+
   Shape& add(ShapeKind kind, Box box, Paint paint);
   // REQUIRES: `clean` is printable, and `wide` is its width.
   float add_text(float x, float y, std::string_view clean, float wide, Style style);
@@ -162,6 +171,8 @@ class DisplayList {
   std::string chars_;
   std::vector<SharedImage> images_;
   std::vector<float> alphas_;
+  Parts* parts_ = nullptr;  // not owned
+  std::uint16_t part_ = 0;  // the part that is being drawn
 };
 
 // True for ASCII without control characters.
