@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/teaching/story/played/played.h"
+#include "app/teaching/story/points/point.h"
 
 namespace story {
 
@@ -9,5 +10,7 @@ namespace story {
 // mistakes that change the run at all. The session stays where it is. Only the first call
 // searches, and its `progress` can stop that.
 Blame blame_of(Played& played, const session::Progress& progress = {});
+// Returns a point of this run with only those mistakes and lost disks that blame_of() names.
+Point with_blame(Point point, Played& played);
 
 }  // namespace story

@@ -1,0 +1,58 @@
+// Finds the points of a run, and finds one of them again in another replay.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "app/checking/experiment/outcome.h"
+#include "app/simulation/session/recording.h"
+#include "app/teaching/story/points/point.h"
+#include "raft/result.h"
+
+namespace story {
+
+struct FoundPoints {
+  std::vector<Point> all{};  // in the order in which they are offered
+  // So many of them get a card at once: one to three, unless there is no point.
+  std::size_t in_front = 0;
+  std::size_t preselected = 0;  // among those: a violation, or else the last one
+};
+
+// Plays the recording's active branch up to `end` once, in slices. It keeps its own copy.
+class PointScan {
+ public:
+  PointScan(const session::Recording& recording, const sim::Position& end);
+  PointScan(const PointScan&) = delete;
+  PointScan& operator=(const PointScan&) = delete;
+  ~PointScan();
+
+  // Works until `more`, which it calls every few events, returns false. Returns true at the end of
+  // the run. Errors: those of experiment::script_of() and of Session::start().
+  Result<bool> go_on(const std::function<bool()>& more = {});
+  std::uint64_t permille() const;
+  // Returns the points of what has been played so far.
+  FoundPoints points() const;
+  // Returns a point of another replay as this run has it, even if it is not offered here. Another
+  // node may be the winner. Nullopt if what has been played so far lacks it.
+  std::optional<Point> again(const Point& wanted) const;
+
+ private:
+  struct State;
+  std::unique_ptr<State> state_;
+};
+
+// These two scan a run in one go.
+Result<FoundPoints> find_points(const session::Recording& recording, const sim::Position& end);
+Result<std::optional<Point>> find_again(const session::Recording& recording,
+                                        const sim::Position& end, const Point& wanted);
+
+// Returns the outcome "this point happens". A replay has it from Point::ends on. Each time that a
+// replay has it, `on_found` gets the point as it is there.
+std::unique_ptr<experiment::Outcome> same_point(Point wanted, Likeness likeness,
+                                                std::function<void(const Point&)> on_found = {});
+
+}  // namespace story
