@@ -36,8 +36,11 @@ struct StoryHandler {
         return telling.file().save_again();
       case Button::kDraftAgain:
         return telling.draft_again();
+      default:
+        return;
     }
   }
+  void operator()(const AtStart&) {}
 
   void operator()(const ChooseStep& ask) { telling.choose(ask.step); }
   void operator()(const JoinWithNext& ask) {

@@ -28,6 +28,25 @@ enum class Button : std::uint8_t {
   kTryAsLearner,
   kSave,
   kDraftAgain,
+  kDraftChosen,
+  kBackToStory,
+  kAddNewPart,
+  kDeclineNewPart,
+};
+
+// --- The start screen
+struct AtStart {
+  enum class What : std::uint8_t {
+    kChoosePoint,
+    kChooseEverything,
+    kTurnCards,  // `number` is the first card in sight
+    kPutBack,    // `number` is a place in the strip of commands
+    kLeaveOut,   // likewise
+    kStopSearch,
+    kResumeSearch,
+  };
+  What what = What::kChoosePoint;
+  std::size_t number = 0;
 };
 
 // --- Steps
@@ -95,11 +114,11 @@ struct InStory {
                in_story::ToggleFocus, in_story::RemovePress, in_story::SetPicture,
                in_story::SetWayIn, in_story::RewordQuestion, in_story::RemoveQuestion,
                in_story::MakeTask, in_story::RemoveTask, in_story::GoTo, in_story::DragHandle,
-               in_story::MoveStepEnd, in_story::MoveTrimEdge, in_story::Untrim>
+               in_story::MoveStepEnd, in_story::MoveTrimEdge, in_story::Untrim, in_story::AtStart>
       what;
 };
 
-// Errors appear as a notice. REQUIRES: `story` has a document.
+// Errors appear as a notice.
 void carry_out(const InStory& request, Storytelling& story);
 
 }  // namespace ui

@@ -23,6 +23,8 @@ namespace ui {
 class Files;
 class Guide;
 class Playback;
+class StoryStart;
+struct StorySource;
 struct UiState;
 
 // Returns why the session's run cannot become a story, or an empty string.
@@ -37,14 +39,27 @@ class Storytelling {
   Storytelling(session::Session& session, UiState& state, Playback& playback, Files& files,
                Guide& guide, Wait wait);
 
-  // Shows the open lesson, or else the story that has been edited, or else a draft of the run.
+  // Shows the open lesson, or else the story that has been edited, or else the start screen.
   void enter();
   // Leaves a proof of drawn logs, and shows its draft. Asks about an unsaved story first.
   void enter_with(std::unique_ptr<story::Document> proof);
   // Shows the story as it is. REQUIRES: there is a document.
   void show();
-  // Asks about an unsaved story first.
+  // Shows the start screen. The story stays until a new draft replaces it.
   void draft_again();
+  // Null unless the start screen is in sight.
+  StoryStart* start() const;
+  // Drafts what is chosen on the start screen, once it is ready. Asks about an unsaved story first.
+  void draft_chosen();
+  // Leaves the start screen for the story, if there is one.
+  void back_to_story();
+  // Call it between frames. It gives the start screen's search a share of the frame.
+  void work();
+  bool busy() const;
+  // Says how the user's run has gone on since the draft. Empty if there is nothing to add.
+  std::string new_part() const;
+  void add_new_part();
+  void decline_new_part();
   // These two replace the story without a question.
   Status open(const std::string& path);
   void begin(std::unique_ptr<story::Document> document);
@@ -58,7 +73,7 @@ class Storytelling {
   // Returns true if it has used a key of this frame.
   bool take_keys();
 
-  // Null before the first enter().
+  // Null before the first draft.
   story::Document* document() { return document_.get(); }
   StoryView& view() { return view_; }
   StoryFile& file() { return file_; }
@@ -130,9 +145,13 @@ class Storytelling {
     std::string follows{};  // redo() returns to it from this text
     std::map<std::size_t, QuestionForm> forms{};
     RewordedOffers offers{};
+    std::shared_ptr<StorySource> source{};
   };
 
+  Status open_start();
   Status draft_run();
+  void open_mode();
+  void look_for_new_part();
   void exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to);
   bool can_redo_draft() const;
   void keep_typed(double seconds);
@@ -154,6 +173,10 @@ class Storytelling {
   Guide& guide_;
   Wait wait_;
   std::unique_ptr<story::Document> document_;
+  // The points of the user's run. They are kept for Draft again, until the run changes.
+  std::shared_ptr<StoryStart> start_;
+  bool at_start_ = false;
+  std::shared_ptr<StorySource> source_;  // null unless the story was drafted in this window
   StoryView view_;
   StoryFile file_;
   std::vector<Replaced> earlier_, later_;
@@ -167,6 +190,7 @@ class Storytelling {
   // The words that drop_question() has taken from an offer. undo() brings them back, until the next
   // edit.
   std::optional<RewordedOffers::Offer> dropped_;
+  std::map<std::size_t, QuestionForm> dropped_forms_;  // likewise, for own questions by step
   std::optional<sim::Position> trim_start_;
   struct Origin {
     std::uint64_t run = 0, work = 0;
