@@ -4,6 +4,7 @@
 
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/parts.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -25,16 +26,6 @@ std::optional<Link> answered_link(const explain::TraceRun& trace, std::size_t re
       send != 0 && trace.line(send).index ? trace.line(send).index : request.index;
   return Link{position_of(trace, send != 0 ? send : arrival),
               request_words(request.type, request.message.value_or(0), previous)};
-}
-
-// A message that the view lacks, because the trace has not paired its lines.
-sim::MessageView message_of(const sim::Fact& arrival) {
-  sim::MessageView message;
-  message.id = arrival.message;
-  message.type = arrival.message_type;
-  message.from = arrival.from;
-  message.to = arrival.to;
-  return message;
 }
 
 // Completes the input from the message's lines. Returns whether it is a refusal, if they say so.
@@ -102,7 +93,8 @@ Result<Account> latest_line(explain::TraceRun& trace) {
   const NodeValues before = was == nullptr ? NodeValues{} : values_of(*was);
   if (fact.kind == sim::FactKind::kReceive) {
     const sim::MessageView* const flying = message_in(trace.view(), fact.message);
-    const sim::MessageView message = flying != nullptr ? *flying : message_of(fact);
+    // The view lacks a message whose lines the trace has not paired.
+    const sim::MessageView message = flying != nullptr ? *flying : analysis::message_of(fact);
     const words::Phrase of_line = account.input.title;
     account.input = message_input(message);
     if (message.id == 0) {

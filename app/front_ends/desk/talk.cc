@@ -12,6 +12,7 @@
 #include "app/presenting/live/wall_names.h"
 #include "app/presenting/offers.h"
 #include "app/presenting/quick_offers.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -37,8 +38,7 @@ Error no_such_order(const std::string& order) {
 std::optional<sim::Command> command_to_do(const std::string& name, const sim::ClusterView& view,
                                           raft::NodeId chosen) {
   const presenting::BarOffers bar = presenting::bar_offers(view, view.leader);
-  const bool has_cut = std::any_of(view.links.begin(), view.links.end(),
-                                   [](const sim::LinkView& link) { return link.cut; });
+  const bool has_cut = analysis::has_any_cut(view);
   if (name == "write") return bar.write.command;
   if (name == "compact") return bar.compact.command;
   if (name == "crash") return bar.restart.command ? bar.restart.command : bar.crash.command;

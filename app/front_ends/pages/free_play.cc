@@ -11,6 +11,7 @@
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/presenting/caption.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
@@ -262,8 +263,7 @@ std::string FreePlay::words_html() {
                     tr("Or draw a line to cut the network.")) +
            button({"run crash " + leader, "crash", tr("Crash {1}", leader), "primary"});
   }
-  const bool cut =
-      std::any_of(view.links.begin(), view.links.end(), [](const auto& link) { return link.cut; });
+  const bool cut = analysis::has_any_cut(view);
   const explain::HeadlineTopic topic = headliner_.headline().topic;
   const std::string first = text_in("h2", topic == explain::HeadlineTopic::kFailure ? "broken" : "",
                                     headliner_.first_line());

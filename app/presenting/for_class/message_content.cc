@@ -155,17 +155,6 @@ void leave_link_to_rare_messages(std::vector<Message>& all) {
   });
 }
 
-sim::MessageView message_of(const sim::Fact& fact) {
-  sim::MessageView message;
-  message.id = fact.message;
-  message.type = fact.message_type;
-  message.from = fact.from;
-  message.to = fact.to;
-  message.term = fact.content != nullptr ? fact.content->term : fact.core.term;
-  message.message = fact.content.get();
-  return message;
-}
-
 // Only the last word on each link counts: a loss that a later message has made up for is not shown.
 void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& all) {
   if (stage.covers().hides(lesson::Coverable::kMessages) ||
@@ -182,7 +171,7 @@ void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& 
     const bool ends = fact.kind == sim::FactKind::kDrop || fact.kind == sim::FactKind::kReceive;
     if (!ends || fact.content == nullptr || std::count(settled.begin(), settled.end(), link) > 0)
       return false;
-    Message message = named(message_of(fact), false);
+    Message message = named(analysis::message_of(fact), false);
     if (message.kind == MessageKind::kDot) return false;
     settled.push_back(link);
     if (fact.kind == sim::FactKind::kReceive) return false;
@@ -259,8 +248,9 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 }  // namespace
 
 class_picture::Message arrived_message(const sim::Fact& arrival) {
-  sim::MessageView message = message_of(arrival);
+  sim::MessageView message = analysis::message_of(arrival);
   // A trace's fact has no content, and need not tell the answer.
+  if (arrival.content == nullptr) message.term = arrival.core.term;
   message.refusal = arrival.content != nullptr ? arrival.content->reject : !arrival.core.granted;
   message.answer_unknown = arrival.content == nullptr && !arrival.has_core;
   Message out = named(message, true);

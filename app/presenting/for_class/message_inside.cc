@@ -46,21 +46,6 @@ const PaperMessage* paper_message(std::string_view type) {
   return nullptr;
 }
 
-// What a fact still knows of its message.
-sim::MessageView message_of_fact(const sim::Fact& fact) {
-  sim::MessageView message;
-  message.id = fact.message;
-  message.type = fact.message_type;
-  message.from = fact.from;
-  message.to = fact.to;
-  message.message = fact.content.get();
-  message.chunk = fact.chunk;
-  message.chunks = fact.chunks;
-  message.answer_unknown = fact.content == nullptr;
-  if (fact.content != nullptr) message.term = fact.content->term;
-  return message;
-}
-
 std::string loss_reason(const sim::Fact& drop, const std::string& from, const std::string& to) {
   using enum sim::Loss;
   const auto* loss = std::get_if<sim::Loss>(&drop.detail);
@@ -330,7 +315,7 @@ std::optional<CloseUp> message_close_up(MessageSources from) {
   // A message that is sent into a cut is lost in the same event.
   if (flying == nullptr) from.before = nullptr;
   if (flying == nullptr && from.end == nullptr) return std::nullopt;
-  const sim::MessageView message = flying != nullptr ? *flying : message_of_fact(*from.end);
+  const sim::MessageView message = flying != nullptr ? *flying : analysis::message_of(*from.end);
   if (from.content.node(message.from.node) == nullptr ||
       from.content.node(message.to.node) == nullptr)
     return std::nullopt;

@@ -118,8 +118,7 @@ std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::Nod
   // A node that has crashed stays chosen only for its restart.
   const sim::NodeView* node = view.node(chosen);
   BarOffers bar = bar_offers(view, node != nullptr && is_stopped(*node) ? raft::kNoNode : chosen);
-  const bool has_cut = std::any_of(view.links.begin(), view.links.end(),
-                                   [](const sim::LinkView& link) { return link.cut; });
+  const bool has_cut = analysis::has_any_cut(view);
   if (!bar.heal.command || (!has_cut && !sees_holds))
     bar.heal = {"heal", tr("Heal"), tr("No link is cut")};
   // With the last applied entry, a follower that has missed only one write needs a snapshot, too.

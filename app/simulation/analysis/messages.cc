@@ -17,6 +17,20 @@ Course course_of(const ClusterView& view, const sim::MessageView& message) {
                                                     : Course::kLostAtReceiver;
 }
 
+sim::MessageView message_of(const Fact& fact) {
+  sim::MessageView message;
+  message.id = fact.message;
+  message.type = fact.message_type;
+  message.from = fact.from;
+  message.to = fact.to;
+  message.message = fact.content.get();
+  message.chunk = fact.chunk;
+  message.chunks = fact.chunks;
+  message.answer_unknown = fact.content == nullptr;
+  if (fact.content != nullptr) message.term = fact.content->term;
+  return message;
+}
+
 Losses losses_on(const Moment& moment, NodeId from, NodeId to) {
   Losses losses;
   for (auto fact = moment.facts.rbegin(); fact != moment.facts.rend(); ++fact) {

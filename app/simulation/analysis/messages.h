@@ -22,6 +22,9 @@ inline constexpr sim::Duration kUntilDelivered = sim::ticks(1'000'000);
 Course course_of(const ClusterView& view, const sim::MessageView& message);
 constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 
+// Returns what the fact of its arrival or loss still knows of a message. It points into the fact.
+sim::MessageView message_of(const Fact& fact);
+
 // True for a heartbeat and for its reply.
 inline bool is_heartbeat_type(std::string_view type) {
   return type == "heartbeat" || type == "heartbeat-reply";

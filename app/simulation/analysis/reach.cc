@@ -96,6 +96,10 @@ bool has_cut(const ClusterView& view, NodeId one, NodeId other) {
   return is_link_cut(view, one, other) || is_link_cut(view, other, one);
 }
 
+bool has_any_cut(const ClusterView& view) {
+  return count_links(view.links, &sim::LinkView::cut) > 0;
+}
+
 bool are_apart(const ClusterView& view, NodeId one, NodeId other) {
   return is_link_cut(view, one, other) && is_link_cut(view, other, one);
 }
@@ -145,7 +149,7 @@ std::vector<Nodes> islands_of(const ClusterView& view) {
   left.reserve(view.nodes.size());
   for (const NodeView& node : view.nodes) left.push_back(node.id);
   // Nearly always, no link is cut.
-  if (count_links(view.links, &sim::LinkView::cut) == 0) return {left};
+  if (!has_any_cut(view)) return {left};
   std::vector<Nodes> islands;
   while (!left.empty()) {
     Nodes& island = islands.emplace_back(1, left.front());

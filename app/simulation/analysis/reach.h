@@ -60,6 +60,7 @@ bool is_open(const ClusterView& view, NodeId from, NodeId to);
 bool can_talk(const ClusterView& view, NodeId one, NodeId other);
 // True if the link is cut in at least one direction.
 bool has_cut(const ClusterView& view, NodeId one, NodeId other);
+bool has_any_cut(const ClusterView& view);
 // True if the link is cut in both directions.
 bool are_apart(const ClusterView& view, NodeId one, NodeId other);
 // True if the node is up, and no link to it is open.

@@ -30,11 +30,6 @@ bool is_undone_by_cut(const Passage& passage, const Headline& command) {
   return link != nullptr && !link->cut && passage.all(News::kHeal).empty();
 }
 
-bool has_cut_link(const Moment& moment) {
-  return std::any_of(moment.view.links.begin(), moment.view.links.end(),
-                     [](const sim::LinkView& link) { return link.cut; });
-}
-
 bool loses_disk(const Headline& crash) {
   return std::holds_alternative<sim::DiskLost>(crash.fact.detail);
 }
@@ -186,7 +181,7 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
 
 StepWords cut_step(const Passage& passage, const Headline& cut) {
   const Moment& now = passage.after;
-  if (!has_cut_link(now)) return {};
+  if (!analysis::has_any_cut(now.view)) return {};
   StepWords point = standing_step(passage);
   point.title = phrase("The network is cut");
   // One command can be the title.
@@ -210,7 +205,7 @@ StepWords heal_step(const Passage& passage, const Headline& heal) {
   const Moment& now = passage.after;
   const bool whole = heal.is<sim::Heal>();
   const analysis::Repair repair = repair_by(passage, heal);
-  if (repair == analysis::Repair::kNothing || (whole && has_cut_link(now))) return {};
+  if (repair == analysis::Repair::kNothing || (whole && analysis::has_any_cut(now.view))) return {};
   StepWords point = standing_step(passage);
   point.title = whole ? explain::repair_words(repair) : phrase("A link is restored");
   if (whole) point.tells = {&heal};
