@@ -25,3 +25,8 @@ raftarium_core_library(storage
   stored_database.cc
   ${locks})
 target_link_libraries(${library} PUBLIC Raftarium::kv Raftarium::raft PRIVATE SQLite3::SQLite3)
+if(EMSCRIPTEN)
+  # A run seldom calls these, so they are compiled for a short download.
+  set_source_files_properties(database_check.cc database_tables.cc node_store_core_disk.cc node_store_open.cc node_store_snapshot.cc
+    plain_database.cc plain_update.cc rot.cc schema.cc stored_database.cc PROPERTIES COMPILE_OPTIONS -Oz)
+endif()
