@@ -15,17 +15,18 @@ using session::Parcel;
 // Each of these names all parts of its value, so a new part cannot be forgotten.
 void carry_scene(Parcel& parcel, story::Scene& scene) {
   auto& [kind, step, at, title, text, options, question, covers, focus, hides_mistakes, figure,
-         slide, slides, added, news_after] = scene;
+         slide, slides, added, news_after, styled] = scene;
   bool has_figure = figure.has_value();
   parcel(kind, step, at, title, question, covers, hides_mistakes, has_figure, slide, slides, added,
          news_after);
   const auto carry_text = [&](lesson::Text& paragraph) {
     parcel.each(paragraph, [&](lesson::Span& span) {
-      auto& [words, emphasis, strong, code, link] = span;
-      parcel(words, emphasis, strong, code, link);
+      auto& [words, emphasis, strong, code, link, cell] = span;
+      parcel(words, emphasis, strong, code, link, cell.column, cell.alignment);
     });
   };
   parcel.each(text, carry_text);
+  parcel.each(styled, carry_text);
   if (has_figure) {
     lesson::Block block = figure.value_or(lesson::Block());
     parcel(block.kind, block.info, block.code);

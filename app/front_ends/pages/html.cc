@@ -63,6 +63,7 @@ std::string block_html(const Block& block, const std::string& file) {
       return "<hr>";
     case BlockKind::kItem:
       return inline_html(block.text);
+    case BlockKind::kTable:
     case BlockKind::kParagraph:
       break;
   }

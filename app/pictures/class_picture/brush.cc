@@ -10,6 +10,7 @@ constexpr float kHalfCapital = 0.362F;
 
 scene::Style style_of(const Type& type, float scale) {
   scene::Style style{.size = type.size * scale, .color = type.color, .anchor = type.anchor};
+  style.italic = type.italic;
   if (type.font == Font::kStrong) style.weight = 600;
   if (type.font == Font::kPlainCode) style.face = scene::Face::kMono;
   if (type.font == Font::kCode) {
@@ -47,6 +48,8 @@ Box Brush::placed(const Box& box) const {
   const Point corner = placed(Point{box.x, box.y});
   return {corner.x, corner.y, box.w * scale(), box.h * scale()};
 }
+
+scene::Style Brush::style(const Type& type) const { return style_of(type, scale()); }
 
 scene::Paint Brush::paint(Color fill, const Edge& edge) const {
   if (edge.width == 0) return {.fill = fill};

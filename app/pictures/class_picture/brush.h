@@ -23,6 +23,7 @@ struct Type {
   Color color{};
   Font font = Font::kStrong;
   Anchor anchor = Anchor::kStart;
+  bool italic = false;
 };
 
 // A line, or the outline of a shape. An outline lies inside its shape.
@@ -98,10 +99,14 @@ class Brush : public Ruler {
   // The same, but only if its place is free and inside `room`. Returns false otherwise.
   bool try_label(Point at, std::string_view text, const Type& type, const Box& room) const;
 
- private:
+  // These convert to the units of the display list.
+  using Ruler::scale;
   Point placed(Point point) const;
   Box placed(const Box& box) const;
+  scene::Style style(const Type& type) const;
   scene::Paint paint(Color fill, const Edge& edge) const;
+
+ private:
   void path(std::span<const Point> points, bool closed, Color fill, const Edge& edge) const;
 
   scene::DisplayList& list_;

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/support/characters/table_cells.h"
 #include "app/support/words/phrase.h"
 #include "raft/types.h"
 
@@ -195,10 +196,13 @@ struct Content {
   bool is_cut(NodeId from, NodeId to) const;
 };
 
-// A paragraph is a row of these.
+// A paragraph is a row of these, and so is a table; see characters::table_rows().
 struct Run {
   std::string text{};
   bool strong = false;
+  bool italic = false, code = false;
+  std::string link{};  // a web address; empty: it is no link
+  characters::CellStart cell{};
   bool operator==(const Run&) const = default;
 };
 using Paragraph = std::vector<Run>;
@@ -230,7 +234,12 @@ struct Words {
   // lower edge stays empty for the bar.
   std::optional<Clock> clock{};
   bool above_bar = false;  // the picture leaves bar_box() empty, also without a clock
+  // The headline and the options once more, as far as they have styles.
+  std::vector<Paragraph> styled{};
   bool operator==(const Words&) const = default;
+
+  // Returns the headline or an option with its styles.
+  Paragraph with_styles(const std::string& plain) const;
 };
 
 }  // namespace class_picture

@@ -146,6 +146,7 @@ void DisplayList::clear() {
   points_.clear();
   chars_.clear();
   images_.clear();
+  web_links_.clear();
   alphas_.clear();
   if (parts_ != nullptr) *parts_ = {};
 }
@@ -164,6 +165,7 @@ void DisplayList::swap_shapes(DisplayList& other) {
   points_.swap(other.points_);
   chars_.swap(other.chars_);
   images_.swap(other.images_);
+  web_links_.swap(other.web_links_);
   alphas_.swap(other.alphas_);
 }
 
@@ -274,6 +276,10 @@ float DisplayList::text_within(float x, float y, std::string_view source, float 
     if (wide <= room) return add_text(x, y, source, wide, style);
   }
   return text(x, y, shortened(*measure_, source, room, style), style);
+}
+
+void DisplayList::web_link(Box box, std::string_view address) {
+  web_links_.push_back({box, std::string(address)});
 }
 
 void DisplayList::send_back(std::size_t first, std::size_t below) {

@@ -58,6 +58,9 @@ struct Paint {
   Paint with_fill(Color color) const { return {color, stroke, width, dash_on, dash_off, round}; }
 };
 
+// Our fonts have no italics, so back ends shift a letter by this part of its height.
+inline constexpr float kItalicSlant = 0.2F;
+
 struct Style {
   float size = 14;  // the font size, in scene units
   Color color{};
@@ -65,6 +68,7 @@ struct Style {
   int weight = 400;  // 400, 500, 600, 700
   Anchor anchor = Anchor::kStart;
   bool strike = false;
+  bool italic = false;  // the letters lean by kItalicSlant, and keep their widths
   bool operator==(const Style&) const = default;
 };
 
@@ -106,6 +110,12 @@ struct Run {
   Style style;
 };
 
+// An area that leads to a web address, in those formats that have links.
+struct WebLink {
+  Box box;
+  std::string address;
+};
+
 struct Parts;
 
 class DisplayList {
@@ -128,6 +138,7 @@ class DisplayList {
   }
   const SharedImage& image_of(const Shape& shape) const { return images_[shape.first]; }
   bool has_images() const { return !images_.empty(); }
+  const std::vector<WebLink>& web_links() const { return web_links_; }
 
   void rect(Box box, float radius, Paint paint);
   void circle(float x, float y, float r, Paint paint);
@@ -146,6 +157,7 @@ class DisplayList {
   float runs(float x, float y, const std::vector<Run>& runs, Anchor anchor = Anchor::kStart);
   // Like text(), but shortens the text with an ellipsis if it is wider than `room`.
   float text_within(float x, float y, std::string_view text, float room, Style style);
+  void web_link(Box box, std::string_view address);
   // Moves the shapes from `first` on so that they are drawn before shape `below`.
   void send_back(std::size_t first, std::size_t below);
   void push_clip(Box box);
@@ -170,6 +182,7 @@ class DisplayList {
   std::vector<Point> points_;
   std::string chars_;
   std::vector<SharedImage> images_;
+  std::vector<WebLink> web_links_;
   std::vector<float> alphas_;
   Parts* parts_ = nullptr;  // not owned
   std::uint16_t part_ = 0;  // the part that is being drawn

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/support/characters/table_cells.h"
 #include "raft/result.h"
 
 namespace lesson {
@@ -14,6 +15,9 @@ namespace lesson {
 inline constexpr std::size_t kMaxLessonBytes = 256u << 10;
 inline constexpr std::size_t kMaxDepth = 20;
 
+// A text with larger tables, or with more cells in all, is read without tables.
+inline constexpr std::size_t kMostTableColumns = 32, kMostTableCells = 10'000;
+
 // A piece of a paragraph in one style.
 struct Span {
   std::string text;
@@ -21,12 +25,15 @@ struct Span {
   bool strong = false;
   bool code = false;
   std::string link{};  // the link's target; empty if the span is not a link
+  characters::CellStart cell{};
   bool operator==(const Span&) const = default;
 };
 using Text = std::vector<Span>;
 
 // Returns the text without its styles.
 std::string plain(const Text& text);
+// True if slides and pages may link to the address. It must begin with http, https or mailto.
+bool is_web_address(std::string_view link);
 
 enum class BlockKind : std::uint8_t {
   kParagraph,
@@ -35,6 +42,7 @@ enum class BlockKind : std::uint8_t {
   kCode,     // has `code`; `info` is the text after the fence
   kPicture,  // `code` holds the file name, and `text` the description
   kRule,     // a horizontal line
+  kTable,    // `text` holds its cells; see characters::table_rows()
 };
 
 struct Block {
@@ -46,10 +54,11 @@ struct Block {
   std::string marker;  // "•", "3."
   Text text;
   std::string info;
-  std::string code;      // lines, each with its '\n'
-  bool fenced = false;   // kCode: marked by a fence, not by indentation
-  bool closed = true;    // kCode: false if the closing fence is missing
-  bool at_desk = false;  // from a `raft window` block: it speaks to somebody with a mouse
+  std::string code;               // lines, each with its '\n'
+  bool fenced = false;            // kCode: marked by a fence, not by indentation
+  bool closed = true;             // kCode: false if the closing fence is missing
+  bool at_desk = false;           // from a `raft window` block: it speaks to somebody with a mouse
+  std::size_t overfull_line = 0;  // kTable: its first row with more cells than the header; 0: none
   bool operator==(const Block&) const = default;
 };
 

@@ -21,6 +21,7 @@ void append_block(const Block& block, std::size_t width, std::vector<std::string
       std::max<std::size_t>(width - std::min(width, characters::columns_of(indent)), 20);
   std::vector<std::string> lines;
   switch (block.kind) {
+    case BlockKind::kTable:
     case BlockKind::kParagraph:
     case BlockKind::kItem:
     case BlockKind::kHeading:

@@ -94,6 +94,7 @@ void add_prose_block(Column& column, const lesson::Block& block, scene::Style st
       return add_text(column, block.text, bold(colored(style, column.theme().ink)));
     case BlockKind::kItem:
       return add_list_item(column, block, style);
+    case BlockKind::kTable:
     case BlockKind::kParagraph:
       return add_text(column, block.text, style);
     case BlockKind::kPicture:

@@ -92,6 +92,12 @@ std::vector<Insertion> trim_marks(const Span& span) {
           {span.to, {std::string(lesson::kTrimEnds)}}};
 }
 
+std::vector<Insertion> skip_marks(const Span& span) {
+  std::vector<Insertion> marks = trim_marks(span);
+  marks.back().lines.emplace_back(lesson::kKeepsSlide);
+  return marks;
+}
+
 Result<std::vector<Insertion>> lull_marks(Played& played, const Span& span) {
   std::vector<Insertion> marks;
   for (const auto& [from, to] : played.chronicle.lulls(span)) {

@@ -27,6 +27,8 @@ Result<std::vector<Change>> insert_lines(Played& played, const Source& source,
 
 // Returns the two insertions that trim a span.
 std::vector<Insertion> trim_marks(const Span& span);
+// The same for a step that skips all its time, and still shows how things stand at its end.
+std::vector<Insertion> skip_marks(const Span& span);
 // Returns those that trim the lulls of a span, unless they are trimmed already. Moves the session.
 Result<std::vector<Insertion>> lull_marks(Played& played, const Span& span);
 

@@ -99,7 +99,7 @@ class Document {
   // Trims the step, and drops its texts. Removing the last step ends the run earlier.
   Status remove(std::size_t step);
   // Replaces this step and all later ones with a draft of the recording, which must have the same
-  // run up to the step's start.
+  // run up to the step's start. With `step` == steps(), it adds what follows the story's end.
   Status record_again(std::size_t step, const session::Recording& recording);
 
   bool can_undo() const { return !undo_.empty(); }
@@ -141,6 +141,8 @@ class Document {
   std::vector<Change> title_changes(std::size_t step, const std::string& title) const;
   std::vector<Change> text_changes(std::size_t step, const std::string& text) const;
   Drafted drafted(std::size_t step);
+  // Returns the changes that give the words of `both` to a step and the next, which become one.
+  Result<std::vector<Change>> joined_words(std::size_t step, const Span& both);
   // Returns the changes that give the step the words of `span`, as far as they were drafted.
   Result<std::vector<Change>> retell(std::size_t step, Drafted words, const Span& span);
   // The plain blocks of commands that meet at the end of the step.

@@ -34,7 +34,7 @@ struct Piece {
 struct SourceStep {
   Piece heading{};  // has no lines for the text before the first heading
   std::size_t end = 1;
-  std::vector<Piece> pieces{};          // lists, quotes and pictures are left out
+  std::vector<Piece> pieces{};          // lists, quotes, tables and pictures are left out
   std::vector<lesson::Block> blocks{};  // all that follows the heading
   // The line before which new prose goes: after the commands, and before the questions.
   std::size_t end_of_prose() const;

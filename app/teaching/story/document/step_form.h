@@ -31,7 +31,7 @@ struct TextField {
   // These say where the field stands in the lesson.
   std::optional<FiledParagraph> heading{};
   std::vector<FiledParagraph> paragraphs{};
-  std::vector<Piece> figures{};      // the code and pictures of a press, which no field edits
+  std::vector<Piece> figures{};  // the code, pictures and tables of a press, which no field edits
   std::size_t questions_before = 0;  // in its step
   bool after_task = false;
 

@@ -27,7 +27,7 @@ struct Scene {
   std::size_t step = 0;
   sim::Position at{};                // the moment that its picture shows
   std::string title{};               // of the step, or the question
-  std::vector<lesson::Text> text{};  // paragraphs
+  std::vector<lesson::Text> text{};  // paragraphs and tables
   std::vector<Option> options{};
   std::size_t question = 0;  // counts the lesson's questions from 0
   lesson::Covers covers{};
@@ -39,6 +39,11 @@ struct Scene {
   bool added = false;  // the split has added this slide to the lesson's own scene
   // The event of the scene before it, which a playlist may omit. What follows that event is news.
   std::uint64_t news_after = UINT64_MAX;
+  // The title, the options and their comments once more, as far as they have styles.
+  std::vector<lesson::Text> styled{};
+
+  // Returns the title, an option or a comment with its styles.
+  lesson::Text with_styles(const std::string& plain) const;
 };
 
 struct Outline {
@@ -52,8 +57,10 @@ struct Outline {
 // A step with `raft wall` blocks says only those (docs/lessons.md). Any other step's scene has the
 // prose before its first question, and the moment at which that prose ends. Later prose goes with
 // the answer. Prose before and after a task gets a scene each. An answer comes before the step that
-// tells it. REQUIRES: played.is_whole().
+// tells it. Trimmed steps have no scenes (trimmed_steps.h). REQUIRES: played.is_whole().
 Outline outline_of(const Played& played);
+// The same with the scenes of trimmed steps, which an editor still shows.
+Outline outline_for_editing(const Played& played);
 
 // The part of it that a playlist shows. `first_step` counts from 0, and the other steps from 1.
 // The time of the `omitted` steps is trimmed. Each question of an `unasked` step becomes one scene

@@ -30,7 +30,7 @@ bool decides_a_question(const lesson::Lesson& lesson, const lesson::Commands& bl
 
 }  // namespace
 
-std::vector<Task> tasks_of(const Played& played, std::size_t step) {
+std::vector<Task> tasks_of(Played& played, std::size_t step) {
   const lesson::Lesson& lesson = played.lesson;
   std::vector<Task> tasks;
   if (step >= played.parts.size() || lesson.steps[step].goal() != nullptr) return tasks;
