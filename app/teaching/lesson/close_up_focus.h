@@ -25,6 +25,14 @@ inline bool opens_message(const Focus& focus) {
                      [](const FocusItem& item) { return item.panel == "message"; });
 }
 
+// Returns the id in `show message m12`, or 0. Such a close-up looks back at the message's arrival.
+inline std::uint64_t recalled_message(const Focus& focus) {
+  for (const FocusItem& item : focus.items) {
+    if (item.message != 0) return item.message;
+  }
+  return 0;
+}
+
 // A playlist may leave out the question whose message an answer shows. The index of `show message`
 // is then the event of that question. Returns 0 otherwise.
 inline std::uint64_t event_of_opened_message(const Focus& focus) {

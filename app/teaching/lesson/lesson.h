@@ -81,6 +81,7 @@ struct FocusItem {
   sim::NodeId to;           // for kLink: the receiver
   std::uint64_t index = 0;  // for kLog: the entry's index; for `show premise`: the count
   std::string panel;        // for kPanel: ring, sequence, logs, …; for kShow: commit, match, …
+  std::uint64_t message = 0;  // for `show message m12`: its id
   bool operator==(const FocusItem&) const = default;
 };
 struct Focus {

@@ -11,6 +11,8 @@
 
 namespace story {
 
+struct Point;
+
 // A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
 inline constexpr std::size_t kMostDraftSteps = 40;
 
@@ -18,8 +20,13 @@ struct DraftOptions {
   std::size_t questions = 0;  // fewer if the run offers no more
   std::string file{};         // the lesson's path, which names the folder of its databases
   sim::Position after{};      // if set, the first step ends here
-  // Of the search for a mistake to blame. If it stops that, the last step says so.
+  // If it returns false, a point's draft fails with kUnavailable. A draft of everything only stops
+  // its searches, and its last step says so.
   session::Progress progress{};
+  // The point to show, as any replay has it. Null: everything, in order. A point's draft always has
+  // its main question, which counts among `questions`.
+  const Point* point = nullptr;
+  std::string name{};  // of the run. It is the title if the run has no title and no point
 };
 
 struct DraftStep {
@@ -29,18 +36,24 @@ struct DraftStep {
   std::string focus{};
   std::vector<Question> questions{};  // they are asked at the end, about the next step
   sim::Position shown_from{};         // what comes before is trimmed
+  words::Phrase notes{};              // for the lecturer
+  // True if no time passes, and a close-up shows how the step before has come about.
+  bool close_up = false;
+  std::uint64_t message = 0;  // the one that the close-up opens; 0: it opens a node
 };
 
 struct Draft {
   words::Phrase title{}, subtitle{};
   std::vector<DraftStep> steps{};
-  std::string markdown{};  // the lesson that has these steps
+  std::string markdown{};      // the lesson that has these steps
+  std::size_t point_step = 0;  // the step whose picture shows DraftOptions::point
 };
 
 // Drafts the active branch as a lesson with the same run, in the current language. Each step
 // makes one point, and ends where that is visible. Bookmarks and captions add steps. The first
 // violation always has a step of its own. Errors: those of session::scenario_text();
-// kInvalidArgument if the run is too long for a lesson.
+// kInvalidArgument if the run is too long for a lesson; kNotFound if it lacks the point.
+// A point's lesson ends as soon as the point, the last command and the last mark are told.
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
 // Returns only the Markdown.
 Result<std::string> draft(const session::Recording& recording, const DraftOptions& options);

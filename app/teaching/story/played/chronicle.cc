@@ -188,8 +188,10 @@ void Chronicle::note_client(const sim::Fact& fact, analysis::Change turn) {
 
 void Chronicle::on_fact(const sim::Fact& fact) {
   if (fact.event == 0) return;
-  if (beats_.empty() || fact.at - beats_.back().at >= sim::ticks(1))
+  if (beats_.empty() || fact.at - beats_.back().at >= sim::ticks(1)) {
     beats_.push_back(position_of(fact));
+    if (on_tick_) on_tick_(fact.event);
+  }
   lives_.on_fact(fact);
   was_leader_ = turns_.leaders.contains(fact.node);
   const analysis::Change turn = turns_.see(fact);

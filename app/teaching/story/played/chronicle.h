@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <memory>
@@ -23,6 +25,7 @@ using analysis::Life;
 // The kinds of steps. A step that has several takes its title from the last kind.
 enum class News : std::uint8_t {
   kSetting,  // any other command
+  kBusy,     // the first writes of a workload have succeeded
   kRequest,
   kHeal,
   kRestart,  // or a node resumes
@@ -93,6 +96,9 @@ class Chronicle : public session::Listener {
   // Call begin() before the run, and finish() after it. Only then are the answers below complete.
   void begin(const sim::ClusterView& view) { lives_.begin(view); }
   void finish(session::Session& session);
+  void call_each_tick(std::function<void(std::uint64_t)> call) { on_tick_ = std::move(call); }
+  // Takes the command that has just run out of the news, unless a node has acted on it.
+  void forget_command(const sim::Position& at);
 
   void on_fact(const sim::Fact& fact) override;
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override;
@@ -143,6 +149,7 @@ class Chronicle : public session::Listener {
   std::map<raft::NodeId, std::map<raft::Term, std::uint64_t>> heard_;  // the event of each new term
   std::uint64_t machine_command_ = 0;  // the event of the last crash, restart, pause or resume
   EntryLives lives_;
+  std::function<void(std::uint64_t)> on_tick_;
 };
 
 }  // namespace story

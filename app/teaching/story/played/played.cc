@@ -25,7 +25,8 @@ std::vector<Span> trims_of(const Played& played) {
 
 }  // namespace
 
-Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images) {
+Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
+                    const std::function<void(std::uint64_t)>& on_tick) {
   RAFT_TRY_ASSIGN(session::Session booted, images.empty()
                                                ? lesson::boot(lesson)
                                                : session::Session::start(lesson.config, images));
@@ -52,9 +53,11 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images) {
     played.judged[question.index] = session.position();
   };
   played.chronicle.begin(session.view());
+  played.chronicle.call_each_tick(on_tick);
   session.set_listener(&played.chronicle);
   played.checked = lesson::check_watched(played.lesson, session, watcher);
   session.set_listener(nullptr);
+  played.chronicle.call_each_tick({});
   played.chronicle.finish(session);
   played.trimmed = trims_of(played);
   return played;

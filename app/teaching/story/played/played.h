@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -24,6 +26,8 @@ struct Blame {
   bool stopped_early = false;  // then nothing is blamed
 };
 
+struct Plot;
+
 struct Played {
   lesson::Lesson lesson;
   session::Session session;
@@ -34,7 +38,8 @@ struct Played {
   std::map<std::size_t, PlayedStatement> statements{};  // by line
   std::map<std::size_t, sim::Position> judged{};        // by Predict::index
   std::vector<Span> trimmed{};
-  std::optional<Blame> blame{};  // blame_of() keeps its result here
+  std::optional<Blame> blame{};        // blame_of() keeps its result here
+  std::shared_ptr<const Plot> plot{};  // and plot_of() here
 
   bool is_whole() const { return parts.size() == lesson.steps.size(); }
   // REQUIRES: step < parts.size().
@@ -43,6 +48,8 @@ struct Played {
 
 // A command that fails ends the run, and is among `checked.errors`. Errors: those of
 // lesson::boot(). If there are `images`, they stand for the lesson's folder of databases.
-Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images = {});
+// `on_tick` gets the number of events so far.
+Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images = {},
+                    const std::function<void(std::uint64_t)>& on_tick = {});
 
 }  // namespace story

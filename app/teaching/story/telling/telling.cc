@@ -91,6 +91,7 @@ StepWords point_of(const Passage& passage, const Headline& headline) {
   switch (headline.news) {
     case News::kSetting:
       return setting_step(passage, headline);
+    case News::kBusy:
     case News::kRequest:
     case News::kAnswer:
       return request_step(passage, headline);

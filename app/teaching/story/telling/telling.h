@@ -19,8 +19,9 @@ struct Told {
   words::Phrase reason{};    // explains the title
   words::Phrase discreet{};  // the reason without what may answer a question
   Hint hint = Hint::kCommits;
-  std::string focus{};  // as in a `focus` block
-  bool quiet = false;   // nothing new happens, so the title only says how things stand
+  std::string focus{};    // as in a `focus` block
+  bool quiet = false;     // nothing new happens, so the title only says how things stand
+  words::Phrase notes{};  // for the lecturer
 
   words::Phrase text(bool is_discreet = false) const;
 };
