@@ -5,6 +5,7 @@
 #include <cstring>
 #include <memory>
 
+#include "app/export/markup.h"
 #include "app/support/files/image.h"
 
 namespace exporter {
@@ -90,12 +91,29 @@ class BackEnd {
       }
     }
     for (; clips > 0; --clips) cairo_restore(to_);
+    if (cairo_surface_get_type(cairo_get_target(to_)) == CAIRO_SURFACE_TYPE_PDF) {
+      for (const scene::WebLink& one : list_.web_links()) link(one);
+    }
     cairo_restore(to_);
   }
 
  private:
   double thick(const Paint& paint) const { return std::max(1.0 / k_, double{paint.width}); }
   double snapped(double value) const { return pixels_ ? std::round(value * k_) / k_ : value; }
+
+  // Cairo takes the link's box in the units of the page.
+  void link(const scene::WebLink& one) const {
+    double x = one.box.x, y = one.box.y, w = one.box.w, h = one.box.h;
+    cairo_user_to_device(to_, &x, &y);
+    cairo_user_to_device_distance(to_, &w, &h);
+    std::string attributes = "uri='" + encoded_address(one.address) + "' rect=[";
+    for (const double value : {x, y, w, h}) attributes += " " + std::to_string(std::lround(value));
+    cairo_save(to_);
+    cairo_identity_matrix(to_);
+    cairo_tag_begin(to_, CAIRO_TAG_LINK, (attributes + "]").c_str());
+    cairo_tag_end(to_, CAIRO_TAG_LINK);
+    cairo_restore(to_);
+  }
 
   void source(scene::Color c) const {
     cairo_set_source_rgba(to_, c.r / 255.0, c.g / 255.0, c.b / 255.0, c.a / 255.0);

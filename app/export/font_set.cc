@@ -100,7 +100,11 @@ float FontSet::width(std::string_view text, float size, scene::Face face, int we
 void FontSet::show(cairo_t* to, std::string_view text, double x, double y,
                    const scene::Style& style) const {
   const std::size_t index = face_index(style.face, style.weight);
-  cairo_set_font_size(to, static_cast<double>(style.size));
+  const double size = style.size, slant = style.italic ? size * scene::kItalicSlant : 0;
+  const cairo_matrix_t matrix{size, 0, -slant, size, 0, 0};
+  cairo_set_font_matrix(to, &matrix);
+  // The letters lean around their middle, so that the blanks on both sides stay equal.
+  x -= slant / 4;
   // Draw each run of characters that come from the same font.
   while (!text.empty()) {
     const std::string_view begin = text;

@@ -38,6 +38,20 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
+std::string encoded_address(std::string_view address) {
+  constexpr std::string_view kDigits = "0123456789ABCDEF", kEncoded = "\"'\\<>";
+  std::string out;
+  for (const char c : address) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte > ' ' && byte <= '~' && kEncoded.find(c) == std::string_view::npos) {
+      out += c;
+    } else {
+      out += {'%', kDigits[byte / 16], kDigits[byte % 16]};
+    }
+  }
+  return out;
+}
+
 std::string attribute(std::string_view name, std::string_view value) {
   return " " + std::string(name) + "=\"" + escaped(value) + "\"";
 }

@@ -124,7 +124,7 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
       break;
     }
     case ShapeKind::kText:
-      geom.add(texts_.number(main.text_of(shape)));
+      geom.add(texts_.number(json::verbatim(main.text_of(shape))));
       geom.add(tenths(shape.style.size));
       geom.add(shape.style.weight + (shape.style.face == scene::Face::kMono ? 1 : 0));
       for (const float value : {b.x, b.y, b.w}) geom.add(tenths(value));

@@ -1,31 +1,70 @@
 #include "app/export/page_story.h"
 
+#include <iterator>
+#include <set>
+
+#include "app/export/markup.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/words/tr.h"
 
 namespace exporter {
+namespace {
 
-json::Value page_string(std::string_view text) { return scenario::printable_lines(text); }
+json::List spans_json(const lesson::Text& text) {
+  json::List spans;
+  for (const lesson::Span& span : text) {
+    json::Object one{{"text", page_string(span.text)}};
+    if (span.strong) one.add("strong", true);
+    if (span.emphasis) one.add("em", true);
+    if (span.code) one.add("code", true);
+    if (lesson::is_web_address(span.link)) one.add("link", encoded_address(span.link));
+    spans.add(one);
+  }
+  return spans;
+}
+
+// A text without styles is a string, one with styles a list of spans, and a table has `rows`.
+json::Value styled_json(const lesson::Text& text) {
+  if (!characters::is_table(text))
+    return lesson::has_styles(text) ? spans_json(text) : page_string(lesson::plain(text));
+  json::List rows;
+  for (const auto& row : characters::table_rows(text)) {
+    rows.add(json::list_of(row, [](const auto& cell) {
+      return json::Object{{"align", static_cast<int>(cell.alignment)},
+                          {"text", styled_json(cell.text)}};
+    }));
+  }
+  return json::Object{{"rows", rows}};
+}
+
+}  // namespace
+
+json::Value page_string(std::string_view text) {
+  return json::verbatim(scenario::printable_lines(text));
+}
 
 json::Object story_json(const story::Outline& outline) {
   using words::tr;
   json::List scenes, trims;
+  // A trimmed step has no scene, and is not counted.
+  std::set<std::size_t> steps;
+  for (const story::Scene& scene : outline.scenes) steps.insert(scene.step);
   for (const story::Scene& scene : outline.scenes) {
     json::List text, options;
-    for (const lesson::Text& paragraph : scene.text)
-      text.add(page_string(lesson::plain(paragraph)));
+    for (const lesson::Text& paragraph : scene.text) text.add(styled_json(paragraph));
     for (const story::Option& option : scene.options) {
-      options.add(json::Object{{"text", page_string(option.text)},
-                               {"comment", page_string(option.comment)},
+      options.add(json::Object{{"text", styled_json(scene.with_styles(option.text))},
+                               {"comment", styled_json(scene.with_styles(option.comment))},
                                {"right", option.right}});
     }
     scenes.add(json::Object{
         {"answer", scene.kind == story::SceneKind::kAnswer},
         {"question", scene.question},
-        {"place", tr("Step {1} of {2}", scene.step + 1, outline.scenes.back().step + 1)},
+        {"place", tr("Step {1} of {2}", std::distance(steps.begin(), steps.upper_bound(scene.step)),
+                     steps.size())},
         {"moment", scene.at.events},
         {"at", scene.at.at.millis},
-        {"title", page_string(scene.title)},
+        {"title", styled_json(scene.with_styles(scene.title))},
         {"text", text},
         {"options", options}});
   }

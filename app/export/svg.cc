@@ -64,6 +64,7 @@ std::string text_element(std::string_view text, const scene::Shape& shape) {
   if (style.weight != 400) attributes += attribute("font-weight", std::to_string(style.weight));
   if (style.face == scene::Face::kMono)
     attributes += attribute("font-family", "JetBrains Mono,monospace");
+  if (style.italic) attributes += attribute("font-style", "italic");
   if (style.strike) attributes += attribute("text-decoration", "line-through");
   return element("text", attributes, escaped(text));
 }
@@ -83,6 +84,16 @@ std::string number_attribute(std::string_view name, float value) {
 std::string box_attributes(const scene::Box& box) {
   return number_attribute("x", box.x) + number_attribute("y", box.y) +
          number_attribute("width", box.w) + number_attribute("height", box.h);
+}
+
+std::string svg_links(const scene::DisplayList& list, float scale) {
+  std::string out;
+  for (const auto& [box, address] : list.web_links()) {
+    const scene::Box area{box.x * scale, box.y * scale, box.w * scale, box.h * scale};
+    out += element("a", attribute("href", encoded_address(address)),
+                   "<rect" + box_attributes(area) + attribute("fill-opacity", "0") + "/>");
+  }
+  return out;
 }
 
 std::string svg_of(const scene::DisplayList& list, float width, float height, bool words) {

@@ -13,5 +13,7 @@ std::string svg_of(const scene::DisplayList& list, float width, float height, bo
 // Returns ` name="12.5"`.
 std::string number_attribute(std::string_view name, float value);
 std::string box_attributes(const scene::Box& box);
+// Returns an unseen area for each of the list's web links, to be laid over its picture.
+std::string svg_links(const scene::DisplayList& list, float scale);
 
 }  // namespace exporter

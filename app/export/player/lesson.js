@@ -5,8 +5,33 @@
 function playLesson({ data, el, make, put, still }, stage) {
   const story = data.story;
   const lesson = { scene: 0, chosen: new Map(), trip: 0 };
+  // A text is a string, or a list of spans with their styles.
+  const spansOf = (text) => (typeof text === 'string' ? [{ text }] : text);
+  const plain = (text) => spansOf(text).map((span) => span.text).join('');
+  function styled(name, text, kind) {
+    const whole = make(name, undefined, kind);
+    for (const span of spansOf(text)) {
+      let inner = whole;
+      // A click on an option chooses it, so an option has no links.
+      if (span.link && name !== 'button') {
+        inner = inner.appendChild(Object.assign(make('a'), { href: span.link, target: '_blank', rel: 'noopener' }));
+      }
+      for (const style of ['strong', 'em', 'code']) if (span[style]) inner = inner.appendChild(make(style));
+      inner.append(span.text);
+    }
+    return whole;
+  }
+  function tableOf(rows) {
+    const frame = Object.assign(make('div', undefined, 'table'), { tabIndex: 0 });
+    const table = frame.appendChild(make('table'));
+    for (const row of rows) {
+      const cellOf = (cell) => styled(row === rows[0] ? 'th' : 'td', cell.text, ['', 'centred', 'flush-right'][cell.align]);
+      table.insertRow().append(...row.map(cellOf));
+    }
+    return frame;
+  }
   function optionButton(scene, option, i, arrived) {
-    const button = make('button', option.text, arrived && scene.answer && option.right ? 'right' : '');
+    const button = styled('button', option.text, arrived && scene.answer && option.right ? 'right' : '');
     button.type = 'button';
     button.disabled = scene.answer;
     button.setAttribute('aria-pressed', String(lesson.chosen.get(scene.question) === i));
@@ -20,17 +45,17 @@ function playLesson({ data, el, make, put, still }, stage) {
     const chosen = scene.options[lesson.chosen.get(scene.question)];
     const right = scene.options.find((option) => option.right);
     if (!chosen) return [right.comment];
-    const told = [story.words[chosen.right ? 'right' : 'wrong'] + ' ' + chosen.comment];
-    return chosen.right || chosen.comment.includes(right.comment) ? told : [...told, right.comment];
+    const told = [[{ text: story.words[chosen.right ? 'right' : 'wrong'] + ' ' }, ...spansOf(chosen.comment)]];
+    return chosen.right || plain(chosen.comment).includes(plain(right.comment)) ? told : [...told, right.comment];
   }
   // A step is read while its run moves. A question and an answer wait until the run has arrived.
   function partsOf(scene, arrived) {
     const waits = !arrived && scene.options.length > 0;
     if (waits && !scene.answer) return [make('h2', story.words.watch)];
-    const parts = [make('h2', scene.title), ...scene.options.map((option, i) => optionButton(scene, option, i, arrived))];
+    const parts = [styled('h2', scene.title), ...scene.options.map((option, i) => optionButton(scene, option, i, arrived))];
     if (waits) return parts;
-    if (scene.answer) parts.push(...verdicts(scene).filter(Boolean).map((text) => make('p', text, 'verdict')));
-    return [...parts, ...scene.text.map((text) => make('p', text))];
+    if (scene.answer) parts.push(...verdicts(scene).filter(Boolean).map((text) => styled('p', text, 'verdict')));
+    return [...parts, ...scene.text.map((text) => (text.rows ? tableOf(text.rows) : styled('p', text)))];
   }
   function showScene(arrived) {
     const scene = story.scenes[lesson.scene];
@@ -93,6 +118,8 @@ function playLesson({ data, el, make, put, still }, stage) {
 
   document.addEventListener('keydown', (e) => {
     if (e.ctrlKey || e.metaKey || e.altKey || (e.key === ' ' && e.target.tagName === 'BUTTON')) return;
+    // The arrow keys scroll a table that is too wide.
+    if (e.key.startsWith('Arrow') && e.target.className === 'table' && e.target.scrollWidth > e.target.clientWidth) return;
     const by = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[e.key];
     if (!moveFocus(e.key)) {
       if (!by) return;

@@ -1,5 +1,6 @@
 #include "app/front_ends/pages/html.h"
 
+#include <array>
 #include <cctype>
 
 #include "app/simulation/own_core/base64.h"
@@ -51,6 +52,20 @@ std::string picture_html(const Block& block, const std::string& file) {
          attribute("src", "data:image/" + type + ";base64," + own::base64(*bytes)) + ">";
 }
 
+std::string prose_table_html(const lesson::Text& table) {
+  constexpr std::array<std::string_view, 3> kAligned = {"", R"( class="centred")",
+                                                        R"( class="flush-right")"};
+  std::string rows;
+  for (const auto& row : characters::table_rows(table)) {
+    std::string cells;
+    for (const auto& cell : row)
+      cells += element(rows.empty() ? "th" : "td",
+                       kAligned[static_cast<std::size_t>(cell.alignment)], inline_html(cell.text));
+    rows += element("tr", "", cells);
+  }
+  return element("div", R"( class="table written" tabindex="0")", element("table", "", rows));
+}
+
 std::string block_html(const Block& block, const std::string& file) {
   switch (block.kind) {
     case BlockKind::kHeading:
@@ -61,9 +76,10 @@ std::string block_html(const Block& block, const std::string& file) {
       return picture_html(block, file);
     case BlockKind::kRule:
       return "<hr>";
+    case BlockKind::kTable:
+      return prose_table_html(block.text);
     case BlockKind::kItem:
       return inline_html(block.text);
-    case BlockKind::kTable:
     case BlockKind::kParagraph:
       break;
   }
@@ -114,8 +130,7 @@ std::string inline_html(const lesson::Text& text) {
     if (span.code) html = element("code", "", html);
     if (span.emphasis) html = element("em", "", html);
     if (span.strong) html = element("strong", "", html);
-    if (span.link.starts_with("https://") || span.link.starts_with("http://"))
-      html = element("a", attribute("href", span.link), html);
+    if (lesson::is_web_address(span.link)) html = element("a", attribute("href", span.link), html);
     if (span.link.starts_with(kLessonLink)) {
       const bool chinese = words::language() == words::Language::kChinese;
       const std::string page = "lessons/" + span.link.substr(kLessonLink.size());

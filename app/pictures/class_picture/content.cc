@@ -19,6 +19,15 @@ bool SharedExhibit::operator==(const SharedExhibit& other) const {
   return exhibit_ == other.exhibit_ || (exhibit_ && other.exhibit_ && *exhibit_ == *other.exhibit_);
 }
 
+Paragraph Words::with_styles(const std::string& plain) const {
+  for (const Paragraph& one : styled) {
+    std::string letters;
+    for (const Run& run : one) letters += run.text;
+    if (letters == plain) return one;
+  }
+  return {{plain}};
+}
+
 const Node* Content::node(NodeId id) const {
   for (const Node& one : nodes) {
     if (one.id == id) return &one;

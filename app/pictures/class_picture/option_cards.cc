@@ -62,8 +62,8 @@ bool OptionCards::lay_out(const Ruler& ruler, std::size_t columns, float size,
   card_height_ = columns == words_->options.size() ? 76 : 56;
   if (columns == 1) card_height_ = 76;
   for (const Option& option : words_->options) {
-    const TextBlock& text = texts_.emplace_back(
-        ruler, option.text, card_width() - kIndent - kRightRim, size, Font::kStrong);
+    const TextBlock& text =
+        texts_.emplace_back(ruler, *words_, option.text, card_width() - kIndent - kRightRim, size);
     if (text.lines() > most_lines) return false;
     card_height_ = std::max(card_height_, text.height() + 14 + (words_->tallied ? kTally : 0));
   }

@@ -32,10 +32,12 @@ Box inner_of(const Frame& frame) {
 
 TextBlock headline_of(const Ruler& ruler, const Words& words, float width, bool narrow) {
   for (const float size : {44.0F, 40.0F, 36.0F}) {
-    if (!narrow && ruler.width(words.headline, size) <= width)
-      return {ruler, words.headline, width, size, Font::kStrong};
+    if (narrow || ruler.width(words.headline, size) > width) continue;
+    // Code in it may be wider.
+    TextBlock headline(ruler, words, words.headline, width, size);
+    if (headline.lines() <= 1) return headline;
   }
-  return {ruler, words.headline, width, narrow ? 36.0F : 34.0F, Font::kStrong};
+  return {ruler, words, words.headline, width, narrow ? 36.0F : 34.0F};
 }
 
 // Beside the clock, a headline shrinks to 32, and then takes two lines. These begin at `top`.

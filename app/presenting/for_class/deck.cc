@@ -104,6 +104,14 @@ bool add_snapshot_remark(story::Scene& scene, const class_picture::Content& cont
 
 }  // namespace
 
+class_picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names) {
+  class_picture::Paragraph runs;
+  for (const lesson::Span& span : text)
+    runs.push_back({lesson::with_names(span.text, names), span.strong, span.emphasis, span.code,
+                    lesson::is_web_address(span.link) ? span.link : "", span.cell});
+  return runs;
+}
+
 class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
   const auto renamed = [&names](const std::string& text) {
     return lesson::with_names(text, names);
@@ -112,12 +120,11 @@ class_picture::Words words_of(const story::Scene& scene, const std::vector<std::
   for (const story::Option& option : scene.options) {
     const bool right = scene.kind == story::SceneKind::kAnswer && option.right;
     words.options.push_back({renamed(option.text), right});
-    if (right && !option.comment.empty()) words.text.push_back({{renamed(option.comment)}});
+    if (right && !option.comment.empty())
+      words.text.push_back(runs_of(scene.with_styles(option.comment), names));
   }
-  for (const lesson::Text& paragraph : scene.text) {
-    class_picture::Paragraph& runs = words.text.emplace_back();
-    for (const lesson::Span& span : paragraph) runs.push_back({renamed(span.text), span.strong});
-  }
+  for (const lesson::Text& paragraph : scene.text) words.text.push_back(runs_of(paragraph, names));
+  for (const lesson::Text& text : scene.styled) words.styled.push_back(runs_of(text, names));
   return words;
 }
 

@@ -14,6 +14,8 @@
 
 namespace presenting {
 
+// Returns a lesson's paragraph or table as the class picture takes it.
+class_picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names);
 // The words of a scene, without the progress bar. `names` are those of Outline::names.
 class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names);
 

@@ -4,4 +4,5 @@ raftarium_library(characters
   line_breaks.cc
   meant.cc
   plain_text.cc
+  table_cells.cc
   unicode.cc)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 
 #include "app/simulation/scenario/cursor.h"
@@ -29,17 +30,28 @@ std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t
   return {};
 }
 
-// In YAML, two single quotes between single quotes stand for one. A lone one shows that the value
-// is no YAML, and then all stay.
-std::string value_in(std::string_view written) {
-  const std::string_view inside = characters::unquoted(written);
-  if (!written.starts_with('\'') || inside.size() == written.size()) return std::string(inside);
+// Reads a value in quotes as YAML does, with a comment after it. Between single quotes, '' is a
+// quote. Between double quotes, \" is a quote and \\ a backslash. Returns nullopt for anything
+// else.
+std::optional<std::string> quoted_value_in(std::string_view written) {
+  if (!written.starts_with('"') && !written.starts_with('\'')) return std::nullopt;
+  const char quote = written.front(), escape = quote == '"' ? '\\' : quote;
   std::string value;
-  for (std::size_t i = 0; i < inside.size(); ++i) {
-    value += inside[i];
-    if (inside[i] == '\'' && !inside.substr(++i).starts_with('\'')) return std::string(inside);
+  for (std::size_t i = 1; i < written.size(); ++i) {
+    const std::string_view rest = written.substr(i + 1);
+    if (written[i] == escape && (rest.starts_with(quote) || rest.starts_with(escape))) {
+      ++i;
+    } else if (written[i] == quote) {
+      const bool ends = rest.empty() || (rest.front() == ' ' && trimmed(rest).starts_with("# "));
+      return ends ? std::optional(value) : std::nullopt;
+    }
+    value += written[i];
   }
-  return value;
+  return std::nullopt;
+}
+
+std::string value_in(std::string_view written) {
+  return quoted_value_in(written).value_or(std::string(characters::unquoted(written)));
 }
 
 struct Reader {

@@ -128,6 +128,7 @@ struct Step {
   std::vector<Part> parts;
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
   std::vector<Block> wall;   // `raft wall`: shown to a class instead of the prose
+  Text heading{};            // the title with its styles; empty if the step has no heading
 
   const Goal* goal() const;
   // Returns the model answer, or null if the step has no `raft do` block.

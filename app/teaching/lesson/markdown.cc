@@ -53,6 +53,30 @@ std::string attribute(const MD_ATTRIBUTE& text) {
 
 std::size_t line_ends(std::string_view text) { return line_of(text, text.size()) - 1; }
 
+characters::CellAlignment alignment_of_cell(const void* detail) {
+  const MD_ALIGN align = static_cast<const MD_BLOCK_TD_DETAIL*>(detail)->align;
+  if (align == MD_ALIGN_CENTER) return characters::CellAlignment::kCentre;
+  return align == MD_ALIGN_RIGHT ? characters::CellAlignment::kRight
+                                 : characters::CellAlignment::kLeft;
+}
+
+// Returns the number of the row's last cell that is not empty. A bar in code divides no cells.
+std::size_t cells_in_row(std::string_view row) {
+  row.remove_prefix(std::min(row.find_first_not_of(" \t>"), row.size()));
+  std::size_t cell = 1, filled = 0;
+  bool in_code = false;
+  for (std::size_t i = 0; i < row.size(); ++i) {
+    if (row[i] == '|' && !in_code) {
+      cell += i == 0 ? 0 : 1;
+    } else if (row[i] != ' ' && row[i] != '\t') {
+      filled = cell;
+      if (row[i] == '`' && (i == 0 || row[i - 1] != '`')) in_code = !in_code;
+      if (row[i] == '\\' && !in_code) ++i;
+    }
+  }
+  return filled;
+}
+
 struct List {
   bool ordered = false;
   std::uint64_t next = 1;
@@ -107,6 +131,17 @@ class MarkdownReader {
       case MD_BLOCK_HTML:
         begin(BlockKind::kParagraph);
         return 0;
+      case MD_BLOCK_TABLE:
+        begin(BlockKind::kTable);
+        rows_ = 0;
+        return 0;
+      case MD_BLOCK_TR:
+        ++rows_;
+        column_ = 0;
+        return 0;
+      case MD_BLOCK_TH:
+      case MD_BLOCK_TD:
+        return begin_cell(alignment_of_cell(detail));
       default:  // the document, and extensions that are switched off
         return 0;
     }
@@ -141,6 +176,14 @@ class MarkdownReader {
           finish();
         }
         html_.clear();
+        break;
+      case MD_BLOCK_TR:
+        check_row();
+        break;
+      case MD_BLOCK_TABLE:
+        // The line of a table without words is not known, and it shows nothing.
+        if (placed_) finish();
+        open_ = false;
         break;
       case MD_BLOCK_H:
       case MD_BLOCK_CODE:
@@ -184,6 +227,8 @@ class MarkdownReader {
       html_ += text;
     } else if (type == MD_TEXT_CODE && block_.kind == BlockKind::kCode) {
       block_.code += text;
+    } else if (block_.kind == BlockKind::kTable) {
+      add_to_cell(type, text);
     } else {
       add(text);
     }
@@ -197,6 +242,34 @@ class MarkdownReader {
   // Enters a list or quote. Returns -1, which makes md4c stop, if they are nested too deeply.
   int deeper() { return ++depth_ > kMaxDepth ? -1 : 0; }
 
+  // Returns -1, which makes md4c stop, if the tables are too large.
+  int begin_cell(characters::CellAlignment alignment) {
+    if (++column_ > kMostTableColumns || ++cells_ > kMostTableCells) return -1;
+    Span& start = block_.text.emplace_back();
+    start.cell = {static_cast<std::uint8_t>(column_), alignment};
+    if (block_.text.size() > 1) start.text = column_ == 1 ? "\n" : " | ";
+    return 0;
+  }
+
+  // As on GitHub, <br> breaks a line, and code may have an escaped bar.
+  void add_to_cell(MD_TEXTTYPE type, std::string_view text) {
+    if (type == MD_TEXT_HTML && (text == "<br>" || text == "<br/>" || text == "<br />"))
+      return add("\n");
+    for (std::size_t bar = text.find("\\|"); type == MD_TEXT_CODE && bar != std::string_view::npos;
+         bar = text.find("\\|")) {
+      add(text.substr(0, bar));
+      text.remove_prefix(bar + 1);
+    }
+    add(text);
+  }
+
+  // md4c drops the cells for which the header has no column.
+  void check_row() {
+    if (!placed_ || line_ == block_.line || block_.overfull_line != 0) return;
+    const std::string_view rest = source_.substr(source_.rfind('\n', counted_) + 1);
+    if (cells_in_row(rest.substr(0, rest.find('\n'))) > column_) block_.overfull_line = line_;
+  }
+
   // Advances `line_` to the line that contains `at`. Does nothing if `at` points outside the
   // source, as it does for the line ends that md4c adds.
   void found_at(const char* at) {
@@ -209,6 +282,8 @@ class MarkdownReader {
     if (open_ && !placed_) {
       block_.line = line_;
       placed_ = true;
+      // The header may be empty. The line of dashes follows it.
+      if (block_.kind == BlockKind::kTable && rows_ > 1) block_.line -= rows_;
       if (block_.kind == BlockKind::kCode && block_.fenced && block_.info.empty()) {
         // `at` is in the first line that is not blank. Go back over the blank lines to the fence.
         block_.line -= 1 + line_ends(block_.code);
@@ -286,7 +361,7 @@ class MarkdownReader {
     Text& text = block_.text;
     const bool same_style = !text.empty() && text.back().emphasis == span.emphasis &&
                             text.back().strong == span.strong && text.back().code == span.code &&
-                            text.back().link == span.link;
+                            text.back().link == span.link && text.back().cell.column == 0;
     if (same_style) {
       text.back().text += piece;
     } else {
@@ -310,6 +385,8 @@ class MarkdownReader {
   std::string picture_;
   std::string link_;
   char fence_ = 0;
+  std::size_t rows_ = 0, column_ = 0;  // of the open table
+  std::size_t cells_ = 0;              // of all tables
   std::size_t depth_ = 0;
   bool words_ = false;  // the paragraph holds more than a picture
   int in_picture_ = 0;
@@ -325,6 +402,18 @@ std::string plain(const Text& text) {
   std::string out;
   for (const Span& span : text) out += span.text;
   return out;
+}
+
+bool has_styles(const Text& text) {
+  return std::any_of(text.begin(), text.end(), [](const Span& span) {
+    return span.strong || span.emphasis || span.code || !span.link.empty();
+  });
+}
+
+bool is_web_address(std::string_view link) {
+  const std::string start = characters::in_small_letters(link.substr(0, 8));
+  return start.starts_with("https://") || start.starts_with("http://") ||
+         start.starts_with("mailto:");
 }
 
 Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_view file,
@@ -345,13 +434,17 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
   parser.text = [](MD_TEXTTYPE type, const MD_CHAR* at, MD_SIZE size, void* reader) {
     return static_cast<MarkdownReader*>(reader)->text(type, {at, size});
   };
-  MarkdownReader reader(text, first_line);
-  if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) != 0) {
-    const std::string what =
-        "lists and quotes are nested more than " + std::to_string(kMaxDepth) + " deep";
-    return Error{Code::kInvalidArgument, at_line(file, reader.line(), what)};
+  std::size_t line = first_line;
+  for (const int flags : {MD_FLAG_TABLES, 0}) {
+    parser.flags = static_cast<unsigned>(flags);
+    MarkdownReader reader(text, first_line);
+    if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) == 0)
+      return reader.take();
+    line = reader.line();
   }
-  return reader.take();
+  const std::string what =
+      "lists and quotes are nested more than " + std::to_string(kMaxDepth) + " deep";
+  return Error{Code::kInvalidArgument, at_line(file, line, what)};
 }
 
 Result<Text> parse_inline(std::string_view text, std::string_view file, std::size_t line) {
@@ -365,6 +458,7 @@ Result<Text> parse_inline(std::string_view text, std::string_view file, std::siz
     out.insert(out.end(), block.text.begin(), block.text.end());
     if (block.kind == BlockKind::kCode) out.push_back({block.code, false, false, true, ""});
   }
+  for (Span& span : out) span.cell = {};
   return out;
 }
 

@@ -92,6 +92,7 @@ class LessonReader {
     if (heading && block.level == 2) {
       headed_ = true;
       lesson_.steps.push_back({block.line, std::string(trimmed(plain(block.text))), {}, {}, {}});
+      lesson_.steps.back().heading = std::move(block.text);
       if (lesson_.steps.back().title.empty())
         complain(block.line, "the heading of a step is empty");
       return;

@@ -14,6 +14,13 @@
 namespace lesson {
 namespace {
 
+bool has_dashes_of_table(const Text& text) {
+  std::string signs;
+  for (const Span& span : text) signs += span.code ? "`" : span.text;
+  std::erase_if(signs, [](char c) { return c == ' ' || c == ':'; });
+  return signs.find("--|--") != std::string::npos;
+}
+
 class Check {
  public:
   // `watcher` may be null.
@@ -35,6 +42,8 @@ class Check {
   // fail for the same reason.
   bool run(std::size_t number) {
     const Step& step = lesson_.steps[number];
+    look_at_tables(step.wall);
+    look_at_tables(step.notes);
     std::size_t cursor = 0;
     PartPlayer player;
     player.meet = [&](const Part& part) {
@@ -78,8 +87,23 @@ class Check {
     return ok();
   }
 
+  void look_at_tables(const std::vector<Block>& blocks) {
+    for (const Block& block : blocks) {
+      if (block.overfull_line != 0)
+        out_.notes.push_back(at_line(lesson_.file, block.overfull_line,
+                                     "this row has more cells than the table's header, and the "
+                                     "rest is not shown; write \\| for a bar in a text"));
+      if (block.kind != BlockKind::kTable && has_dashes_of_table(block.text))
+        out_.notes.push_back(
+            at_line(lesson_.file, block.line,
+                    "this table is shown as text; it needs an empty line above it, and may have " +
+                        std::to_string(kMostTableColumns) + " columns"));
+    }
+  }
+
   // Warns about a misspelt fence, whose block would be shown instead of played.
   void look_at(const Prose& prose) {
+    look_at_tables(prose.blocks);
     for (const Block& block : prose.blocks) {
       const std::string_view meant = likely_meant(block.info);
       if (block.kind != BlockKind::kCode || meant.empty()) continue;

@@ -24,6 +24,7 @@ raftarium_library(story COLD
   played/passage.cc
   played/played.cc
   played/premise.cc
+  played/trimmed_steps.cc
   played/wall_check.cc
   questions/ask_changes.cc
   questions/ask_elections.cc

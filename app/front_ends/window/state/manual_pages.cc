@@ -19,8 +19,8 @@ std::vector<std::string_view> cells_of_row(std::string_view row) {
   return cells;
 }
 
-// Our Markdown has no tables, so a row becomes an item. Two cells give "- a: b". With more, each
-// further cell gets a line that begins with its column's head.
+// The cells of the manual are too long for a pane, so a row becomes an item. Two cells give "- a:
+// b". With more, each further cell gets a line that begins with its column's head.
 std::string row_as_item(std::string_view row, const std::vector<std::string_view>& heads) {
   const std::vector<std::string_view> cells = cells_of_row(row);
   const bool wide = heads.size() > 2;

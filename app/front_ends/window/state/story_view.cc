@@ -68,8 +68,8 @@ sim::Position StoryView::event_at(sim::Instant at) {
 
 const presenting::Deck* StoryView::deck() {
   if (!deck_) {
-    deck_ = presenting::Deck::of(std::make_shared<story::Outline>(story::outline_of(*played_)),
-                                 played_->session);
+    deck_ = presenting::Deck::of(
+        std::make_shared<story::Outline>(story::outline_for_editing(*played_)), played_->session);
   }
   return *deck_ ? &**deck_ : nullptr;
 }

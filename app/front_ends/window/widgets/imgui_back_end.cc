@@ -81,7 +81,7 @@ class BackEnd {
           path(shape);
           break;
         case ShapeKind::kText:
-          text(shape);
+          shape.style.italic ? slanted_text(shape) : text(shape);
           break;
         case ShapeKind::kImage:
           quads_.list().AddImage(texture_of(list_.image_of(shape)), place(shape.box.x, shape.box.y),
@@ -443,6 +443,15 @@ class BackEnd {
     if (scene::is_plain(chars)) return plain_text(chars, picked, corner, shape.style.color);
     quads_.list().AddText(picked.font, picked.pixels, corner, im_color(shape.style.color),
                           chars.data(), chars.data() + chars.size());
+  }
+
+  void slanted_text(const Shape& shape) {
+    const int first = quads_.list().VtxBuffer.Size;
+    text(shape);
+    ImVector<ImDrawVert>& corners = quads_.list().VtxBuffer;
+    const float middle = place(shape.box.x, shape.box.y - shape.style.size / 4).y;
+    for (int i = first; i < corners.Size; ++i)
+      corners[i].pos.x += (middle - corners[i].pos.y) * scene::kItalicSlant;
   }
 
   // A faster AddText() for ASCII. It does not check for line breaks or multi-byte characters.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/front_ends/window/widgets/pictures.h"
+#include "app/support/characters/table_measure.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -28,6 +29,7 @@ scene::Style span_style(const lesson::Span& span, scene::Style style, const scen
   constexpr int kEmphasised = 500;
   constexpr float kCodeScale = 0.94f;  // the letters of the mono face look larger
   if (span.emphasis) style.weight = std::max(style.weight, kEmphasised);
+  style.italic = span.emphasis;
   if (span.strong) style = bold(style);
   if (span.strong || span.emphasis || span.code) style.color = t.ink;
   if (span.code) {
@@ -86,6 +88,58 @@ void add_prose_picture(Column& column, const lesson::Block& block, const std::st
   add_text(column, block.text, caption);
 }
 
+RichText rich_text_of(Column& column, const lesson::Text& text, const scene::Style& style) {
+  RichText rich(column, style);
+  for (const lesson::Span& span : text) rich.add(span);
+  return rich;
+}
+
+// A table that is too wide for the pane shows each row as a list of its cells, so no word is cut.
+void add_table_as_lists(Column& column, const lesson::Text& table, const scene::Style& style) {
+  const auto rows = characters::table_rows(table);
+  for (std::size_t row = rows.size() > 1 ? 1 : 0; row < rows.size(); ++row) {
+    if (row > 1) column.rule();
+    for (std::size_t i = 0; i < rows[row].size(); ++i) {
+      lesson::Text line = rows[row][i].text;
+      if (const std::string head = lesson::plain(rows[0][i].text); row > 0 && !head.empty())
+        line.insert(line.begin(), {.text = head + ": ", .strong = true});
+      add_text(column, line, style);
+    }
+  }
+}
+
+void add_prose_table(Column& column, const lesson::Text& table, const scene::Style& style) {
+  constexpr float kBetweenCells = 14, kAroundRule = 3;
+  const auto rows = characters::table_rows(table);
+  const scene::Style head = bold(colored(style, column.theme().ink));
+  std::vector<characters::ColumnNeeds> needs(rows.front().size());
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i)
+      characters::make_room_for(
+          rich_text_of(column, row[i].text, &row == &rows.front() ? head : style).words(),
+          needs[i]);
+  }
+  const std::vector<float> widths = characters::column_widths(
+      needs, column.width() - kBetweenCells * static_cast<float>(needs.size() - 1));
+  for (std::size_t i = 0; i < widths.size(); ++i) {
+    if (widths[i] < needs[i].word) return add_table_as_lists(column, table, style);
+  }
+  for (const auto& row : rows) {
+    const bool is_head = &row == &rows.front();
+    const scene::Box start = column.picture(kAroundRule);
+    float x = start.x, height = 0;
+    for (std::size_t i = 0; i < row.size(); x += widths[i++] + kBetweenCells) {
+      Column cell(column.surface(), {x, start.bottom()}, widths[i]);
+      rich_text_of(cell, row[i].text, is_head ? head : style).draw(row[i].alignment);
+      height = std::max(height, cell.used().h);
+    }
+    const float y = column.picture(height + kAroundRule).bottom();
+    column.surface().list().line(
+        {start.x, y}, {x - kBetweenCells, y},
+        {.stroke = is_head ? column.theme().control : column.theme().divider});
+  }
+}
+
 void add_prose_block(Column& column, const lesson::Block& block, scene::Style style,
                      const std::string& file) {
   switch (block.kind) {
@@ -95,6 +149,7 @@ void add_prose_block(Column& column, const lesson::Block& block, scene::Style st
     case BlockKind::kItem:
       return add_list_item(column, block, style);
     case BlockKind::kTable:
+      return add_prose_table(column, block.text, style);
     case BlockKind::kParagraph:
       return add_text(column, block.text, style);
     case BlockKind::kPicture:
@@ -124,13 +179,14 @@ void RichText::add_number(std::string text, const scene::Style& style, std::stri
   runs_.push_back({style, width, std::move(decoration)});
 }
 
-void RichText::draw() {
+void RichText::draw(characters::CellAlignment alignment) {
   Surface& s = column_.surface();
   for (const characters::Paragraph::Line pieces : paragraph_.lines(column_.width())) {
     const scene::Box line = column_.picture(prose_line_height(style_));
     const bool visible = s.visible(line);
     const float baseline = prose_baseline(line, style_);
-    float x = line.x;
+    float x =
+        line.x + characters::aligned_offset(alignment, line.w - characters::width_of_line(pieces));
     for (const characters::Paragraph::Piece& piece : pieces) {
       const StyledRun& run = runs_[piece.run];
       const float width = run.number_width.value_or(piece.width);
@@ -146,9 +202,7 @@ void RichText::draw() {
 }
 
 void add_text(Column& column, const lesson::Text& text, const scene::Style& style) {
-  RichText rich(column, style);
-  for (const lesson::Span& span : text) rich.add(span);
-  rich.draw();
+  rich_text_of(column, text, style).draw();
 }
 
 void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const scene::Style& style,

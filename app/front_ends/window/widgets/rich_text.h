@@ -1,4 +1,5 @@
-// Adds Markdown to a Column: paragraphs with styled words, lists, headings, code and pictures.
+// Adds Markdown to a Column: paragraphs with styled words, lists, headings, tables, code and
+// pictures.
 #pragma once
 
 #include <functional>
@@ -33,7 +34,8 @@ class RichText {
   void add_number(std::string text, const scene::Style& style, std::string_view widest,
                   Decoration decoration = {});
   // Wraps the words and adds the lines to the column.
-  void draw();
+  void draw(characters::CellAlignment alignment = {});
+  const characters::Paragraph& words() const { return paragraph_; }
 
  private:
   // A span or a number.

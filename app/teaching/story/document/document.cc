@@ -189,6 +189,10 @@ std::vector<Change> Document::text_changes(std::size_t step, const std::string& 
     } else {
       const std::size_t line = old.empty() ? end_of_prose(step) : old[next - 1]->end;
       changes.push_back({line, line, paragraph_lines(fresh[i])});
+      // A table that follows at once would become a part of the paragraph.
+      if (old.empty() && line < source_.steps()[step].end &&
+          !source_.lines(line, line + 1).front().empty())
+        changes.back().lines.emplace_back();
     }
   }
   for (; next < old.size(); ++next) changes.push_back(source_.removal(*old[next]));

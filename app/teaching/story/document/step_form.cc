@@ -32,12 +32,14 @@ std::string without_empty_blocks(const Source& source, std::size_t step) {
   return source.with(std::move(changes));
 }
 
-// Returns the lines of each block of code and each picture in a `raft wall` block.
+// Returns the lines of each block of code, picture and table in a `raft wall` block.
 std::vector<Piece> figures_in(const Source& source, const Piece& wall) {
   std::vector<Piece> figures;
   const auto blocks = lesson::parse_markdown(wall.text, "", wall.line + 1);
   for (std::size_t i = 0; blocks && i < blocks->size(); ++i) {
     const lesson::Block& block = (*blocks)[i];
+    if (block.kind == lesson::BlockKind::kTable)
+      figures.push_back({block.line, block.line + characters::table_rows(block.text).size() + 1});
     if (!lesson::is_figure(block)) continue;
     Piece figure{block.line,
                  block.line + lesson::lines_of(block.code).size() + (block.fenced ? 2 : 0)};
@@ -189,7 +191,7 @@ std::vector<Change> StepForm::changes_of(const TextField& field) const {
   std::size_t line = source_.steps()[step_].end_of_prose();
   if (field.kind == FieldKind::kWall) {
     line = field.heading ? field.heading->piece.end : field.first_line();
-    // A picture must stay a paragraph of its own.
+    // A picture or a table needs an empty line above it.
     if (!field.figures.empty() && field.figures.front().line == line) lines.emplace_back();
   } else if (field.kind == FieldKind::kNotes) {
     line = source_.end_of_words(step_);
@@ -197,6 +199,8 @@ std::vector<Change> StepForm::changes_of(const TextField& field) const {
     lines.emplace_back("```");
   } else {
     lines.insert(lines.begin(), "");
+    if (line < source_.steps()[step_].end && !source_.lines(line, line + 1).front().empty())
+      lines.emplace_back();
   }
   changes.push_back({line, line, std::move(lines)});
   return changes;
@@ -271,6 +275,12 @@ Scene StepForm::as_typed(std::size_t press, const Outline& outline) const {
       lesson::Text& paragraph = scene.text.emplace_back(spans_of(typed[i].letters));
       if (!markers[i].empty()) paragraph.insert(paragraph.begin(), {.text = markers[i] + " "});
     }
+  }
+  // No field holds a table, so each keeps its place among the paragraphs.
+  const std::vector<lesson::Text>& filed = outline.scenes[press].text;
+  for (std::size_t i = 0; !first && i < filed.size(); ++i) {
+    const auto place = static_cast<std::ptrdiff_t>(std::min(i, scene.text.size()));
+    if (characters::is_table(filed[i])) scene.text.insert(scene.text.begin() + place, filed[i]);
   }
   return scene;
 }

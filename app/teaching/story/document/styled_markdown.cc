@@ -306,7 +306,8 @@ std::vector<FiledParagraph> paragraphs_of(const Source& source,
       continue;
     const std::size_t next = std::exchange(end, block->line);
     const StyledText words = tidied({{.letters = letters_of(block->text)}});
-    if (words.empty() || block->kind == BlockKind::kPicture) continue;
+    if (words.empty() || block->kind == BlockKind::kPicture || block->kind == BlockKind::kTable)
+      continue;
     FiledParagraph one{.piece = {block->line, block->line + 1},
                        .text = words.front(),
                        .heading = block->kind == BlockKind::kHeading,

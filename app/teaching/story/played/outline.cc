@@ -11,6 +11,7 @@
 #include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/played/played.h"
 #include "app/teaching/story/played/premise.h"
+#include "app/teaching/story/played/trimmed_steps.h"
 
 namespace story {
 namespace {
@@ -32,6 +33,12 @@ bool is_for_readers(const lesson::Text& text) {
   const std::string &label = text[0].text, &rest = text[1].text;
   return label.ends_with(':') || label.ends_with("：") || rest.starts_with(':') ||
          rest.starts_with("：");
+}
+
+// Returns the text without styles, which the scene keeps for Scene::with_styles().
+std::string keep_styles(Scene& scene, const lesson::Text& text) {
+  if (lesson::has_styles(text)) scene.styled.push_back(text);
+  return lesson::plain(text);
 }
 
 bool is_heading(const lesson::Block& block) { return block.kind == lesson::BlockKind::kHeading; }
@@ -118,6 +125,7 @@ class Outliner {
 
   void add_scene(Scene scene, std::size_t part) {
     place(scene, part);
+    keep_styles(scene, step().heading);
     add_answers(part);
     scenes_.push_back(std::move(scene));
   }
@@ -165,7 +173,8 @@ class Outliner {
     const auto add_headed = [&](std::size_t part, std::size_t before_line) {
       while (heading != wall.end() && heading->line < before_line) {
         const auto next = std::find_if(heading + 1, wall.end(), is_heading);
-        Scene scene{.step = step_, .title = lesson::plain(heading->text), .focus = focus_at(part)};
+        Scene scene{.step = step_, .focus = focus_at(part)};
+        scene.title = keep_styles(scene, heading->text);
         scene.figure = lesson::figure_of(step(), heading->line);
         add_prose(scene.text, blocks(heading + 1, next));
         add_scene(std::move(scene), part);
@@ -225,14 +234,12 @@ class Outliner {
   }
 
   void ask(const lesson::Predict& question, std::size_t part) {
-    Scene scene{.kind = SceneKind::kQuestion,
-                .step = step_,
-                .title = lesson::plain(question.question),
-                .question = question.index,
-                .focus = focus_};
+    Scene scene{
+        .kind = SceneKind::kQuestion, .step = step_, .question = question.index, .focus = focus_};
+    scene.title = keep_styles(scene, question.question);
     for (const lesson::Choice& choice : question.choices)
       scene.options.push_back(
-          {lesson::plain(choice.text), lesson::plain(choice.comment), choice.right});
+          {keep_styles(scene, choice.text), keep_styles(scene, choice.comment), choice.right});
     place(scene, part);
     scene.at = end_of_premise(played_, question, premise_in(focus_)).value_or(scene.at);
     scenes_.push_back(scene);
@@ -270,7 +277,7 @@ std::optional<lesson::FocusItem> last_item_of(const lesson::Focus& focus, lesson
   return found == focus.items.rend() ? std::nullopt : std::optional(*found);
 }
 
-// A close-up may take its node or its message from an earlier scene, which a playlist leaves out.
+// A close-up may take its node or its message from an earlier scene, which may be left out.
 void pin_close_ups(std::vector<Scene>& scenes, const std::vector<std::size_t>& unasked) {
   using lesson::FocusKind;
   std::optional<lesson::FocusItem> selected;
@@ -320,7 +327,22 @@ void trim_omitted(Outline& outline, Span step) {
 
 }  // namespace
 
-Outline outline_of(const Played& played) { return Outliner(played).outline(); }
+lesson::Text Scene::with_styles(const std::string& plain) const {
+  for (const lesson::Text& one : styled) {
+    if (lesson::plain(one) == plain) return one;
+  }
+  return {{.text = plain}};
+}
+
+Outline outline_for_editing(const Played& played) { return Outliner(played).outline(); }
+
+Outline outline_of(const Played& played) {
+  Outline outline = outline_for_editing(played);
+  if (played.trimmed.empty()) return outline;
+  pin_close_ups(outline.scenes, {});
+  drop_trimmed_scenes(played, outline.scenes);
+  return outline;
+}
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
@@ -351,8 +373,9 @@ Scene result_of(Scene answer) {
   std::vector<lesson::Text> results;
   for (const Option& option : answer.options) {
     if (!option.right) continue;
-    results.push_back({{.text = option.text, .strong = true}});
-    if (!option.comment.empty()) results.push_back({{.text = option.comment}});
+    for (lesson::Span& span : results.emplace_back(answer.with_styles(option.text)))
+      span.strong = true;
+    if (!option.comment.empty()) results.push_back(answer.with_styles(option.comment));
   }
   answer.text.insert(answer.text.begin(), results.begin(), results.end());
   answer.options.clear();

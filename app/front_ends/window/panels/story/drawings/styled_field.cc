@@ -17,7 +17,8 @@ scene::Style style_of_letter(const LetterStyle& letter, const scene::Theme& them
   return {.size = letter.code ? 13.0F : 14.0F,
           .color = theme.ink,
           .face = letter.code ? scene::Face::kMono : scene::Face::kSans,
-          .weight = letter.strong ? 700 : 400};
+          .weight = letter.strong ? 700 : 400,
+          .italic = letter.emphasis};
 }
 
 TextLook styled_look(Surface& s, const TextEditor& editor) {
@@ -34,28 +35,12 @@ TextLook styled_look(Surface& s, const TextEditor& editor) {
   return {.width_of = width_of, .gap = 7, .indent = indent};
 }
 
-// Our fonts have no italics, so this slants the letters.
-void draw_words(Surface& s, scene::Point base, const std::string& words, const scene::Style& style,
-                bool slanted) {
-  constexpr float kSlant = 0.22F;
-  if (!slanted) return void(s.list().text(base.x, base.y, words, style));
-  s.flush();
-  ImVector<ImDrawVert>& corners = ImGui::GetWindowDrawList()->VtxBuffer;
-  const int first = corners.Size;
-  s.list().text(base.x, base.y, words, style);
-  s.flush();
-  const float middle = s.at(base.x, base.y - style.size / 4).y;
-  for (int i = first; i < corners.Size; ++i)
-    corners[i].pos.x += (middle - corners[i].pos.y) * kSlant;
-}
-
 void draw_styled(Surface& s, const scene::Box& box, const std::string& words,
                  const LetterStyle& style) {
   if (style.code)
     s.list().rect({box.x - 1, box.y + 1, box.w + 2, box.h - 1}, 3,
                   {.stroke = s.t().control, .width = 1});
-  draw_words(s, {box.x, box.y + kRowBaseline}, words, style_of_letter(style, s.t()),
-             style.emphasis);
+  s.list().text(box.x, box.y + kRowBaseline, words, style_of_letter(style, s.t()));
   const float under = box.y + kRowBaseline + 2.5F;
   if (!style.link.empty())
     s.list().line({box.x, under}, {box.right(), under}, {.stroke = s.t().ink2, .width = 1});
@@ -141,14 +126,11 @@ void add_text_field(PanelContext& c, Column& page, const std::string& name, std:
   text.scroll(box);
   page.picture(box.h);
   draw_field_frame(s, box, text.active());
-  // A clip in the list would not last through the flushes of draw_words().
-  s.flush();
-  ImGui::PushClipRect(s.at(box.x, box.y + 2), s.at(box.right(), box.bottom() - 2), true);
+  s.list().push_clip({box.x, box.y + 2, box.w, box.h - 4});
   if (editing.field == field) text.draw_selection();
   draw_text(s, text, editor);
   text.draw_caret();
-  s.flush();
-  ImGui::PopClipRect();
+  s.list().pop_clip();
   text.draw_scroll_bar(box);
   if (editing.field == field && editing.address) add_address(editing, editor, page);
 }
