@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ struct DraftOptions {
   // its main question, which counts among `questions`.
   const Point* point = nullptr;
   std::string name{};  // of the run. It is the title if the run has no title and no point
+  // The events of commands that the point needs only by chance. Their time is skipped.
+  std::vector<std::uint64_t> by_chance{};
 };
 
 struct DraftStep {
