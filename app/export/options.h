@@ -1,6 +1,7 @@
 // What is to be exported, and how.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -15,6 +16,13 @@ struct Outline;
 }
 
 namespace exporter {
+
+// Names one slide. Both numbers count from 1.
+struct SlideName {
+  std::size_t step = 0;    // 0: `number` counts all slides of the deck
+  std::size_t number = 0;  // 0: no slide is named
+  explicit operator bool() const { return number != 0; }
+};
 
 struct Options {
   Format format = Format::kHtml;
@@ -37,6 +45,7 @@ struct Options {
   // The lesson that the run belongs to, or null. Slides need one. A film or a page follows it,
   // unless it shows only a part of the run.
   std::shared_ptr<const story::Outline> story;
+  SlideName slide{};  // a picture shows this slide, and not a moment
   bool follows_story() const { return story != nullptr && !from && !to; }
 };
 

@@ -107,10 +107,11 @@ TEST(Welcome, KeysAndTheBrowsersTextLeadToALecture) {
 TEST(Welcome, SlidesAndExercisesAreBesideTheLectures) {
   Welcomed h;
   ASSERT_TRUE(h.click("welcome.teach") && h.click("welcome.lecture:lab:slides"));
-  EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
-  EXPECT_TRUE(h.state().dialog.path.ends_with("lab.pdf"));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
+  EXPECT_TRUE(h.state().exporting.path.ends_with("lab.pdf"));
   EXPECT_EQ(h.app().lecture().playlist(), nullptr);
-  EXPECT_FALSE(h.app().slides().begin(testing::TempDir() + "no/such/folder/lab.pdf"));
+  h.state().exporting.path = testing::TempDir() + "no/such/folder/lab.pdf";
+  EXPECT_FALSE(h.app().exporting().begin());
   h.key(key::kEscape);
   ASSERT_TRUE(h.click("welcome.exercises"));
   EXPECT_EQ(h.state().dialog.open, Dialog::kExercises);

@@ -6,10 +6,6 @@
 
 namespace ui {
 
-Result<CommandOutcome> start_own_command(std::vector<std::string> /*arguments*/) {
-  return Error{Code::kUnavailable, why_not_here()};
-}
-
 Status open_outside(const std::string& path) {
   web::download(path);
   return ok();

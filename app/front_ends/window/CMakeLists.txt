@@ -27,7 +27,6 @@ raftarium_library(ui
   actions/exporting.cc
   actions/lecture_editor.cc
   actions/lecture_file.cc
-  actions/lecture_slides.cc
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc

@@ -131,7 +131,7 @@ App::App(session::Session& session)
   diagnosing_ = std::make_unique<Diagnosing>(
       session, state_, *scripting_, [this](const Waiting& waiting) { return wait(waiting); });
   lecture_editor_ = std::make_shared<LectureEditor>(
-      LectureEditor::Parts{state_, files_, playback_, story_, lecture_, slides_},
+      LectureEditor::Parts{state_, files_, playback_, story_, lecture_, exporting_},
       [this] { welcome_.open_lectures(); });
   imgui::configure();
   ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
@@ -156,10 +156,10 @@ bool App::moving() const {
   const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
   return plays || story_.plays() || story_.has_typed() || exporting_.plays() || unshown_ ||
          playback_.busy() || scripting_->busy() || stepping_.busy() || guide_.busy() ||
-         classroom_.busy() || slides_.busy() || asking_.experiments().busy() || lecture_.moving() ||
-         audience_.moving() || audience_.acting().moving() || console_fades || state_.alarm > 0 ||
-         state_.console.focus || state_.dialog.fresh || look_.waits() || diagnosing_->busy() ||
-         lecture_editor_->busy();
+         classroom_.busy() || exporting_.busy() || asking_.experiments().busy() ||
+         lecture_.moving() || audience_.moving() || audience_.acting().moving() || console_fades ||
+         state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits() ||
+         diagnosing_->busy() || lecture_editor_->busy();
 }
 
 bool App::watches_files() {
@@ -319,7 +319,6 @@ void App::frame(double seconds) {
   puzzling_.follow();
   learning_.follow();
   exporting_.follow(seconds);
-  slides_.follow();
   lecture_editor_->follow();
   searching_.follow();
   asking_.experiments().work();

@@ -12,7 +12,6 @@
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/actions/commands.h"
 #include "app/front_ends/window/actions/exporting.h"
-#include "app/front_ends/window/actions/lecture_slides.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/actions/searching.h"
@@ -127,7 +126,6 @@ class App {
   Learning& learning() { return learning_; }
   Welcome& welcome() { return welcome_; }
   LectureEditor& lecture_editor() { return *lecture_editor_; }
-  LectureSlides& slides() { return slides_; }
   Exporting& exporting() { return exporting_; }
   Diagnosing& diagnosing() { return *diagnosing_; }
   Searching& searching() { return searching_; }
@@ -177,7 +175,6 @@ class App {
   std::unique_ptr<CoreLoop> core_loop_;
   std::unique_ptr<ScenarioFile> scenario_file_;
   Welcome welcome_{*this};
-  LectureSlides slides_{state_};
   std::unique_ptr<Diagnosing> diagnosing_;
   std::shared_ptr<LectureEditor> lecture_editor_;
   Wait shows_;

@@ -156,9 +156,6 @@ struct Handler {
         return save_exercises(ask.path);
       case Writing::kKey:
         return finish_saving(ask.path, app.setting_up().exercising().write_key(ask.path));
-      case Writing::kSlides:
-        dialog.open = Dialog::kSave;
-        return close_dialog_if(app.state(), app.slides().begin(ask.path));
       case Writing::kFolder:
         return;
       case Writing::kDatabase:
@@ -178,7 +175,7 @@ struct Handler {
     ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
   }
   void operator()(const FromWelcome& ask) { app.welcome().choose(ask.what); }
-  void operator()(const SlidesOfLecture& ask) { app.slides().ask(ask.playlist); }
+  void operator()(const SlidesOfLecture& ask) { app.exporting().ask_for_slides_of(ask.playlist); }
   void operator()(const EditLecture& ask) { app.lecture_editor().carry_out(ask); }
   void operator()(const CopyLink& ask) {
     DialogState& dialog = app.state().dialog;

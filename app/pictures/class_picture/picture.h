@@ -49,6 +49,9 @@ struct Picture {
   Bands bands{};
   Glide* glide = nullptr;  // null: a still picture
   bool paper = true;       // fills the frame with its own background
+  // What the picture will show when the run has arrived. The words stand as they will then, so that
+  // they never wrap anew while they are read.
+  const Content* arrival = nullptr;
 };
 Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture);
 

@@ -40,6 +40,7 @@ enum class Action : std::uint8_t {
   kKeepFolder,
   kExport,
   kShortFilm,
+  kCopySlide,
   kCopyLink,
   kCopyLinkSaying,
   kMenuEntry,

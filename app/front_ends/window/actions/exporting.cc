@@ -38,8 +38,9 @@ Exporting::Exporting(session::Session& session, UiState& state, Storytelling& st
     : session_(session), state_(state), storytelling_(storytelling) {}
 Exporting::~Exporting() = default;
 
-void Exporting::open_dialog(std::unique_ptr<story::Document> proof) {
+void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string course) {
   ExportState& state = state_.exporting;
+  state.course = std::move(course);
   state.written.clear();
   state.overwrite.clear();
   storytelling_.commit();
@@ -70,6 +71,19 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof) {
   film_seconds_.clear();
   played_.reset();
 }
+
+void Exporting::ask_for_slides_of(const std::string& playlist) {
+  open_dialog(nullptr, playlist);
+  show_dialog(state_, Dialog::kExport);
+}
+
+std::string Exporting::why_no_slide() {
+  return can_copy_pictures() ? "" : tr("This needs the program xclip");
+}
+
+void Exporting::copy_slide() { show_error(state_, begin_copy()); }
+
+bool Exporting::busy() const { return state_.in_browser && job_ != nullptr; }
 
 story::Document* Exporting::story() {
   return state_.shown.has(Show::kStory) ? storytelling_.document() : draft_.get();

@@ -38,7 +38,14 @@ class Exporting {
   ~Exporting();
 
   // Outside Story, it drafts a story from the run, unless it gets the draft of a proof.
-  void open_dialog(std::unique_ptr<story::Document> proof);
+  // `course` is the open playlist or lesson, if there is one.
+  void open_dialog(std::unique_ptr<story::Document> proof, std::string course = {});
+  // Shows the dialog with nothing but the slides of this playlist.
+  void ask_for_slides_of(const std::string& playlist);
+  // Without a format, the dialog writes a lesson.
+  void choose(std::optional<exporter::Format> format, bool power_point);
+  // True if the chosen format is the slides of ExportState::course.
+  bool writes_course() const;
   // Null if the run cannot become a story.
   story::Document* story();
   // True if the chosen format shows the story's steps.
@@ -63,6 +70,12 @@ class Exporting {
   bool can_copy() const { return can_copy_; }
   // Starts to make a PNG for the clipboard.
   Status begin_copy();
+  // Returns why Story has no slide to copy, or an empty string.
+  std::string why_no_slide();
+  // Puts the slide that Story shows on the clipboard. The outcome becomes a notice.
+  void copy_slide();
+  // True while an export needs frames to go on, as it does in a browser.
+  bool busy() const;
   // Starts the export. Errors: a field is invalid, or an existing file would be overwritten.
   Status begin();
   // Starts a GIF of the last moments, under a name that no file has.
@@ -71,6 +84,10 @@ class Exporting {
   void follow(double seconds);
 
  private:
+  void begin_dialog(const std::string& file);
+  // The page of the slide that Story shows.
+  std::size_t shown_page();
+  void follow_job(exporter::Job job);
   // The run that is shared.
   session::Session& run();
   Result<exporter::Options> options();

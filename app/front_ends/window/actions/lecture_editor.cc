@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/actions/lecture_slides.h"
+#include "app/front_ends/window/actions/exporting.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/state/file_dialog.h"
@@ -305,7 +305,7 @@ Status LectureEditor::dispatch(const EditLecture& request) {
       return teach();
     case kSlides: {
       RAFT_TRY_ASSIGN(const std::string playlist, playlist_to_show());
-      parts_.slides.ask(playlist);
+      parts_.exporting.ask_for_slides_of(playlist);
       return ok();
     }
     case kPlayRun:

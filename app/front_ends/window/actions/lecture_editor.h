@@ -15,9 +15,9 @@
 
 namespace ui {
 
+class Exporting;
 class Files;
 class Lecture;
-class LectureSlides;
 class Playback;
 class Storytelling;
 
@@ -77,7 +77,7 @@ class LectureEditor {
     Playback& playback;
     Storytelling& story;
     Lecture& lecture;
-    LectureSlides& slides;
+    Exporting& exporting;
   };
   // `shows_lectures` opens "Teach a class", which the editor then covers.
   LectureEditor(const Parts& parts, std::function<void()> shows_lectures);

@@ -38,7 +38,6 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kExport) return tr("Share");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
   if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
-  if (dialog.writing == Writing::kSlides) return tr("Save the slides");
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");
   if (dialog.writing == Writing::kExercises) return tr("Make exercises");
   if (dialog.writing == Writing::kDrawing) return tr("Save the drawing");

@@ -6,27 +6,12 @@
 #include "app/classroom/network/server.h"
 #include "app/support/files/program_files.h"
 #include "os/desktop.h"
-#include "os/process.h"
 
 namespace ui {
 
 Status open_outside(const std::string& path) { return os::open_in_desktop(path); }
 Status open_link(const std::string& address) { return os::open_in_desktop(address); }
 std::string downloads_address() { return ""; }
-
-Result<CommandOutcome> start_own_command(std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), os::program_path());
-  RAFT_TRY_ASSIGN(os::Process started, os::Process::start(arguments));
-  return CommandOutcome([process = std::make_shared<os::Process>(std::move(started)),
-                         errors = std::string()]() mutable -> std::optional<Status> {
-    const std::optional<os::Ending> ending = process->ending();
-    process->receive(os::Stream::kErrors, errors);
-    if (!ending) return std::nullopt;
-    if (ending->status == 0 && ending->signal == 0) return ok();
-    const std::string first = errors.substr(0, errors.find_first_of("\r\n"));
-    return Status(Error{Code::kIo, first.empty() ? ending->text : first});
-  });
-}
 
 bool can_copy_pictures() { return os::can_copy_pictures(); }
 Status copy_picture(const std::string& path) { return os::copy_picture(path); }

@@ -1,9 +1,7 @@
 // Services that differ between the desktop and the browser.
 #pragma once
 
-#include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,14 +28,10 @@ Status open_link(const std::string& address);
 // In a browser, returns the address of the page with the desktop program, if it is known.
 std::string downloads_address();
 
-// Returns nullopt while the command runs. The command is stopped when its last copy is destroyed.
-using CommandOutcome = std::function<std::optional<Status>()>;
-// Starts one of this program's commands, without waiting. Errors: kIo, and always in a browser.
-Result<CommandOutcome> start_own_command(std::vector<std::string> arguments);
-
 // True if the system has a way to put a picture on the clipboard.
 bool can_copy_pictures();
-// Puts a PNG file on the clipboard. The file may be removed afterwards. Errors: kIo.
+// Puts a picture on the clipboard. The file may be removed afterwards. A desktop takes a PNG. A
+// browser takes what exporter::svg_of() writes, and reports the outcome itself. Errors: kIo.
 Status copy_picture(const std::string& path);
 
 // The program's entry in the desktop's menu (os/desktop.h).

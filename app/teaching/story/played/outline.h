@@ -41,6 +41,7 @@ struct Scene {
   std::uint64_t news_after = UINT64_MAX;
   // The title, the options and their comments once more, as far as they have styles.
   std::vector<lesson::Text> styled{};
+  std::vector<std::string> notes{};  // the lecturer's, in paragraphs
 
   // Returns the title, an option or a comment with its styles.
   lesson::Text with_styles(const std::string& plain) const;
