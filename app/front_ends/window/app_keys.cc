@@ -154,11 +154,6 @@ void App::handle_keys() {
         (typing || gui_.menu_open || !gui_.focus.empty()))
       continue;
     gui_.close_menus = true;
-    if (row.action == Action::kStoryMode) {
-      // A draft may have to show its progress, which is possible only between frames.
-      out_.emplace_back(row.action);
-      continue;
-    }
     // Ctrl+Shift+Z also means redo.
     perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
   }

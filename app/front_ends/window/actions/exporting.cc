@@ -56,7 +56,7 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string 
   }
   draft_ = std::move(proof);
   if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
-    auto drafted = draft_of(session_);
+    auto drafted = draft_of(session_, name_of_run(state_));
     why_no_draft_ = drafted ? "" : drafted.error().message;
     if (drafted) draft_ = *std::move(drafted);
   }

@@ -14,7 +14,7 @@ void Storytelling::draft_again() {
 Status Storytelling::draft_run() {
   if (playback_.run().session() == nullptr)
     return Error{Code::kInvalidArgument, words::tr("A trace cannot become a story")};
-  RAFT_TRY_ASSIGN(std::unique_ptr<story::Document> drafted, draft_of(session_, wait_));
+  RAFT_TRY_ASSIGN(std::unique_ptr<story::Document> drafted, draft_of(session_, name_of_run(state_)));
   // Each holds a whole run.
   constexpr std::size_t kMostEarlier = 5;
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());

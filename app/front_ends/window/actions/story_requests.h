@@ -37,15 +37,14 @@ enum class Button : std::uint8_t {
 // --- The start screen
 struct AtStart {
   enum class What : std::uint8_t {
-    kChoosePoint,
-    kChooseEverything,
-    kTurnCards,  // `number` is the first card in sight
-    kPutBack,    // `number` is a place in the strip of commands
-    kLeaveOut,   // likewise
+    kChooseCard,  // `number` is that of presenting::StoryOffer::card()
+    kShowAllPoints,
+    kPutBack,   // `number` is a place in the strip of commands
+    kLeaveOut,  // likewise
     kStopSearch,
     kResumeSearch,
   };
-  What what = What::kChoosePoint;
+  What what = What::kChooseCard;
   std::size_t number = 0;
 };
 

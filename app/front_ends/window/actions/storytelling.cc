@@ -4,12 +4,12 @@
 #include <filesystem>
 #include <utility>
 
-#include <chrono>
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/own_field.h"
+#include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft.h"
 
@@ -27,32 +27,27 @@ std::string why_no_story_of(const session::Session& session) {
             scene::grouped(kMostEvents));
 }
 
+std::string name_of_run(const UiState& state) {
+  return lesson::name_of(state.file.empty() ? state.opened : state.file);
+}
+
 Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
-                                                  const Wait& wait) {
+                                                  const std::string& name) {
   if (std::string why = why_no_story_of(session); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
   session::Recording recording = session.recording();
-  auto next_frame = std::chrono::steady_clock::now() + std::chrono::seconds(1);
-  const auto progress = [&](std::uint64_t permille) {
-    if (!wait || std::chrono::steady_clock::now() < next_frame) return true;
-    const bool goes_on =
-        wait({tr("Searching for a cause"), tr("Press Esc to cancel"), "", permille});
-    next_frame = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
-    return goes_on;
-  };
-  RAFT_TRY_ASSIGN(std::string text, story::draft(recording, {.progress = progress}));
+  RAFT_TRY_ASSIGN(std::string text, story::draft(recording, {.name = name}));
   return std::make_unique<story::Document>(std::move(text), "lesson.md",
                                            std::move(recording.disk_images));
 }
 
 Storytelling::Storytelling(session::Session& session, UiState& state, Playback& playback,
-                           Files& files, Guide& guide, Wait wait)
+                           Files& files, Guide& guide)
     : session_(session),
       state_(state),
       playback_(playback),
       files_(files),
       guide_(guide),
-      wait_(std::move(wait)),
       file_(state, files.leaving(), *this) {}
 
 bool Storytelling::run_has_changed() const {

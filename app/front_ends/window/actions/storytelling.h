@@ -10,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/story_file.h"
 #include "app/front_ends/window/state/question_form.h"
 #include "app/front_ends/window/state/reworded_offers.h"
@@ -29,15 +28,17 @@ struct UiState;
 
 // Returns why the session's run cannot become a story, or an empty string.
 std::string why_no_story_of(const session::Session& session);
-// `wait` is shown while the search for a cause takes long, and can stop it.
+// Drafts everything, in order. `name` is the title if the run has no point.
 Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
-                                                  const Wait& wait = {});
+                                                  const std::string& name = {});
+// The name of the run's file, without its ending. It may be empty.
+std::string name_of_run(const UiState& state);
 
 class Storytelling {
  public:
   // The references must outlive this object.
   Storytelling(session::Session& session, UiState& state, Playback& playback, Files& files,
-               Guide& guide, Wait wait);
+               Guide& guide);
 
   // Shows the open lesson, or else the story that has been edited, or else the start screen.
   void enter();
@@ -51,8 +52,10 @@ class Storytelling {
   StoryStart* start() const;
   // Drafts what is chosen on the start screen, once it is ready. Asks about an unsaved story first.
   void draft_chosen();
-  // Leaves the start screen for the story, if there is one.
+  // Leaves the start screen for the story, or for Watch if there is none.
   void back_to_story();
+  // Before the points are known, it leaves the start screen.
+  void stop_search();
   // Call it between frames. It gives the start screen's search a share of the frame.
   void work();
   bool busy() const;
@@ -151,6 +154,7 @@ class Storytelling {
   Status open_start();
   Status draft_run();
   void open_mode();
+  bool take_start_keys();
   void look_for_new_part();
   void exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to);
   bool can_redo_draft() const;
@@ -171,12 +175,11 @@ class Storytelling {
   Playback& playback_;
   Files& files_;
   Guide& guide_;
-  Wait wait_;
   std::unique_ptr<story::Document> document_;
   // The points of the user's run. They are kept for Draft again, until the run changes.
   std::shared_ptr<StoryStart> start_;
   bool at_start_ = false;
-  std::shared_ptr<StorySource> source_;  // null unless the story was drafted in this window
+  std::shared_ptr<StorySource> source_;  // may be null
   StoryView view_;
   StoryFile file_;
   std::vector<Replaced> earlier_, later_;
