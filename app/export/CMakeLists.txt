@@ -30,6 +30,17 @@ raftarium_library(exporter
   page_sprites.cc
   page_story.cc
   picture.cc
+  pptx/clipping.cc
+  pptx/deck_writer.cc
+  pptx/figures.cc
+  pptx/fonts.cc
+  pptx/masters.cc
+  pptx/package.cc
+  pptx/shape_names.cc
+  pptx/shape_xml.cc
+  pptx/slide_xml.cc
+  pptx/text_xml.cc
+  pptx/xml.cc
   previews.cc
   run_json.cc
   shots.cc

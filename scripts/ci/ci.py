@@ -70,6 +70,7 @@ PARTS = [
                            "--core", "python3 assets/cores/raft.py", "--json"], ["build release"]),
     Part("python 3.9", 25, ["tests/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
          excuses=[NO_MICROMAMBA]),
+    Part("decks", 30, ["scripts/checks/decks", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("lab", 260, ["scripts/checks/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("campaign", 50, ["scripts/checks/campaign", "--from", "1"], ["build release"]),
     Part("schedules", 20, ["scripts/checks/schedules", "--most", "1000000"], ["build release"]),

@@ -69,6 +69,7 @@ PARTS = [
     Part("macos", 1200, ["scripts/ci/other-system", "macos", "--all"], excuses=[NO_MICROMAMBA]),
     *(Part(f"download {where}", 2400, ["scripts/platforms/downloads", where], environment={"RAFTARIUM_KILLS": kills},
            excuses=[NO_ROOT]) for where, kills in (("windows", "100"), ("linux", "3"), ("bookworm", "3"), ("trixie", "3"))),
+    Part("impress", 600, ["scripts/checks/decks", "--night", "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA]),
     Part("browser", 1800, ["scripts/checks/web-test", "--night"]),
     Part("npm", 1800, ["scripts/checks/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
     *(Part(name, 1500, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], environment={"LAB_GO": go},

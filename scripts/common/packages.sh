@@ -34,6 +34,7 @@ packages_of() {
     ci) groups='run|package|test|ci' ;;
     web) groups='run|web' ;;
     release) groups='run|web|release' ;;
+    office) groups='run|package|test|ci|office' ;;
     wine) groups='run|package|test|ci|wine' ;;
   esac
   grep -E "^($groups) " "${root:?}/scripts/packages.txt" | names_here

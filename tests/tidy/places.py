@@ -14,6 +14,7 @@ KNOWN_HOSTS = {
     "jepsen.io", "www.sqlite.org", "sqlite.org", "protobuf.dev", "www.debian.org", "packages.debian.org", "deb.debian.org", "www.freedesktop.org",
     "en.wikipedia.org", "keepachangelog.com", "semver.org", "www.mozilla.org", "pdos.csail.mit.edu",
     "archive.debian.org", "decentralizedthoughts.github.io", "schemas.microsoft.com",
+    "schemas.openxmlformats.org", "purl.org",  # XML namespaces of a PowerPoint deck
 }
 URL = re.compile(r"\b(?:https?|ftp|git|ssh|wss?)://(?:[^/@\s\"'<>]*@)?([A-Za-z0-9.-]+)")
 FORBIDDEN = [

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -49,6 +50,8 @@ std::string text_of(const Brush& brush, const Stretch& entries, const CellLook& 
 }  // namespace
 
 void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kEntries,
+                              {.first = entries.first, .last = entries.last});
   const Palette& c = brush.colours();
   const TermColours own = c.of(entries.term);
   const bool solid = entries.state == EntryState::kCommitted && entries.term.value != 0;
@@ -86,6 +89,7 @@ void draw_missing_entry(const Brush& brush, const Box& box) {
 
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kSnapshot);
   const Palette& c = brush.colours();
   const TermColours own = term.value == 0 ? TermColours{c.line, c.ink, {}, {}} : c.of(term);
   const float step = 0.11F * box.h, narrower = std::min(10.0F, box.w / 6);

@@ -5,6 +5,7 @@
 
 #include "app/pictures/class_picture/small_cluster.h"
 #include "app/pictures/class_picture/stage.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
@@ -65,6 +66,11 @@ std::size_t start_of_comment(std::string_view line) {
   return line.size();
 }
 
+Type code_type(const Brush& brush, float size, bool comment) {
+  return comment ? Type{size, brush.colours().second_ink, Font::kPlainCode}
+                 : Type{size, brush.colours().ink, Font::kCode};
+}
+
 // SVG would merge several blanks into one, so the text after them is placed by its column.
 void draw_code_row(const Brush& brush, Point at, const CodeRow& row, float size) {
   const std::string_view text = row.line->text;
@@ -73,15 +79,39 @@ void draw_code_row(const Brush& brush, Point at, const CodeRow& row, float size)
     const std::size_t end = std::min(text.find("  ", first), row.end);
     const std::size_t column =
         row.indent + characters::columns_of(text.substr(row.first, first - row.first));
-    const Type type = first < comment ? Type{size, brush.colours().ink, Font::kCode}
-                                      : Type{size, brush.colours().second_ink, Font::kPlainCode};
+    const Type type = code_type(brush, size, first >= comment);
     brush.label({at.x + real(column) * kCodeColumn * size, at.y}, text.substr(first, end - first),
                 type);
     first = text.find_first_not_of(' ', end);
   }
 }
 
+// A deck gets all rows as one text.
+void draw_code_rows(const Brush& brush, const Box& box, const std::vector<CodeRow>& rows,
+                    float size) {
+  const float pitch = box.h / real(rows.size());
+  const scene::PartScope scope(brush.list(), scene::PartKind::kProse);
+  for (std::size_t i = 0; i < rows.size(); ++i)
+    draw_code_row(brush, {box.x, box.y + (real(i) + 0.5F) * pitch}, rows[i], size);
+  if (scope.part() == nullptr) return;
+  scene::Prose& prose = scope.part()->prose;
+  prose.box = brush.placed(box);
+  prose.line_height = kCodeRow;
+  const scene::Style code = brush.style(code_type(brush, size, false)),
+                     remark = brush.style(code_type(brush, size, true));
+  for (const CodeRow& row : rows) {
+    const std::string& text = row.line->text;
+    const std::size_t comment = std::clamp(start_of_comment(text), row.first, row.end);
+    scene::ProseParagraph& paragraph = prose.paragraphs.emplace_back();
+    paragraph.gap = (pitch / size - kCodeRow) * code.size;
+    paragraph.runs.push_back(
+        {std::string(row.indent, ' ') + text.substr(row.first, comment - row.first), code});
+    paragraph.runs.push_back({text.substr(comment, row.end - comment), remark});
+  }
+}
+
 void draw_code_plate(const Brush& brush, const Box& room, const Listing& listing, bool narrow) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCode);
   const float side = narrow ? kCodePadding : 2 * kCodePadding, high = room.h - 2 * kCodePadding;
   float size = kLargestCode;
   std::vector<CodeRow> rows;
@@ -105,8 +135,8 @@ void draw_code_plate(const Brush& brush, const Box& room, const Listing& listing
       brush.box({room.x + side / 2, y, room.w - side, pitch * real(marked_to - i)}, 8,
                 brush.colours().highlight, {brush.colours().highlight_edge, 2});
     }
-    draw_code_row(brush, {room.x + side, y + pitch / 2}, rows[i], size);
   }
+  draw_code_rows(brush, box_around(centre_of(room), room.w - 2 * side, all), rows, size);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -106,6 +107,7 @@ float LogStrip::middle(std::uint64_t index) const {
 }
 
 void LogStrip::draw_indexes(float y, std::uint64_t last, std::uint64_t strong) const {
+  const scene::PartScope part(brush_.list(), scene::PartKind::kIndexes);
   const Palette& c = brush_.colours();
   for (const Span& span : spans_) {
     if (span.first > last) break;
@@ -127,6 +129,8 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
   for (const Span& span : spans_) {
     const Stretch *oldest = log.stretch_at(span.first), *newest = log.stretch_at(span.last);
     if (oldest == nullptr || newest == nullptr) continue;
+    const scene::PartScope part(brush_.list(), scene::PartKind::kEntries,
+                                {.first = span.first, .last = span.last});
     const Box box = place(span.first, span.last, row);
     brush_.take({.box = box});
     if (span.first == span.last) {
@@ -153,6 +157,7 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
 }
 
 void LogStrip::draw_snapshot(const Log& log, const Box& box, EntryState state) const {
+  const scene::PartScope part(brush_.list(), scene::PartKind::kSnapshot);
   const std::string word = words::tr("snapshot"), term = cell_term(log.snapshot_term);
   brush_.take({.box = box});
   if (state != EntryState::kCommitted)
@@ -194,6 +199,7 @@ void LogStrip::draw_cell(const Box& box, const Stretch& look, std::string word,
 }
 
 void draw_pointer(const Brush& brush, std::vector<Point> points, const Edge& edge) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kArrow);
   const Point tip = points.back(), from = points[points.size() - 2];
   const Point base = between(tip, from, 16 / std::hypot(tip.x - from.x, tip.y - from.y));
   const Point side{0.56F * (tip.y - base.y), 0.56F * (base.x - tip.x)};

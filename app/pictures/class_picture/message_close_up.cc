@@ -9,6 +9,7 @@
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -148,6 +149,7 @@ class MessagePainter {
 
   // The highlight reaches `above` the row, over the entry's index.
   void draw_end(const MessageEnd& end, const Box& row, float above) const {
+    const scene::PartScope part(brush_.list(), scene::PartKind::kLog, {end.node.id.value});
     const Node& node = end.node;
     const float y = centre_of(row).y, r = std::min(kEndCircle, row.h / 2 + 4);
     const bool crowned = above > 0 && node.role == Role::kLeader;
@@ -174,6 +176,8 @@ class MessagePainter {
 
   // Returns the place of the fields that point at an entry.
   Box draw_card() const {
+    const scene::PartScope part(brush_.list(), scene::PartKind::kMessage,
+                                {message_.sender.node.id.value, message_.receiver.node.id.value});
     brush_.take({.box = card_});
     brush_.box(card_, 18, own_.tint);
     Box body = card_;

@@ -5,6 +5,7 @@
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -13,6 +14,7 @@ namespace {
 std::string new_run_sentence() { return words::tr("The last scene’s entries do not carry over."); }
 
 void draw_turning_arrow(const Brush& brush, Point centre) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kArrow);
   constexpr float kRadius = 20;
   std::vector<Point> turn;
   for (int degrees = 35; degrees <= 315; degrees += 10)
@@ -33,9 +35,13 @@ void draw_card_title(const Brush& brush, const Box& room, const std::string& tex
     if (compact && title.height() + kSignRow + sentence.height() <= room.h) break;
   }
   const float below = centre_of(room).y + (title.height() - kSignRow - sentence.height()) / 2;
-  title.draw(brush, {room.x, below - title.height()}, c.ink);
+  {
+    const scene::PartScope part(brush.list(), scene::PartKind::kHeadline);
+    title.draw(brush, {room.x, below - title.height()}, c.ink);
+  }
   draw_turning_arrow(brush, {room.x + 24, below + 52});
   brush.label({room.x + 66, below + 52}, words::tr("A new run"), {44, c.ink});
+  const scene::PartScope part(brush.list(), scene::PartKind::kSentence);
   sentence.draw(brush, {room.x, below + kSignRow}, c.second_ink);
 }
 

@@ -9,6 +9,7 @@
 #include "app/pictures/class_picture/small_cluster.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -98,6 +99,7 @@ class InsidePainter {
   }
 
   void draw() const {
+    const scene::PartScope part(brush_.list(), scene::PartKind::kLog, {inside_.node.value});
     brush_.box(at_.plate, 24, c_.plate);
     if (at_.has_cluster) draw_cluster();
     draw_panel(at_.memory, memory_.lost ? c_.plate : c_.paper,
@@ -432,6 +434,7 @@ class InsidePainter {
   }
 
   void draw_store(const Box& box) const {
+    const scene::PartScope part(brush_.list(), scene::PartKind::kStore);
     const std::vector<StoreLine>& lines = inside_.machine.store;
     brush_.box(box, 10, c_.paper, {c_.line, 2});
     brush_.take({.box = box});

@@ -5,6 +5,7 @@
 #include <numbers>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -20,6 +21,7 @@ Point offset(Point from, float scale, float x, float y) {
 
 // `foot` is the middle of its lower edge.
 void draw_crown(const Brush& brush, Point foot, float w, NodeId node) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCrown);
   const Palette& c = brush.colours();
   const Point left = offset(foot, w, -0.4F, 0), right = offset(foot, w, 0.4F, 0);
   const std::array outline = {left,
@@ -96,6 +98,7 @@ void draw_tick(const Brush& brush, Point centre, float r, Color color) {
 }
 
 void draw_zigzag(const Brush& brush, Point from, Point to, float step) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCut);
   const float length = std::hypot(to.x - from.x, to.y - from.y);
   const int steps = std::max(2, static_cast<int>(length / step));
   float swing = 3.5F / length;
@@ -123,6 +126,7 @@ std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content) {
 }
 
 void draw_highlight(const Brush& brush, const Box& box, float radius) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kHighlight);
   brush.box(box, radius, brush.colours().highlight, {brush.colours().highlight_edge, 1.5F});
 }
 
@@ -136,6 +140,7 @@ bool has_badge(const Node& node, const NodeLook& look) {
 }
 
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kNode, {node.id.value}, node.name);
   const Palette& c = brush.colours();
   const Term term = node.term.value_or(Term{});
   const TermColours own = c.of(term);

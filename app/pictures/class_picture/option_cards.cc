@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 
 namespace class_picture {
 namespace {
@@ -76,6 +77,7 @@ float OptionCards::height() const {
 }
 
 void OptionCards::draw_card(const Brush& brush, const Box& card, std::size_t place) const {
+  const scene::PartScope part(brush.list(), scene::PartKind::kOption);
   const Palette& c = brush.colours();
   const Option& option = words_->options[place];
   const bool decided = std::any_of(words_->options.begin(), words_->options.end(),

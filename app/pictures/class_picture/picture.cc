@@ -8,6 +8,7 @@
 #include "app/pictures/class_picture/option_cards.h"
 #include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
+#include "app/pictures/scene/parts.h"
 
 namespace class_picture {
 namespace {
@@ -135,7 +136,11 @@ class Composer {
     const Palette& c = brush_.colours();
     const Box all{0, 0, frame_.box.w / frame_.scale, inner_.h};
     if (picture_.paper) brush_.box(all, 0, c.paper);
-    words_.headline.draw(brush_, {inner_.x, words_.top}, picture_.words.alarmed ? c.danger : c.ink);
+    {
+      const scene::PartScope part(brush_.list(), scene::PartKind::kHeadline);
+      words_.headline.draw(brush_, {inner_.x, words_.top},
+                           picture_.words.alarmed ? c.danger : c.ink);
+    }
     if (words_.live)
       draw_head_signs(brush_, {inner_.right(), kLiveMiddle + 1}, picture_.content,
                       *picture_.words.clock);
@@ -145,6 +150,7 @@ class Composer {
           {brush_, picture_.content, {}, needs_, all, frame_.narrow, false, picture_.glide});
     draw_foot();
     if (const auto progress = picture_.words.progress) {
+      const scene::PartScope part(brush_.list(), scene::PartKind::kProgress);
       brush_.box({0, all.h - 5, all.w, 5}, 0, c.plate);
       if (*progress > 0) brush_.box({0, all.h - 5, all.w * *progress, 5}, 0, c.slot);
     }
@@ -255,6 +261,7 @@ class Composer {
   }
 
   void draw_foot() {
+    const scene::PartScope part(brush_.list(), scene::PartKind::kSentence);
     const Color ink = brush_.colours().ink;
     const float counts = lying_counts_width();
     if (counts > 0 && count_row_) draw_lying_counts(*count_row_);
@@ -291,6 +298,7 @@ class Composer {
       const float width = brush_.width(warning, kSmallestText) + 32;
       const Box tab{inner_.right() - width, 0, width, kTab};
       if (width <= inner_.w) {
+        const scene::PartScope part(brush_.list(), scene::PartKind::kWarning);
         brush_.box(tab, 10, c.danger);
         brush_.box({tab.x, 0, tab.w, 12}, 0, c.danger);
         brush_.label(centre_of(tab), warning, {.color = c.on_ink, .anchor = Anchor::kMiddle});

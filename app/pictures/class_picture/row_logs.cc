@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/grid.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -30,6 +31,7 @@ bool is_highlighted(const Content& content, const Column& column, NodeId row) {
 }
 
 void draw_indexes(const Stage& stage, const Grid& grid) {
+  const scene::PartScope part(stage.brush.list(), scene::PartKind::kIndexes);
   const Brush& brush = stage.brush;
   const Palette& c = brush.colours();
   const std::vector<Column>& all = grid.columns.all;
@@ -106,6 +108,7 @@ void draw_fold(const Stage& stage, const Grid& grid, const Row& row, const Colum
 }
 
 void draw_log(const Stage& stage, const Grid& grid, const Row& row) {
+  const scene::PartScope owner(stage.brush.list(), scene::PartKind::kLog, {row.node->id.value});
   const Brush& brush = stage.brush;
   if (!row.node->log) {
     const float width = std::max(48.0F, grid.columns.width() - grid.logs);

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/pictures/class_picture/grid.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -20,6 +21,7 @@ float further_width(const Content& content) {
 }
 
 void draw_store(const Stage& stage, const Grid& grid, const Row& row, float x) {
+  const scene::PartScope part(stage.brush.list(), scene::PartKind::kStore, {row.node->id.value});
   const Brush& brush = stage.brush;
   const Palette& c = brush.colours();
   const std::vector<std::string>& values = row.node->store;

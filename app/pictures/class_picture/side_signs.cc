@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/support/words/tr.h"
 
@@ -70,6 +71,7 @@ Point client_size(const Ruler& ruler, const std::string& command) {
 }
 
 void draw_client(const Brush& brush, const Box& box, const Client& client) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kClient);
   const Palette& c = brush.colours();
   const bool served = client.hearing == Hearing::kDone || client.hearing == Hearing::kReads;
   const Color frame = served || client.hearing == Hearing::kWaits ? c.ink : c.danger;
@@ -89,6 +91,7 @@ void draw_client(const Brush& brush, const Box& box, const Client& client) {
 Point standing_count_size(bool large) { return {212, large ? 226.0F : 166.0F}; }
 
 void draw_standing_count(const Brush& brush, const Box& box, const Count& count, bool large) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCount);
   const Palette& c = brush.colours();
   const Type figure{large ? 84.0F : 48.0F, c.ink},
       rest{large ? 40.0F : 32.0F, c.second_ink, Font::kPlain};
@@ -116,6 +119,7 @@ float lying_count_width(const Ruler& ruler, const Count& count) {
 }
 
 void draw_lying_count(const Brush& brush, Point corner, const Count& count) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCount);
   const Palette& c = brush.colours();
   const float end = corner.x + lying_words_width(brush, count), y = corner.y + 21;
   brush.text({end, y}, figures_of(count), {kLyingFigure, c.ink, Font::kStrong, Anchor::kEnd});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 
 namespace class_picture {
 namespace {
@@ -28,6 +29,8 @@ void draw_small_log(const Brush& brush, const Log& log, std::uint64_t first, Poi
     ++next;
   }
   for (; next <= log.last; ++next) {
+    const scene::PartScope part(brush.list(), scene::PartKind::kEntries,
+                                {.first = next, .last = next});
     if (const Stretch* entry = log.stretch_at(next))
       draw_entries(brush, places(next, next), *entry, {.blank = true});
   }
@@ -55,6 +58,7 @@ void draw_small_cluster(const Brush& brush, const Content& content, const Box& b
                .badge_left = row.h < 66});
     const Point left{row.right() - kSmallPlace * kSmallPlaces + 2, y};
     if (node.log) {
+      const scene::PartScope part(brush.list(), scene::PartKind::kLog, {node.id.value});
       draw_small_log(brush, *node.log, last + 1 - kSmallPlaces, left);
     } else {
       brush.label(left, "?", {.color = brush.colours().second_ink});

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <tuple>
 
 #include "app/pictures/class_picture/signs.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
 namespace class_picture {
@@ -153,6 +155,8 @@ void Token::draw_word(const Brush& brush, const Box& box) const {
 }
 
 void Token::draw(const Brush& brush, Point centre) const {
+  const scene::PartScope part(brush.list(), scene::PartKind::kMessage,
+                              {message_.from.value, message_.to.value});
   const Palette& c = brush.colours();
   Box box = box_at(centre);
   brush.take({.kind = MarkKind::kMessage,
@@ -224,11 +228,14 @@ void Lines::draw_around_texts(std::span<const Point> points, const Edge& edge) c
 void Lines::draw() {
   const std::size_t first = brush_.list().shapes().size();
   for (const Line& line : idle_) draw_around_texts(line.points, line.edge);
+  std::optional<scene::PartScope> arrow;  // a head, and the line after it
   for (const Line& line : busy_) {
     if (line.filled) {
+      arrow.emplace(brush_.list(), scene::PartKind::kArrow);
       brush_.shape(line.points, line.edge.color, line.edge);
     } else {
       draw_around_texts(line.points, line.edge);
+      arrow.reset();
     }
   }
   brush_.list().send_back(first, below_);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/support/words/tr.h"
@@ -149,6 +150,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
 
 void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term term, float size,
                          bool tight) {
+  const PartScope part(pen.list, PartKind::kSnapshot);
   if (box.w < 4) return;
   DisplayList& list = pen.list;
   const Color c = pen.t.term(term);

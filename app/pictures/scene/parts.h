@@ -58,7 +58,7 @@ enum class PartKind : std::uint8_t {
   kProgress,
   kNode,
   kCrown,
-  kLog,
+  kLog,  // only says whose entries are drawn inside it
   kEntries,
   kSnapshot,
   kStore,
@@ -69,16 +69,15 @@ enum class PartKind : std::uint8_t {
   kCut,
   kHighlight,
   kIndexes,
-  kLinks,
+  kArrow,
   kCode,
-  kCard,  // a part of a close-up
   kWarning,
 };
 
 // Says which node, entries or message a part shows. A field that does not apply is 0.
 struct PartSubject {
   std::uint64_t node = 0;
-  std::uint64_t to = 0;               // the receiver of a message, or the other end of a link
+  std::uint64_t to = 0;               // the receiver of a message
   std::uint64_t first = 0, last = 0;  // indexes of entries
 };
 
@@ -86,7 +85,7 @@ struct Part {
   PartKind kind = PartKind::kProse;
   std::uint16_t parent = 0;  // counted like Shape::part
   PartSubject subject{};
-  std::string name{};  // of a node, an option or a card
+  std::string name{};  // of a node
   Prose prose{};       // for kProse
   ProseTable table{};  // for kTable
 };

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/pictures/scene/seats.h"
 
@@ -89,6 +90,7 @@ void draw_nodes(const RingContext& c) {
         (glyph.selected && c.input.keyboard_focus);
     // A lesson's highlight lies where the marks of a selection would.
     if (!c.layout.bare && holds(c.input.pointed_nodes, node.id)) glyph.selected = false;
+    const PartScope part(c.list, PartKind::kNode, {node.id.value}, glyph.name);
     draw_node(c.pen(), p.x, p.y, glyph);
     draw_vote(c, node);
     draw_yours(c, node.id);

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/client_words.h"
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/request_state.h"
 #include "app/support/words/tr.h"
@@ -60,6 +61,7 @@ void draw_client_square(const RingContext& c, const RingTexts::Client& client,
 }
 
 void draw_client(const RingContext& c, const RingTexts::Client& client) {
+  const PartScope part(c.list, PartKind::kClient);
   const sim::RequestView& request = *client.request;
   ClientWords words = client_words(c.view, request);
   draw_client_square(c, client, words.name);

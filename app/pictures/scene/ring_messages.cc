@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/request_state.h"
@@ -183,6 +184,8 @@ class Traffic {
       }
       if (over && !glyph.selected)
         c_.list.circle(p.x, p.y, glyph.r + 8, c_.pen().stroked(c_.t.accent.faded(0.6f), 1.5f));
+      const PartScope part(c_.list, PartKind::kMessage,
+                           {message.from.node.value, message.to.node.value});
       draw_message(c_.pen(), p.x, p.y, glyph);
       c_.hits.push_back({target, false, p, p, glyph.r + 6.4f});
       // A request whose sign already shows its text needs no label beside it.

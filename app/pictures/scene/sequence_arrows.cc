@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/sequence_parts.h"
 #include "app/simulation/analysis/facts.h"
 
@@ -154,6 +155,8 @@ class SequenceArrows {
       paint.dash_on = std::max(5.0F, (b.x - a.x) / 20);
       paint.dash_off = 4;
     }
+    const PartScope part(pen_.list, PartKind::kMessage,
+                         {transit.from.node.value, transit.to.node.value});
     const bool has_box = transit.matters() && transit.how == Transit::End::kLostAtReceiver;
     if (is_lost_transit(transit) && !has_box) {
       pen_.list.line(a, b, paint);

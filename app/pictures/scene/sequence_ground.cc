@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/sequence_parts.h"
 #include "app/support/words/tr.h"
 
@@ -128,6 +129,7 @@ void draw_sequence_rows(const SequenceCanvas& c) {
   const float x = c.g.stage.x + 24, half = std::min(22.0F, c.g.node_gap / 2);
   float y = c.g.first_node;
   for (const sim::NodeView& node : c.in.view.nodes) {
+    const PartScope part(pen.list, PartKind::kNode, {node.id.value}, node_label(node.id));
     if (c.in.selected.is_at(node.id))
       pen.list.rect({x - 8, y - half, 58, 2 * half}, 6, {.fill = pen.t.select});
     pen.list.push_alpha(c.in.lit != nullptr ? 0.5F : 1);

@@ -11,6 +11,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/simple_columns.h"
 #include "app/pictures/scene/simple_stores.h"
 #include "app/pictures/scene/term_mark.h"
@@ -153,6 +154,7 @@ void SimpleDrawing::heads() {
 
 // Draws the term's badge, the names and the crown.
 void SimpleDrawing::names(const sim::NodeView& node, const SimpleRow& row) {
+  const PartScope part(list, PartKind::kNode, {node.id.value}, words::short_name(node.id));
   const float x = layout.left, y = row.y + layout.cell_h / 2,
               r = std::min(9.0F, layout.cell_h / 2 + 0.5F);
   const bool down = node.state == sim::NodeState::kDown;
@@ -247,6 +249,7 @@ void SimpleDrawing::block(const sim::NodeView& node, const SimpleColumn& column,
   const float each = (box.w + 1 - least * static_cast<float>(pieces.size())) /
                      static_cast<float>(last - first + 1);
   for (const SimplePiece& piece : pieces) {
+    const PartScope part(list, PartKind::kEntries, {.first = piece.first, .last = piece.last});
     const std::uint64_t count = piece.last - piece.first + 1;
     box.w = least + each * static_cast<float>(count) - 1;
     const raft::Term term = piece.cell.term;
@@ -269,6 +272,7 @@ void SimpleDrawing::block(const sim::NodeView& node, const SimpleColumn& column,
 }
 
 void SimpleDrawing::entries(const sim::NodeView& node, const SimpleRow& row) {
+  const PartScope owner(list, PartKind::kLog, {node.id.value});
   if (const raft::Index compacted{node.first.value - 1}; compacted.value > 0)
     draw_snapshot_block(pen, box_of(1, compacted.value, row), compacted, node.snapshot_term, size,
                         false);
@@ -284,6 +288,7 @@ void SimpleDrawing::entries(const sim::NodeView& node, const SimpleRow& row) {
     const raft::EntryPtr entry = node.log->entry({column.first});
     if (labels[i].entry != entry) labels[i] = {entry};
     const Box box{column.x + 2, row.y, column.w - 4, layout.cell_h};
+    const PartScope part(list, PartKind::kEntries, {.first = column.first, .last = column.first});
     card(box, cell.term, labels[i], safety_of(node, column.first, cell.state));
     if (cell.doomed) strike(box);
   }

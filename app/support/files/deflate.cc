@@ -8,12 +8,12 @@
 
 namespace files {
 
-std::string deflated(std::string_view bytes) {
+std::string deflated(std::string_view bytes, int level) {
   uLongf size = compressBound(static_cast<uLong>(bytes.size()));
   std::string out(size, '\0');
   const int code = compress2(reinterpret_cast<Bytef*>(out.data()), &size,
                              reinterpret_cast<const Bytef*>(bytes.data()),
-                             static_cast<uLong>(bytes.size()), Z_BEST_COMPRESSION);
+                             static_cast<uLong>(bytes.size()), level);
   RAFT_ASSERT(code == Z_OK);  // the buffer has the size that zlib asked for
   out.resize(size);
   return out;

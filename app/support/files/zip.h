@@ -1,4 +1,4 @@
-// Writes a zip file without compression and without dates, so that its bytes repeat.
+// Writes a zip file without dates, so that its bytes repeat.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,11 @@ namespace files {
 struct ZipMember {
   std::string name;  // in ASCII, with / between folders
   std::string bytes;
+  std::string deflated{};  // if this is not empty, the file stores it in place of `bytes`
 };
+
+// Returns the member with its `deflated`.
+ZipMember compressed(ZipMember member);
 
 std::uint32_t zip_checksum(std::string_view bytes);
 // REQUIRES: fewer than 65,535 members, of less than 4 GiB together.
