@@ -38,8 +38,8 @@ void carry_scene(Parcel& parcel, story::Scene& scene) {
     parcel(words, comment, right, holds);
   });
   parcel.each(focus.items, [&](lesson::FocusItem& item) {
-    auto& [what, node, to, index, panel] = item;
-    parcel(what, node, to, index, panel);
+    auto& [what, node, to, index, panel, message] = item;
+    parcel(what, node, to, index, panel, message);
   });
 }
 
