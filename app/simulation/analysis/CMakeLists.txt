@@ -22,6 +22,7 @@ raftarium_library(analysis
   reach.cc
   repeats.cc
   request_state.cc
+  shut_out.cc
   situation.cc
   stores.cc
   timers.cc

@@ -26,6 +26,20 @@ raftarium_library(story COLD
   played/premise.cc
   played/trimmed_steps.cc
   played/wall_check.cc
+  points/find_clients.cc
+  points/find_elections.cc
+  points/find_failures.cc
+  points/find_members.cc
+  points/find_recoveries.cc
+  points/find_writes.cc
+  points/finding.cc
+  points/order.cc
+  points/point.cc
+  points/point_sentence.cc
+  points/point_words.cc
+  points/run_memory.cc
+  points/sequels.cc
+  points/watch.cc
   questions/ask_changes.cc
   questions/ask_elections.cc
   questions/ask_requests.cc

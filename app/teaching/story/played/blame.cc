@@ -4,9 +4,11 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <utility>
 
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/experiment/same_violation.h"
+#include "app/teaching/story/points/finding.h"
 
 namespace story {
 namespace {
@@ -22,24 +24,11 @@ bool finish_search(experiment::Search& search, const session::Progress& progress
   return search.finding().state != experiment::SearchState::kStoppedEarly;
 }
 
-Blame blame_by_experiment(const Played& played, const session::Progress& progress) {
+Blame blame_for(const Played& played, std::unique_ptr<experiment::Outcome> outcome,
+                const session::Progress& progress) {
   constexpr std::uint64_t kMostEvents = 3'000'000;  // after a few seconds, nothing is blamed
-  const sim::Position end = played.chronicle.end();
-  const std::span<const Headline> all = played.chronicle.headlines({{}, end});
-  const auto is_suspect = [](const Headline& one) {
-    return one.command != nullptr && may_be_blamed(*one.command);
-  };
-  if (std::none_of(all.begin(), all.end(), is_suspect)) return {};
-  const session::Recording recording = played.session.recording();
-  const Headline* violation = played.chronicle.first_violation();
-  if (violation == nullptr) {
-    const auto acting = experiment::search_for_acting_mistakes(recording, end);
-    if (acting == nullptr) return {};
-    if (!finish_search(*acting, progress)) return {.stopped_early = true};
-    return {experiment::acting_mistakes(acting->finding()).value_or(raft::MistakeSet{})};
-  }
   experiment::Search search(
-      recording, end, experiment::same_violation(violation->property, violation->at.events),
+      played.session.recording(), played.chronicle.end(), std::move(outcome),
       {.may_go = may_be_blamed, .other_seeds = 1, .most_events = kMostEvents});
   if (!finish_search(search, progress)) return {.stopped_early = true};
   Blame blame;
@@ -51,11 +40,42 @@ Blame blame_by_experiment(const Played& played, const session::Progress& progres
   return blame;
 }
 
+Blame blame_by_experiment(const Played& played, const session::Progress& progress) {
+  const sim::Position end = played.chronicle.end();
+  const std::span<const Headline> all = played.chronicle.headlines({{}, end});
+  const auto is_suspect = [](const Headline& one) {
+    return one.command != nullptr && may_be_blamed(*one.command);
+  };
+  if (std::none_of(all.begin(), all.end(), is_suspect)) return {};
+  const Headline* violation = played.chronicle.first_violation();
+  if (violation == nullptr) {
+    const auto acting = experiment::search_for_acting_mistakes(played.session.recording(), end);
+    if (acting == nullptr) return {};
+    if (!finish_search(*acting, progress)) return {.stopped_early = true};
+    return {experiment::acting_mistakes(acting->finding()).value_or(raft::MistakeSet{})};
+  }
+  return blame_for(played, experiment::same_violation(violation->property, violation->at.events),
+                   progress);
+}
+
 }  // namespace
 
 Blame blame_of(Played& played, const session::Progress& progress) {
   if (!played.blame) played.blame = blame_by_experiment(played, progress);
   return *played.blame;
+}
+
+Point with_blame(Point point, Played& played) {
+  if (point.mistakes.empty() && !point.lost_disk) return point;
+  const Headline* first = played.chronicle.first_violation();
+  const bool is_first =
+      first != nullptr && first->property == point.property && first->at == point.seen;
+  const Blame blame = is_first || (played.blame && played.blame->stopped_early)
+                          ? blame_of(played)
+                          : blame_for(played, same_point(point, Likeness::kSameNodes), {});
+  point.mistakes = blame.mistakes;
+  point.lost_disk = blame.lost_disk;
+  return point;
 }
 
 }  // namespace story

@@ -10,7 +10,7 @@ namespace story {
 // mistakes that change the run at all. The session stays where it is. Only the first call
 // searches, and its `progress` can stop that.
 Blame blame_of(Played& played, const session::Progress& progress = {});
-// Returns a point of this run with only those mistakes and lost disks that blame_of() names.
+// Returns a point of this run with only those mistakes and lost disks that it needs.
 Point with_blame(Point point, Played& played);
 
 }  // namespace story

@@ -12,6 +12,7 @@
 #include "app/simulation/checks/property.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/cluster/time.h"
+#include "app/support/words/phrase.h"
 #include "raft/mistakes.h"
 #include "raft/types.h"
 
@@ -20,7 +21,7 @@ namespace story {
 // The comments name the fields of Point. The order of the kinds means nothing.
 enum class PointKind : std::uint8_t {
   // Elections.
-  kElection,          // a command makes `node` a candidate, and it wins `term`
+  kElection,          // `winner` wins the first election, or one that a command starts at `node`
   kNewLeader,         // the leader `node` has a `fault`, and `winner` wins `term`
   kKeptWrite,         // the same, and `winner` has `write`, which was committed before
   kTwoLeaders,        // `winner` wins `term`, while `node` still believes that it leads
@@ -33,12 +34,12 @@ enum class PointKind : std::uint8_t {
   // Logs.
   kReplication,    // the leader `winner` commits `write`
   kMinorityFails,  // the leader `winner` commits `write`, while `nodes` have a `fault`
-  kNoMajority,     // `write` waits at the leader `node`. Without a write, nobody can be elected
+  kNoMajority,     // `write` waits at the leader `node`. Or `other` asks for votes in vain
   kCatchUp,        // `node` had a `fault`, and gets `write`, which it has missed, from `winner`
   kLostWrite,      // an entry of `winner` replaces `write`, which the leader `node` had appended
   kLostMajorityEntry,  // the same, although a majority had stored the entry (figure 8)
   kInheritedWrite,     // `winner` commits `write`, which the leader `node` had left uncommitted
-  kLogRepair,          // `winner` replaces entries of `node` that no client has written
+  kLogRepair,          // `winner` replaces the entries of `node` from `index` on
   kBlackout,           // all nodes are down at once, and the next leader `winner` has `write`
   kRestart,            // `node` crashes, and reads its term, its vote and `write` from its disk
   kCompaction,         // the leader `winner` drops its entries up to `index`
@@ -63,15 +64,15 @@ enum class PointKind : std::uint8_t {
 std::string_view point_kind_name(PointKind kind);
 
 // What keeps a node from taking part.
-enum class PointFault : std::uint8_t { kNone, kCrash, kPause, kCut, kDisk };
+enum class PointFault : std::uint8_t { kNone, kCrash, kPause, kCut, kDisk, kHalt };
 
 // A moment that decides a point, and the close-up that shows it.
 struct DecidingMoment {
   enum class Shows : std::uint8_t { kMessage, kDisk };
   Shows shows = Shows::kMessage;
-  sim::Position at{};  // just after the message is sent, or after the node has stopped
-  std::uint64_t message = 0;
-  std::string_view type{};  // as in scenarios: "vote-reply"
+  sim::Position at{};         // just after the message is sent, or when the disk is shown
+  std::uint64_t message = 0;  // between two nodes. Its arrival decides
+  std::string_view type{};    // as in scenarios: "vote-reply"
   sim::Endpoint from{}, to{};
   raft::NodeId node{};  // whose disk it is
 };
@@ -93,13 +94,13 @@ struct Sequel {
   std::string value{};  // kReadBack: the answer, such as "x=1". Empty if the key has no value
 };
 
-// A field that the kind does not name is empty. Writes and answers are named as the logs show them.
+// A field that the kind does not need is empty. Writes and answers are named as the logs show them.
 struct Point {
   PointKind kind = PointKind::kReplication;
 
   // These make it the same point in another replay.
   raft::NodeId node{};
-  std::vector<raft::NodeId> nodes{};
+  std::vector<raft::NodeId> nodes{};  // if `node` is a leader that is cut off: its island
   PointFault fault = PointFault::kNone;
   std::string key{}, write{};  // "x" and "x=3"
   std::string read{};          // "x=1". Empty if the key has no value
@@ -107,27 +108,30 @@ struct Point {
   std::optional<check::Property> property{};
   std::vector<Sequel> sequels{};  // oldest first
 
-  // These nodes have their part because they have won an election. See Likeness.
+  // These nodes have their part because of an election. See Likeness.
   raft::NodeId winner{}, other{};
 
   // These may differ in another replay. A position is the one just after its event.
   sim::Position begins{};  // the fault or the request with which it begins
   sim::Position seen{};    // a picture of this moment shows it
   sim::Position ends{};    // its last sequel, or the moment from which it is certain
-  std::vector<DecidingMoment> deciding{};  // oldest first
+  std::vector<DecidingMoment> deciding{};  // at most two, oldest first
   raft::Term term{};
   raft::Index index{};        // the entry that it is about
   std::uint64_t request = 0;  // the read that it is about, or else the write; 0: none
-  std::uint64_t count = 0;
-  std::string reason{};  // as in NodeView::reason
+  std::uint64_t count = 0;    // for a lost entry: how many nodes have replaced it
+  std::string reason{};       // as in NodeView::reason
+  words::Phrase report{};     // of the check that has found the violation
   // For a violation or a halt: the mistakes that were switched on, and whether a disk was lost.
   // blame.h keeps only those that it needs.
   raft::MistakeSet mistakes{};
   bool lost_disk = false;
+  bool local_read = false;  // kStaleRead: the client has asked for a local read
   // True if it is only a stage of another point, a repetition, or routine beside the others.
   bool minor = false;
 
   bool is_violation() const { return property.has_value(); }
+  bool has(Sequel::Kind sequel) const;
 };
 
 // Chance picks the winner of an election. A slip may move the timers, and so be needed for the same

@@ -254,12 +254,6 @@ std::pair<Phrase, Phrase> moral_of(Matter matter) {
 
 }  // namespace
 
-std::pair<Phrase, Phrase> disk_moral() {
-  return {phrase("Raft relies on the disks of its nodes"),
-          phrase("A vote or an acknowledgement is a promise. A node that forgets it can break "
-                 "Raft's guarantees.")};
-}
-
 Result<Theme> theme_of(Played& played) {
   // The start of a long run is enough.
   constexpr std::size_t kMostLooks = 24;

@@ -1,0 +1,145 @@
+// Finds the points about what clients get. Wrong answers are in find_failures.cc.
+#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/analysis/reach.h"
+#include "app/simulation/analysis/stores.h"
+#include "app/teaching/story/points/finders.h"
+#include "app/teaching/story/telling/command_words.h"
+#include "kv/server.h"
+
+namespace story::points {
+namespace {
+
+using enum PointKind;
+
+bool is_safe_get(const Watch& watch, const sim::RequestView& request) {
+  return request.request.operation == sim::Operation::kGet &&
+         request.request.read != sim::ReadMode::kLocal &&
+         (request.asked == raft::kNoNode || watch.view().node(request.asked) == nullptr ||
+          watch.node(request.asked).mistakes.empty());
+}
+
+void find_read(Watch& watch) {
+  const sim::RequestView* get = watch.answered();
+  if (!is_served_get(get) || !is_safe_get(watch, *get)) return;
+  const LoggedWrite* write = watch.memory().last_write_of(get->request.key);
+  if (write == nullptr || !write->by_user || write->committed->events > get->call_event ||
+      !get->output || watch.node(get->answered).applied < write->id.index)
+    return;
+  watch
+      .add({.kind = kRead,
+            .read = answer_label(*get),
+            .winner = get->answered,
+            .begins = call_of(*get),
+            .request = get->id},
+           Intention::kRoutine)
+      .is_about(write)
+      .shows_disk(get->answered);
+}
+
+void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeView& leader) {
+  const RunMemory& memory = watch.memory();
+  const std::string& key = get.request.key;
+  const LoggedWrite* newer = memory.last_write_of(key);
+  if (newer != nullptr && newer->id.term <= leader.term) newer = nullptr;
+  Sighting& waiting = watch.add({.kind = kSafeRead,
+                                 .node = leader.id,
+                                 .nodes = memory.absent(),
+                                 .key = key,
+                                 .begins = call_of(get),
+                                 .request = get.id},
+                                newer != nullptr ? Intention::kStaged : Intention::kRoutine);
+  if (const kv::Row* old = analysis::stored_row(leader, key))
+    waiting.point.read = shortened(scene::value_label(key, old->value));
+  waiting.is_about(newer).shows(memory.last_loss_from(leader.id));
+  for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
+  await_answer(watch, waiting);
+}
+
+void find_safe_read(Watch& watch) {
+  const sim::Fact& fact = watch.fact();
+  if (fact.kind != sim::FactKind::kRequest || fact.client >= sim::kFirstWorkloadClient ||
+      watch.request(fact.message).call_event != fact.event)
+    return;
+  watch.follow([&watch, id = fact.message, asked = CloseUp()]() mutable {
+    const sim::RequestView& get = watch.request(id);
+    if (get.returned || !is_safe_get(watch, get)) return true;
+    if (get.passage != sim::Passage::kArrived || get.backing_off) return false;
+    const CloseUp last = watch.memory().arrival({get.asked}, "request");
+    if (last && last->from.client == get.client) asked = last;
+    const sim::NodeView& node = watch.node(get.asked);
+    if (watch.now().at - (asked ? asked->at.at : get.called) < kVisibleWait ||
+        !analysis::is_up(node) || !analysis::leads(node) ||
+        !analysis::is_cut_off(watch.view(), node))
+      return false;
+    add_safe_read(watch, get, node);
+    return true;
+  });
+}
+
+void find_redirect(Watch& watch) {
+  const sim::RequestView* put = watch.answered();
+  if (put == nullptr || put->request.operation != sim::Operation::kPut ||
+      put->refusal != kv::ErrorKind::kNotLeader)
+    return;
+  watch
+      .add({.kind = kRedirect,
+            .node = put->answered,
+            .key = put->request.key,
+            .write = shortened(scene::value_label(put->request.key, put->request.value)),
+            .begins = call_of(*put),
+            .request = put->id},
+           Intention::kSlip)
+      .shows_disk(put->answered);
+}
+
+void find_retry(Watch& watch) {
+  const RunMemory& memory = watch.memory();
+  for (const LoggedWrite* write : memory.committed) {
+    if (!write->by_user || memory.first_commit_of(write->request) == write) continue;
+    const sim::NodeView& leader = watch.node(watch.fact().node);
+    const bool may_have_forgotten =
+        leader.options.session_limit > 0 && leader.sessions >= leader.options.session_limit;
+    if (leader.mistakes.has(raft::Mistake::kNoDedupe) || may_have_forgotten ||
+        !watch.is_first(kRetry, write->request))
+      continue;
+    const sim::RequestView& request = watch.request(write->request);
+    const CloseUp lost = memory.lost_answer(request.client);
+    // Clients try again in most runs with a fault. But only an append would show a second effect.
+    const bool is_staged = (lost && lost->at.events > request.call_event) ||
+                           request.request.operation == sim::Operation::kAppend;
+    Sighting& retry = watch.add({.kind = kRetry, .winner = leader.id, .begins = call_of(request)},
+                                is_staged ? Intention::kStaged : Intention::kRoutine);
+    await_answer(watch, retry.is_about(write).shows_disk(leader.id));
+    await_read_back(watch, retry);
+  }
+}
+
+void find_busy_clients(Watch& watch) {
+  constexpr std::uint64_t kEnough = 10;
+  watch.keep([&watch, writes = LoggedWrites()]() mutable {
+    if (writes.size() >= kEnough) return;
+    for (const LoggedWrite* write : watch.memory().committed) {
+      if (!write->by_user && watch.memory().first_commit_of(write->request) == write)
+        writes.push_back(write);
+    }
+    if (writes.size() < (watch.is_over() ? 2 : kEnough)) return;
+    watch
+        .add({.kind = kBusyClients,
+              .winner = writes.back()->leader,
+              .begins = writes.front()->appended,
+              .index = writes.back()->id.index,
+              .count = writes.size()},
+             Intention::kRoutine)
+        .shows(writes.front()->carried);
+  });
+}
+
+}  // namespace
+
+void watch_clients(Watch& watch) {
+  for (const auto finder : {find_read, find_safe_read, find_redirect, find_retry})
+    watch.keep([&watch, finder] { finder(watch); });
+  find_busy_clients(watch);
+}
+
+}  // namespace story::points

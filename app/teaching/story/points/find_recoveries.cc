@@ -1,0 +1,163 @@
+// Finds the points about nodes that come back: from their disks, from the log or from a snapshot.
+#include <algorithm>
+#include <variant>
+
+#include "app/simulation/analysis/entries.h"
+#include "app/teaching/story/points/finders.h"
+
+namespace story::points {
+namespace {
+
+using enum PointKind;
+
+// Returns null unless the fact is a server's note of this kind.
+const kv::Note* server_note(const Watch& watch, kv::NoteKind kind) {
+  const auto* note = std::get_if<kv::Note>(&watch.fact().detail);
+  return note != nullptr && note->kind == kind ? note : nullptr;
+}
+
+// Follows a node that lacks committed entries up to `goal`.
+void follow_catch_up(Watch& watch, NodeId node, analysis::EntryId goal) {
+  const Absence& absence = watch.memory().absence_of(node);
+  const LoggedWrite* missed = watch.memory().first_missed_by(watch.view(), node);
+  watch.follow([&watch, &absence, node, goal, missed, back = watch.now(),
+                append = CloseUp()]() mutable {
+    const RunMemory& memory = watch.memory();
+    const sim::Fact& fact = watch.fact();
+    if (memory.absence_of(node).lasts()) return true;
+    if (fact.node != node) return false;
+    if (fact.kind == sim::FactKind::kSnapshot) return true;
+    if (fact.kind == sim::FactKind::kAppend && !append) append = memory.cause_of(fact);
+    if (!append || !has_stored(watch.view(), node, goal)) return false;
+    // Each new leader appends a no-op, so an old leader always lacks an entry.
+    watch
+        .add({.kind = kCatchUp,
+              .node = node,
+              .fault = absence.fault,
+              .winner = append->from.node,
+              .begins = back},
+             missed == nullptr && absence.led.value != 0 ? Intention::kAside : Intention::kStaged)
+        .is_about(missed)
+        .shows(memory.misfit_at(node))
+        .shows(append)
+        .rests_on(absence);
+    return true;
+  });
+}
+
+void find_catch_up(Watch& watch) {
+  if (watch.returned().empty() && watch.now().events > 0) return;
+  const sim::ClusterView& view = watch.view();
+  const raft::Index commit = analysis::committed_index(view);
+  const analysis::EntryId goal{commit, analysis::committed_term(view, commit)};
+  for (const sim::NodeView& node : view.nodes) {
+    // A node may also boot with a short log.
+    const bool is_back = watch.now().events == 0 || analysis::lists(watch.returned(), node.id);
+    if (is_back && analysis::copy_at(view, node, goal) == analysis::Copy::kNone)
+      follow_catch_up(watch, node.id, goal);
+  }
+}
+
+void find_restart(Watch& watch) {
+  const sim::Fact& fact = watch.fact();
+  const RunMemory& memory = watch.memory();
+  if (fact.kind != sim::FactKind::kRestart || fact.term.value == 0 ||
+      memory.lost_disks.contains(fact.node))
+    return;
+  const CloseUp disk = memory.disk_of(fact.node);
+  const sim::NodeView& node = watch.node(fact.node);
+  if (!disk || disk->at == watch.now() || !analysis::is_up(node) || node.damage) return;
+  const LoggedWrite* write = memory.last_write_up_to(node.last);
+  Sighting& restart = watch.add({.kind = kRestart,
+                                 .node = node.id,
+                                 .fault = PointFault::kCrash,
+                                 .begins = disk->at,
+                                 .term = fact.term},
+                                Intention::kRoutine);
+  if (write != nullptr && has_stored(watch.view(), node.id, write->id)) restart.is_about(write);
+  await_return(watch, restart.rests_on(memory.absence_of(node.id)).shows(disk));
+}
+
+std::size_t nodes_down(const Watch& watch) {
+  const auto& nodes = watch.view().nodes;
+  return static_cast<std::size_t>(
+      std::count_if(nodes.begin(), nodes.end(),
+                    [](const sim::NodeView& node) { return node.state == sim::NodeState::kDown; }));
+}
+
+void find_blackout(Watch& watch) {
+  if (watch.fact().kind != sim::FactKind::kCrash || nodes_down(watch) < watch.view().nodes.size() ||
+      !watch.is_first(kBlackout, watch.memory().leadership.term.value))
+    return;
+  Sighting dark{{.begins = watch.now()}};
+  for (const NodeId node : watch.memory().absent()) dark.rests_on(watch.memory().absence_of(node));
+  watch.follow([&watch, dark] {
+    if (!watch.wins()) return false;
+    const NodeId winner = watch.fact().node;
+    for (const LoggedWrite* write : watch.memory().latest_writes()) {
+      if (!has_stored(watch.view(), winner, write->id)) continue;
+      Sighting& kept = watch.add({.kind = kBlackout,
+                                  .fault = PointFault::kCrash,
+                                  .winner = winner,
+                                  .begins = dark.since(),
+                                  .term = watch.fact().term});
+      kept.is_about(write).shows(DecidingMoment{
+          .shows = DecidingMoment::Shows::kDisk, .at = dark.point.begins, .node = winner});
+      await_read_back(watch, kept);
+      // The power returns to all nodes, although a majority would be enough.
+      if (std::none_of(dark.faults.begin(), dark.faults.end(),
+                       [](const Absence* one) { return one->lasts(); }))
+        watch.add_sequel(kept, Sequel::Kind::kReturned);
+    }
+    return true;
+  });
+}
+
+void find_compaction(Watch& watch) {
+  const kv::Note* note = server_note(watch, kv::NoteKind::kCompacted);
+  const NodeId leader = watch.fact().node;
+  if (note == nullptr || leader != watch.memory().leadership.node) return;
+
+  Sighting& compaction = watch.add(
+      {.kind = kCompaction, .winner = leader, .begins = watch.now(), .index = note->entry});
+  compaction.is_about(watch.memory().last_write_up_to(note->entry)).shows_disk(leader);
+  if (!compaction.point.write.empty()) await_read_back(watch, compaction);
+}
+
+void find_snapshot(Watch& watch) {
+  const kv::Note* sending = server_note(watch, kv::NoteKind::kSendsSnapshot);
+  if (sending == nullptr || watch.view().node(sending->peer) == nullptr ||
+      !watch.is_first(kSnapshot, sending->entry.value, sending->peer))
+    return;
+  const LoggedWrite* missed = watch.memory().first_missed_by(watch.view(), sending->peer);
+  watch.follow([&watch, missed, node = sending->peer, index = sending->entry, sent = watch.now()] {
+    const kv::Note* placed = server_note(watch, kv::NoteKind::kPlacedSnapshot);
+    if (placed == nullptr || watch.fact().node != node) return false;
+    if (placed->entry != index) return placed->entry > index;
+    const RunMemory& memory = watch.memory();
+    const CloseUp chunk = memory.arrival({node}, "snapshot-chunk");
+    const Absence& absence =
+        missed == nullptr ? memory.absence_of(node) : memory.absence_since(node, missed->appended);
+    Sighting& snapshot = watch.add({.kind = kSnapshot,
+                                    .node = node,
+                                    .winner = chunk ? chunk->from.node : memory.leadership.node,
+                                    .begins = sent,
+                                    .index = index});
+    if (missed != nullptr && missed->id.index <= index) {
+      snapshot.is_about(missed);
+      snapshot.point.begins = missed->appended;
+    }
+    snapshot.rests_on(absence).shows(chunk);
+    return true;
+  });
+}
+
+}  // namespace
+
+void watch_recoveries(Watch& watch) {
+  for (const auto finder :
+       {find_catch_up, find_restart, find_blackout, find_compaction, find_snapshot})
+    watch.keep([&watch, finder] { finder(watch); });
+}
+
+}  // namespace story::points

@@ -1,0 +1,224 @@
+// Finds the points about what becomes of an entry: it is committed, it waits, or it is lost.
+#include <algorithm>
+
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/outlook.h"
+#include "app/teaching/story/points/finders.h"
+
+namespace story::points {
+namespace {
+
+using enum PointKind;
+
+// Adds a point about a write that has just been committed.
+Sighting& add_commit(Watch& watch, const LoggedWrite& write, Point point, Intention intention) {
+  point.winner = watch.fact().node;
+  point.term = watch.fact().term;
+  point.begins = call_of(watch.request(write.request));
+  Sighting& commit = watch.add(std::move(point), intention).is_about(&write);
+  return commit.shows(watch.memory().arrival({watch.fact().node}, "append-reply"));
+}
+
+void find_failed_minority(Watch& watch, const LoggedWrite& write) {
+  const RunMemory& memory = watch.memory();
+  const sim::NodeView& leader = watch.node(write.leader);
+  std::vector<NodeId> away = memory.absent();
+  std::erase_if(away, [&](NodeId id) {
+    return !raft::is_voter(leader.config, id) || id == leader.id ||
+           has_stored(watch.view(), id, write.id);
+  });
+  if (away.empty()) return;
+  const Absence& first = memory.absence_of(away.front());
+  // A write after a leader's failure is mostly about the new leader.
+  const bool is_old_leader = away.size() == 1 && first.led.value != 0;
+  Sighting& commit =
+      add_commit(watch, write, {.kind = kMinorityFails, .nodes = away, .fault = first.fault},
+                 is_old_leader ? Intention::kRoutine : Intention::kStaged);
+  for (const NodeId id : away) commit.rests_on(memory.absence_of(id));
+  await_answer(watch, commit);
+}
+
+void find_commits(Watch& watch) {
+  for (const LoggedWrite* write : watch.memory().committed) {
+    if (!write->by_user || watch.memory().first_commit_of(write->request) != write) continue;
+    if (write->id.term == watch.fact().term) {
+      await_answer(watch, add_commit(watch, *write, {.kind = kReplication}, Intention::kRoutine)
+                              .shows(write->carried));
+      find_failed_minority(watch, *write);
+    } else {
+      const Absence& absence = watch.memory().absence_since(write->leader, write->appended);
+      await_read_back(
+          watch,
+          add_commit(watch, *write,
+                     {.kind = kInheritedWrite, .node = write->leader, .fault = absence.fault},
+                     Intention::kStaged)
+              .rests_on(absence));
+    }
+  }
+}
+
+// Waits for the commit of the write, or of a rival's write to the same key.
+void await_commit(Watch& watch, Sighting& waiting) {
+  watch.follow([&watch, &waiting] {
+    for (const LoggedWrite* write : watch.memory().committed) {
+      const bool is_own = write->request == waiting.point.request;
+      if (!is_own && (write->key != waiting.point.key || write->id.term <= waiting.point.term))
+        continue;
+      watch.add_sequel(waiting, Sequel::Kind::kCommitted, write->label);
+      return true;
+    }
+    return false;
+  });
+}
+
+void find_waiting_write(Watch& watch, const LoggedWrite& write) {
+  watch.follow([&watch, &write] {
+    const RunMemory& memory = watch.memory();
+    if (memory.first_commit_of(write.request) != nullptr) return true;
+    if (watch.now().at - write.appended.at < kVisibleWait) return false;
+    const sim::NodeView& leader = watch.node(write.leader);
+    if (!analysis::is_up(leader) || !analysis::leads(leader) || leader.term != write.id.term)
+      return true;
+    const analysis::Outlook outlook = analysis::outlook_of_commit(watch.view(), leader);
+    if (!analysis::is_cut_off(watch.view(), leader) &&
+        outlook.obstacle.kind != analysis::Obstacle::Kind::kDiskFull)
+      return false;
+    if (!watch.is_first(kNoMajority, write.request, leader.id)) return true;
+    Sighting& waiting = watch.add({.kind = kNoMajority,
+                                   .node = leader.id,
+                                   .nodes = memory.absent(),
+                                   .begins = call_of(watch.request(write.request)),
+                                   .term = leader.term});
+    waiting.is_about(&write).shows(write.carried ? memory.arrival({leader.id}, "append-reply")
+                                                 : write.dropped);
+    if (waiting.point.deciding.empty()) waiting.shows_disk(leader.id);
+    for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
+    await_commit(watch, waiting);
+    return true;
+  });
+}
+
+// Follows an entry until it is committed or lost.
+class LossFinder {
+ public:
+  // `write` is null for an entry with which the nodes have booted.
+  LossFinder(Watch& watch, analysis::EntryId entry, const LoggedWrite* write)
+      : watch_(watch), entry_(entry), write_(write) {}
+
+  bool operator()() {
+    if (write_ != nullptr && write_->committed) return true;
+    const sim::ClusterView& view = watch_.view();
+    if (analysis::committed_term(view, entry_.index) == entry_.term) return true;
+    note_holders(view);
+    // A committed entry of a later term, here or before, rules this one out for ever.
+    const raft::Index last = std::min(entry_.index, analysis::committed_index(view));
+    const raft::Term committed = analysis::committed_term(view, last);
+    if (committed <= entry_.term && (last < entry_.index || committed.value == 0)) return false;
+    if (!had_majority_ && !is_last_try()) return true;
+    const auto is_away = [&](NodeId id) { return watch_.memory().absence_of(id).lasts(); };
+    const auto is_down = [&](NodeId id) { return view.node(id)->state == sim::NodeState::kDown; };
+    if (replaced_ > 0 && std::all_of(holders_.begin(), holders_.end(), is_away)) {
+      add_replacement();
+      return true;
+    }
+    if (lost_ == nullptr && std::all_of(holders_.begin(), holders_.end(), is_down)) add_loss();
+    return holders_.empty();
+  }
+
+ private:
+  void note_holders(const sim::ClusterView& view) {
+    const sim::Fact& fact = watch_.fact();
+    const analysis::Holders now = analysis::holders_of(view, entry_);
+    had_majority_ = had_majority_ || analysis::tally(*view.members(), [&](NodeId id) {
+                                       return analysis::lists(now.stored, id);
+                                     }).is_majority();
+    // Of the nodes that lose an entry, only those that crash get no other one for it.
+    if (analysis::lists(holders_, fact.node) && !analysis::lists(now.all, fact.node) &&
+        analysis::is_up(*view.node(fact.node))) {
+      if (replaced_++ == 0 || (write_ != nullptr && fact.node == write_->leader))
+        replacement_ = watch_.memory().cause_of(fact);
+    }
+    holders_ = now.all;
+  }
+
+  // True if the write is lost with this entry. A client that tries again has lost nothing.
+  bool is_last_try() const {
+    if (write_ == nullptr || watch_.memory().first_commit_of(write_->request) != nullptr)
+      return false;
+    const sim::RequestView& request = watch_.request(write_->request);
+    return request.request.via != raft::kNoNode || request.returned.has_value();
+  }
+
+  void add_loss() {
+    const RunMemory& memory = watch_.memory();
+    lost_ = &watch_.add({.kind = had_majority_ ? kLostMajorityEntry : kLostWrite,
+                         .winner = memory.leadership.node,
+                         .term = entry_.term,
+                         .index = entry_.index});
+    if (write_ == nullptr) return;
+    const Absence& absence = memory.absence_since(write_->leader, write_->appended);
+    lost_->point.node = write_->leader;
+    lost_->point.nodes = absence.island;
+    lost_->point.begins = call_of(watch_.request(write_->request));
+    lost_->is_about(write_).shows(memory.disk_of(write_->leader)).rests_on(absence);
+    // After a later write to the key, a read says nothing about this one.
+    const LoggedWrite* last = memory.last_write_of(write_->key);
+    if (last == nullptr || last->appended.events < write_->appended.events)
+      await_read_back(watch_, *lost_);
+  }
+
+  void add_replacement() {
+    if (lost_ == nullptr) add_loss();
+    Point& point = lost_->shows(replacement_).point;
+    point.seen = watch_.now();
+    point.count = replaced_;
+    if (replacement_) point.winner = replacement_->from.node;
+    watch_.add_sequel(*lost_, Sequel::Kind::kReturned);
+  }
+
+  Watch& watch_;
+  analysis::EntryId entry_;
+  const LoggedWrite* write_;
+  analysis::Nodes holders_;
+  bool had_majority_ = false;
+  std::uint64_t replaced_ = 0;
+  CloseUp replacement_;
+  Sighting* lost_ = nullptr;
+};
+
+void find_log_repair(Watch& watch) {
+  const sim::Fact& fact = watch.fact();
+  if (fact.kind != sim::FactKind::kTruncate || !analysis::is_up(watch.node(fact.node))) return;
+  const RunMemory& memory = watch.memory();
+  const CloseUp append = memory.cause_of(fact);
+  if (!append || fact.core.term == fact.core.other_term) return;
+  const NodeId leader = append->from.node;
+  Sighting& repair = watch.add({.kind = kLogRepair,
+                                .node = fact.node,
+                                .winner = leader,
+                                .begins = memory.candidacy_of(leader).since,
+                                .term = fact.core.term,
+                                .index = fact.core.index});
+  repair.shows(memory.misfit_at(fact.node))
+      .shows(append)
+      .rests_on(memory.absence_since(fact.node, repair.point.begins));
+  repair.is_about(memory.users_write_in({fact.core.index, fact.core.term}));
+}
+
+}  // namespace
+
+void watch_writes(Watch& watch) {
+  for (const analysis::OpenEntry& drawn : analysis::open_entries(watch.view()))
+    watch.follow(LossFinder(watch, {drawn.entry->index, drawn.entry->term}, nullptr));
+  watch.keep([&watch] {
+    find_commits(watch);
+    find_log_repair(watch);
+    for (const LoggedWrite* write : watch.memory().appended) {
+      if (!write->by_user) continue;
+      find_waiting_write(watch, *write);
+      watch.follow(LossFinder(watch, write->id, write));
+    }
+  });
+}
+
+}  // namespace story::points

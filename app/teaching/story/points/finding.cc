@@ -1,0 +1,123 @@
+#include "app/teaching/story/points/finding.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/checking/experiment/replay.h"
+#include "app/teaching/story/points/order.h"
+#include "app/teaching/story/points/watch.h"
+
+namespace story {
+namespace {
+
+using experiment::Replay;
+using experiment::Seen;
+
+// Watches each replay for points. Without a wanted point, it lets the replay run to its end.
+class PointOutcome : public experiment::Outcome {
+ public:
+  PointOutcome() = default;
+  PointOutcome(Point wanted, Likeness likeness, std::function<void(const Point&)> on_found)
+      : wanted_(std::move(wanted)), likeness_(likeness), on_found_(std::move(on_found)) {}
+
+  void begin(const Replay&) override { watch_ = std::make_unique<points::Watch>(); }
+  void on_fact(const sim::Fact& fact) override { watch_->on_fact(fact); }
+  Seen look(Replay& replay) override {
+    watch_->look(replay.session());
+    return has_wanted(replay) ? Seen::kYes : Seen::kNotYet;
+  }
+  bool holds_at_end(Replay& replay) override {
+    watch_->finish();
+    return has_wanted(replay);
+  }
+
+  const points::Watch& watch() const { return *watch_; }
+
+ private:
+  bool has_wanted(const Replay& replay) const {
+    // The original run may have the same point earlier, by a slip.
+    if (!wanted_ || (replay.is_original() && watch_->now().events < wanted_->ends.events))
+      return false;
+    for (const Point* found : watch_->news()) {
+      if (!is_same_point(*wanted_, *found, likeness_)) continue;
+      if (on_found_) on_found_(*found);
+      return true;
+    }
+    return false;
+  }
+
+  std::optional<Point> wanted_;
+  Likeness likeness_ = Likeness::kSameNodes;
+  std::function<void(const Point&)> on_found_;
+  std::unique_ptr<points::Watch> watch_ = std::make_unique<points::Watch>();
+};
+
+}  // namespace
+
+struct PointScan::State {
+  Result<experiment::Script> script;
+  sim::Position end{};
+  PointOutcome outcome{};
+  std::unique_ptr<Replay> replay{};
+  bool done = false;
+};
+
+PointScan::PointScan(const session::Recording& recording, const sim::Position& end)
+    : state_(new State{experiment::script_of(recording, end), end}) {}
+
+PointScan::~PointScan() = default;
+
+Result<bool> PointScan::go_on(const std::function<bool()>& more) {
+  constexpr std::uint64_t kSlice = 32;
+  State& state = *state_;
+  if (!state.script) return state.script.error();
+  if (!state.replay) {
+    RAFT_TRY_ASSIGN(state.replay, Replay::start(*state.script, state.outcome));
+  }
+  for (std::uint64_t moves = 1; !state.done; ++moves) {
+    state.done = state.replay->advance() != Seen::kNotYet;
+    if (moves % kSlice == 0 && more && !more()) break;
+  }
+  return state.done;
+}
+
+std::uint64_t PointScan::permille() const {
+  if (state_->done) return 1000;
+  return state_->replay
+             ? 1000 * state_->replay->session().position().events / (state_->end.events + 1)
+             : 0;
+}
+
+FoundPoints PointScan::points() const { return points::in_order(state_->outcome.watch()); }
+
+std::optional<Point> PointScan::again(const Point& wanted) const {
+  for (const Likeness likeness : {Likeness::kSameNodes, Likeness::kAnyWinner}) {
+    std::optional<Point> found;
+    for (const points::Sighting& one : state_->outcome.watch().sightings()) {
+      if (is_same_point(wanted, one.point, likeness) && (!found || one.point.seen == wanted.seen))
+        found = one.point;
+    }
+    if (found) return found;
+  }
+  return std::nullopt;
+}
+
+Result<FoundPoints> find_points(const session::Recording& recording, const sim::Position& end) {
+  PointScan scan(recording, end);
+  RAFT_TRY(scan.go_on());
+  return scan.points();
+}
+
+Result<std::optional<Point>> find_again(const session::Recording& recording,
+                                        const sim::Position& end, const Point& wanted) {
+  PointScan scan(recording, end);
+  RAFT_TRY(scan.go_on());
+  return scan.again(wanted);
+}
+
+std::unique_ptr<experiment::Outcome> same_point(Point wanted, Likeness likeness,
+                                                std::function<void(const Point&)> on_found) {
+  return std::make_unique<PointOutcome>(std::move(wanted), likeness, std::move(on_found));
+}
+
+}  // namespace story

@@ -1,0 +1,68 @@
+#include "app/teaching/story/points/point.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+
+namespace story {
+
+std::string_view point_kind_name(PointKind kind) {
+  static constexpr std::string_view kNames[] = {"election",
+                                                "new-leader",
+                                                "kept-write",
+                                                "two-leaders",
+                                                "split-vote",
+                                                "refused-candidate",
+                                                "disruption",
+                                                "pre-vote",
+                                                "check-quorum",
+                                                "handover",
+                                                "replication",
+                                                "minority-fails",
+                                                "no-majority",
+                                                "catch-up",
+                                                "lost-write",
+                                                "lost-majority-entry",
+                                                "inherited-write",
+                                                "log-repair",
+                                                "blackout",
+                                                "restart",
+                                                "compaction",
+                                                "snapshot",
+                                                "stale-read",
+                                                "safe-read",
+                                                "read",
+                                                "redirect",
+                                                "retry",
+                                                "busy-clients",
+                                                "new-member",
+                                                "learner",
+                                                "removed-member",
+                                                "joint-change",
+                                                "halt",
+                                                "violation"};
+  static_assert(std::size(kNames) == static_cast<std::size_t>(PointKind::kViolation) + 1);
+  return kNames[static_cast<std::size_t>(kind)];
+}
+
+bool Point::has(Sequel::Kind sequel) const {
+  return std::any_of(sequels.begin(), sequels.end(),
+                     [sequel](const Sequel& one) { return one.kind == sequel; });
+}
+
+bool is_same_point(const Point& wanted, const Point& found, Likeness likeness) {
+  const auto values = [](const Point& one) {
+    return std::tie(one.kind, one.node, one.nodes, one.fault, one.key, one.write, one.read,
+                    one.property);
+  };
+  const auto recurs = [&](const Sequel& sequel) {
+    return std::any_of(found.sequels.begin(), found.sequels.end(), [&](const Sequel& one) {
+      return one.kind == sequel.kind && one.value == sequel.value;
+    });
+  };
+  const bool same_winners = wanted.winner == found.winner && wanted.other == found.other;
+  return values(wanted) == values(found) && (same_winners || likeness == Likeness::kAnyWinner) &&
+         std::all_of(wanted.sequels.begin(), wanted.sequels.end(), recurs);
+}
+
+}  // namespace story
