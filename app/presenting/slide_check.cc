@@ -5,6 +5,7 @@
 #include <set>
 
 #include "app/presenting/for_class/deck.h"
+#include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/played/played.h"
 #include "app/teaching/story/played/wall_check.h"
@@ -16,6 +17,10 @@ namespace {
 std::string missing_message_words(const story::Scene& scene) {
   const Pointed pointed = pointed_by(&scene.focus);
   if (pointed.links.empty()) return "show message needs a link in its focus, such as link n2->n1";
+  if (const std::uint64_t id = lesson::recalled_message(scene.focus); id != 0)
+    return "no node has sent a message m" + std::to_string(id) +
+           " shortly before the class sees '" + scene.title +
+           "'; name another message, or remove this focus";
   const std::string link = raft::node_name(pointed.links.back().first) + "->" +
                            raft::node_name(pointed.links.back().second);
   return "no message is on its way on " + link + " at tick " +

@@ -2,10 +2,11 @@ raftarium_test(story_tests
   blame_test.cc
   campaigns_test.cc
   conditions_test.cc
+  deck_test.cc
   document_test.cc
   draft_test.cc
   form_test.cc
   own_question_test.cc
   tasks_test.cc
   truth_test.cc
-  LIBS story explain fuzz)
+  LIBS story explain fuzz presenting)

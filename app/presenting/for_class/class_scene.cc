@@ -135,6 +135,8 @@ void ClassScene::choose_close_up(const sim::ClusterView& view) {
     moment.opened_node = named == moments_.rend() ? view.leader : named->subject.pointed.selected();
   }
   if (links.empty() || !shows_value(focus, "message")) return;
+  moment.opened_message = lesson::recalled_message(focus);
+  if (moment.opened_message != 0) return;
   moment.opened_message = oldest_message_on(view, links.back().first, links.back().second);
   // The message that the class has seen on this link stays open, and shows its result.
   for (auto seen = moments_.rbegin() + 1; seen != moments_.rend(); ++seen) {
@@ -152,7 +154,9 @@ std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
     std::size_t number, const session::Session& session, const Stage& stage,
     class_picture::Content& content) const {
   const Moment& moment = moments_[number];
-  const CloseUpOf opened{.node = moment.opened_node, .message = moment.opened_message};
+  const CloseUpOf opened{.node = moment.opened_node,
+                         .message = moment.opened_message,
+                         .recalled = lesson::recalled_message(moment.cue.focus) != 0};
   content.exhibit = moment.cue.figure;
   if (content.exhibit || !opened) return {};
   const auto open_on = [&](const Stage& shown) {

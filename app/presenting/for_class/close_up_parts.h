@@ -46,6 +46,7 @@ struct MessageSources {
   std::uint64_t id = 0;
   const sim::Fact* end = nullptr;        // its arrival or loss; null while it is in flight
   const sim::Cluster* before = nullptr;  // the last state that has it in flight; null: not known
+  bool recalled = false;                 // see CloseUpOf
 };
 // Returns nullopt unless it is a message between two nodes.
 std::optional<CloseUp> message_close_up(MessageSources from);

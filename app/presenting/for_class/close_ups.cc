@@ -85,6 +85,7 @@ struct CloseUps::Kept {
                                     const class_picture::Content& content) {
     const std::uint64_t id = key.what.message;
     MessageSources from{stage, content, session, id};
+    from.recalled = key.what.recalled;
     if (step::message_in(stage.view(), id) == nullptr) {
       from.end = newest_fact_that(stage, [id](const sim::Fact& fact) {
         return fact.message == id &&

@@ -88,7 +88,11 @@ class MessageReader {
     const bool installed = type_ == MessageType::kSnapshot && is_answered();
     const bool keeps_arrival = delivery && from_.end != nullptr && !(installed && has_own_core());
     if (keeps_arrival && installed) delivery->await_reply();
-    read_ends(keeps_arrival ? covers_.seen(delivery->copy().view()) : from_.stage.view());
+    if (from_.recalled && from_.before != nullptr) {
+      read_ends(covers_.seen(from_.before->view()));
+    } else {
+      read_ends(keeps_arrival ? covers_.seen(delivery->copy().view()) : from_.stage.view());
+    }
     headline_ = tr("{1}: {2}", out_.name, out_.route);
     if (!hides_verdict()) read_verdict(delivery ? &*delivery : nullptr);
     if (!out_.checks.empty() && out_.comparison.empty() && type_ == MessageType::kAppend)

@@ -12,6 +12,7 @@ raftarium_library(analysis
   entry_lives.cc
   facts.cc
   followers.cc
+  idle_commands.cc
   island_verdict.cc
   long_timers.cc
   majority.cc

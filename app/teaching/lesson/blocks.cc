@@ -271,6 +271,11 @@ Result<FocusItem> read_focus_item(std::string_view text) {
       item.index = rest.empty() ? 1 : scenario::to_number(rest).value_or(0);
       if (item.index != 0) return item;
     }
+    if (value == "message" && rest.starts_with('m')) {
+      item.panel = value;
+      item.message = scenario::to_number(rest.substr(1)).value_or(0);
+      if (item.message != 0) return item;
+    }
     if (value == "key" && !rest.empty()) {
       item.panel = "key " + std::string(rest);
       return item;

@@ -1,4 +1,5 @@
 raftarium_library(story COLD
+  document/close_up_steps.cc
   document/cutting.cc
   document/document.cc
   document/document_frame.cc
@@ -12,7 +13,9 @@ raftarium_library(story COLD
   document/text_editor.cc
   document/way_in.cc
   drafting/draft.cc
+  drafting/draft_text.cc
   drafting/picking.cc
+  drafting/point_steps.cc
   drafting/proof_draft.cc
   played/blame.cc
   played/bursts.cc
@@ -42,6 +45,7 @@ raftarium_library(story COLD
   points/watch.cc
   questions/ask_changes.cc
   questions/ask_elections.cc
+  questions/ask_points.cc
   questions/ask_requests.cc
   questions/ask_returns.cc
   questions/ask_violations.cc
@@ -49,16 +53,19 @@ raftarium_library(story COLD
   questions/asker.cc
   questions/conditions.cc
   questions/decision.cc
+  questions/main_question.cc
   questions/questions.cc
   questions/tasks.cc
+  telling/close_up_words.cc
   telling/command_words.cc
   telling/election_words.cc
   telling/log_words.cc
   telling/machine_words.cc
+  telling/notes.cc
+  telling/plot.cc
   telling/request_words.cc
   telling/standing.cc
   telling/telling.cc
-  telling/theme.cc
   telling/violation_words.cc
   telling/wording.cc
   telling/write_words.cc)

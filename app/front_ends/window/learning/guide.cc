@@ -13,6 +13,7 @@
 #include "app/presenting/stage.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/task_done.h"
@@ -240,7 +241,9 @@ void Guide::turn_to_focus() {
       !presenting::shows_value(*focus, "message"))
     return;
   const auto [from, to] = pointed.links.back();
-  if (const std::uint64_t id = presenting::oldest_message_on(session_.view(), from, to); id != 0) {
+  std::uint64_t id = lesson::recalled_message(*focus);
+  if (id == 0) id = presenting::oldest_message_on(session_.view(), from, to);
+  if (id != 0) {
     state_.selected = scene::Target::of_message(id);
     turn_to_panel(state_, "node");
   }

@@ -119,7 +119,7 @@ Status Document::ask(std::size_t step, const Proposal& proposal) {
   if (played() != nullptr) {
     RAFT_TRY_ASSIGN(const Told told, tell(*played_, played_->span_of(step)));
     const bool spoils = told.hint != Hint::kWhyItWaits || !proposal.decided_by.empty();
-    if (spoils && drafted(step).text) {
+    if (spoils && told.text().text() == text_of(step)) {
       for (Change& one : text_changes(step, told.text(true).text()))
         changes.push_back(std::move(one));
     }

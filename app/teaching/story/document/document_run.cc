@@ -5,6 +5,7 @@
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/trims.h"
+#include "app/teaching/story/document/close_up_steps.h"
 #include "app/teaching/story/document/cutting.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/drafting/draft.h"
@@ -50,10 +51,16 @@ bool decides_question(const Source& source, const Piece& block) {
   return false;
 }
 
+// Returns the words that a draft would give the step, if it had this span.
+Result<Told> tell_step(Played& played, std::size_t step, const Span& span) {
+  const std::optional<CloseLook> look = close_look_of(played, step);
+  return look ? tell_close_up(played, span.to, *look) : tell(played, span);
+}
+
 }  // namespace
 
 Document::Drafted Document::drafted(std::size_t step) {
-  const Result<Told> told = tell(*played_, played_->span_of(step));
+  const Result<Told> told = tell_step(*played_, step, played_->span_of(step));
   if (!told) return {};
   const std::string title = told->title.text(), text = told->text().text();
   return {title == title_of(step),
@@ -61,8 +68,11 @@ Document::Drafted Document::drafted(std::size_t step) {
 }
 
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
-  RAFT_TRY_ASSIGN(const Told told, tell(*played_, span));
+  RAFT_TRY_ASSIGN(const Told told, tell_step(*played_, step, span));
   std::vector<Change> changes;
+  if (told.title.empty())
+    return refused(
+        tr("The close-up “{1}” would have nothing to show. Remove it first.", title_of(step)));
   if (words.title) changes = title_changes(step, told.title.text());
   if (words.text) append(changes, text_changes(step, told.text().text()));
   return changes;
@@ -102,8 +112,8 @@ Result<std::pair<Piece, Piece>> Document::blocks_around_end(std::size_t step) co
   const auto moves = [this](const Piece& piece) {
     return piece.info == "goal" || (piece.plays() && span_of(*played_, piece));
   };
-  const std::vector<Piece>&own = source_.steps()[step].pieces,
-        &next = source_.steps()[step + 1].pieces;
+  const std::vector<Piece>&own = source_.steps()[step_before_close_ups(*played_, step)].pieces,
+        &next = source_.steps()[step_after_close_ups(*played_, step)].pieces;
   const auto last = std::find_if(own.rbegin(), own.rend(), moves);
   const auto first = std::find_if(next.begin(), next.end(), moves);
   if (last == own.rend() || first == next.end() || last->info != "raft" || first->info != "raft")
@@ -126,11 +136,14 @@ Status Document::move_end(std::size_t step, const sim::Position& to) {
   const auto middle = std::find(lines.begin(), lines.end(), cut);
   std::vector<Change> changes = {{own.line + 1, own.end - 1, {lines.begin(), middle}},
                                  {next.line + 1, next.end - 1, {middle + 1, lines.end()}}};
-  RAFT_TRY_ASSIGN(const auto first, retell(step, drafted(step), {played_->span_of(step).from, to}));
-  RAFT_TRY_ASSIGN(const auto second,
-                  retell(step + 1, drafted(step + 1), {to, played_->span_of(step + 1).to}));
-  append(changes, first);
-  append(changes, second);
+  const std::size_t first = step_before_close_ups(*played_, step),
+                    last = step_after_close_ups(*played_, step);
+  for (std::size_t one = first; one <= last; ++one) {
+    const Span span{one == first ? played_->span_of(one).from : to,
+                    one == last ? played_->span_of(one).to : to};
+    RAFT_TRY_ASSIGN(const auto words, retell(one, drafted(one), span));
+    append(changes, words);
+  }
   return change(std::move(changes));
 }
 
@@ -139,6 +152,11 @@ Status Document::join_with_next(std::size_t step) {
   if (step + 1 >= steps()) return refused(tr("The last step ends with the run."));
   if (find_block(step, "goal") != nullptr && find_block(step + 1, "goal") != nullptr)
     return refused(tr("Both steps have a task, and a step can have only one."));
+  // A step has one picture, so a close-up that is still as drafted gives way.
+  for (const std::size_t one : {step + 1, step}) {
+    if (!close_look_of(*played_, one) || find_block(one, "predict") != nullptr) continue;
+    if (const Drafted words = drafted(one); words.title && words.text) return remove(one);
+  }
   const Piece& heading = source_.steps()[step + 1].heading;
   const bool gap = heading.end < source_.steps()[step + 1].end;
   std::vector<Change> changes = {{heading.line, heading.end + (gap ? 1 : 0)}};
@@ -148,8 +166,9 @@ Status Document::join_with_next(std::size_t step) {
   const std::size_t picture = pictured() - (pictured() > step ? 1 : 0);
   // If a question is about one of them, the two halves stay as they are.
   const auto blocks = blocks_around_end(step);
-  if (!blocks || find_block(step, "predict") != nullptr ||
-      decides_question(source_, blocks->first) || decides_question(source_, blocks->second))
+  if (!blocks || close_look_of(*played_, step) || close_look_of(*played_, step + 1) ||
+      find_block(step, "predict") != nullptr || decides_question(source_, blocks->first) ||
+      decides_question(source_, blocks->second))
     return change_steps(std::move(changes), picture);
   const auto& [own, next] = *blocks;
   changes.push_back({own.end - 1, own.end - 1, source_.lines(next.line + 1, next.end - 1)});

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <numeric>
+#include <optional>
 #include <set>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/bookmark_name.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
@@ -13,12 +13,15 @@
 #include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/document/cutting.h"
+#include "app/teaching/story/drafting/draft_text.h"
 #include "app/teaching/story/drafting/picking.h"
-#include "app/teaching/story/played/blame.h"
+#include "app/teaching/story/drafting/point_steps.h"
+#include "app/teaching/story/points/point_words.h"
+#include "app/teaching/story/questions/main_question.h"
 #include "app/teaching/story/questions/questions.h"
+#include "app/teaching/story/telling/plot.h"
+#include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/telling.h"
-#include "app/teaching/story/telling/theme.h"
 #include "app/teaching/story/telling/wording.h"
 #include "os/paths.h"
 #include "raft/node_name.h"
@@ -36,37 +39,43 @@ Error too_long(std::size_t bytes) {
                                       std::to_string(lesson::kMaxLessonBytes >> 10)};
 }
 
-// Returns the scenario as a step with two blocks: the header, and the commands. Marks are left out,
-// because they become titles and prose.
-std::string as_one_step(const std::string& scenario) {
-  std::string text = "\n## The run\n\n```raft\n";
-  bool in_header = true;
-  for (const std::string_view line : lesson::lines_of(scenario)) {
-    const std::optional<scenario::Statement> statement = scenario::parse_line(line).statement;
-    if (!statement) continue;
-    const auto is = [&]<class... Kinds>(const Kinds&...) {
-      return (std::holds_alternative<Kinds>(statement->what) || ...);
-    };
-    const auto* command = std::get_if<sim::Command>(&statement->what);
-    const bool header = is(scenario::Seed{}, scenario::Nodes{}, scenario::Rules{},
-                           scenario::DiskImages{}, sim::Boot{}) ||
-                        (command != nullptr && std::holds_alternative<sim::SetOption>(*command));
-    if (!header && std::exchange(in_header, false)) text += "```\n\n```raft\n";
-    if (!is(scenario::Say{}, scenario::Bookmark{})) text += std::string(line) + "\n";
-  }
-  return text + "```\n";
-}
-
 bool fits_a_headline(std::string_view caption) {
   constexpr std::size_t kLongestHeadline = 64;
   return characters::columns_of(caption) <= kLongestHeadline &&
          caption.find('\n') == std::string_view::npos;
 }
 
+// Returns a draft without steps. A title that the teacher has given the run is about all of it.
+Draft titled_draft(const Plot& plot, const std::string& own_title, const std::string& name) {
+  Draft draft{
+      lesson::trimmed(name).empty() ? words::phrase("A run of Raft") : words::Phrase::as_is(name),
+      words::phrase("What happens in this run?")};
+  if (!plot.points.empty()) {
+    const PointWords words = words_of(plot.points.front());
+    draft = {words.deck_title, words.question};
+  }
+  if (!plot.chosen && !lesson::trimmed(own_title).empty())
+    draft.title = words::Phrase::as_is(own_title);
+  return draft;
+}
+
+// Only a plain word gets a capital. A key such as x, or a name such as votedFor, stays as typed.
+words::Phrase bookmark_title(const std::string& text) {
+  const std::size_t letters =
+      std::min(text.find_first_not_of("abcdefghijklmnopqrstuvwxyz"), text.size());
+  const bool is_word = letters == text.size() || text[letters] == ' ' || text[letters] == ',';
+  const words::Phrase name = words::Phrase::as_is(text);
+  return is_word && (letters > 1 || text.starts_with("a ")) ? name.capitalised() : name;
+}
+
 class Drafter {
  public:
-  Drafter(Played& played, const sim::Position& after)
-      : played_(played), after_(after), end_(played.session.position()) {}
+  Drafter(Played& played, const Plot& plot, const DraftOptions& options)
+      : played_(played),
+        plot_(plot),
+        options_(options),
+        after_(options.after),
+        end_(played.chronicle.end()) {}
 
   void plan(std::vector<session::Mark> marks) {
     std::erase_if(marks, [this](const session::Mark& mark) {
@@ -75,63 +84,91 @@ class Drafter {
              mark.text == session::kHealingBookmark ||
              (after_ != sim::Position{} && !is_before(after_, mark.at));
     });
-    if (after_ != sim::Position{}) steps_.push_back({after_});
-    add_bursts();
-    add_climax();
+    if (plot_.chosen) {
+      steps_ = steps_for_point(played_.chronicle, plot_.points.front(), options_.by_chance);
+      // The main question needs a step before the point.
+      if (step_that_has(steps_, plot_.points.front().seen) == 0) step_ending({});
+    } else {
+      if (after_ != sim::Position{}) steps_.push_back({after_});
+      add_bursts();
+      add_climax();
+    }
     for (const session::Mark& mark : marks) add_mark(mark);
-    add_ending();
+    if (!plot_.chosen) add_ending();
   }
 
-  Status fill(std::size_t questions) {
+  Status fill(const session::Progress& progress) {
+    RAFT_TRY_ASSIGN(const std::size_t asked, ask_main_question());
+    const std::size_t questions = options_.questions - std::min(options_.questions, asked);
     Offers offers(steps_.size());
     std::vector<Told> told(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) {
+      if (!progress(1000 * i / steps_.size()) && plot_.chosen)
+        return Error{Code::kUnavailable, "the draft was cancelled"};
       RAFT_TRY_ASSIGN(told[i], tell(played_, shown_span(i)));
-      if (questions == 0) continue;
-      const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{end_, end_};
+      if (questions == 0 || !steps_[i].questions.empty()) continue;
+      const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{steps_[i].end, steps_[i].end};
       RAFT_TRY_ASSIGN(offers[i], questions_of(played_, next));
     }
     pick_questions(std::move(offers), questions, steps_);
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told[i]);
+    // The conclusion stays the last step.
+    std::optional<DraftStep> last;
+    if (plot_.chosen) {
+      RAFT_TRY_ASSIGN(last, conclusion());
+    } else if (steps_.size() > 1 && told.back().quiet) {
+      last = std::move(steps_.back());
+      steps_.pop_back();
+    }
+    for (const Point& point : plot_.points) {
+      if (is_before(after_, point.seen) && !is_outside(point.seen))
+        RAFT_TRY(add_close_ups(played_, point,
+                               std::max(answered_, {after_.at, after_.events + 1}, is_before),
+                               steps_));
+    }
+    if (last) steps_.push_back(*std::move(last));
     return ok();
   }
 
   std::vector<DraftStep> steps() && { return std::move(steps_); }
 
-  Result<std::string> write(const Source& source, const Theme& theme) {
-    std::vector<Insertion> insertions;
-    Change head{source.steps().front().heading.line,
-                source.steps().front().heading.end,
-                {"## " + as_markdown(steps_.front().title.text())}};
-    const std::size_t last_line = source.steps().front().end;
-    Change foot{last_line, last_line, ending_of(steps_.back())};
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
-      RAFT_TRY(add_trims(i, insertions));
-      if (i + 1 == steps_.size()) break;
-      Lines lines = ending_of(steps_[i]);
-      lines.insert(lines.end(), {"", "## " + as_markdown(steps_[i + 1].title.text())});
-      if (steps_[i].end == sim::Position{}) {
-        // Nothing has run yet, so the step ends after the header.
-        const std::size_t line = source.steps().front().pieces.front().end;
-        early_.push_back({line, line, std::move(lines)});
-        continue;
-      }
-      lines.insert(lines.begin(), "```");
-      lines.insert(lines.end(), {"", "```raft"});
-      insertions.push_back({steps_[i].end, std::move(lines)});
-    }
-    RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(played_, source, insertions));
-    changes.insert(changes.end(), early_.begin(), early_.end());
-    changes.insert(changes.end(), {std::move(head), std::move(foot)});
-    changes.push_back(
-        {source.line_of_key("title"),
-         source.line_of_key("minutes") + 1,
-         {"title: " + as_value(theme.title.text()), "goal: " + as_value(theme.question.text()),
-          "minutes: " + std::to_string(minutes_needed())}});
-    return source.with(std::move(changes));
+ private:
+  // Returns the number of questions that it has asked.
+  Result<std::size_t> ask_main_question() {
+    if (!plot_.chosen) return std::size_t{0};
+    const Point& point = plot_.points.front();
+    std::vector<Span> spans(steps_.size());
+    for (std::size_t i = 0; i < steps_.size(); ++i) spans[i] = span_of(i);
+    RAFT_TRY_ASSIGN(const auto asked,
+                    main_question_of(played_, point, spans, step_that_has(steps_, point.seen)));
+    if (!asked) return std::size_t{0};
+    steps_[asked->decided_in - 1].questions.push_back(asked->question);
+    answered_ = steps_[asked->decided_in].end;
+    return std::size_t{1};
   }
 
- private:
+  // The rule that the point shows stands beside the last picture.
+  Result<DraftStep> conclusion() {
+    const DraftStep& before = steps_.back();
+    RAFT_TRY_ASSIGN(const Passage passage, passage_of(played_, {before.end, before.end}));
+    const StepWords moral = ending_step(passage, plot_);
+    return DraftStep{.end = before.end,
+                     .title = moral.title,
+                     .text = moral.text,
+                     .focus = moral.focus,
+                     .notes = words_of(plot_.points.front()).sentence};
+  }
+
+  // True if the step leaves out more than failed elections and clients that give up.
+  bool skips_news(std::size_t step) const {
+    const Span skipped{span_of(step).from, shown_span(step).from};
+    if (!plot_.chosen) return skipped.from != skipped.to;
+    const std::span<const Headline> all = played_.chronicle.headlines(skipped);
+    return std::any_of(all.begin(), all.end(), [](const Headline& one) {
+      return one.commanded || one.news == News::kLeader;
+    });
+  }
+
   Span span_of(std::size_t step) const {
     return {step == 0 ? sim::Position{} : steps_[step - 1].end, steps_[step].end};
   }
@@ -139,7 +176,11 @@ class Drafter {
   DraftStep& step_ending(const sim::Position& at) {
     const auto step = std::find_if(steps_.begin(), steps_.end(),
                                    [&](const DraftStep& one) { return !is_before(one.end, at); });
-    return step != steps_.end() && step->end == at ? *step : *steps_.insert(step, {at});
+    if (step != steps_.end() && step->end == at) return *step;
+    // The first half of a step skips what the whole step has skipped.
+    const bool skips = step != steps_.end() && is_before(step->shown_from, at);
+    return *steps_.insert(step,
+                          {.end = at, .shown_from = skips ? step->shown_from : sim::Position{}});
   }
 
   Span shown_span(std::size_t step) const {
@@ -177,12 +218,7 @@ class Drafter {
     DraftStep& step = step_ending(mark.at);
     kept_.insert(mark.at.events);
     if (is_outside(mark.at)) step.shown_from = mark.at;
-    // A first word of one letter may be a key.
-    const words::Phrase name = words::Phrase::as_is(mark.text);
-    if (named)
-      step.title = mark.text.find_first_of(" =") == 1 && mark.text.front() != 'a'
-                       ? name
-                       : name.capitalised();
+    if (named) step.title = bookmark_title(mark.text);
     if (mark.kind != session::MarkKind::kBookmark) step.caption += mark.text + "\n";
   }
 
@@ -238,6 +274,7 @@ class Drafter {
   void write_words(std::size_t index, const Told& told) {
     DraftStep& step = steps_[index];
     step.focus = told.focus;
+    step.notes = told.notes;
     if (!step.focus.empty() && asks_about_a_store(index)) step.focus += ", panel store";
     const std::string caption(lesson::trimmed(step.caption));
 
@@ -255,7 +292,7 @@ class Drafter {
     if (caption.empty() || announces)
       step.text = then(step.text, hint_spoils(index, told.hint) ? told.discreet : told.reason);
     step.text = then(step.text, told.others);
-    if (shown_span(index) != span_of(index))
+    if (skips_news(index))
       step.text = then(words::phrase("The story skips a part of the run."), step.text);
   }
 
@@ -314,49 +351,12 @@ class Drafter {
     if (!has_end_in({}, climax->span.from)) step_ending(climax->span.from);
   }
 
-  Status add_trims(std::size_t step, std::vector<Insertion>& insertions) {
-    Span span = span_of(step);
-    if (span.has(steps_[step].shown_from)) {
-      for (Insertion& mark : trim_marks({span.from, steps_[step].shown_from}))
-        insertions.push_back(std::move(mark));
-      span.from = steps_[step].shown_from;
-    }
-    RAFT_TRY_ASSIGN(const std::vector<Insertion> marks, lull_marks(played_, span));
-    insertions.insert(insertions.end(), marks.begin(), marks.end());
-    return ok();
-  }
-
-  static Lines ending_of(const DraftStep& step) {
-    Lines lines = paragraph_lines(step.text.text() + "\n" + step.caption);
-    if (!step.focus.empty()) lines.insert(lines.begin(), {"", "```focus", step.focus, "```"});
-    for (const Question& question : step.questions) {
-      for (std::string& line : question_lines(proposal_of(question)))
-        lines.push_back(std::move(line));
-    }
-    return lines;
-  }
-
-  // As for any lesson: 180 words a minute, each question with one comment, and 10 seconds a step.
-  std::size_t minutes_needed() const {
-    constexpr std::size_t kColumnsForSecond = 15, kSecondsForStep = 10;
-    std::string read;
-    for (const DraftStep& step : steps_) {
-      read += step.title.text() + step.text.text() + step.caption;
-      for (const Question& question : step.questions) {
-        read += question.text.text();
-        for (const Choice& one : question.choices)
-          read += one.text.text() + (one.right ? one.reason.text() : "");
-      }
-    }
-    const std::size_t seconds =
-        characters::columns_of(read) / kColumnsForSecond + kSecondsForStep * steps_.size();
-    return std::min<std::size_t>((seconds + 59) / 60, 600);
-  }
-
   Played& played_;
+  const Plot& plot_;
+  const DraftOptions& options_;
   sim::Position after_, end_;
   std::vector<DraftStep> steps_;
-  std::vector<Change> early_;
+  sim::Position answered_{};      // where the main question is decided
   bool cut_short_ = false;        // the steps cover only a stretch of the run
   Span shown_{};                  // that stretch
   std::set<std::uint64_t> kept_;  // the events of the marks
@@ -381,27 +381,36 @@ Status save(const std::string& path, const std::string& text, const session::Dis
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options) {
   const std::string folder = images_folder(options.file);
   RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
-  // The front matter is filled in at the end.
-  const Source source("---\ntitle: T\ngoal: G\nminutes: 1\nneeds: []\n---\n" +
-                      as_one_step(scenario));
+  const Source source = bare_lesson(scenario);
   if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
   lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
   if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
-  RAFT_TRY_ASSIGN(Played played, play(*std::move(parsed.lesson), recording.disk_images));
-  if (!played.is_whole()) return Error{Code::kCorruption, played.checked.errors.front()};
-  Drafter drafter(played, options.after);
   const session::Line line(recording, recording.active);
+  // The play, the searches and the words each take a third of the progress.
+  bool goes_on = true;
+  const auto third = [&](std::uint64_t number) -> session::Progress {
+    return [&, number](std::uint64_t permille) {
+      goes_on = goes_on && (!options.progress || options.progress((1000 * number + permille) / 3));
+      return goes_on;
+    };
+  };
+  const auto on_tick = [report = third(0), all = line.end().events + 1](std::uint64_t events) {
+    report(1000 * std::min(events, all) / all);
+  };
+  RAFT_TRY_ASSIGN(Played played, play(*std::move(parsed.lesson), recording.disk_images, on_tick));
+  if (!played.is_whole()) return Error{Code::kCorruption, played.checked.errors.front()};
   // A lesson plays with the built-in core. If that changes the run, the marks have no place in it.
   const bool same = played.session.position() == line.end();
+  RAFT_TRY_ASSIGN(const Plot* plot, plot_of(played, options.point, third(1)));
+  Drafter drafter(played, *plot, options);
   drafter.plan(same ? line.marks() : std::vector<session::Mark>{});
-  blame_of(played, options.progress);
-  RAFT_TRY_ASSIGN(Theme theme, theme_of(played));
-  if (!lesson::trimmed(recording.title).empty())
-    theme.title = words::Phrase::as_is(recording.title);
-  RAFT_TRY(drafter.fill(options.questions));
-  RAFT_TRY_ASSIGN(std::string text, drafter.write(source, theme));
-  if (text.size() > lesson::kMaxLessonBytes) return too_long(text.size());
-  return Draft{theme.title, theme.question, std::move(drafter).steps(), std::move(text)};
+  RAFT_TRY(drafter.fill(third(2)));
+  Draft drafted = titled_draft(*plot, recording.title, options.name);
+  drafted.steps = std::move(drafter).steps();
+  if (plot->chosen) drafted.point_step = step_that_has(drafted.steps, plot->points.front().seen);
+  RAFT_TRY_ASSIGN(drafted.markdown, markdown_of(drafted, source, played));
+  if (drafted.markdown.size() > lesson::kMaxLessonBytes) return too_long(drafted.markdown.size());
+  return drafted;
 }
 
 Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {

@@ -196,7 +196,7 @@ class Grouper {
         burst.span.to = std::max(burst.span.to, follow(burst, before), is_before);
     } else if (burst.news == kNoWinner && group_.back()->refusal == raft::Reason::kLogOlder) {
       burst.span.to = last_refusal(burst, before);
-    } else if (!is_among(burst.news, {kSetting, kRestart, kCut, kCrash, kHandover, kNoWinner,
+    } else if (!is_among(burst.news, {kSetting, kBusy, kRestart, kCut, kCrash, kHandover, kNoWinner,
                                       kStepDown, kSnapshotSent, kViolation})) {
       burst.span.to = follow(burst, before);
     }

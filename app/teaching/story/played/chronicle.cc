@@ -31,6 +31,28 @@ const Headline* first_obeyed(const std::vector<Headline>& orders, News kind,
   return nullptr;
 }
 
+// Each workload is news once, when a few of its writes have succeeded.
+std::vector<Headline> busy_headlines(std::span<const Headline> headlines,
+                                     const sim::Requests& requests) {
+  constexpr std::size_t kFewWrites = 4;
+  std::vector<Headline> found;
+  for (const Headline& start : headlines) {
+    if (!start.is<sim::Workload>() || start.as<sim::Workload>()->clients == 0) continue;
+    Headline busy{.news = News::kBusy};
+    std::size_t writes = 0;
+    for (const sim::RequestView& request : requests) {
+      if (request.client < sim::kFirstWorkloadClient || request.call_event < start.at.events ||
+          request.outcome != sim::Outcome::kOk || !request.returned ||
+          !sim::is_write(request.request.operation))
+        continue;
+      busy.at = std::max(busy.at, {*request.returned, request.return_event}, is_before);
+      if (++writes == kFewWrites) break;
+    }
+    if (writes > 0) found.push_back(std::move(busy));
+  }
+  return found;
+}
+
 }  // namespace
 
 Chronicle::Chronicle()
@@ -74,6 +96,15 @@ void Chronicle::on_begin(const scenario::Statement& statement, const sim::Positi
   }
   add(news, fact);
   headlines_.back().command = std::make_shared<const sim::Command>(*command);
+}
+
+void Chronicle::forget_command(const sim::Position& at) {
+  if (headlines_.empty() || headlines_.back().at != at || !headlines_.back().commanded) return;
+  headlines_.pop_back();
+  if (!stirs_.empty() && stirs_.back() == at) stirs_.pop_back();
+  const auto heal = std::find_if(headlines_.rbegin(), headlines_.rend(),
+                                 [](const Headline& one) { return one.news == News::kHeal; });
+  last_heal_ = heal == headlines_.rend() ? 0 : heal->at.events;
 }
 
 void Chronicle::stir(const sim::Fact& fact) {
@@ -196,8 +227,12 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   was_leader_ = turns_.leaders.contains(fact.node);
   const analysis::Change turn = turns_.see(fact);
   if (analysis::is_refusal(fact) && !headlines_.empty() &&
-      headlines_.back().at.events == fact.event)
+      headlines_.back().at.events == fact.event) {
     headlines_.back().refuser = fact.node;
+    // A refused change of members may still have made a new node.
+    if (headlines_.back().is<sim::Campaign, sim::Transfer, sim::Compact, sim::ForgetLeader>())
+      forget_command(position_of(fact));
+  }
   note_election(fact, turn);
   note_machine(fact, turn);
   note_log(fact, turn);
@@ -244,6 +279,8 @@ void Chronicle::finish(session::Session& session) {
   end_ = session.position();
   for (Headline& lost : lost_elections(ballots_, std::span(headlines_).first(known), end_))
     headlines_.push_back(std::move(lost));
+  for (Headline& busy : busy_headlines(headlines_, session.view().requests))
+    headlines_.push_back(std::move(busy));
   for (const auto& [order, effect] : {std::pair(News::kHandover, News::kLeader),
                                       std::pair(News::kSnapshotSent, News::kSnapshot)}) {
     if (const Headline* first = first_obeyed(orders_, order, headlines_, effect))

@@ -152,7 +152,8 @@ class Outliner {
       std::erase_if(scene.text, is_for_readers);
     // Prose that only sets a task is shown with the task's result.
     if (prose_end == 0 || (has_task && !has_played)) prose_end = part;
-    focus_ = scene.focus;
+    // A question is about the present, so it keeps the picture from before a look back.
+    if (lesson::recalled_message(scene.focus) == 0) focus_ = scene.focus;
     // An answer from an earlier step is shown with this step's picture.
     for (Scene& answer : answers_) answer.focus = focus_;
     add_scene(std::move(scene), prose_end);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/simulation/analysis/idle_commands.h"
 #include "app/teaching/lesson/trims.h"
 #include "app/teaching/lesson/watched_check.h"
 
@@ -35,6 +36,8 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
   session.set_about(played.lesson.title, "");
   std::vector<sim::Position> positions;
   PlayedStatement next;
+  analysis::IdleCommands idle;
+  idle.see(session.view());
   lesson::CheckWatcher watcher;
   watcher.reached = [&](std::size_t step, std::size_t part) {
     const std::vector<lesson::Part>& parts = played.lesson.steps[step].parts;
@@ -48,6 +51,9 @@ Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
     next.statement = statement;
     next.span = {from, session.position()};
     played.statements[static_cast<std::size_t>(statement.place.line)] = next;
+    const auto* command = std::get_if<sim::Command>(&statement.what);
+    if (command == nullptr) return idle.see(session.view());
+    if (idle.see(*command, session.view())) played.chronicle.forget_command(session.position());
   };
   watcher.judged = [&](const lesson::Predict& question) {
     played.judged[question.index] = session.position();

@@ -69,27 +69,31 @@ void ask_what_survives(Asker& asker) {
   const std::uint64_t now = passage.span.from.events;
   for (const Life* life : passage.lives().of_request(*write, now)) {
     if (!life->is_committed(now)) continue;
-    const std::string winner = node_name(wins.front()->fact.node);
-    const std::string leads = "leader " + winner + " and last " + winner;
-    const std::string index = std::to_string(life->entry->index.value);
-    std::vector<Choice> choices = {
-        {phrase("Yes, whoever wins"),
-         phrase("A majority has stored it, and none of them votes for a log that lacks it."),
-         leads + " > " + index},
-        {phrase("Only with luck"),
-         phrase("The timers choose who tries, but the voters check the candidate's log.")},
-        {phrase("No, it is gone"),
-         phrase("A committed entry is not just on the old leader's disk."),
-         leads + " <= " + index}};
-    asker.shuffle(choices);
-    asker.add(Topic::kSurvival, 8,
-              phrase("Will the next leader have the entry for “{1}”?", request_name(*write)),
-              std::move(choices));
+    ask_if_the_winner_has(asker, wins.front()->fact.node, life->entry->index, *write);
     return;
   }
 }
 
 }  // namespace
+
+void ask_if_the_winner_has(Asker& asker, raft::NodeId winner, raft::Index index,
+                           const sim::RequestView& write) {
+  const std::string name = node_name(winner);
+  const std::string leads = "leader " + name + " and last " + name;
+  const std::string entry = std::to_string(index.value);
+  std::vector<Choice> choices = {
+      {phrase("Yes, whoever wins"),
+       phrase("A majority has stored it, and none of them votes for a log that lacks it."),
+       leads + " > " + entry},
+      {phrase("Only with luck"),
+       phrase("The timers choose who tries, but the voters check the candidate's log.")},
+      {phrase("No, it is gone"), phrase("A committed entry is not just on the old leader's disk."),
+       leads + " <= " + entry}};
+  asker.shuffle(choices);
+  asker.add(Topic::kSurvival, 8,
+            phrase("Will the next leader have the entry for “{1}”?", request_name(write)),
+            std::move(choices));
+}
 
 void ask_about_a_successor(Asker& asker) {
   ask_how_it_takes_over(asker);

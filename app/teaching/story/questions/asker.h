@@ -9,6 +9,8 @@
 
 namespace story {
 
+struct Point;
+
 class Asker {
  public:
   explicit Asker(const Passage& passage);
@@ -48,5 +50,10 @@ bool ask_how_many_win(Asker& asker, Topic topic, int worth,
 void ask_about_a_tie(Asker& asker);
 void ask_about_a_vote(Asker& asker);
 void ask_about_a_violation(Asker& asker);
+// Asks whether the winner of the next election has a committed write, which is the entry `index`.
+void ask_if_the_winner_has(Asker& asker, raft::NodeId winner, raft::Index index,
+                           const sim::RequestView& write);
+// Asks about the point itself, if the passage decides it.
+void ask_about_a_point(Asker& asker, const Point& point);
 
 }  // namespace story

@@ -34,12 +34,27 @@ bool loses_disk(const Headline& crash) {
   return std::holds_alternative<sim::DiskLost>(crash.fact.detail);
 }
 
-bool has_lost_its_disk(const Passage& passage, const Headline& restart) {
+// True if the node's last crash before the fact has erased its disk.
+bool has_lost_its_disk(const Chronicle& chronicle, const sim::Fact& fact) {
   bool lost = false;
-  for (const Headline& one : passage.played.chronicle.headlines({{}, restart.at})) {
-    if (one.news == News::kCrash && one.fact.node == restart.fact.node) lost = loses_disk(one);
+  for (const Headline& one : chronicle.headlines({{}, {fact.at, fact.event}})) {
+    if (one.fact.kind == sim::FactKind::kCrash && one.fact.node == fact.node)
+      lost = loses_disk(one);
   }
   return lost;
+}
+
+// The picture shows no link of a client, so the command is all that the step can tell.
+StepWords client_link_step(const Passage& passage, const Headline& command) {
+  const auto* cut = command.as<sim::Cut>();
+  const auto* mend = command.as<sim::Mend>();
+  StepWords point{.focus = plain_focus()};
+  if (cut != nullptr && cut->from.client + cut->to.client != 0)
+    point.title = phrase("A client's link is cut");
+  if (mend != nullptr && mend->from.client + mend->to.client != 0)
+    point.title = phrase("A client's link is restored");
+  if (!passage.after.view.open_requests.empty()) point.focus += ", panel clients";
+  return point;
 }
 
 // Adds the headlines of the same kind whose nodes are still in this state, and returns the nodes.
@@ -119,6 +134,15 @@ Phrase reunion_words(const Passage& passage) {
   return {};
 }
 
+Phrase halt_words(const Chronicle& chronicle, const sim::Fact& halt) {
+  const Phrase why =
+      phrase("{1} stops itself, and reports: “{2}”.", halt.node, Phrase::of_key(halt.text));
+  return then(has_lost_its_disk(chronicle, halt)
+                  ? phrase("{1} has lost its disk, and nobody has told the others.", halt.node)
+                  : Phrase(),
+              why);
+}
+
 StepWords stop_step(const Passage& passage, const Headline& stop) {
   using enum sim::FactKind;
   const raft::NodeId id = stop.fact.node;
@@ -129,6 +153,11 @@ StepWords stop_step(const Passage& passage, const Headline& stop) {
     point.title =
         stop.was_leader ? phrase("The leader {1} crashes", id) : phrase("{1} crashes", id);
     if (nodes.size() > 1) point.title = phrase("{1} crash", all_of(nodes));
+    if (nodes.size() > 1 && nodes.size() == passage.after.view.nodes.size()) {
+      point.title = phrase("All nodes lose power");
+      point.text = phrase("Each node loses its memory, and keeps only its disk.");
+      point.hint = {};
+    }
     if (nodes.size() == 1 && nodes.front() != id) point.tells.clear();
     if (stop.was_leader && nodes == std::vector{id})
       point.text = then(phrase("Its heartbeats stop."), point.text);
@@ -138,6 +167,8 @@ StepWords stop_step(const Passage& passage, const Headline& stop) {
     point.tells = {&stop};
   } else if (stop.fact.kind == kHalt && state == sim::NodeState::kHalted) {
     point.title = phrase("{1} halts", id);
+    point.text = halt_words(passage.played.chronicle, stop.fact);
+    point.hint = {};
     point.tells = {&stop};
   }
   return point;
@@ -164,7 +195,7 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
         fact.term.value == 0
             ? phrase("It starts as a follower in term 0.")
             : phrase("It reads its term and its log from its disk, and starts as a follower.");
-    if (has_lost_its_disk(passage, comeback)) {
+    if (has_lost_its_disk(passage.played.chronicle, fact)) {
       point.text = then(point.text, phrase("It has forgotten its vote and its log."));
       return point;
     }
@@ -181,6 +212,7 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
 
 StepWords cut_step(const Passage& passage, const Headline& cut) {
   const Moment& now = passage.after;
+  if (StepWords link = client_link_step(passage, cut); !link.title.empty()) return link;
   if (!analysis::has_any_cut(now.view)) return {};
   StepWords point = standing_step(passage);
   point.title = phrase("The network is cut");
@@ -203,6 +235,7 @@ StepWords cut_step(const Passage& passage, const Headline& cut) {
 
 StepWords heal_step(const Passage& passage, const Headline& heal) {
   const Moment& now = passage.after;
+  if (StepWords link = client_link_step(passage, heal); !link.title.empty()) return link;
   const bool whole = heal.is<sim::Heal>();
   const analysis::Repair repair = repair_by(passage, heal);
   if (repair == analysis::Repair::kNothing || (whole && analysis::has_any_cut(now.view))) return {};

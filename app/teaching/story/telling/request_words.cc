@@ -231,6 +231,22 @@ raft::NodeId local_reader(const Passage& passage, const RequestView& read) {
   return local ? read.answered : raft::kNoNode;
 }
 
+StepWords busy_step(const Passage& passage) {
+  const RequestView* newest = nullptr;
+  for (const RequestView& request : passage.after.view.requests) {
+    if (request.return_event == passage.all(News::kBusy).back()->at.events) newest = &request;
+  }
+  StepWords point{phrase("The leader commits the clients' writes"),
+                  phrase("Its log puts the writes into one order. It commits each as soon as a "
+                         "majority has stored it."),
+                  {},
+                  plain_focus()};
+  if (newest == nullptr) return point;
+  if (const auto lives = entries_of(passage, *newest); !lives.empty())
+    point.focus = entry_focus(lives.back()->entry->index) + ", " + point.focus + ", show count";
+  return point;
+}
+
 StepWords request_step(const Passage& passage, const Headline& headline) {
   if (StepWords several = writes_step(passage); !several.title.empty()) return several;
   const RequestView* request = passage.request_of(headline);

@@ -4,6 +4,8 @@
 
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/teaching/story/played/blame.h"
+#include "app/teaching/story/points/point_words.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/quorum.h"
@@ -98,25 +100,30 @@ bool is_stuck(const Moment& now, const sim::NodeView& leader) {
   return outlook.flow >= analysis::Flow::kStalled && !outlook.is_brief;
 }
 
-StepWords moral_or_standing(const Passage& passage, const Theme& theme) {
+StepWords moral_step(const Point& point) {
+  const PointWords words = words_of(point);
+  return {words.moral, words.because, {}, plain_focus()};
+}
+
+StepWords moral_or_standing(const Passage& passage, const Plot& plot) {
   const Moment& now = passage.after;
-  if (const Headline* violation = passage.played.chronicle.first_violation())
-    return violation_moral(passage, *violation);
-  const sim::NodeView* leader = running_leader(now);
-  if (leader == nullptr || is_stuck(now, *leader)) {
-    StepWords point = standing_step(passage);
-    point.title = phrase("In the end, the cluster has no leader");
-    if (leader == nullptr) return point;
-    point.title = analysis::is_cut_off(now.view, *leader)
-                      ? phrase("In the end, {1} leads without a majority", leader->id)
-                      : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
-    return point;
+  for (const Point& point : plot.points) {
+    if (plot.chosen || point.is_violation()) return moral_step(point);
   }
-  if (!theme.answer.empty()) return {theme.answer, theme.because, {}, plain_focus()};
-  return {phrase("In the end, {1} leads term {2}", leader->id, leader->term),
-          phrase("Despite the mistake, this run has violated no property."),
-          {},
-          plain_focus()};
+  const sim::NodeView* leader = running_leader(now);
+  const bool works = leader != nullptr && !is_stuck(now, *leader);
+  const bool violates = passage.played.chronicle.first_violation() != nullptr;
+  const bool errs = !blame_of(passage.played).mistakes.empty();
+  if (works && !violates && !errs && !plot.points.empty()) return moral_step(plot.points.front());
+  StepWords point = works ? quiet_step(passage) : standing_step(passage);
+  point.title = phrase("In the end, the cluster has no leader");
+  if (leader == nullptr) return point;
+  point.title = !works && analysis::is_cut_off(now.view, *leader)
+                    ? phrase("In the end, {1} leads without a majority", leader->id)
+                    : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
+  if (works && errs && !violates)
+    point.text = phrase("Despite the mistake, this run has violated no property.");
+  return point;
 }
 
 }  // namespace
@@ -201,9 +208,9 @@ StepWords quiet_step(const Passage& passage) {
           plain_focus()};
 }
 
-StepWords ending_step(const Passage& passage, const Theme& theme) {
-  StepWords point = moral_or_standing(passage, theme);
-  if (blame_of(passage.played).stopped_early)
+StepWords ending_step(const Passage& passage, const Plot& plot) {
+  StepWords point = moral_or_standing(passage, plot);
+  if (!plot.chosen && (plot.stopped_early || blame_of(passage.played).stopped_early))
     point.text = then(point.text, phrase("The search for a cause stopped early."));
   return point;
 }

@@ -7,7 +7,6 @@
 
 #include "app/support/words/phrase.h"
 #include "app/teaching/story/telling/telling.h"
-#include "app/teaching/story/telling/theme.h"
 
 namespace story {
 
@@ -17,6 +16,7 @@ struct StepWords {
   std::string focus{};            // as in a `focus` block
   std::vector<const Headline*> tells{};  // the commands that need no sentence of their own
   Hint foretells = Hint::kCommits;
+  const Headline* headline = nullptr;  // the one that the title is about
 };
 
 // Returns the focus that shows the nodes and logs, and nothing that distracts from them.
@@ -26,6 +26,8 @@ std::string entry_focus(raft::Index index);
 std::string message_focus(const Passage& passage, const sim::Fact& send);
 
 StepWords stop_step(const Passage& passage, const Headline& stop);
+// Tells why the node has stopped itself.
+words::Phrase halt_words(const Chronicle& chronicle, const sim::Fact& halt);
 StepWords return_step(const Passage& passage, const Headline& comeback);
 StepWords cut_step(const Passage& passage, const Headline& cut);
 StepWords heal_step(const Passage& passage, const Headline& heal);
@@ -49,6 +51,7 @@ StepWords members_step(const Passage& passage, const Headline& change);
 
 // The headline is a request or its answer.
 StepWords request_step(const Passage& passage, const Headline& headline);
+StepWords busy_step(const Passage& passage);
 // Names the kind of a read that asks for one. Empty for any other request.
 words::Phrase read_kind_words(const sim::RequestView& request);
 // Tells how the request stands, in a short sentence.
@@ -60,15 +63,17 @@ StepWords violation_step(const Passage& passage, const Headline& violation);
 // Returns the leaders of a term that has two, if the violation is the second vote that has made
 // them. Otherwise it returns none.
 std::vector<raft::NodeId> twin_leaders(const Passage& passage, const Headline& violation);
-// Ends a story whose run has violated a property: it says why Raft needs that property.
-StepWords violation_moral(const Passage& passage, const Headline& violation);
 // True if a get has returned a value that an earlier request shows to be out of date.
 bool is_stale_read(const Passage& passage, const Headline& violation);
 
+// Returns what a lecturer may add when a story has such news for the first time. May be empty.
+words::Phrase notes_on(const Passage& passage, const Headline& headline);
+
 // For a passage in which nothing new happens.
 StepWords quiet_step(const Passage& passage);
-// The same at the end of the run. If all has gone well, it answers the theme's question.
-StepWords ending_step(const Passage& passage, const Theme& theme);
+// The same at the end of the run. If all has gone well, it states the rule that the first point
+// shows.
+StepWords ending_step(const Passage& passage, const Plot& plot);
 // Tells how many of the old and of the new voters the node reaches. Empty unless its configuration
 // is joint.
 words::Phrase joint_reach_words(const Moment& now, const sim::NodeView& node);

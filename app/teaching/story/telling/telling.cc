@@ -6,6 +6,7 @@
 
 #include "app/teaching/story/played/contest.h"
 #include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/node_name.h"
@@ -76,22 +77,12 @@ StepWords setting_step(const Passage& passage, const Headline& command) {
   return point;
 }
 
-Phrase refusal_words(const Passage& passage, const Headline& command) {
-  const raft::NodeId node = command.refuser;
-  const bool leads = passage.after.view.node(node)->role == sim::RoleName::kLeader;
-  const auto* transfer = command.as<sim::Transfer>();
-  if (leads && (command.is<sim::Campaign>() || (transfer != nullptr && transfer->node == node)))
-    return phrase("But {1} leads already.", node);
-  return !leads && command.is<sim::Compact>()
-             ? phrase("{1} refuses, because only a leader can do that.", node)
-             : phrase("{1} refuses.", node);
-}
-
 StepWords point_of(const Passage& passage, const Headline& headline) {
   switch (headline.news) {
     case News::kSetting:
       return setting_step(passage, headline);
     case News::kBusy:
+      return busy_step(passage);
     case News::kRequest:
     case News::kAnswer:
       return request_step(passage, headline);
@@ -140,14 +131,44 @@ Result<StepWords> weightiest_point(const Passage& passage) {
     return a->news == News::kViolation ? a < b : a > b;
   });
   for (const Headline* one : all) {
-    if (StepWords point = point_of(passage, *one); !point.title.empty()) return point;
+    StepWords point = point_of(passage, *one);
+    point.headline = one;
+    if (!point.title.empty()) return point;
   }
   const bool ends = all.empty() && passage.span.to == passage.played.chronicle.end() &&
                     passage.span.from != sim::Position{};
   if (!ends) return quiet_step(passage);
-  RAFT_TRY_ASSIGN(const Theme theme, theme_of(passage.played));
-  RAFT_TRY(passage.played.session.seek(session::AtPosition{passage.span.to}));
-  return ending_step(passage, theme);
+  RAFT_TRY_ASSIGN(const Plot* plot, plot_of(passage.played));
+  return ending_step(passage, *plot);
+}
+
+// A step tells only what follows the time that is trimmed at its start.
+Span without_skipped_start(const Played& played, Span span) {
+  for (const Span& trim : played.trimmed) {
+    if (trim.from == span.from && is_before(trim.to, span.to)) span.from = trim.to;
+  }
+  return span;
+}
+
+// Tells a command that the title does not tell, together with what explains it.
+Phrase side_deed_words(const Passage& passage, const Headline& command, const StepWords& point) {
+  const sim::RequestView* request = passage.request_of(command);
+  if (request != nullptr && request->outcome != sim::Outcome::kPending)
+    return outcome_words(*request);
+  Phrase deed = joint_deed_words(passage, command);
+  if (command.refuser != raft::kNoNode) return then(deed, phrase("{1} refuses.", command.refuser));
+  if (&command == point.headline || !command.is<sim::SetOption, sim::SetMistake>()) return deed;
+  return then(deed, command_words(command.fact.text).meaning);
+}
+
+// True if a reader would take the reason for that of the last deed, and not for that of the title.
+bool needs_title_again(const Passage& passage, const StepWords& point) {
+  if (point.headline == nullptr || point.text.empty()) return false;
+  if (point.headline->news == News::kNoWinner)
+    return passage.all(News::kSetting).size() + passage.all(News::kNoWinner).size() <
+           passage.headlines().size();
+  return point.headline->news == News::kAnswer ||
+         std::count(point.tells.begin(), point.tells.end(), point.headline) > 0;
 }
 
 }  // namespace
@@ -205,25 +226,29 @@ Phrase Told::text(bool is_discreet) const {
 }
 
 Result<Told> tell(Played& played, const Span& span) {
-  RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, span));
+  RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, without_skipped_start(played, span)));
   RAFT_TRY_ASSIGN(const StepWords point, weightiest_point(passage));
   Phrase text;
   for (const Headline& one : passage.headlines()) {
     if (!one.commanded || std::count(point.tells.begin(), point.tells.end(), &one) > 0) continue;
-    const sim::RequestView* request = passage.request_of(one);
-    const bool over = request != nullptr && request->outcome != sim::Outcome::kPending;
-    text = then(text, over ? outcome_words(*request) : joint_deed_words(passage, one));
-    if (one.refuser != raft::kNoNode) text = then(text, refusal_words(passage, one));
+    text = then(text, side_deed_words(passage, one, point));
   }
   // In the reason, "it" is the title's request. So other requests are told after it.
   const std::size_t of_requests =
       passage.all(News::kAnswer).size() + passage.all(News::kRequest).size();
   const Phrase others =
       of_requests == passage.headlines().size() ? std::exchange(text, {}) : Phrase();
-  return Told{point.title, text,
-              others,      then(point.text, point.hint),
-              point.text,  point.foretells,
-              point.focus, passage.headlines().empty()};
+  if (!text.empty() && needs_title_again(passage, point))
+    text = then(text, as_sentence(point.title));
+  return Told{point.title,
+              text,
+              others,
+              then(point.text, point.hint),
+              point.text,
+              point.foretells,
+              point.focus,
+              passage.headlines().empty(),
+              point.headline == nullptr ? Phrase() : notes_on(passage, *point.headline)};
 }
 
 }  // namespace story

@@ -38,43 +38,6 @@ std::vector<raft::NodeId> twin_leaders(const Passage& passage, const Headline& v
           std::max(leaders.front()->id, leaders.back()->id)};
 }
 
-StepWords violation_moral(const Passage& passage, const Headline& violation) {
-  using enum check::Property;
-  const auto moral = [](Phrase title, Phrase text) {
-    return StepWords{std::move(title), std::move(text), {}, plain_focus()};
-  };
-  const sim::RequestView* read = passage.request_of(violation);
-  if (read != nullptr && read->request.read == sim::ReadMode::kLocal)
-    return moral(
-        phrase("A local read asks no other node"),
-        phrase("A local read is fast, but may be stale. A safe read first asks a majority."));
-  if (const Blame blame = blame_of(passage.played); blame.lost_disk && blame.mistakes.empty())
-    return moral(disk_moral().first, disk_moral().second);
-  if (violation.property == kVoteOnce || violation.property == kElectionSafety)
-    return moral(phrase("One leader in a term needs one vote in a term"),
-                 phrase("Any two majorities share a node. If each node has only one vote that "
-                        "counts, only one candidate can win."));
-  if (violation.property == kLeaderCompleteness)
-    return moral(phrase("Each new leader must have all committed entries"),
-                 phrase("A leader makes the other logs equal to its own. So what it lacks gets "
-                        "lost, even if a client was told “done”."));
-  if (violation.property == kStateMachineSafety)
-    return moral(
-        phrase("All nodes must apply the same entries"),
-        phrase("Otherwise their stores differ, and an answer depends on which node gives it."));
-  if (violation.property == kDurableBeforeAck)
-    return moral(
-        phrase("A node must store first, and then answer"),
-        phrase("The others rely on its answer, and a crash loses what is not on the disk."));
-  if (violation.property == kLinearizability)
-    return moral(phrase("Clients must see the cluster as one store"),
-                 phrase("Each request must take effect once, at some moment between its call and "
-                        "its answer."));
-  const check::PropertyWords& row = check::words_of(violation.property);
-  return moral(phrase("This run has violated “{1}”", Phrase::of_key(std::string(row.title))),
-               phrase("The promise was: {1}", Phrase::of_key(std::string(row.sentence))));
-}
-
 bool is_stale_read(const Passage& passage, const Headline& violation) {
   return violation.newer != 0 &&
          passage.request_of(violation)->request.operation == sim::Operation::kGet;

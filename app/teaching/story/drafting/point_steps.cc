@@ -1,0 +1,200 @@
+#include "app/teaching/story/drafting/point_steps.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "app/teaching/story/telling/close_up_words.h"
+
+namespace story {
+namespace {
+
+bool is_about_a_lost_election(const Point& point) {
+  using enum PointKind;
+  return point.kind == kSplitVote || point.kind == kRefusedCandidate || point.kind == kDisruption ||
+         point.kind == kPreVote || (point.kind == kNoMajority && point.write.empty());
+}
+
+class PointThread {
+ public:
+  PointThread(const Chronicle& chronicle, const Point& point,
+              const std::vector<std::uint64_t>& by_chance)
+      : chronicle_(chronicle), point_(point), by_chance_(by_chance), bursts_(chronicle.bursts()) {
+    add_anchor(point.seen);
+    for (const Sequel& sequel : point.sequels) add_anchor(sequel.at);
+    while (!bursts_.empty() && !is_needed(bursts_.back()) && !answers_a_user(bursts_.back()))
+      bursts_.pop_back();
+  }
+
+  std::vector<DraftStep> steps() const {
+    std::vector<DraftStep> steps;
+    const Burst* last = nullptr;
+    sim::Position skipped{};
+    for (std::size_t i = 0; i < bursts_.size(); ++i) {
+      const Burst& burst = bursts_[i];
+      if (!is_needed(burst) && !explains(i)) {
+        skipped = burst.span.to;
+        continue;
+      }
+      if (last != nullptr && skipped == sim::Position{} && goes_on(*last, burst)) {
+        steps.back().end = burst.span.to;
+      } else {
+        steps.push_back({.end = burst.span.to, .shown_from = std::exchange(skipped, {})});
+      }
+      last = &burst;
+    }
+    return steps;
+  }
+
+ private:
+  // Makes sure that a burst has the moment. The next burst tells it if that follows at once, such
+  // as the answer to a commit. Otherwise nothing is new since the last one, which then lasts
+  // longer.
+  void add_anchor(const sim::Position& at) {
+    const auto next = std::find_if(bursts_.begin(), bursts_.end(),
+                                   [&](const Burst& one) { return !is_before(one.span.to, at); });
+    anchors_.push_back(at);
+    if (next != bursts_.end() && next->span.has(at)) return;
+    const sim::Position eve{at.at, at.events - 1};
+    if (next != bursts_.end() && !has_command(*next) &&
+        next->span.from.at - at.at <= sim::ticks(2)) {
+      next->span.from = eve;
+    } else if (next != bursts_.begin()) {
+      (next - 1)->span.to = at;
+    } else {
+      bursts_.insert(next, {{eve, at}, News::kSetting, at});
+    }
+  }
+
+  template <class Fits>
+  bool has_headline(const Burst& burst, Fits fits) const {
+    const std::span<const Headline> all = chronicle_.headlines(burst.span);
+    return std::any_of(all.begin(), all.end(), fits);
+  }
+  bool has_command(const Burst& burst) const {
+    return has_headline(burst, [](const Headline& one) { return one.commanded; });
+  }
+  bool is_anchored(const Burst& burst) const {
+    return std::any_of(anchors_.begin(), anchors_.end(),
+                       [&](const sim::Position& at) { return burst.span.has(at); });
+  }
+  bool is_needed(const Burst& burst) const {
+    return is_anchored(burst) || has_headline(burst, [this](const Headline& one) {
+             return one.commanded &&
+                    std::count(by_chance_.begin(), by_chance_.end(), one.at.events) == 0;
+           });
+  }
+  // A client that gives up much later adds nothing.
+  bool answers_a_user(const Burst& burst) const {
+    return !has_command(burst) && has_headline(burst, [this](const Headline& one) {
+      const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
+      return one.request == point_.request && ending != nullptr &&
+             ending->outcome == sim::Outcome::kOk;
+    });
+  }
+
+  // True if the same news comes again before the next burst that is needed.
+  bool comes_again(std::size_t burst, News news) const {
+    for (std::size_t i = burst + 1; i < bursts_.size() && !is_needed(bursts_[i]); ++i) {
+      if (bursts_[i].news == news) return true;
+    }
+    return false;
+  }
+
+  // True if the next pictures would be a riddle without the burst.
+  bool explains(std::size_t number) const {
+    const Burst& burst = bursts_[number];
+    if (has_command(burst)) return burst.news >= News::kLeader;
+    switch (burst.news) {
+      case News::kNoWinner:
+        return is_about_a_lost_election(point_) && is_before(point_.begins, burst.point) &&
+               is_before(burst.point, point_.seen) && !comes_again(number, burst.news) &&
+               point_.kind != PointKind::kSplitVote;
+      case News::kAnswer:
+        return has_headline(burst, [](const Headline& one) {
+          const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
+          return ending != nullptr && ending->outcome != sim::Outcome::kUnknown;
+        });
+      case News::kLeader:
+      case News::kStepDown:
+      case News::kCaughtUp:
+      case News::kCompacted:
+        return !comes_again(number, burst.news);
+      default:
+        return true;
+    }
+  }
+
+  // A teacher crashes or restarts several nodes one by one, and talks in between.
+  bool goes_on(const Burst& first, const Burst& second) const {
+    if (first.news != second.news || is_anchored(first) || !has_command(first) ||
+        !has_command(second))
+      return false;
+    const sim::FactKind kind = chronicle_.headlines(first.span).front().fact.kind;
+    return kind == chronicle_.headlines(second.span).front().fact.kind &&
+           (kind == sim::FactKind::kCrash || kind == sim::FactKind::kRestart ||
+            first.news == News::kCut);
+  }
+
+  const Chronicle& chronicle_;
+  const Point& point_;
+  const std::vector<std::uint64_t>& by_chance_;
+  std::vector<Burst> bursts_;
+  std::vector<sim::Position> anchors_;  // the moments that show the point and its sequels
+};
+
+Status add_close_up(Played& played, const DecidingMoment& moment, const sim::Position& earliest,
+                    std::vector<DraftStep>& steps) {
+  const bool of_node = moment.shows == DecidingMoment::Shows::kDisk;
+  const CloseLook look =
+      of_node ? CloseLook{.node = moment.node} : CloseLook{.message = moment.message};
+  const std::size_t first = step_that_has(steps, std::max(moment.at, earliest, is_before));
+  if (is_before(steps[first].end, moment.at) || steps[first].shown_from == steps[first].end)
+    return ok();
+  // A message may be held for some steps.
+  for (std::size_t host = first; host < steps.size() && (host == first || !of_node); ++host) {
+    while (host + 1 < steps.size() && steps[host + 1].close_up) ++host;
+    RAFT_TRY_ASSIGN(const Told told, tell_close_up(played, steps[host].end, look));
+    if (told.title.empty()) continue;
+    const auto repeats = [&](const DraftStep& one) {
+      return one.close_up && one.title == told.title;
+    };
+    // A question would be asked in front of the open node, without the cluster that it is about.
+    if (std::any_of(steps.begin(), steps.end(), repeats) ||
+        (of_node && !steps[host].questions.empty()))
+      break;
+    DraftStep step{.end = steps[host].end,
+                   .title = told.title,
+                   .text = told.reason,
+                   .focus = told.focus,
+                   .questions = std::exchange(steps[host].questions, {}),
+                   .notes = told.notes,
+                   .close_up = true,
+                   .message = look.message};
+    steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(host + 1), std::move(step));
+    break;
+  }
+  return ok();
+}
+
+}  // namespace
+
+std::vector<DraftStep> steps_for_point(const Chronicle& chronicle, const Point& point,
+                                       const std::vector<std::uint64_t>& by_chance) {
+  return PointThread(chronicle, point, by_chance).steps();
+}
+
+std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Position& at) {
+  std::size_t step = 0;
+  while (step + 1 < steps.size() && is_before(steps[step].end, at)) ++step;
+  return step;
+}
+
+Status add_close_ups(Played& played, const Point& point, const sim::Position& earliest,
+                     std::vector<DraftStep>& steps) {
+  for (const DecidingMoment& moment : point.deciding)
+    RAFT_TRY(add_close_up(played, moment, earliest, steps));
+  return ok();
+}
+
+}  // namespace story

@@ -1,0 +1,26 @@
+// Chooses the steps that the draft of a point needs, and adds the close-ups of any draft.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story/points/point.h"
+
+namespace story {
+
+// Returns steps without words, up to the point's end or the last command. They skip what does not
+// serve the point. `by_chance` is as in DraftOptions.
+std::vector<DraftStep> steps_for_point(const Chronicle& chronicle, const Point& point,
+                                       const std::vector<std::uint64_t>& by_chance);
+
+// Returns the first step that ends at the position or later, or else the last one.
+std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Position& at);
+
+// Adds a close-up for each deciding moment, after the step in which it has had its effect. None
+// comes before `earliest`. Moves the session. Errors: those of Session::seek().
+Status add_close_ups(Played& played, const Point& point, const sim::Position& earliest,
+                     std::vector<DraftStep>& steps);
+
+}  // namespace story

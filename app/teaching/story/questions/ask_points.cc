@@ -1,0 +1,306 @@
+// The questions about a point that the teacher has chosen.
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/teaching/story/points/point.h"
+#include "app/teaching/story/questions/asker.h"
+#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/story/telling/wording.h"
+#include "raft/node_name.h"
+
+namespace story {
+namespace {
+
+using raft::node_name;
+using words::phrase;
+using words::Phrase;
+
+class PointAsker {
+ public:
+  PointAsker(Asker& asker, const Point& point)
+      : asker_(asker),
+        passage_(asker.passage()),
+        point_(point),
+        node_(node_name(point.node)),
+        index_(std::to_string(point.index.value)),
+        result_("result r" + std::to_string(point.request) + " = ") {}
+
+  void ask() {
+    using enum PointKind;
+    if (point_.kind == kBlackout || point_.kind == kRestart) return what_a_crash_keeps();
+    if (point_.kind == kBusyClients) return how_many_copies();
+    if (!passage_.span.has(point_.seen)) return;
+    switch (point_.kind) {
+      case kElection:
+      case kNewLeader:
+      case kHandover:
+        return how_many_votes();
+      case kKeptWrite:
+        if (request() != nullptr)
+          ask_if_the_winner_has(asker_, point_.winner, point_.index, *request());
+        return;
+      case kTwoLeaders:
+      case kDisruption:
+      case kCheckQuorum:
+        return what_the_leader_does();
+      case kSplitVote:
+      case kRefusedCandidate:
+        return who_wins();
+      case kReplication:
+      case kMinorityFails:
+        return how_many_copies();
+      case kCatchUp:
+        return who_fills_the_gap();
+      case kLostWrite:
+      case kLostMajorityEntry:
+      case kLogRepair:
+        return which_entry_wins();
+      case kCompaction:
+        return what_compaction_keeps();
+      case kRedirect:
+        return what_a_follower_answers();
+      case kRetry:
+        return how_often_it_counts();
+      case kJointChange:
+        return who_decides();
+      case kHalt:
+        return whether_it_goes_on();
+      default:
+        return;
+    }
+  }
+
+ private:
+  // The reasons assume that the first choice is right, so nothing is asked unless the run agrees.
+  void add(Topic topic, const Phrase& question, std::vector<Choice> choices, bool leads_in = true) {
+    constexpr int kWorth = 10;
+    const Result<scenario::Predicate> first = scenario::parse_predicate(choices.front().holds);
+    if (!first || !passage_.played.session.holds(*first)) return;
+    asker_.shuffle(choices);
+    if (leads_in) {
+      asker_.add(topic, kWorth, question, std::move(choices));
+    } else {
+      asker_.add({topic, kWorth, question, std::move(choices)});
+    }
+  }
+
+  const sim::RequestView* request() const {
+    const sim::Requests& all = passage_.after.view.requests;
+    return point_.request == 0 || point_.request > all.size()
+               ? nullptr
+               : &all[static_cast<std::size_t>(point_.request - 1)];
+  }
+
+  // Offers a majority, too few, and all nodes.
+  void add_numbers(Topic topic, const Phrase& question, const std::string& holds) {
+    const std::size_t need = passage_.after.majority, all = passage_.after.view.nodes.size();
+    if (need < 2 || need == all) return;
+    add(topic, question,
+        {{phrase("{1} of the {2} nodes", need, all),
+          phrase("That is a majority, and any two majorities share a node."), holds},
+         {phrase("{1} of the {2} nodes", need - 1, all),
+          phrase("Half of the voters, or fewer, are no majority.")},
+         {phrase("All {1} nodes", all), phrase("Then a single crash would stop the cluster.")}});
+  }
+
+  void how_many_votes() {
+    add_numbers(Topic::kLeader, phrase("How many nodes must vote for the next leader?"),
+                "leader " + node_name(passage_.after.view.leader));
+  }
+
+  void how_many_copies() {
+    const raft::Index commit = passage_.after.view.commit;
+    if (point_.kind == PointKind::kBusyClients && passage_.all(News::kBusy).empty()) return;
+    add_numbers(Topic::kClient, phrase("How many nodes must store a write before it counts?"),
+                "committed " + std::to_string(commit.value));
+  }
+
+  void what_the_leader_does() {
+    const raft::NodeId leader = point_.kind == PointKind::kDisruption ? point_.other : point_.node;
+    const sim::NodeView* old = passage_.before.view.node(leader);
+    if (old == nullptr || old->role != sim::RoleName::kLeader) return;
+    const std::string leads = "leader " + node_name(leader);
+    if (point_.kind == PointKind::kTwoLeaders) {
+      return add(
+          Topic::kLeader, phrase("The others elect a new leader. What does {1} do?", leader),
+          {{phrase("It keeps its role"),
+            phrase("Raft allows two leaders at once, as long as their terms differ."), leads},
+           {phrase("It becomes a follower"),
+            phrase("A node learns of a new term only from a message."), "not " + leads}});
+    }
+    const bool checks = point_.kind == PointKind::kCheckQuorum;
+    add(Topic::kReturn,
+        checks ? phrase("Check-quorum is on, and no majority answers {1}. What does it do?", leader)
+               : phrase("The term of {1} rises, and the leader {2} hears of it. What does {2} do?",
+                        point_.node, leader),
+        {{phrase("It becomes a follower"),
+          checks ? phrase("After an election timeout without a majority, it gives up by itself.")
+                 : phrase("A leader that sees a higher term becomes a follower."),
+          "not " + leads},
+         {phrase("It keeps its role"),
+          checks ? phrase("A leader does that only without check-quorum.")
+                 : phrase("Even a leader with a majority gives way to a higher term."),
+          leads}});
+  }
+
+  void who_wins() {
+    if (point_.kind == PointKind::kRefusedCandidate) {
+      return add(
+          Topic::kLeader, phrase("{1} asks for votes. Does it win?", point_.node),
+          {{phrase("It loses"), phrase("A node refuses a candidate whose log is behind its own."),
+            "not leader " + node_},
+           {phrase("It wins"),
+            phrase("A new term is not enough: the voter also compares the logs."),
+            "leader " + node_}});
+    }
+    std::string leads;
+    for (const raft::NodeId id : point_.nodes)
+      leads += (leads.empty() ? "leader " : " or leader ") + node_name(id);
+    add(Topic::kLeader,
+        phrase("{1} ask for votes in the same term. Must one of them win it?",
+               all_of(point_.nodes)),
+        {{phrase("No, all can lose"),
+          phrase("A term has at most one leader, but it need not have one."),
+          "not (" + leads + ")"},
+         {phrase("Yes, the one with the most votes"),
+          phrase("A candidate needs the votes of a majority."), leads}},
+        false);
+  }
+
+  void who_fills_the_gap() {
+    const sim::NodeView* old = passage_.before.view.node(point_.node);
+    if (old == nullptr || old->last >= point_.index) return;
+    add(Topic::kSnapshot,
+        phrase("{1} has missed entry {2}. What happens?", point_.node, point_.index),
+        {{phrase("The leader sends it again"),
+          phrase("A leader keeps trying until each follower has its log."),
+          "last " + node_ + " >= " + index_},
+         {phrase("Its log keeps a gap"),
+          phrase("A log has no gaps: each entry follows the one before it."),
+          "last " + node_ + " < " + index_},
+         {phrase("The client must repeat it"),
+          phrase("A client talks only to the leader, which has the entry.")}});
+  }
+
+  void which_entry_wins() {
+    const std::vector<const Headline*> cuts = passage_.all(News::kOverwrite);
+    if (cuts.empty()) return;
+    const sim::Fact& cut = cuts.front()->fact;
+    for (const OpenEntry& open : passage_.before.open) {
+      if (open.entry->index != cut.core.index || open.entry->term != cut.core.term) continue;
+      const std::string fewer = "disks " + id_of(open) + " < " + std::to_string(open.disks);
+      add(Topic::kEntry, phrase("What does {1} do with its entry {2}?", cut.node, cut.core.index),
+          {{phrase("It takes the leader's instead"),
+            phrase("A follower does not keep an entry that conflicts with its leader's log."),
+            fewer},
+           {phrase("It keeps its own"), phrase("Raft protects only committed entries."),
+            "not " + fewer},
+           {phrase("It passes it to the leader"),
+            phrase("Entries flow only from the leader to its followers.")}});
+    }
+  }
+
+  // A picture shows the log of a node that is down, so this is asked before the crash.
+  void what_a_crash_keeps() {
+    const std::vector<const Headline*> crashes = passage_.all(News::kCrash);
+    if (crashes.empty() || point_.index.value == 0) return;
+    const bool all = point_.kind == PointKind::kBlackout;
+    const auto& nodes = passage_.after.view.nodes;
+    const auto runs = [&](const sim::NodeView& one) {
+      return one.state != sim::NodeState::kDown && (all || one.id == point_.node);
+    };
+    if (std::any_of(nodes.begin(), nodes.end(), runs)) return;
+    const std::string kept = all ? "disks " + index_ + " > 0" : "last " + node_ + " >= " + index_;
+    add(Topic::kSurvival,
+        all ? phrase("All nodes lose power. What happens to entry {1}?", point_.index)
+            : phrase("What happens to entry {1} at {2}?", point_.index, point_.node),
+        {{phrase("It survives on disk"),
+          phrase("A node writes an entry to its disk before it confirms it."), kept},
+         {phrase("It is lost with the memory"),
+          phrase("A crash takes the role and the timers, but the log is on the disk."),
+          "not " + kept}},
+        !all);
+  }
+
+  static std::string value_is(raft::NodeId node, const std::string& key, const std::string& value) {
+    return scenario::print(scenario::Predicate{scenario::ValueIs{node, key, value}});
+  }
+
+  void what_compaction_keeps() {
+    const sim::NodeView* leader = passage_.played.session.view().node(point_.winner);
+    if (leader == nullptr || leader->rows->empty()) return;
+    const auto& [key, row] = *leader->rows->begin();
+    const std::string kept = value_is(leader->id, key, row.value);
+    add(Topic::kSnapshot,
+        phrase("The nodes drop old entries. What happens to the value of {1}?", shortened(key)),
+        {{phrase("It stays in the store"),
+          phrase("Compaction loses nothing: the store holds the result of the dropped entries."),
+          kept},
+         {phrase("It goes with its entry"),
+          phrase("A node drops only entries that it has applied."), "not " + kept}},
+        false);
+  }
+
+  void what_a_follower_answers() {
+    add(Topic::kClient, phrase("{1} does not lead. What does it do with the write?", point_.node),
+        {{phrase("It refuses the write"),
+          phrase("Only a leader appends new entries, so the client has to ask the leader."),
+          result_ + "refused not-leader"},
+         {phrase("It commits the write"),
+          phrase("Entries flow only from the leader to its followers."), result_ + "ok"}});
+  }
+
+  void how_often_it_counts() {
+    const sim::RequestView* write = request();
+    const sim::ClusterView& view = passage_.played.session.view();
+    const sim::NodeView* leader = view.node(view.leader);
+    if (write == nullptr || leader == nullptr) return;
+    const auto row = leader->rows->find(write->request.key);
+    if (row == leader->rows->end()) return;
+    const bool appends = write->request.operation == sim::Operation::kAppend;
+    add(Topic::kEntry,
+        phrase("The client sends “{1}” again. How often does it take effect?",
+               request_name(*write)),
+        {{phrase("Once"), phrase("Each request has a number, so the nodes recognise the repeat."),
+          value_is(leader->id, row->first, row->second.value)},
+         {phrase("Twice"), phrase("The log may have it twice, but the store skips the repeat."),
+          appends ? value_is(leader->id, row->first, row->second.value + write->request.value)
+                  : ""}},
+        false);
+  }
+
+  void who_decides() {
+    add(Topic::kMembers, phrase("Whose majority counts during the change?"),
+        {{phrase("That of both lists"),
+          phrase("So the old voters and the new voters can never decide separately."),
+          "committed " + std::to_string(passage_.after.view.commit.value)},
+         {phrase("That of the old voters"),
+          phrase("A node that has switched already would count other voters.")},
+         {phrase("That of the new voters"),
+          phrase("A node that has not switched yet would count other voters.")}});
+  }
+
+  void whether_it_goes_on() {
+    add(Topic::kRestart, phrase("What does {1} do next?", point_.node),
+        {{phrase("It stops itself"),
+          phrase("Raft tolerates a node that stops, but not one that goes on with wrong data."),
+          "halted " + node_},
+         {phrase("It goes on as usual"), phrase("The others rely on what a node has confirmed."),
+          "not halted " + node_}});
+  }
+
+  Asker& asker_;
+  const Passage& passage_;
+  const Point& point_;
+  std::string node_, index_, result_;  // as predicates name them
+};
+
+}  // namespace
+
+void ask_about_a_point(Asker& asker, const Point& point) { PointAsker(asker, point).ask(); }
+
+}  // namespace story

@@ -1,0 +1,21 @@
+// The words of a step in which no time passes, and a close-up shows how something has come about.
+#pragma once
+
+#include <cstdint>
+
+#include "app/teaching/story/telling/telling.h"
+
+namespace story {
+
+// One of the two is set.
+struct CloseLook {
+  std::uint64_t message = 0;
+  raft::NodeId node{};
+};
+
+// Tells what the message has done at its arrival, or what the node holds at `at`. Returns no title
+// if the message is still on its way, or has done nothing worth telling. Moves the session.
+// Errors: those of Session::seek().
+Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseLook& look);
+
+}  // namespace story

@@ -1,0 +1,23 @@
+// The points that a story is about. They give it its title, its close-ups and its last step.
+#pragma once
+
+#include <vector>
+
+#include "app/teaching/story/played/played.h"
+#include "app/teaching/story/points/point.h"
+
+namespace story {
+
+struct Plot {
+  std::vector<Point> points{};  // with_blame(); the first one gives the title
+  bool chosen = false;          // the teacher has chosen the only point
+  bool stopped_early = false;   // the search has not seen the whole run
+};
+
+// Returns the points that are offered first, or only `chosen` as this run has it. Only the first
+// call searches. Errors: those of PointScan. With `chosen`, kNotFound if the run lacks it, and
+// kUnavailable if `progress` stops the search.
+Result<const Plot*> plot_of(Played& played, const Point* chosen = nullptr,
+                            const session::Progress& progress = {});
+
+}  // namespace story

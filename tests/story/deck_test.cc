@@ -1,0 +1,174 @@
+// The draft of a point, its close-ups, and what a draft of everything leaves out.
+#include <filesystem>
+
+#include "app/presenting/slide_check.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/story/points/finding.h"
+#include "app/teaching/story/points/point_words.h"
+#include "tests/source_tree.h"
+#include "tests/story/runs.h"
+
+namespace story {
+namespace {
+
+std::string deck_scenario(const std::string& name) {
+  return *files::read_file(in_source_tree("tests/story/" + name + ".scenario"), 1 << 16);
+}
+
+Point likeliest_point(const session::Session& run) {
+  const FoundPoints found = *find_points(run.recording(), run.position());
+  return found.all.at(found.preselected);
+}
+
+Document deck_of(const std::string& scenario) {
+  const session::Session run = run_of(scenario);
+  const Point point = likeliest_point(run);
+  return {*draft(run.recording(), {.point = &point}), "f.md"};
+}
+
+// Returns the number of steps if none has the title.
+std::size_t step_titled(const Document& story, const std::string& title) {
+  const std::vector<std::string> titles = titles_of(story);
+  return static_cast<std::size_t>(std::find(titles.begin(), titles.end(), title) - titles.begin());
+}
+
+std::string text_under(const Document& story, const std::string& title) {
+  const std::size_t step = step_titled(story, title);
+  return step < story.steps() ? story.text_of(step) : "no such step in\n" + story.text();
+}
+
+TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
+  for (const auto& file :
+       std::filesystem::directory_iterator(in_source_tree("tests/story/points"))) {
+    const session::Session run = run_of(deck_scenario("points/" + file.path().stem().string()));
+    const Point point = likeliest_point(run);
+    const Result<Draft> deck = draft_with_steps(run.recording(), {.point = &point});
+    ASSERT_TRUE(deck) << file.path();
+    SCOPED_TRACE(file.path().string());
+    std::size_t questions = 0, close_ups = 0;
+    for (const DraftStep& step : deck->steps) {
+      close_ups += step.close_up ? questions : 0;
+      questions += step.questions.size();
+      EXPECT_TRUE(step.questions.empty() || is_before(step.end, point.ends));
+    }
+    EXPECT_EQ(questions, 1U);
+    EXPECT_GE(close_ups, 1U);
+    EXPECT_EQ(deck->title.english(), words_of(point).deck_title.english());
+    EXPECT_EQ(deck->steps.back().title.english(), words_of(point).moral.english());
+    const Document story(deck->markdown, "f.md");
+    ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
+    EXPECT_EQ(presenting::slide_problems(story.played()->lesson), std::vector<std::string>{});
+  }
+}
+
+TEST(PointDeck, MinutesOfTalkAddNoStepAndTheRunEndsWithThePoint) {
+  const std::string run = "campaign n1\ntick 8\npartition {n1} {n2} {n3 n4 n5}\ntick 40\n";
+  const Document brief = deck_of(run), slow = deck_of(run + "tick 200\n");
+  EXPECT_EQ(titles_of(slow), titles_of(brief));
+  EXPECT_LT(slow.played()->chronicle.end().at.millis, 48'000U);
+  EXPECT_EQ(slow.text().find("cannot win"), std::string::npos);
+}
+
+TEST(PointDeck, MarksAndCommandsAfterThePointStay) {
+  const Document story = deck_of(deck_scenario("points/two-leaders") +
+                                 "bookmark \"votedFor counts\"\ntick 20\nsay \"<!-- end of draft "
+                                 "-->\"\ntick 20\nclock n2 1/2\ntick 9\n");
+  for (const char* title : {"votedFor counts", "<!-- end of draft -->", "The clock of n2 changes"})
+    EXPECT_LT(step_titled(story, title), story.steps() - 1) << title;
+}
+
+TEST(PointDeck, ReportsItsProgressAndCanBeCancelled) {
+  const session::Session run = run_of(kLostWrite);
+  const Point point = likeliest_point(run);
+  std::vector<std::uint64_t> seen;
+  const auto note = [&](std::uint64_t permille) { return seen.emplace_back(permille) <= 1000; };
+  ASSERT_TRUE(draft(run.recording(), {.progress = note, .point = &point}));
+  EXPECT_GT(seen.size(), 30U);
+  EXPECT_TRUE(std::is_sorted(seen.begin(), seen.end()));
+  const auto stop = [](std::uint64_t) { return false; };
+  EXPECT_EQ(draft(run.recording(), {.progress = stop, .point = &point}).error().code,
+            Code::kUnavailable);
+  EXPECT_EQ(draft(run_of("tick 30").recording(), {.point = &point}).error().code, Code::kNotFound);
+}
+
+TEST(PointDeck, ACloseUpFollowsTheEndOfItsStep) {
+  const session::Session run = run_of(deck_scenario("points/refused-candidate"));
+  Document story = drafted(run);
+  const std::size_t close_up = step_titled(story, "Why n2 does not vote for n3");
+  ASSERT_LT(close_up, story.steps()) << story.text();
+  const Span host = story.played()->span_of(close_up - 1);
+  const auto after = [&](const sim::Position& at) {
+    EXPECT_TRUE(story.played()->session.seek(session::AtEvent{at.events + 1}));
+    return story.played()->session.position();
+  };
+  const sim::Position later = after(host.to);
+  ASSERT_TRUE(story.move_end(close_up - 1, later));
+  EXPECT_EQ(story.played()->span_of(close_up), (Span{later, later}));
+  EXPECT_FALSE(story.move_end(close_up - 1, after(host.from))) << "the request has not arrived yet";
+  ASSERT_TRUE(story.join_with_next(close_up - 1));
+  EXPECT_EQ(story.text().find("Why n2 does not vote"), std::string::npos);
+  EXPECT_EQ(faults_of(story, run), "");
+}
+
+TEST(WholeDeck, ACommandThatChangesNothingGetsNoStep) {
+  const std::pair<std::string, std::string> runs[] = {
+      {"partition {n5}", "partition {n1 n2 n3 n4}"},
+      {"partition {n5}", "cut n5 n1"},
+      {"cut n2 n3", "mend n2 n4"},
+      {"crash n2", "heal"},
+      {"crash n2", "disk n3 ok"},
+      {"crash n2", "campaign n1"},
+      {"crash n2", "transfer n1"},
+      {"crash n2", "clients 0"},
+      {"hold n2->n3", "release n3->n2"},
+      {"clock n2 1/2", "clock n2 1/2"},
+      {"set pre-vote on", "set pre-vote on"},
+      {"mistake no-dedupe on", "mistake no-dedupe on"}};
+  for (const auto& [real, idle] : runs) {
+    const std::string start = "campaign n1\ntick 5\n" + real + "\ntick 3\n";
+    const Document tidy = drafted(run_of(start + "tick 1")),
+                   untidy = drafted(run_of(start + idle + "\ntick 1"));
+    ASSERT_EQ(titles_of(untidy), titles_of(tidy)) << idle;
+    EXPECT_EQ(untidy.text_of(tidy.steps() - 1), tidy.text_of(tidy.steps() - 1)) << idle;
+    EXPECT_NE(titles_of(tidy), titles_of(drafted(run_of("campaign n1\ntick 9")))) << real;
+  }
+}
+
+TEST(WholeDeck, WithoutAPointTheTitleIsTheRunsName) {
+  EXPECT_EQ(draft_with_steps(run_of("tick 3").recording(), {.name = "monday"})->title.english(),
+            "monday");
+}
+
+TEST(WholeDeck, AWriteSurvivesABlackout) {
+  const Document story = drafted(run_of(deck_scenario("scenarios/blackout")));
+  EXPECT_NE(story.title().find("power"), std::string::npos) << story.title();
+  const std::size_t dark = step_titled(story, "All nodes lose power");
+  ASSERT_LT(dark + 1, story.steps());
+  EXPECT_EQ(story.text_of(dark + 1),
+            "The memory is gone. The disk still has term 1, and the log up to entry 2.");
+  EXPECT_NE(titles_of(story).back().find("survives"), std::string::npos) << titles_of(story).back();
+}
+
+TEST(WholeDeck, TheWritesOfBusyClientsAreTold) {
+  const Document story = drafted(run_of(deck_scenario("scenarios/five-busy-clients")));
+  EXPECT_EQ(story.title().find("election"), std::string::npos);
+  EXPECT_LT(step_titled(story, "The leader commits the clients' writes"), story.steps());
+}
+
+TEST(WholeDeck, AHaltHasItsOwnReason) {
+  EXPECT_EQ(
+      text_under(drafted(run_of(deck_scenario("scenarios/halt-after-a-lost-disk"))), "n3 halts"),
+      "n3 has lost its disk, and nobody has told the others. n3 stops itself, and reports: “the "
+      "leader has counted entries that this node does not hold”.");
+}
+
+TEST(WholeDeck, AReasonStandsBesideWhatItExplains) {
+  const std::string text = drafted(run_of(deck_scenario("scenarios/glued"))).text();
+  for (const char* pair : {"The leader n1 crashes. Its heartbeats stop.",
+                           "Pre-vote is switched on. Before a node starts an election",
+                           "Check-quorum is switched on. A leader now checks"})
+    EXPECT_NE(text.find(pair), std::string::npos) << pair;
+}
+
+}  // namespace
+}  // namespace story
