@@ -58,3 +58,11 @@ raftarium_library(presenting
   wrong_file.cc
 )
 target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson scene session step story why)
+
+# Story's start is a library of its own, because the lessons' pages do not need it.
+raftarium_library(choosing COLD
+  choosing/card_work.cc
+  choosing/offer_words.cc
+  choosing/story_offer.cc
+)
+target_link_libraries(choosing PUBLIC presenting shortening)

@@ -25,6 +25,7 @@ COMMANDS = [
     ("replay @", RECORDING, None),
     ("explain @", RUN + " t.jsonl l.md", "folder h.jsonl"),
     ("why @ no leader", RUN + " t.jsonl", "folder h.jsonl"),
+    ("story @", RUN, "folder"),
     ("logs @", "d.txt", NO_TEXT),
     ("exercises @ --json out.json", "d.txt", NO_TEXT),
     ("branches @", RECORDING, None),

@@ -66,7 +66,23 @@ void Replay::on_fact(const sim::Fact& fact) {
   if (picks_messages_ &&
       (fact.kind == sim::FactKind::kReceive || fact.kind == sim::FactKind::kDrop))
     arrivals_[{fact.message_type, fact.from, fact.to}] = fact.at;
+  if (fact.kind == sim::FactKind::kRole) follow_favourites(fact);
   outcome_.on_fact(fact);
+}
+
+void Replay::follow_favourites(const sim::Fact& role) {
+  Favourites& turns = options_.favourites;
+  if (turns.empty() || role.role == raft::Role::kFollower) return;
+  const bool won = role.role == raft::Role::kLeader;
+  if (!turns.front().until_won) {
+    std::erase(turns.front().nodes, role.node);
+    if (!won && !turns.front().nodes.empty()) return;
+    turns.erase(turns.begin());
+    favourite_is_new_ = true;
+  }
+  if (!won || turns.empty()) return;
+  turns.erase(turns.begin());
+  favourite_is_new_ = true;
 }
 
 Seen Replay::advance() {
@@ -121,6 +137,10 @@ Seen Replay::run_event() {
 }
 
 void Replay::reseed_if_due(sim::Instant at) {
+  if (other_seed_ && std::exchange(favourite_is_new_, false)) {
+    const Favourites& turns = options_.favourites;
+    other_seed_->favour(turns.empty() ? std::vector<sim::NodeId>{} : turns.front().nodes);
+  }
   if (other_seed_) return other_seed_->redraw_timeouts();
   if (!options_.seed || at < options_.reseed_at) return;
   // A session allows only changes that it records. This one is never saved, and never seeks.

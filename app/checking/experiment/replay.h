@@ -8,6 +8,7 @@
 #include <optional>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "app/checking/experiment/outcome.h"
 #include "app/checking/experiment/script.h"
@@ -16,12 +17,21 @@
 
 namespace experiment {
 
+// Nodes whose election timers fire first, until a node has won, or until they are all candidates.
+struct Favourite {
+  std::vector<sim::NodeId> nodes{};
+  bool until_won = true;
+  bool operator==(const Favourite&) const = default;
+};
+using Favourites = std::vector<Favourite>;
+
 struct ReplayOptions {
   // A command that has become impossible is left out. Otherwise the replay lacks the outcome.
   bool skips_impossible = false;
   // From `reseed_at` on, chance draws from this seed. Such a replay cannot be saved.
   std::optional<std::uint64_t> seed{};
   sim::Instant reseed_at{};
+  Favourites favourites{};  // they take turns. REQUIRES: `seed` is set
 };
 
 class Replay : private session::Listener {
@@ -39,6 +49,7 @@ class Replay : private session::Listener {
 
   bool is_original() const { return script_.original; }
   bool has_other_seed() const { return options_.seed.has_value(); }
+  std::size_t steps_left() const { return script_.steps.size() - next_; }
   session::Session& session() { return session_; }
   // Returns the script that repeats this replay so far. Its commands name a message by kind and
   // link.
@@ -58,6 +69,7 @@ class Replay : private session::Listener {
   bool has_event_before(const When& when) const;
   Seen run_event();
   void reseed_if_due(sim::Instant at);
+  void follow_favourites(const sim::Fact& role);
   void follow_client(Step& step) const;
   bool would_miss_message(Step& step);
   void name_message(Step& step);
@@ -68,6 +80,7 @@ class Replay : private session::Listener {
   ReplayOptions options_;
   session::Session session_;
   std::optional<sim::OtherSeed> other_seed_;
+  bool favourite_is_new_ = true;
   Seen seen_ = Seen::kNotYet;
   std::size_t next_ = 0;  // in script_.steps
   Steps done_;

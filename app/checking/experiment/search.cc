@@ -16,7 +16,9 @@ Steps Finding::blamed() const {
 
 Search::Search(const session::Recording& recording, const sim::Position& end,
                std::unique_ptr<Outcome> outcome, SearchOptions options)
-    : outcome_(std::move(outcome)), options_(std::move(options)), thinning_(options_.may_go) {
+    : outcome_(std::move(outcome)),
+      options_(std::move(options)),
+      thinning_(options_.may_go, options_.plan) {
   Result<Script> script = script_of(recording, end);
   if (!script) {
     finding_.state = SearchState::kNotRepeated;

@@ -26,6 +26,7 @@ struct SearchOptions {
   std::uint64_t most_events = UINT64_MAX;  // of all replays; then the search stops early
   // Called while an own core takes its time to answer. False stops the search.
   std::function<bool()> patience{};
+  ThinningPlan plan = ThinningPlan::kUsual;
 };
 
 enum class SearchState : std::uint8_t {
@@ -76,6 +77,8 @@ class Search {
   const Finding& finding() const { return finding_; }
   // The replay of Finding::enough, stopped at the outcome. Null if there is none.
   session::Session* shortest_run() { return shortest_ ? &shortest_->session() : nullptr; }
+  // The script of Finding::enough. It ends at the latest moment at which the outcome may come.
+  const Script& shortest_script() const { return best_; }
 
  private:
   // A replay of the best list with another seed, whole or without one step.

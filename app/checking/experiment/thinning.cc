@@ -71,18 +71,15 @@ struct Repairs {
   }
 };
 
-// Returns the faults that the step at `place` repairs. Empty if it is no repair.
-Places faults_repaired_by(const Steps& steps, std::size_t place) {
-  const sim::Command& repair = steps[place].command;
-  Places faults;
-  if (sim::is_one_of<sim::Request>(repair)) return faults;  // long runs have thousands
-  for (std::size_t i = place; i-- > 0 && !(steps[i].command == repair);) {
-    if (!std::visit(Repairs{steps[i].command}, repair)) continue;
-    // These repairs are impossible without that very fault.
-    if (sim::is_one_of<sim::Crash, sim::Pause>(steps[i].command)) return {i};
-    faults.push_back(i);
+// True if the step is a partition that another one replaces before it is repaired.
+bool is_corrected_later(const Steps& steps, std::size_t place) {
+  const auto divides = sim::is_one_of<sim::Partition, sim::LinksOnly>;
+  if (!divides(steps[place].command)) return false;
+  for (std::size_t i = place + 1; i < steps.size(); ++i) {
+    if (sim::is_one_of<sim::Heal>(steps[i].command)) break;
+    if (divides(steps[i].command)) return true;
   }
-  return faults;
+  return false;
 }
 
 // Also leaves out the repairs that have nothing left to repair.
@@ -99,6 +96,19 @@ Steps without_places(const Steps& steps, const std::set<std::size_t>& gone) {
 
 }  // namespace
 
+Places faults_repaired_by(const Steps& steps, std::size_t place) {
+  const sim::Command& repair = steps[place].command;
+  Places faults;
+  if (sim::is_one_of<sim::Request>(repair)) return faults;  // long runs have thousands
+  for (std::size_t i = place; i-- > 0 && !(steps[i].command == repair);) {
+    if (!std::visit(Repairs{steps[i].command}, repair)) continue;
+    // These repairs are impossible without that very fault.
+    if (sim::is_one_of<sim::Crash, sim::Pause>(steps[i].command)) return {i};
+    faults.push_back(i);
+  }
+  return faults;
+}
+
 Steps without_harm_of(const Steps& steps, std::size_t place) {
   if (!loses_disk(steps[place].command)) return without_places(steps, {place});
   Steps milder = steps;
@@ -108,21 +118,46 @@ Steps without_harm_of(const Steps& steps, std::size_t place) {
 
 std::optional<Steps> Thinning::next(const Steps& best) {
   // In a shorter run, a command that had to stay may be able to go.
-  if (std::exchange(size_, best.size()) != best.size() && stage_ == Stage::kSingles) tried_.clear();
+  if (std::exchange(size_, best.size()) != best.size()) {
+    if (stage_ == Stage::kSingles) tried_.clear();
+    repeats_ = plan_ == ThinningPlan::kThorough && stage_ > Stage::kSingles;
+  }
   while (stage_ != Stage::kDone) {
     if (std::optional<Steps> steps = next_in_stage(best)) return steps;
     stage_ = static_cast<Stage>(static_cast<std::uint8_t>(stage_) + 1);
+    if (stage_ == Stage::kDone && std::exchange(repeats_, false)) stage_ = Stage::kSingles;
     below_ = 0;
     tried_.clear();
   }
   return std::nullopt;
 }
 
+// One command may undo another, so that neither can go alone: two transfers, or a repair and the
+// same fault again. Here `below_` counts the pairs that were looked at.
+std::optional<Steps> Thinning::next_pair(const Steps& best) {
+  if (plan_ != ThinningPlan::kThorough || best.size() > kFewCommands) return std::nullopt;
+  while (below_ < best.size() * best.size()) {
+    const auto pair = static_cast<std::size_t>(below_++);
+    const std::size_t first = pair / best.size(), second = pair % best.size();
+    const sim::Command &one = best[first].command, &other = best[second].command;
+    if (first >= second || (may_go_ && !(may_go_(one) && may_go_(other)))) continue;
+    const bool undoes = one.index() == other.index()
+                            ? !sim::is_one_of<sim::Request, sim::Crash, sim::Restart>(one)
+                            : std::visit(Repairs{other}, one);
+    if (undoes) return without_places(best, {first, second});
+  }
+  return std::nullopt;
+}
+
 std::optional<Steps> Thinning::next_in_stage(const Steps& best) {
+  if (stage_ == Stage::kPairs) return next_pair(best);
+  if (stage_ == (plan_ == ThinningPlan::kSlips ? Stage::kRepairs : Stage::kCorrected))
+    return std::nullopt;
   Places open;
   for (std::size_t i = 0; i < best.size(); ++i) {
     const sim::Command& command = best[i].command;
     if (tried_.contains(best[i].given.events) || (may_go_ && !may_go_(command))) continue;
+    if (stage_ == Stage::kCorrected && !is_corrected_later(best, i)) continue;
     if (stage_ == Stage::kLostDisks && !loses_disk(command)) continue;
     if (faults_repaired_by(best, i).empty() != (stage_ == Stage::kRepairs)) open.push_back(i);
   }

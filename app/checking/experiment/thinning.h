@@ -12,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "app/checking/experiment/script.h"
 
@@ -20,9 +21,18 @@ namespace experiment {
 // Says if a command may be left out. An empty one allows all.
 using MayGo = std::function<bool(const sim::Command&)>;
 
+enum class ThinningPlan : std::uint8_t {
+  kUsual,
+  // A partition that a later one has corrected goes before all others, and no repair goes alone.
+  kSlips,
+  // At the end, commands also go in pairs. If any has gone by then, single ones are tried again.
+  kThorough,
+};
+
 class Thinning {
  public:
-  explicit Thinning(MayGo may_go = {}) : may_go_(std::move(may_go)) {}
+  explicit Thinning(MayGo may_go = {}, ThinningPlan plan = ThinningPlan::kUsual)
+      : may_go_(std::move(may_go)), plan_(plan) {}
 
   // `best` is the shortest list so far that has the outcome. Returns the next list to try, or
   // nullopt if all are tried.
@@ -31,11 +41,22 @@ class Thinning {
   std::size_t left(const Steps& best) const;
 
  private:
-  enum class Stage : std::uint8_t { kStretches, kSingles, kLostDisks, kRepairs, kDone };
+  enum class Stage : std::uint8_t {
+    kStretches,
+    kCorrected,
+    kSingles,
+    kLostDisks,
+    kRepairs,
+    kPairs,
+    kDone
+  };
 
   std::optional<Steps> next_in_stage(const Steps& best);
+  std::optional<Steps> next_pair(const Steps& best);
 
   MayGo may_go_;
+  ThinningPlan plan_;
+  bool repeats_ = false;  // single commands will be tried again
   Stage stage_ = Stage::kStretches;
   std::size_t stretch_ = SIZE_MAX;  // how many commands go at once
   std::uint64_t below_ = 0;         // this pass goes on with the steps given before that event
@@ -43,6 +64,9 @@ class Thinning {
   std::size_t size_ = 0;            // of that list
 };
 
+// Returns the places of the faults that the step at `place` repairs, the latest first. Empty if it
+// is no repair.
+std::vector<std::size_t> faults_repaired_by(const Steps& steps, std::size_t place);
 // Returns the list without the step at `place` and its repair. Of a crash that loses the disk, it
 // takes only the loss.
 Steps without_harm_of(const Steps& steps, std::size_t place);

@@ -31,6 +31,7 @@ raftarium_library(raftarium_cli COLD
   cmd_recover.cc
   cmd_replay.cc
   cmd_run.cc
+  cmd_story.cc
   cmd_view.cc
   cmd_why.cc
   explain_source.cc
@@ -44,6 +45,7 @@ raftarium_library(raftarium_cli COLD
   printed_files.cc
   run_report.cc
   run_seeds.cc
+  story_output.cc
   tick_output.cc
   trace_report.cc
   why_failed.cc
@@ -51,7 +53,7 @@ raftarium_library(raftarium_cli COLD
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE core_check drawn exercise_files fuzz explore exporter interact lesson os pages progress puzzle script step why)
+  PRIVATE choosing core_check drawn exercise_files fuzz explore exporter interact lesson os pages progress puzzle script step why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)

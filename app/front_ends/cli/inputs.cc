@@ -32,6 +32,7 @@ std::vector<Takes> table_of_inputs() {
       {"replay", {kRecording}},
       {"explain", {kRecording, kScenario, kTrace, kLesson}, kScenario},
       {"why", {kRecording, kScenario, kTrace}, kScenario},
+      {"story", {kRecording, kScenario}, kScenario},
       {"logs", {kDrawnLogs}},
       {"exercises", {kDrawnLogs}},
       {"branches", {kRecording}},

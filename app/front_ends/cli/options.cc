@@ -127,6 +127,17 @@ constexpr std::array kWhyOptions = {
     OptionSpec{"--seed", "S", "with failed: use this seed instead of the file's"},
 };
 
+constexpr std::array kStoryOptions = {
+    OptionSpec{"--point", "N", "choose this point, and list the commands with their numbers"},
+    OptionSpec{"--everything", "", "choose the whole run instead of a point"},
+    OptionSpec{"--out", "OUT.md", "write the draft (default: of the point that Story preselects)"},
+    OptionSpec{"--put-back", "N,N", "with --point: also keep the commands with these numbers"},
+    OptionSpec{"--questions", "N", "give the draft up to N questions; a point keeps its main one"},
+    OptionSpec{"--branch", "NAME", "take this branch instead of the active one"},
+    OptionSpec{"--lang", "L", "the language: en (default) or zh"},
+    OptionSpec{"--json", "", "print the points as JSON (docs/formats.md)"},
+};
+
 constexpr std::array kLinkOptions = {
     OptionSpec{"--at", "POS", "open the link at a tick, event:N, bookmark:TEXT or end"},
     OptionSpec{"--page", "ADDRESS",
@@ -354,6 +365,9 @@ constexpr std::array kCommands = {
                 "ask why something has not happened, or where a value or violation comes from",
                 "raftarium why crash.raftrec \"no leader\" --at tick:30", kWhyOptions, 2, 6,
                 why_command, false, kQuestions},
+    CommandSpec{"story", "FILE", "list the points that a run makes, or draft one as a lesson",
+                "raftarium story crash.raftrec --point 1 --out crash.md", kStoryOptions, 1, 1,
+                story_command},
     CommandSpec{"logs", "FILE", "say if drawn logs can occur, who can be elected, and what is safe",
                 "raftarium logs figure-7.txt", kLogsOptions, 1, 1, logs_command, false, kLogForms},
     CommandSpec{"exercises", "[FILE]",

@@ -60,6 +60,7 @@ Result<Exit> view_command(const Arguments& arguments);
 Result<Exit> branches_command(const Arguments& arguments);
 Result<Exit> explain_command(const Arguments& arguments);
 Result<Exit> why_command(const Arguments& arguments);
+Result<Exit> story_command(const Arguments& arguments);
 Result<Exit> logs_command(const Arguments& arguments);
 Result<Exit> exercises_command(const Arguments& arguments);
 Result<Exit> link_command(const Arguments& arguments);

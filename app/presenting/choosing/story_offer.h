@@ -106,8 +106,8 @@ class StoryOffer {
   bool is_busy() const;
   words::Phrase doing() const;  // "Looking for points". Empty unless it is busy
   std::uint64_t permille() const;
-  // Ends the searches of the shown cards. Each keeps its shortest list so far, and says so. From
-  // then on, go_on() drafts only the chosen card. To cancel everything, destroy the offer.
+  // Ends the chosen card's search. The card keeps its shortest list so far, and says so. From
+  // then on, go_on() works only on the chosen card. To cancel everything, destroy the offer.
   void stop();
 
   // Until the titles are known, there are no points, and everything is chosen.

@@ -1,5 +1,6 @@
 #include "app/simulation/cluster/other_seed.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
@@ -26,8 +27,21 @@ void OtherSeed::redraw_timeouts() {
     kv::Core& core = slot->server->raft();
     if (std::exchange(generators_[slot->id], core.hidden_state()) == core.hidden_state()) continue;
     const std::uint64_t shortest = state_.options_of(slot->id).election_tick;
-    (void)core.set_timer(shortest + timeouts_.below(shortest));  // only an own core can refuse
+    std::uint64_t left = shortest + timeouts_.below(shortest);
+    if (!favoured_.empty()) {
+      const bool favoured = std::count(favoured_.begin(), favoured_.end(), slot->id) != 0;
+      left = favoured ? shortest : std::max(left, shortest + shortest / 3);
+      left -= std::min(left - 1, core.status().timer.elapsed);
+    }
+    (void)core.set_timer(left);  // only an own core can refuse
   }
+}
+
+void OtherSeed::favour(std::vector<NodeId> nodes) {
+  favoured_ = std::move(nodes);
+  if (favoured_.empty()) return;
+  generators_.clear();
+  redraw_timeouts();
 }
 
 }  // namespace sim

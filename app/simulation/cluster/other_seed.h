@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include "app/simulation/cluster/cluster.h"
 #include "raft/rng.h"
@@ -18,10 +19,13 @@ class OtherSeed {
   // Call it after each event. It replaces the timeouts that cores have drawn from their own
   // generators.
   void redraw_timeouts();
+  // From now on these nodes draw the shortest election timeout, and the others a longer one.
+  void favour(std::vector<NodeId> nodes);
 
  private:
   Cluster::State& state_;
   raft::Rng timeouts_;
+  std::vector<NodeId> favoured_;
   std::map<NodeId, std::uint64_t> generators_;  // the state of each core's
 };
 

@@ -1,3 +1,10 @@
+raftarium_library(shortening COLD
+  choosing/favourites.cc
+  choosing/moved_marks.cc
+  choosing/short_run.cc
+  choosing/shortening.cc)
+target_link_libraries(shortening PUBLIC experiment story)
+
 raftarium_library(story COLD
   document/close_up_steps.cc
   document/cutting.cc

@@ -1,0 +1,212 @@
+// raftarium story: lists the points of a run, and drafts one of them as a lesson.
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/opened.h"
+#include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/story_output.h"
+#include "app/front_ends/cli/system.h"
+#include "app/presenting/choosing/story_offer.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/session/line.h"
+#include "app/simulation/session/link.h"
+#include "app/support/files/text_file.h"
+#include "app/support/words/tr.h"
+
+namespace cli {
+namespace {
+
+using presenting::StoryOffer;
+
+struct StoryOrder {
+  std::optional<std::size_t> card{};
+  std::vector<std::size_t> put_back{};
+  presenting::StoryOfferOptions options{};
+};
+
+// Reads "2,5" as the commands 1 and 4.
+Result<std::vector<std::size_t>> put_back_numbers(const std::string& text) {
+  std::vector<std::size_t> numbers;
+  for (std::size_t at = 0; at <= text.size();) {
+    const std::size_t end = std::min(text.find(',', at), text.size());
+    const auto number = scenario::to_number(text.substr(at, end - at));
+    if (!number || *number == 0 || *number > UINT32_MAX)
+      return bad_value("--put-back", "the numbers of commands, such as 2 or 2,5", text);
+    numbers.push_back(static_cast<std::size_t>(*number - 1));
+    at = end + 1;
+  }
+  return numbers;
+}
+
+Result<StoryOrder> story_order(const Arguments& arguments) {
+  const std::string& file = arguments.rest().front();
+  StoryOrder order;
+  RAFT_TRY_ASSIGN(const auto point, arguments.number("--point", 1, 9999, ""));
+  RAFT_TRY_ASSIGN(const auto questions, arguments.number("--questions", 0, 9999, ""));
+  RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
+  if (point && arguments.has("--everything"))
+    return usage_error("give either --point or --everything");
+  if (point) order.card = static_cast<std::size_t>(*point - 1);
+  if (arguments.has("--everything")) order.card = StoryOffer::kEverything;
+  if (const auto numbers = arguments.value("--put-back")) {
+    if (!point) return usage_error("--put-back needs a point: give --point N");
+    RAFT_TRY_ASSIGN(order.put_back, put_back_numbers(*numbers));
+  }
+  if (!out.empty()) {
+    if (same_file(out, file)) return usage_error("--out would overwrite " + file);
+    if (!files::names_lesson(out)) return bad_value("--out", "a name that ends in .md", out);
+    RAFT_TRY(check_writable(out));
+  }
+  order.options = {.file = out, .only_chosen = true};
+  if (questions) order.options.questions = static_cast<std::size_t>(*questions);
+  if (!session::is_link(file)) order.options.name = std::filesystem::path(file).stem().string();
+  return order;
+}
+
+// A scenario that fails is told up to its failure. Without a recording, the reason is printed.
+std::optional<session::Recording> run_for_story(const std::string& file, Exit& exit) {
+  if (is_recording(file)) {
+    Result<session::Recording> loaded = load_recording(file);
+    if (loaded) return *std::move(loaded);
+    exit = fail(Exit::kFile, loaded.error());
+    return std::nullopt;
+  }
+  const Opened opened = open_run(file, session::AtEnd{});
+  exit = opened.exit;
+  if (!opened.session || exit == Exit::kUsage || exit == Exit::kFile) return std::nullopt;
+  return opened.session->recording();
+}
+
+// Lets the offer work, and shows its progress. Ctrl+C ends the searches.
+class OfferRunner {
+ public:
+  explicit OfferRunner(StoryOffer& offer) : offer_(offer) {}
+
+  void find_titles() {
+    work("", [this] { return !offer_.has_titles(); });
+  }
+
+  void finish(std::size_t card) {
+    offer_.choose(card);
+    const std::string title = offer_.card(card).title.text() + ": ";
+    if (!interrupted_) {
+      Interrupt interrupt;
+      work(title, [&interrupt] { return !interrupt.came(); });
+      interrupted_ = interrupt.came();
+      interrupt.forget();
+    }
+    if (!interrupted_) return;
+    offer_.stop();
+    work(title, [] { return true; });
+  }
+
+ private:
+  void work(const std::string& title, const std::function<bool()>& more) {
+    StatusLine status;
+    std::uint64_t shown = 0;
+    offer_.go_on([&] {
+      if (const std::uint64_t now = offer_.permille() / 10; std::exchange(shown, now) != now)
+        status.show(title + offer_.doing().text() + " " + std::to_string(now) + " %");
+      return more();
+    });
+  }
+
+  StoryOffer& offer_;
+  bool interrupted_ = false;
+};
+
+Exit exit_of_card(const presenting::StoryCard& card) {
+  return card.point && !card.complete ? Exit::kIncomplete : Exit::kOk;
+}
+
+Exit list_story_points(StoryOffer& offer, OfferRunner& runner, bool as_json) {
+  const std::size_t preselected = offer.chosen();
+  std::vector<std::size_t> cards;
+  for (std::size_t i = 0; i < offer.points(); ++i) cards.push_back(i);
+  cards.push_back(StoryOffer::kEverything);
+  if (!as_json) print_line_now(offer.introduction().text());
+  Exit exit = Exit::kOk;
+  for (const std::size_t card : cards) {
+    runner.finish(card);
+    exit = std::max(exit, exit_of_card(offer.card(card)));
+    if (as_json) continue;
+    print_line("");
+    print_story_card(offer, card, false);
+  }
+  if (as_json) print_line(story_json(offer, cards, preselected).text());
+  return exit;
+}
+
+Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const StoryOrder& order,
+                              const Arguments& arguments) {
+  const std::string& file = arguments.rest().front();
+  const std::size_t preselected = offer.chosen(), number = order.card.value_or(preselected);
+  if (number != StoryOffer::kEverything && number >= offer.points()) {
+    return usage_error("there is no point " + std::to_string(number + 1) + ": " + file + " has " +
+                       (offer.points() == 0 ? "none, but --everything drafts the whole run"
+                                            : counted(offer.points(), "point")));
+  }
+  const std::size_t commands = session::Line(offer.original(), offer.original().active).commands();
+  for (const std::size_t command : order.put_back) {
+    if (command < commands) continue;
+    return usage_error("--put-back: there is no command " + std::to_string(command + 1) + ": " +
+                       file + " has " + counted(commands, "command"));
+  }
+  runner.finish(number);
+  if (offer.put_back(order.put_back)) runner.finish(number);
+  const presenting::StoryCard& card = offer.card(number);
+  if (!card.failure.empty()) return fail(Exit::kFile, file + ": " + card.failure.text());
+  if (offer.was_refused()) return fail(Exit::kFailed, "--put-back: " + offer.last_change().text());
+  const std::string& out = order.options.file;
+  if (!out.empty()) {
+    RAFT_TRY(or_file_error(story::save(out, card.draft.markdown, offer.original().disk_images)));
+    tell_missing_questions(card.draft, order.options.questions.value_or(0), out);
+  }
+  if (arguments.has("--json")) {
+    print_line(story_json(offer, {number}, preselected).text());
+  } else {
+    print_story_card(offer, number, true);
+  }
+  return exit_of_card(card);
+}
+
+}  // namespace
+
+Result<Exit> story_command(const Arguments& arguments) {
+  const std::string& file = arguments.rest().front();
+  RAFT_TRY_ASSIGN(const StoryOrder order, story_order(arguments));
+  RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
+  Exit exit = Exit::kOk;
+  std::optional<session::Recording> recording = run_for_story(file, exit);
+  if (!recording) return exit;
+  if (const auto name = arguments.value("--branch")) {
+    const auto branch = recording->find_branch(*name);
+    if (!branch) return usage_error(file + ": there is no branch '" + *name + "'");
+    recording->active = *branch;
+  }
+  const words::LanguageScope scope(*words::find_language(language));
+  RAFT_TRY_ASSIGN(const std::unique_ptr<StoryOffer> offer,
+                  or_usage_error(StoryOffer::start(*recording, order.options), file + ": "));
+  if (is_recording(file)) {
+    // The offer compares no digests.
+    StatusLine status;
+    const auto played = session::Session::replay(*recording, {}, status.percent("replaying"));
+    status.hide();
+    if (!played) return fail(replay_exit(played.error()), file + ": " + played.error().message);
+  }
+  OfferRunner runner(*offer);
+  runner.find_titles();
+  if (order.card || arguments.has("--out"))
+    return draft_story_card(*offer, runner, order, arguments);
+  return list_story_points(*offer, runner, arguments.has("--json"));
+}
+
+}  // namespace cli

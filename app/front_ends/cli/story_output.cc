@@ -1,0 +1,134 @@
+#include "app/front_ends/cli/story_output.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "app/front_ends/cli/output.h"
+#include "app/support/characters/line_breaks.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/story/telling/wording.h"
+
+namespace cli {
+namespace {
+
+using presenting::CommandUse;
+using presenting::OfferedCommand;
+using presenting::StoryCard;
+using presenting::StoryOffer;
+
+std::vector<OfferedCommand> strip_in_order(const StoryCard& card) {
+  std::vector<OfferedCommand> all;
+  for (const presenting::CommandBox& box : card.strip)
+    all.insert(all.end(), box.commands.begin(), box.commands.end());
+  std::sort(all.begin(), all.end(), [](auto& a, auto& b) { return a.number < b.number; });
+  return all;
+}
+
+std::string_view command_use_name(CommandUse use) {
+  switch (use) {
+    case CommandUse::kLeftOut:
+      return "left-out";
+    case CommandUse::kNeeded:
+      return "needed";
+    case CommandUse::kPutBack:
+      return "put-back";
+    case CommandUse::kByChance:
+      return "timing";
+    case CommandUse::kKept:
+      break;
+  }
+  return "kept";
+}
+
+void print_story_strip(const StoryCard& card) {
+  const auto column = [](const std::string& text, std::size_t width) {
+    return text + std::string(width - std::min(width - 1, characters::columns_of(text)), ' ');
+  };
+  for (const OfferedCommand& command : strip_in_order(card)) {
+    std::string use = presenting::label_of(command.use).text();
+    if (command.use == CommandUse::kLeftOut) use = words::tr("left out");
+    if (command.use == CommandUse::kPutBack) use = presenting::remark_on(command.use).text();
+    print_one_line("     " + column(std::to_string(command.number + 1), 4) +
+                   column(words::tr("tick {1}", sim::short_text({command.at.at.millis})), 14) +
+                   column(use, 17) + command.line);
+  }
+}
+
+json::Object story_card_json(const StoryCard& card, std::size_t number) {
+  json::Object object;
+  if (card.point) {
+    object.add("number", number + 1)
+        .add("kind", story::point_kind_name(card.point->kind))
+        .add("tick", json::thousandths(card.point->seen.at.millis))
+        .add("complete", card.complete)
+        .add("depends_on_timing", card.complete ? json::Value(card.depends_on_timing) : nullptr);
+  }
+  const auto of_strip = [](const OfferedCommand& one) {
+    return json::Object{{"number", one.number + 1},
+                        {"tick", json::thousandths(one.at.at.millis)},
+                        {"command", one.line},
+                        {"use", command_use_name(one.use)}};
+  };
+  object.add("title", card.title.text())
+      .add("sentence", card.sentence.text())
+      .add("commands", json::list_of(card.commands, [](const auto& one) { return one.line; }))
+      .add("all_commands", json::list_of(strip_in_order(card), of_strip))
+      .add("slides", card.failure.empty() ? json::Value(card.slides) : nullptr)
+      .add("notes", json::list_of(card.notes, [](const auto& note) { return note.text(); }))
+      .add("error", json::text_or_null(card.failure.text()));
+  if (card.run) object.add_with_text("seed", card.run->config.seed);
+  return object;
+}
+
+}  // namespace
+
+void print_story_card(const StoryOffer& offer, std::size_t number, bool with_strip) {
+  const StoryCard& card = offer.card(number);
+  const auto say = [](const words::Phrase& sentence) {
+    if (!sentence.empty()) print_one_line("   " + sentence.text());
+  };
+  print_one_line((card.point ? std::to_string(number + 1) + ". " : "") + card.title.text() +
+                 (card.failure.empty() ? " (" + card.slides_text().text() + ")" : ""));
+  say(card.sentence);
+  if (card.point) say(story::as_sentence(card.strip_title));
+  if (card.point && with_strip) {
+    print_story_strip(card);
+  } else if (card.point) {
+    for (const OfferedCommand& command : card.commands) {
+      const std::string remark = presenting::remark_on(command.use).text();
+      print_one_line("     " + command.line + (remark.empty() ? "" : "  # " + remark));
+    }
+  }
+  for (const words::Phrase& note : card.notes) say(note);
+  say(card.failure);
+  say(offer.last_change());
+}
+
+json::Object story_json(const StoryOffer& offer, const std::vector<std::size_t>& cards,
+                        std::size_t preselected) {
+  json::List points;
+  json::Value everything = nullptr;
+  for (const std::size_t number : cards) {
+    const json::Object card = story_card_json(offer.card(number), number);
+    if (number == StoryOffer::kEverything) {
+      everything = card;
+    } else {
+      points.add(card);
+    }
+  }
+  return {{"points", points},
+          {"everything", everything},
+          {"preselected", offer.points() == 0 ? nullptr : json::Value(preselected + 1)},
+          {"change", json::text_or_null(offer.last_change().text())}};
+}
+
+void tell_missing_questions(const story::Draft& draft, std::uint64_t wanted,
+                            const std::string& path) {
+  std::uint64_t asked = 0;
+  for (const story::DraftStep& step : draft.steps) asked += step.questions.size();
+  if (asked >= wanted) return;
+  message(path + ": the draft has only " + std::to_string(asked) + " of the " +
+          std::to_string(wanted) + " questions; Story may offer easier ones");
+}
+
+}  // namespace cli

@@ -1,0 +1,22 @@
+// Prints the cards that Story offers for a run, as text or as JSON (docs/formats.md).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "app/presenting/choosing/story_offer.h"
+#include "app/support/characters/json_writer.h"
+
+namespace cli {
+
+// `with_strip` lists all commands of the run with their numbers, and not only those that are kept.
+void print_story_card(const presenting::StoryOffer& offer, std::size_t number, bool with_strip);
+json::Object story_json(const presenting::StoryOffer& offer, const std::vector<std::size_t>& cards,
+                        std::size_t preselected);
+// Prints a note if the draft, which was written to `path`, has fewer questions than `wanted`.
+void tell_missing_questions(const story::Draft& draft, std::uint64_t wanted,
+                            const std::string& path);
+
+}  // namespace cli

@@ -1,0 +1,250 @@
+#include "app/presenting/choosing/card_work.h"
+
+#include <algorithm>
+
+#include "app/presenting/choosing/offer_words.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/session/line.h"
+#include "app/teaching/story/points/point_words.h"
+
+namespace presenting {
+namespace {
+
+// Fills in the strip, and the commands as the card's run has them.
+void list_commands(const story::WholeRun& whole, const std::vector<CommandUse>& uses,
+                   StoryCard& card) {
+  const session::Line original(whole.recording(), whole.recording().active);
+  const session::Line run(*card.run, card.run->active);
+  card.commands.clear();
+  card.strip.clear();
+  std::vector<std::size_t> boxes;  // of each command
+  for (std::size_t i = 0; i < uses.size(); ++i) {
+    const OfferedCommand command{i, original.command(i).line, original.command(i).at, uses[i]};
+    if (uses[i] != CommandUse::kLeftOut)
+      card.commands.push_back({i, run.command(card.commands.size()).line, command.at, uses[i]});
+    const auto faults = experiment::faults_repaired_by(whole.script().steps, i);
+    const bool joins = faults.size() == 1 && uses[faults.front()] == uses[i] &&
+                       card.strip[boxes[faults.front()]].commands.size() == 1;
+    boxes.push_back(joins ? boxes[faults.front()] : card.strip.size());
+    if (!joins) card.strip.push_back({{}, uses[i]});
+    card.strip[boxes.back()].commands.push_back(command);
+  }
+}
+
+}  // namespace
+
+CardWork::CardWork(story::WholeRun& whole, const StoryOfferOptions& options,
+                   std::optional<story::Point> point)
+    : whole_(whole), options_(options) {
+  card_.point = std::move(point);
+  name_card(card_, session::Line(whole.recording(), whole.recording().active).commands());
+  next_ = card_;
+}
+
+void CardWork::go_on(const std::function<bool()>& more) {
+  const Status worked = work(more);
+  if (worked) return;
+  const words::Phrase why = no_draft_words(worked.error());
+  if (change_) return refuse(why);
+  card_.state = StoryCard::State::kFailed;
+  card_.failure = why;
+  stage_ = Stage::kDone;
+}
+
+Status CardWork::work(const std::function<bool()>& more) {
+  switch (stage_) {
+    case Stage::kWholeRun: {
+      RAFT_TRY_ASSIGN(const bool played, whole_.go_on(more));
+      if (played) stage_ = Stage::kSearch;
+      break;
+    }
+    case Stage::kSearch:
+      search(more);
+      break;
+    case Stage::kShortRun:
+      play_short_run(more);
+      break;
+    case Stage::kDraft:
+      return draft();
+    case Stage::kPlay:
+      return play_draft();
+    case Stage::kDeck:
+      return count_slides();
+    case Stage::kDone:
+      break;
+  }
+  return ok();
+}
+
+std::uint64_t CardWork::permille() const {
+  if (is_searching()) return shortening_ ? shortening_->permille() * 4 / 5 : 0;
+  return 700 + 50 * static_cast<std::uint64_t>(stage_);
+}
+
+void CardWork::stop_search() { stopped_ = true; }
+
+void CardWork::search(const std::function<bool()>& more) {
+  if (!card_.point) return keep_all();
+  if (!shortening_)
+    shortening_ = std::make_unique<story::Shortening>(whole_.recording(), *card_.point);
+  if (stopped_) shortening_->stop();
+  if (!shortening_->go_on(more)) return;
+  shortened_ = std::exchange(shortening_, nullptr)->result();
+  if (!shortened_.script) return keep_all();
+  tries_ = {{shortened_.script->config.seed, story::Likeness::kSameNodes}};
+  stage_ = Stage::kShortRun;
+}
+
+// Lets the draft play the original run.
+void CardWork::keep_all() {
+  next_.run = std::make_shared<const session::Recording>(whole_.recording());
+  point_ = card_.point;
+  list_commands(whole_, std::vector(whole_.script().steps.size(), CommandUse::kKept), next_);
+  word_whole_strip(next_, shortened_.state == experiment::SearchState::kStoppedEarly);
+  begin_draft();
+}
+
+std::vector<CommandUse> CardWork::uses() const {
+  const std::set<std::size_t>& back = change_ ? change_->put_back : put_back_;
+  const bool complete = shortened_.state == experiment::SearchState::kComplete;
+  std::vector<CommandUse> all;
+  for (const experiment::Step& step : whole_.script().steps) {
+    if (!story::includes_step(shortened_.script->steps, step)) {
+      all.push_back(back.contains(all.size()) ? CommandUse::kPutBack : CommandUse::kLeftOut);
+    } else if (shortened_.by_chance.contains(step.given.events)) {
+      all.push_back(CommandUse::kByChance);
+    } else {
+      all.push_back(complete ? CommandUse::kNeeded : CommandUse::kKept);
+    }
+  }
+  return all;
+}
+
+experiment::Script CardWork::script_with_seed(std::uint64_t seed) const {
+  experiment::Script script = *shortened_.script;
+  script.config.seed = seed;
+  if (!change_) return script;
+  for (const std::size_t number : change_->put_back)
+    script.steps.push_back(whole_.script().steps[number]);
+  std::sort(script.steps.begin(), script.steps.end(),
+            [](const auto& a, const auto& b) { return a.given.events < b.given.events; });
+  return script;
+}
+
+void CardWork::play_short_run(const std::function<bool()>& more) {
+  if (!player_) {
+    player_ = std::make_unique<story::ShortRunPlayer>(whole_, *card_.point, tries_.front().second,
+                                                      script_with_seed(tries_.front().first));
+    tries_.pop_front();
+  }
+  if (!player_->go_on(more)) return;
+  const std::unique_ptr<story::ShortRunPlayer> player = std::move(player_);
+  if (std::optional<story::ShortRun> run = player->take()) return take_short_run(*std::move(run));
+  if (!tries_.empty()) return;
+  if (!change_) return keep_all();
+  const experiment::Step* step = player->impossible();
+  refuse(refusal_words(change_->commands, change_->back,
+                       step == nullptr ? "" : scenario::print(step->command)));
+}
+
+void CardWork::take_short_run(story::ShortRun run) {
+  point_ = std::move(run.point);
+  next_.run = std::make_shared<const session::Recording>(std::move(run.recording));
+  next_.sentence = story::words_of(*point_).sentence;
+  next_.complete = shortened_.state == experiment::SearchState::kComplete;
+  next_.depends_on_timing = shortened_.depends_on_timing;
+  list_commands(whole_, uses(), next_);
+  word_short_strip(next_, whole_.recording(), run.lost_marks);
+  begin_draft();
+}
+
+void CardWork::begin_draft() {
+  next_.state = StoryCard::State::kShortened;
+  if (!change_) card_ = next_;
+  stage_ = Stage::kDraft;
+}
+
+Status CardWork::draft() {
+  story::DraftOptions options{.questions = options_.questions.value_or(0),
+                              .file = options_.file,
+                              .point = point_ ? &*point_ : nullptr,
+                              .name = options_.name};
+  for (std::size_t i = 0; i < next_.commands.size(); ++i) {
+    if (next_.commands[i].use == CommandUse::kByChance)
+      options.by_chance.push_back(next_.run->main.commands[i].at.events + 1);
+  }
+  RAFT_TRY_ASSIGN(next_.draft, story::draft_with_steps(*next_.run, options));
+  stage_ = Stage::kPlay;
+  return ok();
+}
+
+Status CardWork::play_draft() {
+  lesson::Parsed parsed = lesson::parse_lesson(next_.draft.markdown, options_.file);
+  if (!parsed.lesson) return Error{Code::kCorruption, parsed.errors.front()};
+  RAFT_TRY_ASSIGN(story::Played played,
+                  story::play(*std::move(parsed.lesson), next_.run->disk_images));
+  if (!played.is_whole()) return Error{Code::kCorruption, played.checked.errors.front()};
+  played_ = std::make_unique<story::Played>(std::move(played));
+  stage_ = Stage::kDeck;
+  return ok();
+}
+
+Status CardWork::count_slides() {
+  const std::unique_ptr<story::Played> played = std::move(played_);
+  const auto outline = std::make_shared<const story::Outline>(story::outline_of(*played));
+  RAFT_TRY_ASSIGN(Deck deck, Deck::of(outline, played->session));
+  next_.slides = deck.size() + 1;
+  next_.press = 0;
+  for (std::size_t press = 0; press < deck.size(); ++press) {
+    const story::Scene& scene = deck.outline().scenes[press];
+    if (scene.kind == story::SceneKind::kStep && (!point_ || scene.step <= next_.draft.point_step))
+      next_.press = press;
+  }
+  next_.deck = std::make_shared<const Deck>(std::move(deck));
+  next_.state = StoryCard::State::kWhole;
+  if (change_) {
+    last_change_ = change_words(change_->commands, change_->back, card_, next_);
+    put_back_ = std::exchange(change_, std::nullopt)->put_back;
+  }
+  card_ = next_;
+  stage_ = Stage::kDone;
+  return ok();
+}
+
+bool CardWork::put_back(const std::vector<std::size_t>& commands, bool back) {
+  if (!is_done() || card_.state != StoryCard::State::kWhole) return false;
+  const auto is_named = [&commands](const OfferedCommand& command) {
+    return std::count(commands.begin(), commands.end(), command.number) != 0;
+  };
+  std::vector<OfferedCommand> moved;
+  for (const CommandBox& box : card_.strip) {
+    if (box.use == (back ? CommandUse::kLeftOut : CommandUse::kPutBack) &&
+        std::any_of(box.commands.begin(), box.commands.end(), is_named))
+      moved.insert(moved.end(), box.commands.begin(), box.commands.end());
+  }
+  if (moved.empty()) return false;
+  change_ = Change{back, listed_commands(moved), put_back_};
+  for (const OfferedCommand& command : moved) {
+    if (change_->put_back.erase(command.number) == 0) change_->put_back.insert(command.number);
+  }
+  // The command moves all later delays, so another node may win. The point is still there then.
+  const std::uint64_t own = whole_.recording().config.seed, found = shortened_.script->config.seed;
+  tries_.clear();
+  for (const auto likeness : {story::Likeness::kSameNodes, story::Likeness::kAnyWinner}) {
+    if (own != found && !change_->put_back.empty()) tries_.emplace_back(own, likeness);
+    tries_.emplace_back(found, likeness);
+  }
+  last_change_ = {};
+  refused_ = false;
+  stage_ = Stage::kShortRun;
+  return true;
+}
+
+void CardWork::refuse(words::Phrase why) {
+  last_change_ = std::move(why);
+  refused_ = true;
+  change_.reset();
+  stage_ = Stage::kDone;
+}
+
+}  // namespace presenting

@@ -1,0 +1,148 @@
+#include "app/presenting/choosing/offer_words.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "app/simulation/session/line.h"
+#include "app/support/characters/shortened.h"
+#include "app/support/words/lists.h"
+#include "app/teaching/story/points/point_words.h"
+#include "app/teaching/story/telling/wording.h"
+
+namespace presenting {
+
+using words::Phrase;
+using words::phrase;
+
+namespace {
+
+// A teacher's text may be long, and have several lines.
+Phrase offer_quote(std::string_view text) {
+  std::string line = characters::shortened(text, 60);
+  std::replace(line.begin(), line.end(), '\n', ' ');
+  return Phrase::as_is(line);
+}
+
+Phrase enough_words(std::size_t kept, std::size_t all) {
+  if (kept == 0) return phrase("This point needs no command");
+  if (all == 1) return phrase("Your one command is enough for this point");
+  if (kept == all) return phrase("This point keeps all {1} of your commands", all);
+  if (kept == 1) return phrase("1 of your {1} commands is enough for this point", all);
+  return phrase("{1} of your {2} commands are enough for this point", kept, all);
+}
+
+Phrase slide_change_words(std::size_t before, std::size_t after) {
+  if (after == before) return phrase("The number of slides stays the same.");
+  if (after == before + 1) return phrase("That adds one slide.");
+  if (after + 1 == before) return phrase("That saves one slide.");
+  return after > before ? phrase("That adds {1} slides.", after - before)
+                        : phrase("That saves {1} slides.", before - after);
+}
+
+}  // namespace
+
+Phrase label_of(CommandUse use) {
+  if (use == CommandUse::kNeeded) return phrase("needed");
+  if (use == CommandUse::kByChance) return phrase("only for timing");
+  return use == CommandUse::kKept ? phrase("in the draft") : phrase("Put back");
+}
+
+Phrase remark_on(CommandUse use) {
+  if (use == CommandUse::kPutBack) return phrase("you put it back");
+  return use == CommandUse::kByChance ? label_of(use) : Phrase();
+}
+
+Phrase StoryCard::slides_text() const {
+  return state == State::kWhole ? phrase("{1} slides", slides) : Phrase();
+}
+
+Phrase StoryCard::button_text() const {
+  return state == State::kWhole ? phrase("Draft {1} slides", slides) : phrase("Draft the slides");
+}
+
+void name_card(StoryCard& card, std::size_t commands) {
+  if (card.point) {
+    const story::PointWords said = story::words_of(*card.point);
+    card.title = said.title;
+    card.sentence = said.sentence;
+    card.name = said.name;
+    return;
+  }
+  card.title = phrase("Everything, in order");
+  card.sentence = commands < 2 ? phrase("The whole run, as you played it.")
+                               : phrase("All {1} commands, as you gave them.", commands);
+}
+
+void word_whole_strip(StoryCard& card, bool stopped) {
+  card.strip_title = phrase("The draft plays your whole run");
+  if (!card.point) {
+    card.strip_text = phrase("A command that changed nothing gets no slide.");
+    return;
+  }
+  card.notes = {stopped ? phrase("The search stopped early, so fewer commands may be enough.")
+                        : phrase("A replay did not show this point, so no command is left out.")};
+}
+
+void word_short_strip(StoryCard& card, const session::Recording& original,
+                      const std::vector<story::LostMark>& lost) {
+  const session::Line line(original, original.active);
+  std::size_t enough = 0;
+  for (const OfferedCommand& one : card.commands) enough += one.use == CommandUse::kPutBack ? 0 : 1;
+  card.strip_title = enough_words(enough, line.commands());
+  card.strip_text = {};
+  if (card.commands.size() < line.commands())
+    card.strip_text = phrase("The dashed ones are left out: a replay without them still shows it.");
+  card.notes.clear();
+  if (!card.complete)
+    card.notes.push_back(phrase("The search stopped early, so fewer commands may be enough."));
+  for (const story::LostMark& one : lost) {
+    const Phrase text = offer_quote(one.mark.text);
+    const Phrase command = offer_quote(line.command(one.command).line);
+    card.notes.push_back(one.mark.kind == session::MarkKind::kNote
+                             ? phrase("The caption “{1}” is left out with “{2}”.", text, command)
+                             : phrase("The bookmark “{1}” is left out with “{2}”.", text, command));
+  }
+  if (card.run->config.seed != original.config.seed) {
+    card.notes.push_back(
+        phrase("The draft uses seed {1}, because leaving out commands changes the timing.",
+               card.run->config.seed));
+  }
+  if (card.depends_on_timing)
+    card.notes.push_back(phrase("This point also depends on timing: not every seed shows it."));
+}
+
+Phrase listed_commands(const std::vector<OfferedCommand>& commands) {
+  Phrase list;
+  for (const OfferedCommand& one : commands) list = words::with_item(list, offer_quote(one.line));
+  return list;
+}
+
+Phrase change_words(const Phrase& commands, bool back, const StoryCard& before,
+                    const StoryCard& after) {
+  Phrase rest = slide_change_words(before.slides, after.slides);
+  if (before.sentence == after.sentence) {
+    return back ? phrase("With {1} back, the point stays the same. {2}", commands, rest)
+                : phrase("Without {1}, the point stays the same. {2}", commands, rest);
+  }
+  rest = story::then(after.sentence, rest);
+  return back ? phrase("With {1} back, the run changes. {2}", commands, rest)
+              : phrase("Without {1}, the run changes. {2}", commands, rest);
+}
+
+Phrase refusal_words(const Phrase& commands, bool back, const std::string& impossible) {
+  if (impossible.empty()) {
+    return back ? phrase("With {1} back, the point disappears. So that stays left out.", commands)
+                : phrase("Without {1}, the point disappears. So that stays in.", commands);
+  }
+  const Phrase failed = offer_quote(impossible);
+  return back ? phrase("With {1} back, the replay fails at “{2}”. So that stays left out.",
+                       commands, failed)
+              : phrase("Without {1}, the replay fails at “{2}”. So that stays in.", commands,
+                       failed);
+}
+
+Phrase no_draft_words(const Error& error) {
+  return phrase("There is no draft: {1}", Phrase::of_key(error.message));
+}
+
+}  // namespace presenting

@@ -1,0 +1,30 @@
+// The sentences of a StoryOffer's cards.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "app/presenting/choosing/story_offer.h"
+#include "app/teaching/story/choosing/moved_marks.h"
+
+namespace presenting {
+
+// Gives a new card its title, its sentence and its name. The run has so many commands.
+void name_card(StoryCard& card, std::size_t commands);
+// These two write the strip's title and text, and the notes. The first is for a card that keeps the
+// original run. `stopped` says that its search was stopped.
+void word_whole_strip(StoryCard& card, bool stopped);
+void word_short_strip(StoryCard& card, const session::Recording& original,
+                      const std::vector<story::LostMark>& lost);
+
+words::Phrase listed_commands(const std::vector<OfferedCommand>& commands);
+// These two are about commands that were put `back`, or else left out again.
+words::Phrase change_words(const words::Phrase& commands, bool back, const StoryCard& before,
+                           const StoryCard& after);
+// `impossible` is the command that failed. If it is empty, the replay lacked the point.
+words::Phrase refusal_words(const words::Phrase& commands, bool back,
+                            const std::string& impossible);
+words::Phrase no_draft_words(const Error& error);
+
+}  // namespace presenting

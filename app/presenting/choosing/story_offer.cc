@@ -1,0 +1,177 @@
+#include "app/presenting/choosing/story_offer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/pictures/scene/display_list.h"
+#include "app/presenting/choosing/card_work.h"
+#include "app/simulation/session/line.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/story/points/finding.h"
+
+namespace presenting {
+
+using words::Phrase;
+using words::phrase;
+
+Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t events) {
+  // Each edit plays the whole run.
+  constexpr std::uint64_t kMostEvents = 150'000;
+  if (config.program != nullptr)
+    return phrase("A lesson plays with the built-in core, so this run cannot become one");
+  if (events <= kMostEvents) return {};
+  return phrase("A story has at most {1} events, and this run has more. Record a shorter one",
+                scene::grouped(kMostEvents));
+}
+
+struct StoryOffer::State {
+  State(session::Recording run, StoryOfferOptions wishes)
+      : recording(std::move(run)), options(std::move(wishes)) {}
+
+  CardWork& work(std::size_t number) { return number == kEverything ? everything : *cards[number]; }
+
+  // Returns the cards that shall become whole, the most urgent first.
+  std::vector<CardWork*> wanted() {
+    std::vector<CardWork*> all{&work(chosen)};
+    if (options.only_chosen || stopped) return all;
+    for (std::size_t i = 0; i < shown; ++i) {
+      if (i != chosen) all.push_back(cards[i].get());
+    }
+    if (chosen != kEverything) all.push_back(&everything);
+    return all;
+  }
+
+  CardWork* next_work() {
+    for (CardWork* one : wanted()) {
+      if (!one->is_done()) return one;
+    }
+    return nullptr;
+  }
+
+  void find_titles(const std::function<bool()>& more) {
+    const Result<bool> ended = scan->go_on(more);
+    if (ended && !*ended) return;
+    // After an error, the card for everything meets the same one, and reports it.
+    scan_failed = !ended;
+    const story::FoundPoints found = ended ? scan->points() : story::FoundPoints{};
+    scan.reset();
+    for (const story::Point& point : found.all)
+      cards.push_back(std::make_unique<CardWork>(whole, options, point));
+    shown = shows_all ? cards.size() : found.in_front;
+    if (!cards.empty() && !has_chosen) chosen = found.preselected;
+    if (stopped) work(chosen).stop_search();
+  }
+
+  session::Recording recording;
+  StoryOfferOptions options;
+  words::Language language = words::language();
+  std::unique_ptr<story::PointScan> scan;  // null once the titles are known
+  story::WholeRun whole{recording};
+  CardWork everything{whole, options, std::nullopt};
+  std::vector<std::unique_ptr<CardWork>> cards;
+  std::size_t shown = 0, chosen = kEverything;
+  bool has_chosen = false, shows_all = false, stopped = false, scan_failed = false;
+};
+
+Result<std::unique_ptr<StoryOffer>> StoryOffer::start(session::Recording recording,
+                                                      StoryOfferOptions options) {
+  const sim::Position end = session::Line(recording, recording.active).end();
+  if (const Phrase why = why_no_story(recording.config, end.events); !why.empty())
+    return Error{Code::kInvalidArgument, why.text()};
+  // No replay may write to the user's database files.
+  recording.config.disk_directory.clear();
+  auto state = std::make_unique<State>(std::move(recording), std::move(options));
+  state->scan = std::make_unique<story::PointScan>(state->recording, end);
+  return std::unique_ptr<StoryOffer>(new StoryOffer(std::move(state)));
+}
+
+StoryOffer::StoryOffer(std::unique_ptr<State> state) : state_(std::move(state)) {}
+StoryOffer::~StoryOffer() = default;
+
+bool StoryOffer::go_on(const std::function<bool()>& more) {
+  const words::LanguageScope language(state_->language);
+  bool goes_on = true;
+  const std::function<bool()> asks = [&] { return goes_on = goes_on && (!more || more()); };
+  do {
+    if (!has_titles()) {
+      state_->find_titles(asks);
+    } else if (CardWork* work = state_->next_work()) {
+      work->go_on(asks);
+    }
+  } while (is_busy() && asks());
+  return !is_busy();
+}
+
+bool StoryOffer::is_busy() const { return !has_titles() || state_->next_work() != nullptr; }
+
+Phrase StoryOffer::doing() const {
+  if (!has_titles()) return phrase("Looking for points");
+  const CardWork* work = state_->next_work();
+  if (work == nullptr) return {};
+  return work->is_searching() && work->card().point ? phrase("Replaying with fewer commands")
+                                                    : phrase("Drafting the slides");
+}
+
+std::uint64_t StoryOffer::permille() const {
+  constexpr std::uint64_t kForTitles = 50;
+  if (!has_titles()) return state_->scan->permille() * kForTitles / 1000;
+  const std::vector<CardWork*> all = state_->wanted();
+  std::uint64_t sum = 0;
+  for (const CardWork* one : all) sum += one->permille();
+  return kForTitles + sum * (1000 - kForTitles) / (1000 * all.size());
+}
+
+void StoryOffer::stop() {
+  state_->work(state_->chosen).stop_search();
+  state_->stopped = true;
+}
+
+bool StoryOffer::has_titles() const { return state_->scan == nullptr; }
+std::size_t StoryOffer::points() const { return state_->cards.size(); }
+std::size_t StoryOffer::shown() const { return state_->shown; }
+
+void StoryOffer::show_all() {
+  state_->shows_all = true;
+  state_->shown = points();
+}
+
+const StoryCard& StoryOffer::card(std::size_t number) const { return state_->work(number).card(); }
+std::size_t StoryOffer::chosen() const { return state_->chosen; }
+
+void StoryOffer::choose(std::size_t number) {
+  if (number != kEverything && number >= points()) return;
+  state_->chosen = number;
+  state_->has_chosen = true;
+}
+
+bool StoryOffer::is_chosen_ready() const { return state_->work(chosen()).is_done(); }
+
+bool StoryOffer::put_back(const std::vector<std::size_t>& commands, bool back) {
+  return state_->work(chosen()).put_back(commands, back);
+}
+
+const Phrase& StoryOffer::last_change() const { return state_->work(chosen()).last_change(); }
+bool StoryOffer::was_refused() const { return state_->work(chosen()).was_refused(); }
+
+Phrase StoryOffer::introduction() const {
+  if (!has_titles() || state_->scan_failed) return {};
+  if (points() == 0) return phrase("Story finds no point in this run, but it can draft all of it.");
+  if (points() == 1) {
+    return phrase(
+        "Your run makes one point. Choose it, and the draft keeps only the commands that it "
+        "needs.");
+  }
+  return phrase(
+      "Your run makes {1} points. Choose one, and the draft keeps only the commands that it needs.",
+      points());
+}
+
+Phrase StoryOffer::more_text() const {
+  const std::size_t more = points() - shown();
+  if (more == 0) return {};
+  return more == 1 ? phrase("1 more point") : phrase("{1} more points", more);
+}
+
+const session::Recording& StoryOffer::original() const { return state_->recording; }
+
+}  // namespace presenting

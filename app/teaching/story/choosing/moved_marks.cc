@@ -1,0 +1,101 @@
+#include "app/teaching/story/choosing/moved_marks.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "app/checking/experiment/thinning.h"
+#include "app/simulation/session/bookmark_name.h"
+
+namespace story {
+namespace {
+
+// Returns the step that the mark is about. Null if it is about the point, or about no command.
+const experiment::Step* step_of_mark(const session::Mark& mark, const experiment::Steps& all,
+                                     const Point& point) {
+  constexpr sim::Duration kSoonAfter = sim::ticks(8);
+  const auto next = std::partition_point(
+      all.begin(), all.end(), [&](const auto& step) { return step.given.events < mark.at.events; });
+  const experiment::Step* last = next == all.begin() ? nullptr : &*(next - 1);
+  for (const sim::Position& shown : {point.seen, point.ends}) {
+    if (shown.events <= mark.at.events && (last == nullptr || last->given.events < shown.events))
+      return nullptr;
+  }
+  if (mark.kind == session::MarkKind::kNote && next != all.end() && next->given.at == mark.at.at)
+    return &*next;
+  if (last == nullptr) return nullptr;
+  // A request or a repair is soon over, but a fault lasts. After the point, the run may have gone
+  // on to other things.
+  const bool passes =
+      sim::is_one_of<sim::Request>(last->command) ||
+      !experiment::faults_repaired_by(all, static_cast<std::size_t>(last - all.data())).empty();
+  const bool over = passes && mark.at.at - last->given.at > kSoonAfter;
+  return over && mark.at.events < point.ends.events ? nullptr : last;
+}
+
+}  // namespace
+
+SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment::Steps& all,
+                       const experiment::Steps& kept, const Point& point) {
+  SortedMarks sorted;
+  for (const session::Mark& mark : marks) {
+    if (mark.kind == session::MarkKind::kExpectation || mark.text == session::kHealingBookmark)
+      continue;
+    const experiment::Step* step = step_of_mark(mark, all, point);
+    if (step != nullptr && !includes_step(kept, *step)) {
+      sorted.lost.push_back({mark, static_cast<std::size_t>(step - all.data())});
+    } else {
+      sorted.kept.push_back(mark);
+    }
+  }
+  return sorted;
+}
+
+std::vector<MomentMap::Anchor>::const_iterator MomentMap::anchor_after(
+    const sim::Position& original) const {
+  return std::partition_point(anchors_.begin(), anchors_.end(), [&](const Anchor& anchor) {
+    return anchor.original.events <= original.events;
+  });
+}
+
+void MomentMap::add(const sim::Position& original, const sim::Position& moved) {
+  const auto next = anchor_after(original);
+  const Anchor& last = *(next - 1);
+  if (last.original.events == original.events || last.moved.events >= moved.events) return;
+  if (next == anchors_.end() || moved.events < next->moved.events)
+    anchors_.insert(next, {original, moved});
+}
+
+void MomentMap::add_command(const sim::Position& original, const sim::Position& moved) {
+  add({original.at, original.events + 1}, {moved.at, moved.events + 1});
+}
+
+void MomentMap::add_elections(const ElectionCourse& original, const ElectionCourse& moved) {
+  for (const auto kind : {session::MilestoneKind::kLeader, session::MilestoneKind::kElection}) {
+    for (const session::Milestone& before : original) {
+      for (const session::Milestone& now : moved) {
+        if (before.kind == kind && now.kind == kind && before.node == now.node)
+          add(before.at, now.at);
+      }
+    }
+  }
+}
+
+sim::Position MomentMap::moved(const sim::Position& original) const {
+  const auto next = anchor_after(original);
+  const Anchor& last = *(next - 1);
+  sim::Position latest = end_;
+  if (next != anchors_.end()) {
+    latest = {next->moved.at, next->moved.events - 1};
+    if (original.at == next->original.at && original.events + 1 == next->original.events)
+      return latest;
+  }
+  const sim::Instant at = last.moved.at + (original.at - last.original.at);
+  const auto [first, end] = std::equal_range(instants_.begin(), instants_.end(), at);
+  const sim::Position moved{at,
+                            std::clamp(last.moved.events + original.events - last.original.events,
+                                       static_cast<std::uint64_t>(first - instants_.begin()),
+                                       static_cast<std::uint64_t>(end - instants_.begin()))};
+  return session::is_before(moved, latest) ? moved : latest;
+}
+
+}  // namespace story

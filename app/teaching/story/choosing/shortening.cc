@@ -1,0 +1,165 @@
+#include "app/teaching/story/choosing/shortening.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "app/simulation/session/line.h"
+#include "app/teaching/story/points/finding.h"
+
+namespace story {
+namespace {
+
+// The limits count events, so that every machine gets the same result.
+constexpr std::uint64_t kMostShorteningEvents = 4'000'000;
+constexpr std::uint64_t kMostSeedsTried = 600;
+constexpr std::uint64_t kTimingRounds = 3;
+
+// A teacher gives these to decide an election. Chance shall not take their place.
+bool steers_election(const sim::Command& command) {
+  return sim::is_one_of<sim::SetTimer, sim::SetClock>(command);
+}
+
+}  // namespace
+
+Shortening::Shortening(const session::Recording& recording, const Point& point)
+    : search_(recording, session::Line(recording, recording.active).end(),
+              same_point(point, Likeness::kSameNodes),
+              {.leeway = sim::ticks(20),
+               .other_seeds = 0,
+               .most_events = kMostShorteningEvents,
+               .plan = experiment::ThinningPlan::kSlips}),
+      outcome_(same_point(point, Likeness::kSameNodes)),
+      thinning_({}, experiment::ThinningPlan::kThorough),
+      seed_(recording.config.seed) {}
+
+bool Shortening::go_on(const std::function<bool()>& more) {
+  if (stage_ == Stage::kSearch) {
+    if (!search_.go_on(more)) return false;
+    take_search();
+  }
+  while (result_.state == experiment::SearchState::kRunning) {
+    if (attempts_.empty()) {
+      plan_trial();
+    } else if (!replay_) {
+      begin_attempt();
+    } else if (const experiment::Seen seen = replay_->advance();
+               seen != experiment::Seen::kNotYet) {
+      end_attempt(seen == experiment::Seen::kYes);
+    }
+    if (++events_ % 32 != 0) continue;
+    if (replay_ && has_other_winner()) end_attempt(false);
+    if (events_ > kMostShorteningEvents) stop();
+    if (more && !more()) break;
+  }
+  return result_.state != experiment::SearchState::kRunning;
+}
+
+void Shortening::stop() {
+  search_.stop();
+  if (stage_ == Stage::kSearch) take_search();
+  if (result_.state == experiment::SearchState::kRunning)
+    result_.state = experiment::SearchState::kStoppedEarly;
+}
+
+std::uint64_t Shortening::permille() const {
+  if (stage_ == Stage::kSearch) return search_.finding().permille * 2 / 5;
+  return 250 + 150 * static_cast<std::uint64_t>(stage_) + 150 * trials_ / (trials_ + 4);
+}
+
+void Shortening::take_search() {
+  stage_ = Stage::kTiming;
+  if (search_.finding().state != experiment::SearchState::kComplete)
+    result_.state = search_.finding().state;
+  if (search_.shortest_run() == nullptr) return;
+  result_.script = search_.shortest_script();
+  fewest_ = result_.script->steps;
+  course_ = election_course_of(*search_.shortest_run());
+}
+
+// Plans the next trial of this stage, or else goes to the next stage.
+void Shortening::plan_trial() {
+  ++trials_;
+  tried_ = fewest_;
+  if (stage_ == Stage::kLuck) {
+    if (std::optional<experiment::Steps> fewer = thinning_.next(fewest_)) {
+      tried_ = *std::move(fewer);
+      attempts_.push_back({seed_});
+      const bool steers = std::any_of(fewest_.begin(), fewest_.end(), [this](const auto& step) {
+        return steers_election(step.command) && !includes_step(tried_, step);
+      });
+      if (steers || tried_.size() == fewest_.size()) return;
+      const std::uint64_t rounds = result_.depends_on_timing ? kTimingRounds : 1;
+      for (std::uint64_t round = 1; round <= rounds; ++round) add_steered_attempts(round);
+      return;
+    }
+  } else if (stage_ == Stage::kSeeds) {
+    if (!result_.by_chance.empty() && trials_ <= kMostSeedsTried)
+      return attempts_.push_back({seed_ + trials_});
+    if (result_.script->config.seed == seed_) {
+      result_.depends_on_timing = result_.depends_on_timing || !result_.by_chance.empty();
+      result_.state = experiment::SearchState::kComplete;
+      return;
+    }
+    result_.depends_on_timing = false;
+  } else if (trials_ <= kTimingRounds && !result_.depends_on_timing) {
+    return add_steered_attempts(trials_);
+  } else if (stage_ == Stage::kTimingAgain) {
+    result_.state = experiment::SearchState::kComplete;
+    return;
+  }
+  stage_ = static_cast<Stage>(static_cast<std::uint8_t>(stage_) + 1);
+  trials_ = 0;
+}
+
+void Shortening::add_steered_attempts(std::uint64_t round) {
+  for (experiment::Favourites& way : favourites_for(course_, fewest_, tried_))
+    attempts_.push_back({seed_ + round, std::move(way)});
+}
+
+void Shortening::begin_attempt() {
+  const Attempt& attempt = attempts_.front();
+  experiment::Script script = *result_.script;
+  script.steps = tried_;
+  experiment::ReplayOptions options;
+  if (attempt.favourites) {
+    options = {.seed = attempt.seed, .favourites = *attempt.favourites};
+  } else {
+    script.config.seed = attempt.seed;
+  }
+  auto started = experiment::Replay::start(std::move(script), *outcome_, options);
+  if (!started) return stop();
+  replay_ = *std::move(started);
+}
+
+// Most seeds elect another first leader, and need not be played any further.
+bool Shortening::has_other_winner() {
+  if (stage_ != Stage::kSeeds) return false;
+  const std::vector<sim::NodeId> wanted = winners_in(course_);
+  const std::vector<sim::NodeId> found = winners_in(replay_->session().milestones());
+  return !wanted.empty() && !found.empty() && wanted.front() != found.front();
+}
+
+void Shortening::end_attempt(bool has_point) {
+  const std::unique_ptr<experiment::Replay> replay = std::move(replay_);
+  attempts_.pop_front();
+  if (has_point) attempts_.clear();
+  if (stage_ == Stage::kTiming || stage_ == Stage::kTimingAgain) {
+    result_.depends_on_timing = !has_point && attempts_.empty();
+    return;
+  }
+  if (!has_point) return;
+  const experiment::Script played = replay->played();
+  fewest_ = played.steps;
+  course_ = election_course_of(replay->session());
+  if (!replay->has_other_seed()) {
+    result_.script->config.seed = played.config.seed;
+    result_.script->steps = played.steps;
+  }
+  result_.by_chance.clear();
+  for (const experiment::Step& step : result_.script->steps) {
+    if (!includes_step(fewest_, step)) result_.by_chance.insert(step.given.events);
+  }
+}
+
+}  // namespace story

@@ -1,0 +1,74 @@
+// Finds commands that are enough for a point, in slices.
+//
+// experiment::Search leaves out what it can. A slip may survive that by luck: without it the delays
+// and timeouts move, and another node wins. So the rest is thinned again, in replays whose timers
+// favour the same winners. No recording can repeat those. If they need fewer commands, a seed is
+// looked for with which an ordinary replay of these commands has the point.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+
+#include "app/checking/experiment/search.h"
+#include "app/teaching/story/choosing/favourites.h"
+#include "app/teaching/story/points/point.h"
+
+namespace story {
+
+struct Shortened {
+  experiment::SearchState state = experiment::SearchState::kRunning;
+  // An ordinary replay of it has the point. Its seed may be another one than the original's.
+  // Nullopt if the search has ended before any replay had the point.
+  std::optional<experiment::Script> script{};
+  // These steps, named by `given.events`, could go in steered replays, but with no seed.
+  std::set<std::uint64_t> by_chance{};
+  // With the same winners but other delays, a replay lacked the point.
+  bool depends_on_timing = false;
+};
+
+class Shortening {
+ public:
+  Shortening(const session::Recording& recording, const Point& point);
+
+  // Works until `more`, which it calls every few events, returns false. Returns true at the end.
+  bool go_on(const std::function<bool()>& more);
+  void stop();
+  std::uint64_t permille() const;
+  const Shortened& result() const { return result_; }
+
+ private:
+  enum class Stage : std::uint8_t { kSearch, kTiming, kLuck, kSeeds, kTimingAgain };
+  // A trial replays one list of commands in several ways, until one of them has the point.
+  struct Attempt {
+    std::uint64_t seed = 0;
+    std::optional<experiment::Favourites> favourites{};  // none: an ordinary replay
+  };
+
+  void take_search();
+  void plan_trial();
+  void add_steered_attempts(std::uint64_t round);
+  void begin_attempt();
+  bool has_other_winner();
+  void end_attempt(bool has_point);
+
+  experiment::Search search_;
+  std::unique_ptr<experiment::Outcome> outcome_;
+  experiment::Thinning thinning_;
+  Shortened result_;
+  Stage stage_ = Stage::kSearch;
+  std::uint64_t seed_ = 0;    // of the original run
+  experiment::Steps fewest_;  // with which any replay had the point
+  ElectionCourse course_;     // of that replay
+  experiment::Steps tried_;
+  std::deque<Attempt> attempts_;
+  std::unique_ptr<experiment::Replay> replay_;
+  std::uint64_t trials_ = 0;  // in this stage
+  std::uint64_t events_ = 0;
+};
+
+}  // namespace story

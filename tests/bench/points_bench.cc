@@ -1,0 +1,62 @@
+// Times Story's start for a run of 300 ticks and 15 commands, and for ten times that run.
+#include <algorithm>
+#include <cstdint>
+#include <iostream>
+#include <string>
+
+#include "app/presenting/choosing/story_offer.h"
+#include "app/simulation/session/run_scenario.h"
+#include "tests/bench/cpu_time.h"
+
+namespace {
+
+// These 300 ticks have two leaders, a lost write and a stale read, all near their end.
+constexpr const char* kUntidyRound =
+    "tick 40\nput x 1\ntick 30\nget x\ntick 20\npartition {n5}\ntick 3\nheal\ntick 37\npause n2\n"
+    "tick 3\nresume n2\ntick 27\nput y 7\ntick 30\nget y\ntick 30\npartition {n1 n2} {n3 n4 n5}\n"
+    "tick 3\nput x 2 via n1\ntick 27\nput x 3 via n3\ntick 4\nput x 3 via n4\ntick 6\n"
+    "get x via n1 read=local\ntick 10\nheal\ntick 15\nget x\ntick 15\n";
+
+bool time_offer(int rounds) {
+  // The earlier rounds have only slips, so that each replay must play the whole run.
+  std::string scenario = "seed 14\n";
+  for (int slips = 0; slips < 5 * (rounds - 1); ++slips)
+    scenario += "tick 30\npause n2\ntick 3\nresume n2\ntick 17\nget y\ntick 10\n";
+  std::int64_t start = cpu_microseconds();
+  const auto run = session::run_scenario_text(scenario + kUntidyRound, "bench", {});
+  if (!run.session) return false;
+  const std::int64_t play = cpu_microseconds() - start;
+  const auto report = [play](const char* what, std::int64_t took) {
+    std::cout << "  " << what << ": " << took / 1000 << " ms, " << took * 100 / play
+              << " % of playing\n";
+  };
+  std::cout << sim::short_text({run.session->position().at.millis}) << " ticks and "
+            << run.session->commands().size() << " commands\n";
+
+  start = cpu_microseconds();
+  const auto started = presenting::StoryOffer::start(run.session->recording());
+  if (!started) return false;
+  presenting::StoryOffer& offer = **started;
+  std::int64_t longest = 0;
+  const auto work_until = [&](const char* what, const auto& is_done) {
+    while (offer.is_busy() && !is_done()) {
+      const std::int64_t before = cpu_microseconds();
+      offer.go_on([] { return false; });
+      longest = std::max(longest, cpu_microseconds() - before);
+    }
+    report(what, cpu_microseconds() - start);
+  };
+  const auto has_three_cards = [&] {
+    return offer.shown() == 3 && offer.card(0).deck && offer.card(1).deck && offer.card(2).deck;
+  };
+  work_until("the titles", [&] { return offer.has_titles(); });
+  work_until("the chosen card", [&] { return offer.is_chosen_ready(); });
+  work_until("three cards", has_three_cards);
+  work_until("everything, too", [] { return false; });
+  report("the longest slice", longest);
+  return has_three_cards();
+}
+
+}  // namespace
+
+int main() { return time_offer(1) && time_offer(10) ? 0 : 1; }

@@ -1,0 +1,182 @@
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "app/presenting/choosing/story_offer.h"
+#include "app/simulation/session/run_scenario.h"
+
+namespace presenting {
+namespace {
+
+using story::PointKind;
+using CardLines = std::vector<std::string>;
+
+// With this seed n1 leads first, and n4 wins after the partition.
+constexpr const char* kOfferBoot = "seed 14\ntick 15\n";
+constexpr const char* kOfferCut = "partition {n1 n2} {n3 n4 n5}";
+
+session::Session offered_run(const std::string& scenario) {
+  session::RunOutcome outcome = session::run_scenario_text(kOfferBoot + scenario, "test", {});
+  EXPECT_NE(outcome.exit, session::Exit::kFailed) << outcome.message;
+  if (!outcome.session) std::abort();
+  return *std::move(outcome.session);
+}
+
+// An offer in which the first point of a kind is chosen.
+struct Chosen {
+  Chosen(const session::Session& run, PointKind kind)
+      : offer(*StoryOffer::start(run.recording(), {.only_chosen = true})) {
+    offer->go_on([this] { return !offer->has_titles(); });
+    offer->choose(StoryOffer::kEverything);
+    for (std::size_t i = offer->points(); i-- > 0;) {
+      if (offer->card(i).point->kind == kind) offer->choose(i);
+    }
+    EXPECT_NE(offer->chosen(), StoryOffer::kEverything);
+  }
+  Chosen(const std::string& scenario, PointKind kind) : Chosen(offered_run(scenario), kind) {}
+
+  const StoryCard& card() const {
+    offer->go_on();
+    EXPECT_EQ(offer->card(offer->chosen()).failure.english(), "");
+    return offer->card(offer->chosen());
+  }
+  CardLines lines() const {
+    CardLines all;
+    for (const OfferedCommand& command : card().commands) all.push_back(command.line);
+    return all;
+  }
+  std::string notes() const {
+    std::string all;
+    for (const words::Phrase& note : card().notes) all += note.english();
+    return all;
+  }
+
+  std::unique_ptr<StoryOffer> offer;
+};
+
+sim::NodeId newest_leader_at(const session::Recording& run, const session::Target& target) {
+  Result<session::Session> played = session::Session::replay(run, target);
+  EXPECT_TRUE(played) << played.error().message;
+  sim::NodeId leader;
+  raft::Term term;
+  for (const sim::NodeView& node : played->view().nodes) {
+    if (node.role != sim::RoleName::kLeader || node.term < term) continue;
+    leader = node.id;
+    term = node.term;
+  }
+  return leader;
+}
+
+TEST(StoryOffer, SlicesChangeNothingAndProgressNeverFalls) {
+  const session::Session run = offered_run("get y\ntick 5\ncrash n1\ntick 90\n");
+  const Chosen whole(run, PointKind::kNewLeader), sliced(run, PointKind::kNewLeader);
+  std::uint64_t slices = 0, permille = 0;
+  for (; !sliced.offer->go_on([] { return false; }); ++slices) {
+    EXPECT_GE(sliced.offer->permille(), permille);
+    permille = sliced.offer->permille();
+  }
+  EXPECT_GT(slices, 50U);
+  EXPECT_EQ(sliced.card().draft.markdown, whole.card().draft.markdown);
+  EXPECT_LT(whole.card().run->main.end->at.at.millis, 45'000U);
+  EXPECT_TRUE(whole.offer->original() == run.recording());
+}
+
+TEST(StoryOffer, ASlipThatOnlyPicksTheLeaderGoesWithAnotherSeed) {
+  const session::Session run = offered_run("transfer n3\ntick 10\ncrash n3\ntick 40\n");
+  const Chosen chosen(run, PointKind::kNewLeader);
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n3"});
+  const session::Recording& shorter = *chosen.card().run;
+  EXPECT_NE(chosen.notes().find("seed " + std::to_string(shorter.config.seed)), std::string::npos);
+  EXPECT_EQ(newest_leader_at(shorter, session::AtTick{{25'000}}), sim::NodeId{3});
+  EXPECT_EQ(newest_leader_at(shorter, {}), newest_leader_at(run.recording(), {}));
+  ASSERT_TRUE(chosen.offer->put_back({0}));
+  EXPECT_EQ(chosen.card().run->config.seed, 14U);
+}
+
+TEST(StoryOffer, OfACutThatIsDrawnTwiceTheCorrectedOneStays) {
+  const std::string run = "partition {n1}\ntick 1\n" + std::string(kOfferCut) + "\ntick 25\n";
+  EXPECT_EQ(Chosen(run, PointKind::kTwoLeaders).lines(), CardLines{kOfferCut});
+}
+
+TEST(StoryOffer, AWorkloadAndCommandsThatUndoEachOtherGo) {
+  const Chosen chosen(
+      "clients 2 reads=1/1\ntransfer n2\ntick 6\ntransfer n1\ntick 6\nclients 0\ncrash n1\ntick "
+      "40\n",
+      PointKind::kNewLeader);
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n1"});
+}
+
+TEST(StoryOffer, PutBackTakesTheRepairAlongAndCanBeUndone) {
+  const Chosen chosen("crash n2\ntick 3\nrestart n2\ntick 5\ncrash n1\ntick 40\n",
+                      PointKind::kNewLeader);
+  const StoryCard before = chosen.card();
+  ASSERT_EQ(before.strip.size(), 2U);
+  EXPECT_FALSE(chosen.offer->put_back({2}));
+  ASSERT_TRUE(chosen.offer->put_back({1}));
+  EXPECT_EQ(chosen.lines(), (CardLines{"crash n2", "restart n2", "crash n1"}));
+  EXPECT_GT(chosen.card().slides, before.slides);
+  EXPECT_NE(chosen.offer->last_change().english().find("That adds"), std::string::npos);
+  ASSERT_TRUE(chosen.offer->put_back({0}, false));
+  EXPECT_EQ(chosen.card().draft.markdown, before.draft.markdown);
+}
+
+TEST(StoryOffer, PutBackIsRefusedIfThePointDisappears) {
+  const Chosen chosen("transfer n2\ntick 6\ntransfer n1\ntick 6\ncrash n1\ntick 40\n",
+                      PointKind::kNewLeader);
+  const std::string before = chosen.card().draft.markdown;
+  ASSERT_TRUE(chosen.offer->put_back({0}));
+  EXPECT_EQ(chosen.card().draft.markdown, before);
+  EXPECT_EQ(chosen.card().strip.front().use, CommandUse::kLeftOut);
+  EXPECT_EQ(chosen.offer->last_change().english(),
+            "With transfer n2 back, the point disappears. So that stays left out.");
+}
+
+TEST(StoryOffer, MarksFollowTheirEventOrGoWithTheirCommand) {
+  const session::Session run = offered_run(
+      "transfer n3\ntick 2\nsay \"Oops\"\ntick 8\nsay \"Watch n3\"\ncrash n3\ntick 8\n"
+      "bookmark \"nobody\"\nuntil leader\nbookmark \"won\"\ntick 20\n");
+  const Chosen chosen(run, PointKind::kNewLeader);
+  EXPECT_NE(chosen.notes().find("“Oops” is left out with “transfer n3”"), std::string::npos);
+  const session::Recording shorter = *chosen.card().run;
+  ASSERT_EQ(shorter.main.marks.size(), 3U);
+  EXPECT_EQ(shorter.main.marks[0].at, shorter.main.commands[0].at);
+  const sim::Position won = shorter.main.marks[2].at;
+  EXPECT_NE(won.at, run.marks().back().at.at);
+  EXPECT_EQ(newest_leader_at(shorter, session::AtEvent{won.events - 1}), sim::NodeId{});
+  EXPECT_NE(newest_leader_at(shorter, session::AtPosition{won}), sim::NodeId{});
+  ASSERT_TRUE(chosen.offer->put_back({0}));
+  EXPECT_EQ(chosen.card().run->main.marks, run.marks());
+}
+
+TEST(StoryOffer, ItTakesTheWholeActiveBranchAfterAJumpBack) {
+  session::Session run = offered_run("get y\ntick 10\ncrash n2\ntick 10\n");
+  ASSERT_TRUE(run.seek(session::AtTick{{20'000}}));
+  ASSERT_TRUE(run.act(sim::Crash{{1}}));
+  run.tick(sim::ticks(40));
+  ASSERT_TRUE(run.seek(session::AtTick{{5'000}}));
+  const Chosen chosen(run, PointKind::kNewLeader);
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n1"});
+  EXPECT_EQ(chosen.card().strip.size(), 2U);
+}
+
+TEST(StoryOffer, AStoppedSearchCallsNoCommandNeeded) {
+  for (const std::uint64_t permille : {0U, 200U}) {
+    const Chosen chosen("get y\ntick 5\ncrash n1\ntick 30\n", PointKind::kNewLeader);
+    chosen.offer->go_on([&] { return chosen.offer->permille() < permille; });
+    chosen.offer->stop();
+    EXPECT_NE(chosen.notes().find("stopped early"), std::string::npos);
+    EXPECT_EQ(chosen.card().commands.back().use, CommandUse::kKept);
+  }
+}
+
+TEST(StoryOffer, ARunThatIsTooLongIsRefusedAtOnce) {
+  session::Recording recording = offered_run("").recording();
+  recording.main.end->at.events = 150'001;
+  EXPECT_FALSE(StoryOffer::start(recording));
+}
+
+}  // namespace
+}  // namespace presenting

@@ -1,0 +1,100 @@
+"""`raftarium story`. What it calls enough is replayed here with `raftarium run`."""
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import time
+import unittest
+from pathlib import Path
+
+from cli_case import PROGRAM, SCENARIOS, CliCase
+
+ROOT = Path(SCENARIOS).parent.parent
+MESSY = str(ROOT / "tests/choosing/messy.scenario")
+STALE_READ = ["put x 1 via n1", "partition {n1 n2} {n3 n4 n5}", "put x 3 via n4", "get x read=local via n1"]
+CRASH = "seed 14\nnodes 3\ncampaign n1\ntick 5\nget y\ntick 5\ncrash n1\ntick 30\n"
+
+
+class StoryTest(CliCase):
+    def ok(self, *arguments):
+        result = self.run_cli(*arguments, cwd=self.folder.name)
+        self.assertEqual(result.exit, 0, (arguments, result.err))
+        return result.out
+
+    def offer(self, *arguments):
+        return json.loads(self.ok("story", "--json", *arguments))
+
+    def test_the_listed_commands_are_enough(self):
+        offer = self.offer(MESSY)
+        self.assertEqual([point["kind"] for point in offer["points"][:3]], ["two-leaders", "lost-write", "stale-read"])
+        stale = offer["points"][offer["preselected"] - 1]
+        self.assertEqual((stale["title"], stale["commands"]), ("A read returns a stale value", STALE_READ))
+        self.assertEqual(len(offer["everything"]["commands"]), 12)
+        lines = [line for line in Path(MESSY).read_text().replace("via n1 read=local", "read=local via n1").splitlines() if line.startswith(("seed", "tick")) or line in stale["commands"]]
+        self.assertEqual(self.run_cli("run", self.write("short.scenario", "\n".join(lines) + "\n")).exit, 5)
+
+    def test_the_commands_of_the_manual_and_the_help_work_as_printed(self):
+        self.run_cli("run", MESSY, "--record", self.path("run.raftrec"))
+        before = Path(self.path("run.raftrec")).read_bytes()
+        shutil.copy(self.record()[0], self.path("crash.raftrec"))
+        manual = (ROOT / "docs/story.md").read_text(encoding="utf-8")
+        commands = re.findall(r"raftarium (story \w+\.raftrec.*)", manual + self.ok("story", "--help"))
+        self.assertEqual(len(commands), 5)
+        printed = [self.ok(*shlex.split(command, comments=True)) for command in commands]
+        self.assertIn("".join(f"     {line}\n" for line in STALE_READ), printed[0])
+        self.assertNotIn("pause n2", Path(self.path("stale.md")).read_text())
+        self.assertIn("resume n2", Path(self.path("longer.md")).read_text())
+        self.ok("lesson", "check", "stale.md", "longer.md", "all.md", "crash.md")
+        self.assertEqual(Path(self.path("run.raftrec")).read_bytes(), before)
+
+    def test_a_failing_scenario_in_chinese(self):
+        run = self.write("f.scenario", CRASH + "expect leader n1\n")
+        point = self.offer(run, "--lang", "zh", "--out", "f.md")["points"][0]
+        self.assertIn("crash n1", point["commands"])
+        self.assertNotRegex(point["title"], "[a-z]{3}")
+        self.assertRegex(Path(self.path("f.md")).read_text(encoding="utf-8"), "title: .*[\u4e00-\u9fff]")
+
+    def test_a_run_that_boots_from_databases(self):
+        self.ok("run", self.write("a.scenario", "nodes 3\ntick 25\nput x 1\ntick 8\n"), "--disk=files", self.path("disks"))
+        self.ok("story", self.write("b.scenario", CRASH.replace("campaign", "disk-images disks\ncampaign")), "--out", "b.md")
+        shutil.rmtree(self.path("disks"))
+        self.ok("lesson", "check", "b.md")
+
+    def test_a_run_without_a_point_has_its_name(self):
+        run = self.write("Monday.scenario", "seed 14\ntick 20\n")
+        self.assertEqual(self.offer(run, "--out", "m.md")["points"], [])
+        self.assertIn("title: Monday", Path(self.path("m.md")).read_text())
+        self.check(1, "--everything", "story", run, "--point", "1")
+
+    def test_bad_input_writes_nothing(self):
+        run, out = self.write("run.md", CRASH), self.path("out.md")
+        self.check(1, "would overwrite", "story", run, "--out", os.path.join(self.folder.name, ".", "run.md"))
+        self.assertEqual(Path(run).read_text(), CRASH)
+        for text, *options in (("there is no point 99", "--point", "99"), ("--point", "--point", "0"), ("--lang", "--lang", "fr"),
+                               ("either", "--point", "1", "--everything"), ("needs a point", "--put-back", "1"),
+                               ("such as", "--point", "1", "--put-back", "1,"), ("no command 4", "--point", "1", "--put-back", "4"),
+                               ("no branch", "--branch", "other")):
+            self.check(1, text, "story", self.write("c.scenario", CRASH), "--out", out, *options)
+        self.check(1, ".md", "story", MESSY, "--out", self.path("out.pdf"))
+        self.check(2, "none.raftrec", "story", self.path("none.raftrec"), "--out", out)
+        self.assertFalse(os.path.exists(out))
+
+    @unittest.skipUnless(sys.platform == "linux", "it asks /proc when the search has begun")
+    def test_ctrl_c_keeps_the_result_so_far(self):
+        run = self.write("long.scenario", CRASH.replace("get y\n", "get y\ntick 8\n" * 14))
+        with subprocess.Popen([PROGRAM, "story", run, "--out", self.path("s.md")], stdout=subprocess.PIPE, text=True) as child:
+            status = Path(f"/proc/{child.pid}/status")
+            while child.poll() is None and not int(re.search(r"SigBlk:\s*(\w+)", status.read_text())[1], 16) & 2:
+                time.sleep(0.001)
+            child.send_signal(signal.SIGINT)
+            self.assertIn("stopped early", child.communicate()[0])
+        self.assertEqual(child.returncode, 8)
+        self.ok("lesson", "check", "s.md")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
