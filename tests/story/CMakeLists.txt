@@ -7,6 +7,7 @@ raftarium_test(story_tests
   draft_test.cc
   form_test.cc
   own_question_test.cc
+  points_test.cc
   tasks_test.cc
   truth_test.cc
   LIBS story explain fuzz presenting)
