@@ -1,5 +1,7 @@
 // A draft is about a mistake or a lost disk only if an experiment shows that it mattered.
+#include "app/teaching/story/played/blame.h"
 #include "app/support/files/whole_file.h"
+#include "app/teaching/story/points/finding.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"
 
@@ -33,6 +35,19 @@ TEST(DraftBlame, AMistakeThatDidNothingIsNoTheme) {
   }
   EXPECT_EQ(drafted(run_of("mistake local-read on\ncampaign n1\ntick 5\nget x\ntick 5\n")).title(),
             "Raft: the mistake local-read");
+}
+
+TEST(DraftBlame, ALaterViolationHasItsOwnMistake) {
+  const session::Session run = run_of(
+      "nodes 3\nmistake no-dedupe on\nmistake vote-without-log-check on\ncampaign n1\ntick "
+      "5\npartition {n3}\nput x 1\ntick 4\nget x via n3 read=local\ntick 2\ncrash "
+      "n1\nheal\ncampaign n3\ntick 4\n");
+  Document story = drafted(run);
+  const FoundPoints found = *find_points(run.recording(), run.position());
+  ASSERT_EQ(found.in_front, 2U);
+  EXPECT_TRUE(with_blame(found.all[0], *story.played()).mistakes.empty());
+  EXPECT_EQ(with_blame(found.all[1], *story.played()).mistakes.list(),
+            std::vector{raft::Mistake::kVoteWithoutLogCheck});
 }
 
 }  // namespace

@@ -97,7 +97,7 @@ std::vector<KindExample> kind_examples() {
        kThreeLed + "crash n3;[put x 1;|]tick 6;crash n1;tick 1;restart n3;campaign n3;tick 30",
        "n3 lacks x=1, so it gets too few votes."},
       {kDisruption, kThreeLed + "[|set pre-vote on;]partition {n3};tick 20;heal;tick 30",
-       "n3's term 2 makes the leader n1 step down."},
+       "n3's term 3 makes the leader n1 step down."},
       {kPreVote, kThreeLed + "set pre-vote on;partition {n3};tick [25|6];heal;tick 5",
        "n3 fails its pre-vote and stays in term 1, and n1 still leads."},
       {kCheckQuorum, kThreeLed + "set check-quorum on;partition {[n1|n2]};tick 25",
@@ -114,6 +114,9 @@ std::vector<KindExample> kind_examples() {
        "n3 asks for votes, but no node reaches a majority."},
       {kCatchUp, kThreeLed + "crash n3;[put x 1;|]tick 8;restart n3;tick 6",
        "n3 has missed x=1, and gets it from n1."},
+      {kCatchUp,
+       kThreeLed + "put x 1;until in-flight append n1->n2 = 1;[drop|deliver] append n1->n2;tick 8",
+       "n2 has missed x=1, and gets it from n1."},
       // Without `via`, the client tries again, and its write succeeds.
       {kLostWrite,
        kThreeLed + "partition {n1};put x 1[ via n1|];tick 2;campaign n2;tick 6;heal;tick 9",
@@ -149,10 +152,10 @@ std::vector<KindExample> kind_examples() {
       {kRedirect, kThreeLed + "put x 1 via [n2|n1];tick 4",
        "n2 refuses x=1, because it does not lead."},
       {kRetry,
-       kThreeLed + "[|mistake no-dedupe on;]cut n1->c1;append x a;tick 8;mend n1->c1;tick 30",
+       kThreeLed + "[|mistake no-dedupe on;]cut n1->c1;append x a;tick 8;mend n1->c1;tick 45",
        "x+=a is committed twice, but the stores skip the repeat."},
       {kBusyClients, kThreeLed + "[|crash n2;crash n3;]clients 5 think=1..3;tick 30",
-       "The clients' first 10 writes are committed, up to entry 11."},
+       "The clients' first 11 writes are committed, up to entry 12."},
       {kNewMember, kThreeLed + "change [+|~]n4;tick 9",
        "n1 commits the entry that makes n4 a voter."},
       {kLearner, kThreeLed + "change [~|+]n4;tick 9",
@@ -182,9 +185,7 @@ TEST(Points, EachKindIsFoundInItsRunAndNotInItsNearMiss) {
     if (point == nullptr) continue;
     kinds.insert(point->kind);
     EXPECT_EQ(words_of(*point).sentence.english(), example.sentence);
-    // A write to a follower is mostly a slip.
-    EXPECT_EQ(point == &found.all[found.preselected], example.kind != kRedirect)
-        << front_cards(example.variant(true));
+    EXPECT_EQ(point, &found.all[found.preselected]) << front_cards(example.variant(true));
     EXPECT_FALSE(point->deciding.empty());
     for (const DecidingMoment& moment : point->deciding)
       EXPECT_LE(moment.at.events, point->ends.events);
@@ -198,7 +199,7 @@ TEST(Points, AnUntidyRunHasItsThreeCardsInTheOrderOfTheRun) {
   EXPECT_EQ(commands_for(kMessyRun, kLostWrite),
             "partition {n1 n2} {n3 n4 n5};put x 2 via n1;heal;");
   EXPECT_EQ(commands_for(kMessyRun, kStaleRead),
-            "put x 1 via n1;partition {n1 n2} {n3 n4 n5};put x 3 via n4;get x via n1 read=local;");
+            "put x 1 via n1;partition {n1 n2} {n3 n4 n5};put x 3 via n4;get x read=local via n1;");
 }
 
 TEST(Points, WhatSurvivesNeedsItsFaultAndItsProof) {

@@ -41,15 +41,17 @@ void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeVie
   const std::string& key = get.request.key;
   const LoggedWrite* newer = memory.last_write_of(key);
   if (newer != nullptr && newer->id.term <= leader.term) newer = nullptr;
-  Sighting& waiting = watch.add({.kind = kSafeRead,
-                                 .node = leader.id,
-                                 .nodes = memory.absent(),
-                                 .key = key,
-                                 .begins = call_of(get),
-                                 .request = get.id},
-                                newer != nullptr ? Intention::kStaged : Intention::kRoutine);
-  if (const kv::Row* old = analysis::stored_row(leader, key))
-    waiting.point.read = shortened(scene::value_label(key, old->value));
+  const kv::Row* old = analysis::stored_row(leader, key);
+  const bool is_aimed = old != nullptr && get.request.via == leader.id;
+  Sighting& waiting =
+      watch.add({.kind = kSafeRead,
+                 .node = leader.id,
+                 .nodes = memory.absent(),
+                 .key = key,
+                 .begins = call_of(get),
+                 .request = get.id},
+                newer != nullptr || is_aimed ? Intention::kStaged : Intention::kRoutine);
+  if (old != nullptr) waiting.point.read = shortened(scene::value_label(key, old->value));
   waiting.is_about(newer).shows(memory.last_loss_from(leader.id));
   for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
   await_answer(watch, waiting);
@@ -88,7 +90,7 @@ void find_redirect(Watch& watch) {
             .write = shortened(scene::value_label(put->request.key, put->request.value)),
             .begins = call_of(*put),
             .request = put->id},
-           Intention::kSlip)
+           Intention::kAside)
       .shows_disk(put->answered);
 }
 

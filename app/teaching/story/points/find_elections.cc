@@ -178,7 +178,7 @@ NodeId disruptor_in(const Watch& watch) {
   for (const sim::NodeView& node : watch.view().nodes) {
     const Candidacy candidacy = watch.memory().candidacy_of(node.id);
     const bool was_away =
-        watch.memory().absence_since(node.id, candidacy.since).fault != PointFault::kNone;
+        watch.memory().absence_since(node.id, candidacy.first_try).fault != PointFault::kNone;
     if (candidacy.term != fact.term || candidacy.handover || (candidacy.commanded && !was_away) ||
         candidacy.healthy_leader != fact.node)
       continue;
@@ -191,7 +191,7 @@ void find_disruption(Watch& watch) {
   const NodeId node = disruptor_in(watch);
   if (node == raft::kNoNode) return;
   const RunMemory& memory = watch.memory();
-  const sim::Position since = memory.candidacy_of(node).since;
+  const sim::Position since = memory.candidacy_of(node).first_try;
   const Absence& absence = memory.absence_since(node, since);
   const bool was_away = absence.fault != PointFault::kNone;
   Sighting& disruption = watch.add({.kind = kDisruption,

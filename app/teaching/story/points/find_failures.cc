@@ -20,7 +20,8 @@ Sighting& add_failure(Watch& watch, Point point, Intention intention = Intention
 // Adds the message that has set a failure off, and the disk from which one of its nodes restarted.
 void show_origin(const Watch& watch, Sighting& failure, const std::vector<NodeId>& nodes) {
   const RunMemory& memory = watch.memory();
-  const CloseUp message = memory.cause_of(watch.fact());
+  CloseUp message = memory.cause_of(watch.fact());
+  if (message && message->type == "vote-reply") message = memory.ballot_for(message);
   if (message) failure.point.begins = message->at;
   for (const NodeId node : nodes) {
     const CloseUp disk = memory.disk_of(node);

@@ -20,29 +20,29 @@ const kv::Note* server_note(const Watch& watch, kv::NoteKind kind) {
 void follow_catch_up(Watch& watch, NodeId node, analysis::EntryId goal) {
   const Absence& absence = watch.memory().absence_of(node);
   const LoggedWrite* missed = watch.memory().first_missed_by(watch.view(), node);
-  watch.follow([&watch, &absence, node, goal, missed, back = watch.now(),
-                append = CloseUp()]() mutable {
-    const RunMemory& memory = watch.memory();
-    const sim::Fact& fact = watch.fact();
-    if (memory.absence_of(node).lasts()) return true;
-    if (fact.node != node) return false;
-    if (fact.kind == sim::FactKind::kSnapshot) return true;
-    if (fact.kind == sim::FactKind::kAppend && !append) append = memory.cause_of(fact);
-    if (!append || !has_stored(watch.view(), node, goal)) return false;
-    // Each new leader appends a no-op, so an old leader always lacks an entry.
-    watch
-        .add({.kind = kCatchUp,
-              .node = node,
-              .fault = absence.fault,
-              .winner = append->from.node,
-              .begins = back},
-             missed == nullptr && absence.led.value != 0 ? Intention::kAside : Intention::kStaged)
-        .is_about(missed)
-        .shows(memory.misfit_at(node))
-        .shows(append)
-        .rests_on(absence);
-    return true;
-  });
+  watch.follow(
+      [&watch, &absence, node, goal, missed, back = watch.now(), append = CloseUp()]() mutable {
+        const RunMemory& memory = watch.memory();
+        const sim::Fact& fact = watch.fact();
+        if (memory.absence_of(node).lasts()) return true;
+        if (fact.node != node) return false;
+        if (fact.kind == sim::FactKind::kSnapshot) return true;
+        if (fact.kind == sim::FactKind::kAppend && !append) append = memory.cause_of(fact);
+        if (!append || !has_stored(watch.view(), node, goal)) return false;
+        // Each new leader appends a no-op, so an old leader always lacks an entry.
+        watch
+            .add({.kind = kCatchUp,
+                  .node = node,
+                  .fault = absence.fault,
+                  .winner = append->from.node,
+                  .begins = back},
+                 absence.led.value != 0 ? Intention::kRoutine : Intention::kStaged)
+            .is_about(missed)
+            .shows(memory.misfit_at(node))
+            .shows(append)
+            .rests_on(absence);
+        return true;
+      });
 }
 
 void find_catch_up(Watch& watch) {
@@ -55,6 +55,29 @@ void find_catch_up(Watch& watch) {
     const bool is_back = watch.now().events == 0 || analysis::lists(watch.returned(), node.id);
     if (is_back && analysis::copy_at(view, node, goal) == analysis::Copy::kNone)
       follow_catch_up(watch, node.id, goal);
+  }
+}
+
+// A follower also catches up after a single append was lost.
+void find_resent_append(Watch& watch) {
+  const sim::Fact& fact = watch.fact();
+  const RunMemory& memory = watch.memory();
+  if (fact.kind != sim::FactKind::kAppend || !analysis::is_up(watch.node(fact.node))) return;
+  const CloseUp append = memory.cause_of(fact);
+  for (const raft::EntryPtr& entry : fact.entries) {
+    const LoggedWrite* write = memory.users_write_in({entry->index, entry->term});
+    if (!append || write == nullptr || !write->mislaid || write->mislaid->to.node != fact.node ||
+        write->mislaid->at.events >= append->at.events ||
+        memory.absence_since(fact.node, write->appended).fault != PointFault::kNone)
+      continue;
+    watch
+        .add({.kind = kCatchUp,
+              .node = fact.node,
+              .winner = append->from.node,
+              .begins = write->appended})
+        .is_about(write)
+        .shows(write->mislaid)
+        .shows(append);
   }
 }
 
@@ -155,8 +178,8 @@ void find_snapshot(Watch& watch) {
 }  // namespace
 
 void watch_recoveries(Watch& watch) {
-  for (const auto finder :
-       {find_catch_up, find_restart, find_blackout, find_compaction, find_snapshot})
+  for (const auto finder : {find_catch_up, find_resent_append, find_restart, find_blackout,
+                            find_compaction, find_snapshot})
     watch.keep([&watch, finder] { finder(watch); });
 }
 

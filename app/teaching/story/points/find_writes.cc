@@ -202,7 +202,11 @@ void find_log_repair(Watch& watch) {
   repair.shows(memory.misfit_at(fact.node))
       .shows(append)
       .rests_on(memory.absence_since(fact.node, repair.point.begins));
-  repair.is_about(memory.users_write_in({fact.core.index, fact.core.term}));
+  const LoggedWrite* write = memory.users_write_in({fact.core.index, fact.core.term});
+  repair.is_about(write);
+  // The class watches the old leader, and not the followers on its side.
+  if (write != nullptr && write->leader != fact.node && !memory.absence_of(write->leader).lasts())
+    repair.intention = Intention::kAside;
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // The finders of all kinds of points, and the sequels that several kinds share. A new kind needs an
-// enumerator and a name in point.h and point.cc, a finder, and its words in point_words.cc.
+// enumerator and a name in point.h and point.cc, a finder, and its words in point_words.cc and
+// point_sentence.cc.
 #pragma once
 
 #include <functional>

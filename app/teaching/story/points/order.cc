@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <initializer_list>
 #include <map>
+#include <set>
 #include <tuple>
 
 namespace story::points {
@@ -18,6 +19,7 @@ struct Contender {
   const Sighting* sighting = nullptr;
   Intention intention = Intention::kStaged;
   bool is_stage = false, is_repetition = false;
+  std::set<PointKind> stages{};  // the kinds of its own stages
 
   const Point& point() const { return sighting->point; }
 };
@@ -113,7 +115,7 @@ std::ptrdiff_t effort_for(const Sighting& one) {
 bool is_likelier(const Contender& a, const Contender& b) {
   const auto doubt = [](const Contender& one) {
     return std::tuple(one.is_repetition, one.intention, one.is_stage, !one.point().is_violation(),
-                      -effort_for(*one.sighting));
+                      -effort_for(*one.sighting) - std::ssize(one.stages));
   };
   return doubt(a) < doubt(b);
 }
@@ -133,9 +135,13 @@ std::vector<Contender> contenders_of(const Watch& watch) {
   for (const Contender& one : all) {
     if (++counts[one.point().kind] <= kMostCompared) best.push_back(one);
   }
-  for (Contender& part : best)
-    part.is_stage = std::any_of(best.begin(), best.end(),
-                                [&](const Contender& whole) { return is_stage_of(part, whole); });
+  for (Contender& part : best) {
+    for (Contender& whole : best) {
+      if (!is_stage_of(part, whole)) continue;
+      part.is_stage = true;
+      if (part.intention == Intention::kStaged) whole.stages.insert(part.point().kind);
+    }
+  }
   std::stable_sort(best.begin(), best.end(), is_likelier);
   return best;
 }
@@ -151,7 +157,7 @@ std::vector<Contender> without_echoes(const std::vector<Contender>& all) {
       if (a.kind != b.kind || a.property != b.property) continue;
       ++earlier;
       is_echo =
-          is_echo || one.is_stage || one.intention > Intention::kRoutine ||
+          is_echo || one.is_stage || one.intention != all.front().intention ||
           std::tie(a.node, a.nodes, a.write, a.read) == std::tie(b.node, b.nodes, b.write, b.read);
     }
     one.is_repetition = earlier > 0;

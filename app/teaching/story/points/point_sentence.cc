@@ -46,11 +46,37 @@ Phrase violated_point_sentence(const Point& point) {
   return phrase("A client gets an answer that no order of the requests explains.");
 }
 
+// These kinds also happen without a write. Returns nothing then, and for other kinds.
+Phrase sentence_with_write(const Point& point) {
+  using enum PointKind;
+  if (point.write.empty()) return {};
+  switch (point.kind) {
+    case kRefusedCandidate:
+      return phrase("{1} lacks {2}, so it gets too few votes.", point.node, point.write);
+    case kNoMajority:
+      return phrase("{1} waits at {2}, because no majority can store it.", point.write, point.node);
+    case kCatchUp:
+      return phrase("{1} has missed {2}, and gets it from {3}.", point.node, point.write,
+                    point.winner);
+    case kLogRepair:
+      return phrase("{1} drops its uncommitted entry {2}, and takes {3}'s entries.", point.node,
+                    point.write, point.winner);
+    case kRestart:
+      return phrase("{1} restarts, and finds term {2} and {3} on its disk.", point.node, point.term,
+                    point.write);
+    case kSnapshot:
+      return phrase("{1} has missed {2}, and gets a snapshot from {3}.", point.node, point.write,
+                    point.winner);
+    default:
+      return {};
+  }
+}
+
 }  // namespace
 
 Phrase sentence_of(const Point& point) {
   using enum PointKind;
-  const bool has_write = !point.write.empty();
+  if (Phrase named = sentence_with_write(point); !named.empty()) return named;
   switch (point.kind) {
     case kElection:
       return phrase("{1} gets the votes of a majority, and leads term {2}.", point.winner,
@@ -67,8 +93,6 @@ Phrase sentence_of(const Point& point) {
     case kSplitVote:
       return phrase("{1} split the votes of term {2}.", all_of(point.nodes), point.term);
     case kRefusedCandidate:
-      if (has_write)
-        return phrase("{1} lacks {2}, so it gets too few votes.", point.node, point.write);
       return phrase("{1}'s log is too old, so it gets too few votes.", point.node);
     case kDisruption:
       return phrase("{1}'s term {2} makes the leader {3} step down.", point.node, point.term,
@@ -87,14 +111,8 @@ Phrase sentence_of(const Point& point) {
     case kMinorityFails:
       return phrase("{1} commits {2} without {3}.", point.winner, point.write, all_of(point.nodes));
     case kNoMajority:
-      if (has_write)
-        return phrase("{1} waits at {2}, because no majority can store it.", point.write,
-                      point.node);
       return phrase("{1} asks for votes, but no node reaches a majority.", point.other);
     case kCatchUp:
-      if (has_write)
-        return phrase("{1} has missed {2}, and gets it from {3}.", point.node, point.write,
-                      point.winner);
       return phrase("{1} gets the entries that it lacks from {2}.", point.node, point.winner);
     case kLostWrite:
       if (point.count > 0)
@@ -109,26 +127,17 @@ Phrase sentence_of(const Point& point) {
       return phrase("{1} leaves {2} uncommitted, and {3} commits it in term {4}.", point.node,
                     point.write, point.winner, point.term);
     case kLogRepair:
-      if (has_write)
-        return phrase("{1} drops its uncommitted entry {2}, and takes {3}'s entries.", point.node,
-                      point.write, point.winner);
       return phrase("{1} drops its log from entry {2} on, and takes {3}'s entries.", point.node,
                     point.index, point.winner);
     case kBlackout:
       return phrase("All nodes lose power, and the next leader {1} still has {2}.", point.winner,
                     point.write);
     case kRestart:
-      if (has_write)
-        return phrase("{1} restarts, and finds term {2} and {3} on its disk.", point.node,
-                      point.term, point.write);
       return phrase("{1} restarts, and finds term {2} on its disk.", point.node, point.term);
     case kCompaction:
       return phrase("{1} drops its log up to entry {2}, and keeps its store.", point.winner,
                     point.index);
     case kSnapshot:
-      if (has_write)
-        return phrase("{1} has missed {2}, and gets a snapshot from {3}.", point.node, point.write,
-                      point.winner);
       return phrase("{1} gets a snapshot up to entry {2} from {3}.", point.node, point.index,
                     point.winner);
     case kStaleRead:

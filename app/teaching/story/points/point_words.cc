@@ -1,8 +1,10 @@
 #include "app/teaching/story/points/point_words.h"
 
+#include <iterator>
 #include <string>
 #include <tuple>
 
+#include "app/support/words/tr.h"
 #include "app/teaching/story/points/point_sentence.h"
 
 namespace story {
@@ -10,303 +12,243 @@ namespace {
 
 using words::phrase;
 using words::Phrase;
+using words::tr_later;
 
-// Returns the words that most points of this kind have. The deck's title still lacks "Raft:".
+// The words that most points of a kind have. The deck's title still lacks "Raft:".
+struct UsualPointWords {
+  PointKind kind;
+  words::Template<0> title, name, deck_title, question, moral, because;
+};
+constexpr UsualPointWords kUsualPointWords[] = {
+    {PointKind::kElection, tr_later("A leader is elected"),
+
+     tr_later("election"), tr_later("leader election"),
+     tr_later("How do the nodes choose a leader?"),
+     tr_later("A leader needs the votes of a majority"),
+     tr_later("Each node has one vote in a term, so a term has at most one leader.")},
+    {PointKind::kNewLeader, tr_later("A new leader takes over"),
+
+     tr_later("new leader"), tr_later("a leader crash"),
+     tr_later("What happens when the leader crashes?"),
+     tr_later("The followers replace a silent leader"),
+     tr_later("A follower that hears no heartbeat starts an election. With the votes of a "
+              "majority, it leads a new term.")},
+    {PointKind::kKeptWrite, tr_later("A new leader keeps a write"),
+
+     tr_later("kept write"), tr_later("a leader crash"),
+     tr_later("What happens to a write when its leader fails?"),
+     tr_later("A new leader has every committed write"),
+     tr_later("A majority has each committed entry, and refuses a candidate that lacks it. "
+              "So each new leader has it.")},
+    {PointKind::kTwoLeaders, tr_later("Two leaders at once"),
+
+     tr_later("second leader"), tr_later("a leader that is cut off"),
+     tr_later("What happens when the network cuts off the leader?"),
+     tr_later("Two nodes may lead at once, but never in the same term"),
+     tr_later("A majority has moved on to the newer term. So the old leader can commit no "
+              "new write.")},
+    {PointKind::kSplitVote, tr_later("The vote is split"),
+
+     tr_later("split vote"), tr_later("rival candidates"),
+     tr_later("What happens if several nodes ask for votes at once?"),
+     tr_later("Random timeouts break a tie"),
+     tr_later("Sooner or later, one node asks for votes well before the others, and wins.")},
+    {PointKind::kRefusedCandidate, tr_later("A candidate is refused"),
+
+     tr_later("refused candidate"), tr_later("the election restriction"),
+     tr_later("Can any node become leader?"),
+     tr_later("A node that lacks a committed entry cannot become leader"),
+     tr_later("A log without that entry is older than the logs of a majority, and voters "
+              "refuse an older log.")},
+    {PointKind::kDisruption, tr_later("A node deposes a healthy leader"),
+
+     tr_later("deposed leader"), tr_later("a node that hears no leader"),
+     tr_later("What happens when one node misses the heartbeats of a healthy leader?"),
+     tr_later("A higher term deposes even a healthy leader"),
+     tr_later("A node that hears no leader raises its term. That costs a needless election, "
+              "which pre-vote with check-quorum would prevent.")},
+    {PointKind::kPreVote, tr_later("Pre-vote protects the leader"),
+
+     tr_later("failed pre-vote"), tr_later("pre-vote"), tr_later("What does pre-vote change?"),
+     tr_later("With pre-vote, a node that cannot win disturbs nobody"),
+     tr_later("Without it, that node would come back with a higher term, and the leader "
+              "would have to step down.")},
+    {PointKind::kCheckQuorum, tr_later("A leader without a majority steps down"),
+
+     tr_later("step-down"), tr_later("check-quorum"), tr_later("What does check-quorum change?"),
+     tr_later("With check-quorum, a leader without a majority gives up"),
+     tr_later("Without it, that leader would keep taking requests that it cannot commit.")},
+    {PointKind::kHandover, tr_later("The leader hands over"),
+
+     tr_later("handover"), tr_later("a leadership transfer"),
+     tr_later("How does a leader hand over to another node?"),
+     tr_later("A handover is an election without the wait"),
+     tr_later("No timer has to run out. But the new leader still needs a new term, and the "
+              "votes of a majority.")},
+    {PointKind::kReplication, tr_later("A write is replicated and committed"),
+
+     tr_later("committed write"), tr_later("log replication"),
+     tr_later("How does a write get committed?"),
+     tr_later("A write counts once a majority has stored it"),
+     tr_later("Only then does the leader apply it, and answer the client.")},
+    {PointKind::kMinorityFails, tr_later("A majority is enough"),
+
+     tr_later("majority's commit"), tr_later("a write while nodes are missing"),
+     tr_later("How many nodes does the cluster need to work?"),
+     tr_later("A majority does not wait for the rest"),
+     tr_later("The leader commits as soon as a majority has an entry. A node that was away "
+              "gets what it has missed when it is back.")},
+    {PointKind::kNoMajority, tr_later("No majority, no commit"),
+
+     tr_later("lost majority"), tr_later("a lost majority"),
+     tr_later("How many nodes does the cluster need to work?"),
+     tr_later("Nothing is decided without a majority"),
+     tr_later("A minority can neither commit nor elect. It waits, and so it never "
+              "contradicts the other nodes.")},
+    {PointKind::kCatchUp, tr_later("A follower catches up"),
+
+     tr_later("catch-up"), tr_later("a node that is behind"),
+     tr_later("What happens to a node that has missed entries?"),
+     tr_later("The leader sends a follower what it has missed"),
+     tr_later("It finds the last entry on which both logs agree, and sends all entries "
+              "after that.")},
+    {PointKind::kLostWrite, tr_later("A write is lost"),
+
+     tr_later("lost write"), tr_later("an uncommitted write"),
+     tr_later("Is a write safe once the leader has it?"),
+     tr_later("Only a committed write is safe"),
+     tr_later("A new leader may replace an entry that is not committed. No client was told "
+              "that this write had succeeded.")},
+    {PointKind::kLostMajorityEntry, tr_later("An entry on a majority is lost"),
+
+     tr_later("lost entry"), tr_later("an old entry on a majority"),
+     tr_later("Is an entry safe once a majority has stored it?"),
+     tr_later("A majority of copies does not make an old entry safe"),
+     tr_later("A leader counts copies only for entries of its own term. Until it has "
+              "committed one, another log can still win.")},
+    {PointKind::kInheritedWrite, tr_later("A write is committed in a later term"),
+
+     tr_later("late commit"), tr_later("an unfinished write"),
+     tr_later("What happens to a write that its leader could not commit?"),
+     tr_later("A new leader commits old entries along with its own"),
+     tr_later("It counts copies only for an entry of its own term. That commit covers all "
+              "earlier entries in its log.")},
+    {PointKind::kLogRepair, tr_later("The leader repairs a log"),
+
+     tr_later("repaired log"), tr_later("logs that differ"),
+     tr_later("What happens when two logs disagree?"), tr_later("The leader's log wins"),
+     tr_later("A follower drops the entries that conflict with the leader's. None of them "
+              "was committed.")},
+    {PointKind::kBlackout, tr_later("A write survives a blackout"),
+
+     tr_later("blackout"), tr_later("all nodes lose power"),
+     tr_later("What is left of a write after all nodes were down?"),
+     tr_later("A committed write survives a blackout"),
+     tr_later("A majority has it on disk before the client gets its answer. So the next "
+              "leader has it, too.")},
+    {PointKind::kRestart, tr_later("A node restarts from its disk"),
+
+     tr_later("restart"), tr_later("a crash and a restart"),
+     tr_later("What does a node remember after a crash?"),
+     tr_later("The term, the vote and the log survive a crash"),
+     tr_later("A node stores them before it answers. It restarts as a follower, and learns "
+              "the rest from the leader.")},
+    {PointKind::kCompaction, tr_later("The log is compacted"),
+
+     tr_later("compaction"), tr_later("log compaction"),
+     tr_later("How do the nodes keep their logs short?"),
+     tr_later("Compaction keeps the logs short"),
+     tr_later("Compaction loses nothing: the store holds the result of the dropped entries.")},
+    {PointKind::kSnapshot, tr_later("A node catches up by a snapshot"),
+
+     tr_later("snapshot"), tr_later("log compaction"),
+     tr_later("How does a node catch up after the log was compacted?"),
+     tr_later("A snapshot stands in for compacted entries"),
+     tr_later("So the logs stay short, and a node that was away can still catch up.")},
+    {PointKind::kStaleRead, tr_later("A read returns a stale value"),
+
+     tr_later("stale read"), tr_later("a local read"),
+     tr_later("What does a client get if it reads from one node alone?"),
+     tr_later("A local read asks no other node"),
+     tr_later("A local read is fast, but may be stale. A safe read first asks a majority.")},
+    {PointKind::kSafeRead, tr_later("A safe read waits for a majority"),
+
+     tr_later("waiting read"), tr_later("a read without a majority"),
+     tr_later("What does a client get if it reads from a leader without a majority?"),
+     tr_later("A leader answers a read only if it is sure that it still leads"),
+     tr_later("Only a majority can confirm that. So the client may have to wait, but it "
+              "gets no stale value.")},
+    {PointKind::kRead, tr_later("A read sees the latest write"),
+
+     tr_later("fresh read"), tr_later("a write and a read"),
+     tr_later("What does a client get when it reads a key?"),
+     tr_later("A read sees every write that has succeeded before it"),
+     tr_later("The leader makes sure that it still leads, and that its store has all "
+              "committed writes. Only then does it answer.")},
+    {PointKind::kRedirect, tr_later("Only the leader takes a write"),
+
+     tr_later("refused write"), tr_later("a write to a follower"),
+     tr_later("Can a client write to any node?"), tr_later("All writes go through the leader"),
+     tr_later("One node decides the order of the entries. The others refuse a write, and "
+              "name the leader if they know it.")},
+    {PointKind::kRetry, tr_later("A retry counts once"),
+
+     tr_later("retry"), tr_later("a repeated write"),
+     tr_later("What happens if a client sends a write twice?"),
+     tr_later("A repeated write takes effect only once"),
+     tr_later("Each request has a number. The nodes remember each client's latest number, "
+              "and skip a repeat.")},
+    {PointKind::kBusyClients, tr_later("Many writes are committed in one order"),
+
+     tr_later("stream of writes"), tr_later("many writes"),
+     tr_later("How do the writes of busy clients get committed?"),
+     tr_later("The log puts all writes into one order"),
+     tr_later("The leader commits each write once a majority has stored it. All nodes apply "
+              "the writes in the order of the log.")},
+    {PointKind::kNewMember, tr_later("A new member joins"),
+
+     tr_later("new member"), tr_later("a change of members"),
+     tr_later("How does a running cluster change its members?"),
+     tr_later("The members change through the log"),
+     tr_later("One change at a time is committed like a write. So the cluster never has two "
+              "majorities that decide separately.")},
+    {PointKind::kLearner, tr_later("A learner gets the log, but no vote"),
+
+     tr_later("learner"), tr_later("a learner"),
+     tr_later("How can a node get the log without slowing the cluster down?"),
+     tr_later("A learner does not count for a majority"),
+     tr_later("So no commit waits while it catches up. Afterwards, it can become a voter.")},
+    {PointKind::kRemovedMember, tr_later("A member is removed"),
+
+     tr_later("removal"), tr_later("a member that leaves"),
+     tr_later("How does a running cluster change its members?"),
+     tr_later("The members change through the log"),
+     tr_later("One change at a time is committed like a write. So the cluster never has two "
+              "majorities that decide separately.")},
+    {PointKind::kJointChange, tr_later("Members change by joint consensus"),
+
+     tr_later("joint change"), tr_later("joint consensus"),
+     tr_later("How can a cluster change several members at once?"),
+     tr_later("While members change, both majorities must agree"),
+     tr_later("So the old voters and the new voters can never decide separately.")},
+    {PointKind::kHalt, tr_later("A node halts"),
+
+     tr_later("halt"), tr_later("a node in trouble"),
+     tr_later("What does a node do if it cannot trust its own state?"),
+     tr_later("A node that cannot go on safely stops"),
+     tr_later("Raft tolerates a node that is silent, but not one that gives wrong answers.")},
+};
+static_assert(std::size(kUsualPointWords) == static_cast<std::size_t>(PointKind::kViolation));
+
 PointWords usual_words(PointKind kind) {
-  using enum PointKind;
-  switch (kind) {
-    case kElection:
-      return {phrase("A leader is elected"),
-              {},
-              phrase("election"),
-              phrase("leader election"),
-              phrase("How do the nodes choose a leader?"),
-              phrase("A leader needs the votes of a majority"),
-              phrase("Each node has one vote in a term, so a term has at most one leader.")};
-    case kNewLeader:
-      return {phrase("A new leader takes over"),
-              {},
-              phrase("new leader"),
-              phrase("a leader crash"),
-              phrase("What happens when the leader crashes?"),
-              phrase("The followers replace a silent leader"),
-              phrase("A follower that hears no heartbeat starts an election. With the votes of a "
-                     "majority, it leads a new term.")};
-    case kKeptWrite:
-      return {phrase("A new leader keeps a write"),
-              {},
-              phrase("kept write"),
-              phrase("a leader crash"),
-              phrase("What happens to a write when its leader fails?"),
-              phrase("A new leader has every committed write"),
-              phrase("A majority has each committed entry, and refuses a candidate that lacks it. "
-                     "So each new leader has it.")};
-    case kTwoLeaders:
-      return {phrase("Two leaders at once"),
-              {},
-              phrase("second leader"),
-              phrase("a leader that is cut off"),
-              phrase("What happens when the network cuts off the leader?"),
-              phrase("Two nodes may lead at once, but never in the same term"),
-              phrase("A majority has moved on to the newer term. So the old leader can commit no "
-                     "new write.")};
-    case kSplitVote:
-      return {phrase("The vote is split"),
-              {},
-              phrase("split vote"),
-              phrase("rival candidates"),
-              phrase("What happens if several nodes ask for votes at once?"),
-              phrase("Random timeouts break a tie"),
-              phrase("Sooner or later, one node asks for votes well before the others, and wins.")};
-    case kRefusedCandidate:
-      return {phrase("A candidate is refused"),
-              {},
-              phrase("refused candidate"),
-              phrase("the election restriction"),
-              phrase("Can any node become leader?"),
-              phrase("A node that lacks a committed entry cannot become leader"),
-              phrase("A log without that entry is older than the logs of a majority, and voters "
-                     "refuse an older log.")};
-    case kDisruption:
-      return {phrase("A node deposes a healthy leader"),
-              {},
-              phrase("deposed leader"),
-              phrase("a node that hears no leader"),
-              phrase("What happens when one node misses the heartbeats of a healthy leader?"),
-              phrase("A higher term deposes even a healthy leader"),
-              phrase("A node that hears no leader raises its term. That costs a needless election, "
-                     "which pre-vote with check-quorum would prevent.")};
-    case kPreVote:
-      return {phrase("Pre-vote protects the leader"),
-              {},
-              phrase("failed pre-vote"),
-              phrase("pre-vote"),
-              phrase("What does pre-vote change?"),
-              phrase("With pre-vote, a node that cannot win disturbs nobody"),
-              phrase("Without it, that node would come back with a higher term, and the leader "
-                     "would have to step down.")};
-    case kCheckQuorum:
-      return {phrase("A leader without a majority steps down"),
-              {},
-              phrase("step-down"),
-              phrase("check-quorum"),
-              phrase("What does check-quorum change?"),
-              phrase("With check-quorum, a leader without a majority gives up"),
-              phrase("Without it, that leader would keep taking requests that it cannot commit.")};
-    case kHandover:
-      return {phrase("The leader hands over"),
-              {},
-              phrase("handover"),
-              phrase("a leadership transfer"),
-              phrase("How does a leader hand over to another node?"),
-              phrase("A handover is an election without the wait"),
-              phrase("No timer has to run out. But the new leader still needs a new term, and the "
-                     "votes of a majority.")};
-    case kReplication:
-      return {phrase("A write is replicated and committed"),
-              {},
-              phrase("committed write"),
-              phrase("log replication"),
-              phrase("How does a write get committed?"),
-              phrase("A write counts once a majority has stored it"),
-              phrase("Only then does the leader apply it, and answer the client.")};
-    case kMinorityFails:
-      return {phrase("A majority is enough"),
-              {},
-              phrase("majority's commit"),
-              phrase("a write while nodes are missing"),
-              phrase("How many nodes does the cluster need to work?"),
-              phrase("A majority does not wait for the rest"),
-              phrase("The leader commits as soon as a majority has an entry. A node that was away "
-                     "gets what it has missed when it is back.")};
-    case kNoMajority:
-      return {phrase("No majority, no commit"),
-              {},
-              phrase("lost majority"),
-              phrase("a lost majority"),
-              phrase("How many nodes does the cluster need to work?"),
-              phrase("Nothing is decided without a majority"),
-              phrase("A minority can neither commit nor elect. It waits, and so it never "
-                     "contradicts the other nodes.")};
-    case kCatchUp:
-      return {phrase("A follower catches up"),
-              {},
-              phrase("catch-up"),
-              phrase("a node that is behind"),
-              phrase("What happens to a node that has missed entries?"),
-              phrase("The leader sends a follower what it has missed"),
-              phrase("It finds the last entry on which both logs agree, and sends all entries "
-                     "after that.")};
-    case kLostWrite:
-      return {phrase("A write is lost"),
-              {},
-              phrase("lost write"),
-              phrase("an uncommitted write"),
-              phrase("Is a write safe once the leader has it?"),
-              phrase("Only a committed write is safe"),
-              phrase("A new leader may replace an entry that is not committed. No client was told "
-                     "that this write had succeeded.")};
-    case kLostMajorityEntry:
-      return {phrase("An entry on a majority is lost"),
-              {},
-              phrase("lost entry"),
-              phrase("an old entry on a majority"),
-              phrase("Is an entry safe once a majority has stored it?"),
-              phrase("A majority of copies does not make an old entry safe"),
-              phrase("A leader counts copies only for entries of its own term. Until it has "
-                     "committed one, another log can still win.")};
-    case kInheritedWrite:
-      return {phrase("A write is committed in a later term"),
-              {},
-              phrase("late commit"),
-              phrase("an unfinished write"),
-              phrase("What happens to a write that its leader could not commit?"),
-              phrase("A new leader commits old entries along with its own"),
-              phrase("It counts copies only for an entry of its own term. That commit covers all "
-                     "earlier entries in its log.")};
-    case kLogRepair:
-      return {phrase("The leader repairs a log"),
-              {},
-              phrase("repaired log"),
-              phrase("logs that differ"),
-              phrase("What happens when two logs disagree?"),
-              phrase("The leader's log wins"),
-              phrase("A follower drops the entries that conflict with the leader's. None of them "
-                     "was committed.")};
-    case kBlackout:
-      return {phrase("A write survives a blackout"),
-              {},
-              phrase("blackout"),
-              phrase("all nodes lose power"),
-              phrase("What is left of a write after all nodes were down?"),
-              phrase("A committed write survives a blackout"),
-              phrase("A majority has it on disk before the client gets its answer. So the next "
-                     "leader has it, too.")};
-    case kRestart:
-      return {phrase("A node restarts from its disk"),
-              {},
-              phrase("restart"),
-              phrase("a crash and a restart"),
-              phrase("What does a node remember after a crash?"),
-              phrase("The term, the vote and the log survive a crash"),
-              phrase("A node stores them before it answers. It restarts as a follower, and learns "
-                     "the rest from the leader.")};
-    case kCompaction:
-      return {
-          phrase("The log is compacted"),
-          {},
-          phrase("compaction"),
-          phrase("log compaction"),
-          phrase("How do the nodes keep their logs short?"),
-          phrase("Compaction keeps the logs short"),
-          phrase("Compaction loses nothing: the store holds the result of the dropped entries.")};
-    case kSnapshot:
-      return {phrase("A node catches up by a snapshot"),
-              {},
-              phrase("snapshot"),
-              phrase("log compaction"),
-              phrase("How does a node catch up after the log was compacted?"),
-              phrase("A snapshot stands in for compacted entries"),
-              phrase("So the logs stay short, and a node that was away can still catch up.")};
-    case kStaleRead:
-      return {phrase("A read returns a stale value"),
-              {},
-              phrase("stale read"),
-              phrase("a local read"),
-              phrase("What does a client get if it reads from one node alone?"),
-              phrase("A local read asks no other node"),
-              phrase("A local read is fast, but may be stale. A safe read first asks a majority.")};
-    case kSafeRead:
-      return {phrase("A safe read waits for a majority"),
-              {},
-              phrase("waiting read"),
-              phrase("a read without a majority"),
-              phrase("What does a client get if it reads from a leader without a majority?"),
-              phrase("A leader answers a read only if it is sure that it still leads"),
-              phrase("Only a majority can confirm that. So the client may have to wait, but it "
-                     "gets no stale value.")};
-    case kRead:
-      return {phrase("A read sees the latest write"),
-              {},
-              phrase("fresh read"),
-              phrase("a write and a read"),
-              phrase("What does a client get when it reads a key?"),
-              phrase("A read sees every write that has succeeded before it"),
-              phrase("The leader makes sure that it still leads, and that its store has all "
-                     "committed writes. Only then does it answer.")};
-    case kRedirect:
-      return {phrase("Only the leader takes a write"),
-              {},
-              phrase("refused write"),
-              phrase("a write to a follower"),
-              phrase("Can a client write to any node?"),
-              phrase("All writes go through the leader"),
-              phrase("One node decides the order of the entries. The others refuse a write, and "
-                     "name the leader if they know it.")};
-    case kRetry:
-      return {phrase("A retry counts once"),
-              {},
-              phrase("retry"),
-              phrase("a repeated write"),
-              phrase("What happens if a client sends a write twice?"),
-              phrase("A repeated write takes effect only once"),
-              phrase("Each request has a number. The nodes remember each client's latest number, "
-                     "and skip a repeat.")};
-    case kBusyClients:
-      return {phrase("Many writes are committed in one order"),
-              {},
-              phrase("stream of writes"),
-              phrase("many writes"),
-              phrase("How do the writes of busy clients get committed?"),
-              phrase("The log puts all writes into one order"),
-              phrase("The leader commits each write once a majority has stored it. All nodes apply "
-                     "the writes in the order of the log.")};
-    case kNewMember:
-      return {phrase("A new member joins"),
-              {},
-              phrase("new member"),
-              phrase("a change of members"),
-              phrase("How does a running cluster change its members?"),
-              phrase("The members change through the log"),
-              phrase("One change at a time is committed like a write. So the cluster never has two "
-                     "majorities that decide separately.")};
-    case kLearner:
-      return {phrase("A learner gets the log, but no vote"),
-              {},
-              phrase("learner"),
-              phrase("a learner"),
-              phrase("How can a node get the log without slowing the cluster down?"),
-              phrase("A learner does not count for a majority"),
-              phrase("So no commit waits while it catches up. Afterwards, it can become a voter.")};
-    case kRemovedMember:
-      return {phrase("A member is removed"),
-              {},
-              phrase("removal"),
-              phrase("a member that leaves"),
-              phrase("How does a running cluster change its members?"),
-              phrase("The members change through the log"),
-              phrase("One change at a time is committed like a write. So the cluster never has two "
-                     "majorities that decide separately.")};
-    case kJointChange:
-      return {phrase("Members change by joint consensus"),
-              {},
-              phrase("joint change"),
-              phrase("joint consensus"),
-              phrase("How can a cluster change several members at once?"),
-              phrase("While members change, both majorities must agree"),
-              phrase("So the old voters and the new voters can never decide separately.")};
-    case kHalt:
-      return {
-          phrase("A node halts"),
-          {},
-          phrase("halt"),
-          phrase("a node in trouble"),
-          phrase("What does a node do if it cannot trust its own state?"),
-          phrase("A node that cannot go on safely stops"),
-          phrase("Raft tolerates a node that is silent, but not one that gives wrong answers.")};
-    case kViolation:
-      break;
+  for (const UsualPointWords& row : kUsualPointWords) {
+    if (row.kind == kind)
+      return {phrase(row.title),    {},
+              phrase(row.name),     phrase(row.deck_title),
+              phrase(row.question), phrase(row.moral),
+              phrase(row.because)};
   }
+  // A violation gets its other words from its property.
   return {.name = phrase("violation"),
           .deck_title = phrase("a guarantee under test"),
           .question = phrase("Does the cluster keep its guarantees in this run?")};
@@ -389,6 +331,12 @@ PointWords words_of(const Point& point) {
     said.title = phrase("No majority, no new leader");
   if (point.kind == kDisruption && point.has(Sequel::Kind::kAgain))
     said.title = phrase("A node deposes leaders again and again");
+  if (point.kind == kLogRepair && !point.write.empty())
+    said.title = phrase("An uncommitted entry is replaced");
+  if (point.kind == kCatchUp && point.fault == PointFault::kNone && !point.write.empty()) {
+    said.title = phrase("A lost message does no harm");
+    said.deck_title = phrase("a lost message");
+  }
   if (point.kind == kLearner && point.has(Sequel::Kind::kPromoted))
     said.title = phrase("A new member is a learner first");
   if (point.kind == kViolation && point.property)

@@ -30,6 +30,14 @@ PointFault present_fault(const sim::ClusterView& view, const sim::NodeView& node
   return stalls ? PointFault::kDisk : PointFault::kNone;
 }
 
+void note_lost_append(const sim::Fact& drop, const CloseUp& sent, LoggedWrite& write) {
+  const auto* loss = std::get_if<sim::Loss>(&drop.detail);
+  if (!write.dropped) write.dropped = sent;
+  if (!write.mislaid && loss != nullptr &&
+      (*loss == sim::Loss::kByHand || *loss == sim::Loss::kOnTheWay))
+    write.mislaid = sent;
+}
+
 std::uint64_t request_that_sent(const sim::ClusterView& view, const kv::Command& write) {
   for (const std::uint64_t id : view.last_requests) {
     if (id == 0) continue;
@@ -105,7 +113,7 @@ void RunMemory::note_message(const sim::Fact& fact) {
     if (fact.content != nullptr && !fact.content->entries.empty()) {
       const raft::Entry& last = *fact.content->entries.back();
       const auto write = writes_.find({last.index, last.term});
-      if (write != writes_.end() && !write->second.dropped) write->second.dropped = sent;
+      if (write != writes_.end()) note_lost_append(fact, sent, write->second);
     }
     (fact.to.client != 0 ? lost_answers_[fact.to.client] : losses_[fact.from.node]) = sent;
     return;
@@ -118,6 +126,8 @@ void RunMemory::note_message(const sim::Fact& fact) {
 }
 
 void RunMemory::note_role(const sim::Fact& fact, const sim::ClusterView& view) {
+  if (fact.role == raft::Role::kFollower || fact.role == raft::Role::kLeader)
+    campaigning_.erase(fact.node);
   if (fact.role == raft::Role::kFollower) return;
   if (fact.role == raft::Role::kLeader) {
     if (fact.term < leadership.term) return;
@@ -136,7 +146,10 @@ void RunMemory::note_role(const sim::Fact& fact, const sim::ClusterView& view) {
   const CloseUp cause = cause_of(fact);
   // A pre-vote that succeeds belongs to the same candidacy.
   if (!cause || cause->type != "pre-vote-reply") {
-    candidacy = {.since = view.position, .timer_was_set = timers_set_.erase(fact.node) > 0};
+    candidacy = {
+        .since = view.position,
+        .first_try = campaigning_.insert(fact.node).second ? view.position : candidacy.first_try,
+        .timer_was_set = timers_set_.erase(fact.node) > 0};
     if (cause && cause->type == "timeout-now") candidacy.handover = cause;
     candidacy.commanded = !candidacy.handover && fact.core.reason == raft::Reason::kAskedToCampaign;
     if (leadership.lasts && analysis::reach_of(view, *view.node(leadership.node)).is_majority())

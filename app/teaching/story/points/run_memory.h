@@ -36,6 +36,7 @@ struct Absence {
 
 struct Candidacy {
   sim::Position since{};
+  sim::Position first_try{};  // of the elections that the node has started in a row
   raft::Term term{};
   bool commanded = false;
   bool timer_was_set = false;
@@ -60,6 +61,7 @@ struct LoggedWrite {
   std::optional<sim::Position> committed{};
   CloseUp carried{};  // the first append that a follower took
   CloseUp dropped{};  // the first append that was lost
+  CloseUp mislaid{};  // the first append that was lost on an open link
 };
 using LoggedWrites = std::vector<const LoggedWrite*>;
 
@@ -121,7 +123,7 @@ class RunMemory {
   Absence no_absence_;
   std::map<NodeId, std::deque<Absence>> absences_;
   std::map<NodeId, Candidacy> candidacies_;
-  std::set<NodeId> timers_set_;
+  std::set<NodeId> timers_set_, campaigning_;
   std::map<std::uint64_t, CloseUp> in_flight_, lost_answers_;  // by message, and by client
   std::map<std::tuple<sim::Endpoint, std::string_view, bool>, CloseUp> arrivals_;
   std::map<std::pair<NodeId, NodeId>, CloseUp> ballots_;  // by candidate and voter

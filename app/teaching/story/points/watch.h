@@ -22,7 +22,7 @@ enum class Intention : std::uint8_t {
   kStaged,   // the teacher's faults or commands have brought it about
   kRoutine,  // many runs have it on their way to another point
   kAside,    // chance has brought it about, or it is a side effect
-  kSlip,     // it comes from a fault that was undone at once, or from asking the wrong node
+  kSlip,     // it comes from a fault that was undone at once
 };
 
 // A point, with what order.h needs to place it.
