@@ -33,8 +33,10 @@ TEST(DraftBlame, AMistakeThatDidNothingIsNoTheme) {
     EXPECT_EQ(story.title(), "Raft: a leader crash");
     EXPECT_EQ(story.text().find("Despite the mistake"), std::string::npos);
   }
-  EXPECT_EQ(drafted(run_of("mistake local-read on\ncampaign n1\ntick 5\nget x\ntick 5\n")).title(),
-            "Raft: the mistake local-read");
+  // This mistake acts, but it leads to no point, and only a point gives a title.
+  Document acting = drafted(run_of("mistake local-read on\ncampaign n1\ntick 5\nget x\ntick 5\n"));
+  EXPECT_TRUE(blame_of(*acting.played()).mistakes.has(raft::Mistake::kLocalRead));
+  EXPECT_EQ(acting.title(), "Raft: leader election");
 }
 
 TEST(DraftBlame, ALaterViolationHasItsOwnMistake) {
