@@ -108,6 +108,39 @@ std::string tag(std::string_view name, const std::string& xml, const std::string
   return element(name, attributes, xml) + "\n";
 }
 
+// --- A phone, where a sheet of A4 would be too small to read
+
+std::string scrolling_logs_html(const Problem& problem) {
+  return tag("div", table_html(problem), R"( class="logs" tabindex="0")");
+}
+
+std::string phone_sheets_html(const ExerciseSet& set) {
+  std::string html;
+  for (std::size_t i = 0; i < set.problems.size(); ++i) {
+    const Problem& problem = set.problems[i];
+    if (i % exercises::kProblemsOnSheet == 0)
+      html +=
+          tag("h1", escaped(words::tr("Raft: sheet {1}", i / exercises::kProblemsOnSheet + 1))) +
+          paragraph_html(exercises::legend().text());
+    std::string options;
+    for (const auto& option : problem.options) options += tag("li", escaped(option.text.text()));
+    html += tag("h2", exercises::number_of(i)) + paragraph_html(problem.question.text()) +
+            scrolling_logs_html(problem) + tag("ol", options, attribute("type", "A"));
+  }
+  return html;
+}
+
+std::string phone_key_html(const ExerciseSet& set) {
+  std::string html = tag("h1", escaped(words::tr("Key, for the teacher")));
+  for (std::size_t i = 0; i < set.problems.size(); ++i) {
+    const Problem& problem = set.problems[i];
+    if (i == 0 && problem.own) html += scrolling_logs_html(problem);
+    html += tag("h2", exercises::number_of(i) + ": " + exercises::letter(problem.right)) +
+            paragraph_html(problem.why.text());
+  }
+  return html + paragraph_html(set.origin);
+}
+
 // --- Moodle XML
 
 std::string moodle_text(std::string_view name, const std::string& html,
@@ -222,16 +255,27 @@ Result<std::string> exercises_html(const ExerciseSet& set) {
       "@page{size:A4;margin:0}body{margin:0;background:#fff}"
       "svg{display:block;width:210mm;height:296mm;margin:auto;break-inside:avoid}"
       "svg+svg{break-before:page}@media screen{svg{outline:1px solid #ccc}}";
+  constexpr const char* kPhoneStyle =
+      "main{display:none;padding:0 16px 16px;color:#000;font:16px/1.4 Inter,system-ui,sans-serif}"
+      "h1{font-size:20px;border-bottom:1px solid;margin:24px 0 8px}h2{font-size:16px;margin:24px 0 "
+      "0}"
+      "p,li{margin:6px 0;overflow-wrap:anywhere}.logs{overflow-x:auto;white-space:nowrap}"
+      "td:has(strong){background:#d7d7d7}"
+      "@media screen and (max-width:810px){svg{display:none}main{display:block}}";
   RAFT_TRY_ASSIGN(const auto measure, load_text_measure());
   std::string pages;
   draw_pages(set, *measure, [&pages](const scene::DisplayList& page) {
     pages += svg_of(page, exercises::kPage.x, exercises::kPage.y) + "\n";
   });
+  pages += tag("main", (set.pages == Pages::kKey ? "" : phone_sheets_html(set)) +
+                           (set.pages == Pages::kSheets ? "" : phone_key_html(set)));
   const bool chinese = words::language() == words::Language::kChinese;
   return "<!DOCTYPE html>\n" +
          tag("html",
-             "<meta charset=\"utf-8\">" + tag("title", escaped(words::tr("Raft exercises"))) +
-                 tag("style", kPrintStyle) + pages,
+             "<meta charset=\"utf-8\">"
+             "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">" +
+                 tag("title", escaped(words::tr("Raft exercises"))) +
+                 tag("style", std::string(kPrintStyle) + kPhoneStyle) + pages,
              attribute("lang", chinese ? "zh" : "en"));
 }
 

@@ -45,6 +45,12 @@ bool counts_as(const sim::Command& given, const sim::Command& wanted) {
   const auto *request = std::get_if<sim::Request>(&given),
              *asked = std::get_if<sim::Request>(&wanted);
   if (request != nullptr && asked != nullptr) return without_details(*request, *asked) == *asked;
+  const auto *compact = std::get_if<sim::Compact>(&given),
+             *any = std::get_if<sim::Compact>(&wanted);
+  if (compact != nullptr && any != nullptr && any->node == raft::kNoNode)
+    return compact->to == any->to;
+  const auto *change = std::get_if<sim::Change>(&given), *same = std::get_if<sim::Change>(&wanted);
+  if (change != nullptr && same != nullptr) return change->change == same->change;
   return given == wanted || names_same_link<sim::Cut>(given, wanted) ||
          names_same_link<sim::Mend>(given, wanted);
 }

@@ -13,7 +13,8 @@ struct Goal;
 // Returns a clause in the current language, such as "n3 is down". Only simple goals have one.
 std::optional<std::string> goal_words(const scenario::Predicate& goal);
 
-// Returns the goal's deed (deed.h) in words, or nullopt if it has none.
+// Names the goal's deed (deed.h) for a learner at a terminal, who must type it. Returns nullopt if
+// it has none.
 std::optional<std::string> deed_words(const Goal& goal);
 
 }  // namespace lesson

@@ -25,15 +25,43 @@ std::vector<sim::Command> given_since(const Moment& start, const session::Sessio
   return given;
 }
 
-bool sets_all_links(const sim::Command& command) {
-  return std::holds_alternative<sim::Partition>(command) ||
-         std::holds_alternative<sim::LinksOnly>(command) ||
-         std::holds_alternative<sim::Heal>(command);
+bool sets_links(const sim::Command& command) {
+  return sim::is_one_of<sim::Partition, sim::LinksOnly, sim::Heal, sim::Cut, sim::Mend, sim::Hold,
+                        sim::Release>(command);
 }
 
-bool sets_links(const sim::Command& command) {
-  return sets_all_links(command) || std::holds_alternative<sim::Cut>(command) ||
-         std::holds_alternative<sim::Mend>(command);
+const sim::MessageSelector* message_named_by(const sim::Command& command) {
+  if (const auto* deliver = std::get_if<sim::Deliver>(&command)) return &deliver->message;
+  if (const auto* drop = std::get_if<sim::Drop>(&command)) return &drop->message;
+  if (const auto* duplicate = std::get_if<sim::Duplicate>(&command)) return &duplicate->message;
+  const auto* delay = std::get_if<sim::DelayBy>(&command);
+  return delay == nullptr ? nullptr : &delay->message;
+}
+
+// Replaces a message's id with its type and its ends, if the run still knows them.
+sim::MessageSelector by_type_and_ends(const sim::MessageSelector& one, session::Session& session) {
+  if (one.id == 0) return one;
+  for (const sim::MessageView& flying : session.view().messages) {
+    if (flying.id == one.id) return {0, std::string(flying.type), flying.from, flying.to};
+  }
+  for (const sim::Fact& fact : session.facts()) {
+    if (fact.message == one.id && !fact.message_type.empty())
+      return {0, std::string(fact.message_type), fact.from, fact.to};
+  }
+  return one;
+}
+
+// The mouse names a message by its id, and a lesson may name it by its type and its ends.
+bool treats_such_a_message(const sim::Command& given, const sim::Command& deed,
+                           session::Session& session) {
+  if (given.index() != deed.index() || message_named_by(deed) == nullptr) return false;
+  const sim::MessageSelector own = by_type_and_ends(*message_named_by(given), session);
+  const sim::MessageSelector wanted = by_type_and_ends(*message_named_by(deed), session);
+  const auto fits = [](const sim::Endpoint& end, const sim::Endpoint& pattern) {
+    return end == pattern || (pattern == sim::Endpoint{} && end.client == 0);
+  };
+  return own.id == wanted.id && own.type == wanted.type && fits(own.from, wanted.from) &&
+         fits(own.to, wanted.to);
 }
 
 // True if the command would leave all links as they are.
@@ -55,11 +83,12 @@ bool is_task_done(const Walkthrough& walk, session::Session& session) {
   const std::optional<sim::Command> deed = deed_of(goal);
   if (!deed) return session.holds(goal.predicate);
   const std::vector<sim::Command> given = given_since(walk.here(), session);
-  if (std::any_of(given.begin(), given.end(),
-                  [&](const sim::Command& one) { return counts_as(one, *deed); }))
+  if (std::any_of(given.begin(), given.end(), [&](const sim::Command& one) {
+        return counts_as(one, *deed) || treats_such_a_message(one, *deed, session);
+      }))
     return true;
-  // There are many ways to write a partition, and the mouse has its own.
-  return sets_all_links(*deed) && std::any_of(given.begin(), given.end(), sets_links) &&
+  // There are many ways to cut the same links, and the mouse has its own.
+  return sets_links(*deed) && std::any_of(given.begin(), given.end(), sets_links) &&
          has_links_of(*deed, session);
 }
 

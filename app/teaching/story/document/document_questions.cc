@@ -9,7 +9,9 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/document/document.h"
+#include "app/teaching/story/document/styled_markdown.h"
 #include "app/teaching/story/questions/decision.h"
+#include "app/teaching/story/questions/task_goal.h"
 
 namespace story {
 namespace {
@@ -22,7 +24,15 @@ bool lacks_words(const Proposal& proposal) {
          std::any_of(proposal.options.begin(), proposal.options.end(), blank);
 }
 
-std::string task_words(const std::string& command) {
+std::string task_sentence(const std::string& goal) { return tr("Your turn: {1}.", goal); }
+
+std::string hint_for_task(const std::string& command) {
+  return tr("One way is the command {1}.",
+            markdown_of(letters_of({{.text = command, .code = true}})));
+}
+
+// Stories of earlier versions have this sentence.
+std::string quoting_task_sentence(const std::string& command) {
   return tr("Your turn: give the command “{1}”.", command);
 }
 
@@ -233,11 +243,14 @@ Status Document::make_task(std::size_t step, const Task& task) {
   const std::string closing = source_.lines(block->end - 1, block->end).front();
   const bool first = task.takes_block;
   Lines begin = first ? Lines{} : Lines{closing, ""};
-  begin.insert(begin.end(), {as_markdown(task_words(task.command)), "", "```raft window",
+  begin.insert(begin.end(), {as_markdown(task_sentence(task.goal)), "", "```raft window",
                              console_words(), "```", "", opening + " do"});
   return change(
       {{first ? block->line : task.line, first ? block->line + 1 : task.line, std::move(begin)},
-       {block->end, block->end, {"", "```goal", "did " + task.command, "```"}}});
+       {block->end,
+        block->end,
+        {"", "```hint", hint_for_task(task.command), "```", "", "```goal", "did " + task.command,
+         "```"}}});
 }
 
 Status Document::remove_task(std::size_t step) {
@@ -246,14 +259,19 @@ Status Document::remove_task(std::size_t step) {
     return refused(tr("The task has no commands that the lesson could play instead."));
   std::string opening = source_.lines(commands->line, commands->line + 1).front();
   opening.erase(opening.rfind("raft") + std::string_view("raft").size());
-  const std::vector<std::string_view> lines = lesson::lines_of(commands->text);
+  Lines sentences;
+  std::size_t number = commands->line;
+  for (const std::string_view line : lesson::lines_of(commands->text)) {
+    ++number;
+    const Result<sim::Command> command = scenario::parse_command(line);
+    if (!command) continue;
+    sentences.push_back(as_markdown(quoting_task_sentence(scenario::print(*command))));
+    if (played() != nullptr)
+      sentences.push_back(as_markdown(task_sentence(task_goal(*played_, commands->line, number))));
+  }
   const auto sets_task = [&](const Piece& piece) {
-    const auto asks_for = [&](std::string_view line) {
-      const Result<sim::Command> command = scenario::parse_command(line);
-      return command && piece.text == task_words(scenario::print(*command));
-    };
     return piece.info == "hint" || lesson::trimmed(piece.text) == console_words() ||
-           std::any_of(lines.begin(), lines.end(), asks_for);
+           std::count(sentences.begin(), sentences.end(), as_markdown(piece.text)) > 0;
   };
   // make_task() may have divided a block. Its halves become one again.
   const std::vector<Piece>& pieces = source_.steps()[step].pieces;

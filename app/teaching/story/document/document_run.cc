@@ -9,6 +9,7 @@
 #include "app/teaching/story/document/cutting.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story/telling/wording.h"
 
 namespace story {
 namespace {
@@ -55,6 +56,47 @@ bool decides_question(const Source& source, const Piece& block) {
 Result<Told> tell_step(Played& played, std::size_t step, const Span& span) {
   const std::optional<CloseLook> look = close_look_of(played, step);
   return look ? tell_close_up(played, span.to, *look) : tell(played, span);
+}
+
+// Returns the changes that remove this comment from the blocks, where it stands in the span.
+std::vector<Change> without_comment(const Played& played, const Source& source,
+                                    std::string_view comment, const Span& span) {
+  std::vector<Change> changes;
+  for (const SourceStep& step : source.steps()) {
+    for (const Piece& block : step.pieces) {
+      for (std::size_t line = block.line + 1; block.plays() && line + 1 < block.end; ++line) {
+        const auto next = played.statements.upper_bound(line);
+        const sim::Position at =
+            next == played.statements.end() ? played.parts.back().back() : next->second.span.from;
+        // A kept slide at the span's start belongs to the step before.
+        const bool is_in = span.has(at) || (at == span.from && comment != lesson::kKeepsSlide);
+        if (is_in && lesson::trimmed(source.lines(line, line + 1).front()) == comment)
+          changes.push_back({line, line + 1});
+      }
+    }
+  }
+  return changes;
+}
+
+// Returns the changes that remove the questions which the commands from this line on decide.
+std::vector<Change> without_open_questions(const Source& source, std::size_t line) {
+  std::vector<Change> changes;
+  for (const SourceStep& step : source.steps()) {
+    for (const Piece& piece : step.pieces) {
+      if (piece.line >= line) return changes;
+      if (piece.plays() || piece.info == "goal") changes.clear();
+      if (piece.info == "predict" && piece.text.find("holds:") != std::string::npos)
+        changes.push_back(source.removal(piece));
+    }
+  }
+  return changes;
+}
+
+bool is_same_run_until(Played& played, const session::Recording& recording,
+                       const sim::Position& at) {
+  const auto other = session::Session::replay(recording, session::AtPosition{at});
+  return other && played.session.seek(session::AtPosition{at}) &&
+         other->cluster().digest() == played.session.cluster().digest();
 }
 
 }  // namespace
@@ -147,6 +189,26 @@ Status Document::move_end(std::size_t step, const sim::Position& to) {
   return change(std::move(changes));
 }
 
+Result<std::vector<Change>> Document::joined_words(std::size_t step, const Span& both) {
+  const Drafted first = drafted(step), second = drafted(step + 1);
+  RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
+  std::string title = title_of(step);
+  if (first.title) title = second.title ? told.title.text() : title_of(step + 1);
+  std::vector<Change> changes = title_changes(step, title);
+  // A drafted text tells how things stand at the end, which is no longer true of the first.
+  if (first.text) append(changes, text_changes(step, ""));
+  if (first.text && second.text) {
+    append(changes, text_changes(step + 1, told.text().text()));
+  } else if (second.text && second.title && title != title_of(step + 1)) {
+    // The teacher's words tell the first half. The second keeps its reason, after what it explains.
+    RAFT_TRY_ASSIGN(Told own, tell(*played_, played_->span_of(step + 1)));
+    const bool is_discreet = own.text().text() != text_of(step + 1);
+    own.deeds = then(own.deeds, as_sentence(own.title));
+    append(changes, text_changes(step + 1, own.text(is_discreet).text()));
+  }
+  return changes;
+}
+
 Status Document::join_with_next(std::size_t step) {
   RAFT_TRY(check_run());
   if (step + 1 >= steps()) return refused(tr("The last step ends with the run."));
@@ -175,17 +237,12 @@ Status Document::join_with_next(std::size_t step) {
   const bool last = next.end == source_.steps()[step + 1].end;
   const bool blank = !last && source_.lines(next.end, next.end + 1).front().empty();
   changes.push_back({next.line, next.end + (blank ? 1 : 0)});
-  const Drafted first = drafted(step), second = drafted(step + 1);
-  const Span both{played_->span_of(step).from, played_->span_of(step + 1).to};
-  // A drafted text tells how things stand at the end, which is no longer true of the first.
-  if (first.text) append(changes, text_changes(step, ""));
   if (const Piece* focus = find_block(step, "focus");
       focus != nullptr && find_block(step + 1, "focus") != nullptr)
     changes.push_back(source_.removal(*focus));
-  RAFT_TRY_ASSIGN(const Told told, tell(*played_, both));
-  if (second.text) append(changes, text_changes(step + 1, told.text().text()));
-  if (first.title)
-    append(changes, title_changes(step, second.title ? told.title.text() : title_of(step + 1)));
+  RAFT_TRY_ASSIGN(const auto words,
+                  joined_words(step, {played_->span_of(step).from, played_->span_of(step + 1).to}));
+  append(changes, words);
   return change_steps(std::move(changes), picture);
 }
 
@@ -193,6 +250,7 @@ Status Document::trim(const Span& span) {
   RAFT_TRY(check_run());
   if (!is_before(span.from, span.to)) return refused(tr("A trim must end after its start."));
   RAFT_TRY_ASSIGN(std::vector<Change> changes, insert_lines(*played_, source_, trim_marks(span)));
+  append(changes, without_comment(*played_, source_, lesson::kKeepsSlide, span));
   return change(std::move(changes));
 }
 
@@ -212,19 +270,9 @@ Status Document::trim_lulls() {
 Status Document::untrim(const Span& span) {
   RAFT_TRY(check_run());
   std::vector<Change> changes;
-  for (const SourceStep& step : source_.steps()) {
-    for (const Piece& block : step.pieces) {
-      for (std::size_t line = block.line + 1; block.plays() && line + 1 < block.end; ++line) {
-        const std::string text(lesson::trimmed(source_.lines(line, line + 1).front()));
-        const auto next = played_->statements.upper_bound(line);
-        const sim::Position at = next == played_->statements.end() ? played_->parts.back().back()
-                                                                   : next->second.span.from;
-        if ((text == lesson::kTrimBegins || text == lesson::kTrimEnds) &&
-            (at == span.from || span.has(at)))
-          changes.push_back({line, line + 1});
-      }
-    }
-  }
+  for (const std::string_view comment :
+       {lesson::kTrimBegins, lesson::kTrimEnds, lesson::kKeepsSlide})
+    append(changes, without_comment(*played_, source_, comment, span));
   return change(std::move(changes));
 }
 
@@ -265,21 +313,37 @@ Status Document::remove(std::size_t step) {
                                 : Lines{"until " + std::string(lesson::trimmed(block.text))});
     append(lines, {std::string(lesson::kTrimEnds), "```"});
   }
+  // A next step without time of its own would look trimmed now.
+  const bool stands =
+      played() != nullptr && played_->span_of(step + 1).from == played_->span_of(step + 1).to;
+  if (stands && lines.back() == "```") lines.emplace(lines.end() - 1, lesson::kKeepsSlide);
   return change_steps({{source.heading.line, next.end, std::move(lines)}}, picture);
 }
 
 Status Document::record_again(std::size_t step, const session::Recording& recording) {
   RAFT_TRY(check_run());
-  const sim::Position start = played_->span_of(step).from;
-  RAFT_TRY_ASSIGN(const std::string text, draft(recording, {.file = file_, .after = start}));
-  const Source drafted(text);
+  const bool adds = step == steps();
+  const sim::Position start = adds ? played_->parts.back().back() : played_->span_of(step).from;
   // From the very start, the draft brings its own header.
   const bool all = start == sim::Position{};
+  if (!all && !is_same_run_until(*played_, recording, start))
+    return refused(tr("This run does not continue the story. Use Draft again for it."));
+  RAFT_TRY_ASSIGN(const std::string text, draft(recording, {.file = file_, .after = start}));
+  const Source drafted(text);
   if (!all && drafted.steps().size() == 1) return ok();
-  const std::size_t first = drafted.steps()[all ? 0 : 1].heading.line;
-  return change_steps({{source_.steps()[all ? 0 : step].heading.line, source_.steps().back().end,
-                        drafted.lines(first, drafted.steps().back().end)}},
-                      pictured(), start.events);
+  const std::size_t end = source_.steps().back().end;
+  Change fresh{
+      end, end,
+      drafted.lines(drafted.steps()[all ? 0 : 1].heading.line, drafted.steps().back().end)};
+  if (adds && !all) {
+    fresh.lines.emplace(fresh.lines.begin());
+  } else {
+    fresh.line = source_.steps()[all ? 0 : step].heading.line;
+  }
+  // The options and reasons of an open question speak of the run that is replaced.
+  std::vector<Change> changes = without_open_questions(source_, fresh.line);
+  changes.push_back(std::move(fresh));
+  return change_steps(std::move(changes), pictured(), start.events);
 }
 
 }  // namespace story

@@ -4,6 +4,9 @@
 #include <variant>
 
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/task_words.h"
+#include "app/teaching/story/played/moment.h"
+#include "app/teaching/story/questions/task_goal.h"
 
 namespace story {
 namespace {
@@ -28,7 +31,25 @@ bool decides_a_question(const lesson::Lesson& lesson, const lesson::Commands& bl
   return false;
 }
 
+// Returns 0 unless exactly one node leads.
+raft::NodeId only_leader_of(const Result<Moment>& moment) {
+  return moment && moment->leaders().size() == 1 ? moment->leaders().front()->id : raft::kNoNode;
+}
+
 }  // namespace
+
+std::string task_goal(Played& played, std::size_t start, std::size_t line) {
+  const auto own = played.statements.find(line);
+  if (own == played.statements.end()) return "";
+  const auto* command = std::get_if<sim::Command>(&own->second.statement.what);
+  if (command == nullptr) return "";
+  const raft::NodeId first = only_leader_of(
+      moment_at(played.session, played.statements.lower_bound(start)->second.span.from));
+  const Result<Moment> now = moment_at(played.session, own->second.span.from);
+  if (!now) return lesson::task_words(*command);
+  return lesson::task_words(
+      *command, {&played.session.view(), only_leader_of(now) == first ? first : raft::kNoNode});
+}
 
 std::vector<Task> tasks_of(Played& played, std::size_t step) {
   const lesson::Lesson& lesson = played.lesson;
@@ -50,6 +71,13 @@ std::vector<Task> tasks_of(Played& played, std::size_t step) {
   }
   constexpr std::ptrdiff_t kMostTasks = 3;
   if (std::ssize(tasks) > kMostTasks) tasks.erase(tasks.begin(), tasks.end() - kMostTasks);
+  for (Task& task : tasks) {
+    std::size_t start = task.line;
+    for (const lesson::Commands* block : lesson::parts_of<lesson::Commands>(lesson.steps[step])) {
+      if (task.takes_block && block->line < task.line) start = block->line;
+    }
+    task.goal = task_goal(played, start, task.line);
+  }
   return tasks;
 }
 

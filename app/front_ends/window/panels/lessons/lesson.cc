@@ -16,6 +16,7 @@
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/task_words.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wall_figures.h"
 
@@ -156,7 +157,7 @@ class LessonPane {
   }
 
   void add_goal(const lesson::Goal& goal) {
-    const std::optional<std::string> deed = lesson::deed_words(goal);
+    const std::optional<sim::Command> deed = lesson::deed_of(goal);
     const bool did = deed && walk_.goal_reached() && !walk_.goal_shown();
     const bool reached = did || (walk_.goal_reached() && (!run_.movement || run_.movement->goal));
     const std::string state =
@@ -165,7 +166,7 @@ class LessonPane {
     column_.between({piece::label(tr("Goal"), type_.heading)},
                     [&](Column& middle) {
                       const std::optional<std::string> told =
-                          deed ? deed : lesson::goal_words(goal.predicate);
+                          deed ? lesson::task_words(*deed) : lesson::goal_words(goal.predicate);
                       middle.text(told.value_or(scenario::print(goal.predicate)),
                                   told ? type_.body : type_.code);
                     },

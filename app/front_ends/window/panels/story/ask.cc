@@ -54,7 +54,7 @@ void add_tasks(PanelContext& c, Column& page) {
   page.heading(tr("Let the learner do this"));
   for (std::size_t i = 0; i < story.tasks().size(); ++i) {
     const story::Task& task = story.tasks()[i];
-    page.row(task.command, "",
+    page.row(task.goal, task.command,
              {piece::button("story.task:" + std::to_string(i + 1), {.label = tr("Make a task")},
                             c.sends(InStory{in_story::MakeTask{i}}))});
   }

@@ -9,6 +9,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
+#include "app/teaching/lesson/task_words.h"
 
 namespace ui {
 namespace {
@@ -104,7 +105,10 @@ void draw_middle(PanelContext& c, const scene::Box& rest) {
 }  // namespace
 
 std::string task_line(std::string_view goal) {
-  if (const auto deed = lesson::after_did(goal)) return tr("Task: give the command “{1}”", *deed);
+  if (const auto deed = lesson::after_did(goal)) {
+    const Result<sim::Command> command = scenario::parse_command(*deed);
+    return tr("Task: {1}", command ? lesson::task_words(*command) : std::string(*deed));
+  }
   const Result<scenario::Predicate> predicate = scenario::parse_predicate(goal);
   const auto told = predicate ? lesson::goal_words(*predicate) : std::nullopt;
   return tr("Task, until {1}", told.value_or(std::string(goal)));
