@@ -4,6 +4,7 @@ raftarium_test(export_tests
   page_shapes_test.cc
   pptx_test.cc
   story_film_test.cc
+  teachers_text_test.cc
   text_test.cc
   vector_clocks_test.cc
   wall_figures_test.cc

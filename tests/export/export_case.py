@@ -8,6 +8,8 @@ import tempfile
 import zlib
 
 PROGRAM, TOUR = map(os.path.abspath, sys.argv[1:3])
+STYLES = os.path.join(os.path.dirname(TOUR), "styles.md")
+PAPER = "https://raft.github.io/raft.pdf?it%27s=%C3%A9"
 
 
 def call(*arguments, expect=0, environment=None):

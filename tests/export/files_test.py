@@ -53,6 +53,13 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(done.stderr.count(b"\n"), 1, done.stderr)
         self.assertEqual(sorted(os.listdir(self.folder.name)), before)
 
+    def test_a_slide_has_live_links(self):
+        case.call("export", case.STYLES, "--slides", self.path("styles.pdf"))
+        with open(self.path("styles.pdf"), "rb") as file:
+            self.assertEqual(set(re.findall(rb"/URI \((.*?)\)", with_objects_unpacked(file.read()))), {case.PAPER.encode()})
+        svg = xml.etree.ElementTree.fromstring(self.export("styles.svg", "--at", "step:1", recording=case.STYLES))
+        self.assertEqual({link.get("href") for link in svg.iter("{http://www.w3.org/2000/svg}a")}, {case.PAPER})
+
     def test_a_scenario_gives_what_its_recording_gives(self):
         self.assertEqual(self.export("played.json", recording=case.TOUR), self.export("recorded.json"))
         self.assertEqual(self.export("played.png", "--at", "9", recording=case.TOUR), self.export("recorded.png", "--at", "9"))

@@ -178,9 +178,39 @@ class PageTest(unittest.TestCase):
         self.browser.find_element("id", "theme").click()
         assert self.pixels("picture") != shown
 
-    def test_a_phone_has_the_question_its_logs_and_its_options_in_sight(self):
+    def use_phone(self):
         self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": 390, "height": 664, "deviceScaleFactor": 1, "mobile": True})
         self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
+
+    def texts(self, selector):
+        return self.run_script("return [...document.querySelectorAll(arguments[0])].map(one => one.textContent)", selector)
+
+    def test_a_lesson_keeps_its_styles_and_tables(self):
+        self.use_phone()
+        self.open(self.export(case.STYLES, "styles.html"))
+        self.assertEqual(self.texts("#title, #scene :is(em, code, a strong)"), ['The "split" vote', "votedFor", "means", "once", "votedFor", "Raft"])
+        self.assertIn("in data\\raft.", self.texts("#scene p")[0])
+        self.assertEqual(set(self.run_script("return [...document.links].map(one => one.href)")), {case.PAPER})
+        self.press(Keys.PAGE_DOWN)
+        self.assertEqual(self.texts("#scene th"), ["node", "term", "remark"])
+        self.assertEqual(self.texts("#scene td"), ["n1", "1", "leads, see a|b", "n2", "100", ""])
+        self.assertEqual(self.run_script("return document.documentElement.scrollWidth"), 390)
+
+    def test_exercises_and_their_key_fit_a_phone(self):
+        self.use_phone()
+        sheets, key, data = (os.path.join(self.folder.name, name) for name in ("sheets.html", "key.html", "problems.json"))
+        case.call("exercises", "--html", sheets, "--key", key, "--json", data)
+        with open(data, encoding="utf-8") as file:
+            problem = json.load(file)[0]
+        for path, shown, hidden in ((sheets, "question", "why"), (key, "why", "question")):
+            self.browser.get("file://" + path)
+            self.assertEqual(self.run_script("return document.documentElement.scrollWidth"), 390)
+            seen = self.run_script("return document.body.innerText")
+            self.assertIn(problem[shown], seen)
+            self.assertNotIn(problem[hidden], seen)
+
+    def test_a_phone_has_the_question_its_logs_and_its_options_in_sight(self):
+        self.use_phone()
         self.open(self.export(case.logs_lesson(self.folder.name), "logs.html"))
         self.press(Keys.PAGE_DOWN)
         assert len(self.scene()) == 5

@@ -8,6 +8,7 @@ raftarium_test(story_tests
   form_test.cc
   own_question_test.cc
   points_test.cc
+  run_edits_test.cc
   tasks_test.cc
   truth_test.cc
   LIBS story explain fuzz presenting)

@@ -1,4 +1,5 @@
 // A task that Story writes needs the learner's command, and leaves the later steps true.
+#include <array>
 #include <sstream>
 
 #include "app/simulation/scenario/parser.h"
@@ -106,6 +107,70 @@ TEST(Tasks, OnlyTheLearnersOwnCommandCountsInAnySpelling) {
   EXPECT_TRUE(cutter.types("cut n4 n5"));
 }
 
+// Each row has the commands before the task, the task, its words, a command that does not do what
+// they say, and one that does.
+TEST(Tasks, AreGoalsInWordsAndAcceptWhatTheWordsSay) {
+  const std::vector<std::array<std::string, 5>> rows = {
+      {"", "partition {n2}", "Cut off the leader n2", "cut n2 n1", "cut n2 *"},
+      {"", "partition {n1 n2}", "Cut off n3", "partition {n1}", "partition {n3}"},
+      {"cut n1 n3", "partition {n2}", "Cut off the leader n2, and restore all other links",
+       "cut n2 *", "partition {n1 n3}"},
+      {"", "partition {n1} {n2}", "Split the network into these groups: n1 / n2 / n3", "cut n1 *",
+       "cut n2 n3"},
+      {"", "cut n2 *", "Cut off the leader n2", "cut n2->n1", "partition {n2}"},
+      {"", "cut n1->n3", "Cut the way from n1 to n3", "cut n3->n1", "cut n1 n3"},
+      {"cut n1 *", "mend n1 *", "Restore all links of n1", "mend n1 n2", "heal"},
+      {"cut n1 *", "heal", "Restore all links", "mend n1 n2", "mend n1 n3"},
+      {"", "crash n2", "Crash the leader n2", "crash n1", "crash n2"},
+      {"transfer n1\ntick 4", "crash n2", "Crash n2", "pause n3", "crash n2"},
+      {"cut n2 *\ncampaign n1\ntick 4", "pause n2", "Pause n2", "pause n1", "pause n2"},
+      {"", "crash n1 lose=disk", "Crash n1 so that it loses its disk", "crash n3",
+       "crash n1 lose=disk"},
+      {"", "crash n1 at=mid-apply", "Set n1 to crash while it writes, with “crash n1 at=mid-apply”",
+       "crash n3", "crash n1 at=mid-apply"},
+      {"crash n1", "restart n1", "Restart n1", "crash n3", "restart n1"},
+      {"", "campaign n1", "Tell n1 to start an election", "campaign n3", "campaign n1"},
+      {"", "transfer n1", "Hand the leadership over to n1", "transfer n3", "transfer n1"},
+      {"", "put \"a\\\\*\" `", "Write a\\*=`", "put a 1", "put \"a\\\\*\" ` via n2"},
+      {"", "get x read=local via n1", "Read x directly at n1, as a local read", "get x via n1",
+       "get x read=local via n1"},
+      {"", "change -n2", "Remove the leader n2 from the cluster", "change -n1", "change -n2"},
+      {"put x 1\ntick 6", "compact", "Compact the log", "put x 2", "compact n2"},
+      {"", "hold *->n1", "Hold back all messages from any node to n1", "hold n2->n1", "hold *->n1"},
+      {"campaign n1", "drop vote n1->n3", "Drop one “vote” message from n1 to n3",
+       "drop vote n1->n2", "drop m"},
+      {"campaign n1", "deliver vote n1->n3", "Deliver one “vote” message from n1 to n3 by hand",
+       "drop vote n1->n2", "deliver m"},
+      {"", "disk n1 full", "Fill the disk of n1", "disk n3 full", "disk n1 full"},
+      {"", "clients 2", "Start 2 busy clients", "clients 1", "clients 2"},
+      {"", "mistake vote-twice on n1", "Switch on the mistake vote-twice, only on n1",
+       "mistake vote-twice on n3", "mistake vote-twice on n1"},
+      {"", "set pre-vote on", "Set the option pre-vote to on", "set check-quorum on",
+       "set pre-vote on"}};
+  for (const auto& [before, command, goal, wrong, right] : rows) {
+    SCOPED_TRACE(command);
+    Document story(
+        "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\nnodes 3\ncampaign n2\ntick "
+        "4\n" +
+            before + "\n```\n\n## Two\n\n```raft\n" + command + "\n```\n",
+        "f.md");
+    ASSERT_FALSE(story.has_errors()) << story.problems().front().text;
+    const std::string first = story.text();
+    ASSERT_TRUE(story.make_task(1, tasks_of(*story.played(), 1).at(0)));
+    EXPECT_EQ(story.text_of(1), "Your turn: " + goal + ".");
+    TaskLearner learner(story, 1);
+    EXPECT_FALSE(learner.types(wrong));
+    // The mouse names a message by its id.
+    std::string id;
+    for (const sim::MessageView& message : learner.run.view().messages) {
+      if (right.ends_with(" m") && message.type == "vote") id = std::to_string(message.id);
+    }
+    EXPECT_TRUE(learner.types(right + id));
+    ASSERT_TRUE(story.remove_task(1));
+    EXPECT_EQ(story.text(), first);
+  }
+}
+
 TEST(Tasks, TheLessonsOwnEarlierCommandDoesNotCount) {
   const Document story(
       "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\nuntil leader any\nput x "
@@ -177,7 +242,7 @@ TEST(Tasks, EachOfAShippedLessonKeepsItsAnswersAndReachesTheClass) {
         for (const Scene& scene : outline_of(*story.played()).scenes) {
           for (const lesson::Text& paragraph : scene.text) shown += lesson::plain(paragraph);
         }
-        EXPECT_NE(shown.find("give the command “" + task.command + "”"), std::string::npos);
+        EXPECT_NE(shown.find("Your turn: " + task.goal + "."), std::string::npos);
         ASSERT_TRUE(story.undo());
         ++made;
       }

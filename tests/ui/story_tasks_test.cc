@@ -288,7 +288,7 @@ TEST_F(StoryAsking, LessonSixGetsASentenceAQuestionAndATaskThatReachSlidesAndPag
   share("Slides");
   const std::string page = data_of_page(*files::read_file(written(".html"), 50'000'000));
   const std::vector<std::string> added = {"Count the crowns.", "Who stores y?", "n2 is a leader",
-                                          "give the command “put x 3 via n3”"};
+                                          "Write x=3 directly at n3"};
   for (const std::string& words : added) EXPECT_NE(page.find(words), std::string::npos) << words;
   if (std::system("command -v pdftotext >/dev/null") != 0)
     GTEST_SKIP() << "no pdftotext, so the slides are not checked";

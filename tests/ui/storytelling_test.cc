@@ -147,6 +147,7 @@ TEST_F(StoryMode, QuestionsAreRewordedAndTasksRemovedAfterwards) {
   press({"story.task:1"});
   EXPECT_EQ(lesson::deed_words(*document().played()->lesson.steps[1].goal()),
             "give the command “partition {n1 n2} {n3 n4 n5}”");
+  EXPECT_NE(document().text_of(1).find("with n1 and n2 on one side"), std::string::npos);
   EXPECT_FALSE(document().has_errors());
   press({"story.remove_task:2"});
   EXPECT_EQ(document().text(), first);

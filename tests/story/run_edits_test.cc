@@ -1,0 +1,133 @@
+// What a class sees after Trim, Join and Record again.
+#include <gmock/gmock.h>
+
+#include "app/teaching/story/played/trimmed_steps.h"
+#include "tests/story/runs.h"
+
+namespace story {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+// The steps are A to F. A, C and D end with a question about the next step.
+Document lettered_story() {
+  const auto step = [](const std::string& title, const std::string& commands) {
+    return "\n## " + title + "\n\n```raft\n" + commands + "```\n\nText.\n";
+  };
+  const auto ask = [](const std::string& question, const std::string& node) {
+    return "\n```predict\nQ: " + question + "\n- [ ] Up | holds: up " + node +
+           "\n- [x] Down | holds: not up " + node + "\n```\n";
+  };
+  return {"---\ntitle: T\ngoal: G\nminutes: 1\n---\n" + step("A", "campaign n1\ntick 4\n") +
+              ask("b", "n2") + step("B", "tick 2\ncrash n2\ntick 4\n") +
+              step("C", "restart n2\ntick 4\n") + ask("d", "n3") + step("D", "crash n3\ntick 4\n") +
+              ask("e", "n4") + step("E", "crash n4\ntick 4\n") + "\n## F\n\nThe end.\n",
+          "f.md"};
+}
+
+std::string headlines_in(const Outline& outline) {
+  std::string all;
+  for (const Scene& scene : outline.scenes) all += scene.title;
+  return all;
+}
+
+session::Session run_from(const Document& story, const sim::Position& at) {
+  return *session::Session::replay(story.played()->session.recording(), session::AtPosition{at});
+}
+
+TEST(Trims, StepsLeaveTheSlidesWithTheQuestionsThatTheyDecide) {
+  Document story = lettered_story();
+  const std::string all = "AbbBCddDeeEF";
+  ASSERT_EQ(headlines_in(outline_of(*story.played())), all);
+  const Span three{story.played()->span_of(1).from, story.played()->span_of(3).to};
+  ASSERT_TRUE(story.trim(three));
+  EXPECT_THAT(trimmed_steps(*story.played()),
+              testing::ElementsAre(false, true, true, true, false, false));
+  EXPECT_EQ(headlines_in(outline_of(*story.played())), "AeeEF");
+  EXPECT_EQ(headlines_in(outline_for_class(*story.played())), "AeeEF");
+  EXPECT_EQ(headlines_in(outline_for_editing(*story.played())), all);
+  ASSERT_TRUE(story.untrim(three));
+  EXPECT_EQ(headlines_in(outline_of(*story.played())), all);
+}
+
+TEST(Trims, AStepStaysWhileItsEventOrItsEndIsSeen) {
+  const auto shown_without = [](std::uint64_t from, std::uint64_t to) {
+    Document story = lettered_story();
+    const auto at = [&story](std::uint64_t tick) {
+      EXPECT_TRUE(story.played()->session.seek(session::AtTick{{1000 * tick}}));
+      return story.played()->session.position();
+    };
+    EXPECT_TRUE(story.trim({at(from), at(to)}));
+    return headlines_in(outline_of(*story.played()));
+  };
+  // B lasts from tick 4 to 10, and has its crash at 6.
+  EXPECT_EQ(shown_without(5, 11), "ACddDeeEF");
+  EXPECT_EQ(shown_without(7, 11), "AbbBCddDeeEF");
+  EXPECT_EQ(shown_without(5, 9), "AbbBCddDeeEF");
+}
+
+TEST(Trims, RemovingAStepKeepsTheNextAndOneSlideAlwaysStays) {
+  Document story = lettered_story();
+  ASSERT_TRUE(story.remove(4));
+  EXPECT_THAT(headlines_in(outline_of(*story.played())), testing::EndsWith("F"));
+  ASSERT_TRUE(story.trim(story.played()->span_of(4)));
+  EXPECT_EQ(headlines_in(outline_of(*story.played())), "AbbBCddD");
+  ASSERT_TRUE(story.trim({{}, story.played()->span_of(4).to}));
+  EXPECT_EQ(headlines_in(outline_of(*story.played())), "eeF");
+}
+
+TEST(Trims, ADraftOfALongRunShowsAllItsSteps) {
+  std::string scenario = "nodes 3\ncampaign n1\ntick 4\n";
+  for (int i = 0; i < 24; ++i) scenario += "crash n2\ntick 9\nrestart n2\ntick 9\n";
+  const Document story = drafted(run_of(scenario + "say \"Late\"\ncrash n3\ntick 2\n"));
+  ASSERT_FALSE(story.played()->trimmed.empty());
+  EXPECT_THAT(trimmed_steps(*story.played()), testing::Each(false));
+}
+
+TEST(Joining, RepeatsNoEditedSentenceAndKeepsTheSecondReason) {
+  Document story = drafted(run_of("campaign n1\ntick 9\nput x 1\ntick 9\ncrash n2\ntick 9\n"));
+  const std::string first = story.text_of(0), second = story.text_of(1);
+  ASSERT_TRUE(story.set_text_of(0, first + " Mine.") && story.join_with_next(0));
+  EXPECT_EQ(story.text_of(0).rfind(first), 0U) << story.text_of(0);
+  EXPECT_THAT(story.text_of(0), testing::EndsWith(second));
+}
+
+TEST(RecordingAgain, DropsOnlyTheQuestionAboutTheReplacedRun) {
+  Document story = lettered_story();
+  session::Session again = run_from(story, story.played()->span_of(3).from);
+  ASSERT_TRUE(again.act(sim::Crash{{5}}));
+  again.tick(sim::ticks(2));
+  ASSERT_TRUE(story.record_again(3, again.recording()));
+  EXPECT_EQ(faults_of(story, again), "");
+  EXPECT_THAT(story.text(), testing::AllOf(HasSubstr("Q: b"), Not(HasSubstr("Q: d"))));
+}
+
+TEST(RecordingAgain, ADraftedTitleFollowsTheRunAndTheTeachersStays) {
+  for (const bool own : {false, true}) {
+    Document story = drafted(run_of(kLostWrite));
+    ASSERT_TRUE(!own || story.set_title("Mine"));
+    const lesson::FrontMatter old = story.source().front();
+    session::Session again = run_from(story, story.played()->span_of(0).to);
+    ASSERT_TRUE(again.act(sim::Transfer{{2}}));
+    again.tick(sim::ticks(9));
+    ASSERT_TRUE(story.record_again(1, again.recording()));
+    EXPECT_EQ(story.title() == old.title, own) << story.title();
+    EXPECT_NE(story.source().front().goal, old.goal);
+  }
+}
+
+TEST(RecordingAgain, AddsANewPartAfterAnEditedStoryButNoOtherRun) {
+  Document story = lettered_story();
+  const std::string old = story.text();
+  EXPECT_FALSE(story.record_again(story.steps(), run_of(kLostWrite).recording()));
+  session::Session longer = run_from(story, story.played()->parts.back().back());
+  ASSERT_TRUE(longer.act(sim::Restart{{4}}));
+  longer.tick(sim::ticks(3));
+  ASSERT_TRUE(story.record_again(story.steps(), longer.recording()));
+  EXPECT_THAT(story.text(), testing::StartsWith(old + "\n## "));
+  EXPECT_EQ(faults_of(story, longer), "");
+}
+
+}  // namespace
+}  // namespace story
