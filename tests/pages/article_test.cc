@@ -33,6 +33,13 @@ TEST(Html, ListsNestAndNodesAreMarked) {
             "fn1</li></ol></li><li><strong>b</strong></li></ul><p>c</p>");
 }
 
+TEST(Html, ATableHasAHeaderAndAlignedCells) {
+  EXPECT_EQ(html_of("| a | b |\n|---|--:|\n| *c* | <d |\n"),
+            "<div class=\"table written\" tabindex=\"0\"><table><tr><th>a</th><th "
+            "class=\"flush-right\">b</th></tr>"
+            "<tr><td><em>c</em></td><td class=\"flush-right\">&lt;d</td></tr></table></div>");
+}
+
 TEST(Html, OnlyLinksToTheWebStayLinks) {
   EXPECT_EQ(html_of("[a](javascript:alert(1)) [b](https://example.org/?a&b)"),
             "<p>a <a href=\"https://example.org/?a&amp;b\">b</a></p>");

@@ -16,7 +16,10 @@ void StoryView::show(story::Played* played) {
   tape_.update(played->session.milestones(), end.at, end.at);
   tape_.input.least_span = {end.at.millis * 21 / 20 + 1000};
   tape_.input.known = end.at;
-  go_to(story::is_before(end, at_) ? end : at_);
+  // In another run, the same number of events may lead to a much later tick.
+  const bool exists =
+      played->session.seek(session::AtPosition{at_}) && played->session.position() == at_;
+  go_to(exists ? at_ : event_at(at_.at));
 }
 
 void StoryView::go_to(const sim::Position& at) {
