@@ -1,6 +1,8 @@
 // The edits of a document that change where its steps lie in the run.
 #include <algorithm>
+#include <set>
 
+#include "app/simulation/session/line.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
@@ -9,6 +11,8 @@
 #include "app/teaching/story/document/cutting.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story/points/finding.h"
+#include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {
@@ -90,6 +94,18 @@ std::vector<Change> without_open_questions(const Source& source, std::size_t lin
     }
   }
   return changes;
+}
+
+// Returns the titles and goals that a draft of this run could have.
+std::set<std::string> drafted_titles_of(const session::Recording& recording) {
+  std::set<std::string> titles;
+  const Result<FoundPoints> found =
+      find_points(recording, session::Line(recording, recording.active).end());
+  for (std::size_t i = 0; found && i < found->all.size(); ++i) {
+    const PointWords told = words_of(found->all[i]);
+    titles.insert({told.title.text(), told.deck_title.text(), told.question.text()});
+  }
+  return titles;
 }
 
 bool is_same_run_until(Played& played, const session::Recording& recording,
@@ -328,7 +344,10 @@ Status Document::record_again(std::size_t step, const session::Recording& record
   const bool all = start == sim::Position{};
   if (!all && !is_same_run_until(*played_, recording, start))
     return refused(tr("This run does not continue the story. Use Draft again for it."));
-  RAFT_TRY_ASSIGN(const std::string text, draft(recording, {.file = file_, .after = start}));
+  // A run that begins as the story's has its title, which the draft would keep.
+  session::Recording untitled = recording;
+  untitled.title.clear();
+  RAFT_TRY_ASSIGN(const std::string text, draft(untitled, {.file = file_, .after = start}));
   const Source drafted(text);
   if (!all && drafted.steps().size() == 1) return ok();
   const std::size_t end = source_.steps().back().end;
@@ -343,6 +362,14 @@ Status Document::record_again(std::size_t step, const session::Recording& record
   // The options and reasons of an open question speak of the run that is replaced.
   std::vector<Change> changes = without_open_questions(source_, fresh.line);
   changes.push_back(std::move(fresh));
+  if (!adds) {
+    std::set<std::string> outdated = drafted_titles_of(played_->session.recording());
+    for (const std::string& still_true : drafted_titles_of(recording)) outdated.erase(still_true);
+    if (outdated.contains(title()))
+      append(changes, source_.with_key("title", as_value(drafted.title())));
+    if (outdated.contains(source_.front().goal))
+      append(changes, source_.with_key("goal", as_value(drafted.front().goal)));
+  }
   return change_steps(std::move(changes), pictured(), start.events);
 }
 
